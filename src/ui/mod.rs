@@ -41,7 +41,7 @@
 //! | `#left`, `.scenario[data-scenario]`, `[data-testid=scenario]`, `scenario-step`, `scenario-state`; `.script [data-line]` with `data-state` | the sidebar: the scenarios, the one that is being watched, its script |
 //! | `[data-testid=real]`, `#real-text`, `[data-testid=flags]` | the files for real etcd: the page, the text of the file; the flags of a member in the inspector |
 //! | `[data-testid=planner]`, `planner-quorum`, `planner-tolerated`, `planner-why`, `[data-shape=3-2][data-stands]`, `[data-available=5]` | the quorum planner: its sums, the ways to cut, how often there is a quorum |
-//! | `[data-testid=what-if]`, `what-if-sentence`, `[data-figure=Outages]` with `data-differs`, `.promises` for those that are broken; `[data-testid=both]` | the comparison with other settings: its page, and both runs side by side |
+//! | `[data-testid=what-if]`, `what-if-sentence`, `[data-figure=Leaderless]` with `data-differs`, `.promises` for those that are broken; `[data-testid=both]` | the comparison with other settings: its page, and both runs side by side |
 //! | `[data-testid=search]`, `search-sum`, `search-failure`, `search-size` with `data-shortest` | the search for a run that goes wrong |
 //! | `[data-testid=incident]`, `incident-progress`, `incident-log`, `incident-clock`; `[data-finding=0]` with the class `logged` or `concluded` | the logs of a real cluster: what happened, a log |
 //! | `#sheet-log`, `#sheet-write`, `#sheet-member` with `data-open` | parts that are sheets where there is little room |

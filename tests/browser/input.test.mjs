@@ -59,7 +59,8 @@ pageTest('every control is reachable with Tab, in reading order', {}, async (pag
 });
 
 pageTest('a word opens its definition, Escape closes it', {}, async (page) => {
-  await page.getByRole('button', { name: 'quorum', exact: true }).click();
+  await untilLeader(page);
+  await page.getByRole('button', { name: 'can lose', exact: true }).click();
   assert.match(await page.locator('.definition').textContent(), /majority/);
   await page.keyboard.press('Escape');
   assert.equal(await page.locator('.definition').isVisible(), false);

@@ -47,8 +47,8 @@ pageTest('a longer election timeout is compared with the run, and the other run 
   await crashed(page);
   const before = await clock(page);
   await compare(page, '3000');
-  await page.locator('[data-figure=Outages]').waitFor();
-  const [here, there] = (await row(page, 'Outages')).map(ms);
+  await page.locator('[data-figure=Leaderless]').waitFor();
+  const [here, there] = (await row(page, 'Leaderless')).map(ms);
   assert.ok(there > here, `${here} ms and ${there} ms`);
   assert.match(await page.getByTestId('what-if-sentence').textContent(), /Nobody could write: .* instead of /);
   assert.equal(await clock(page), before, 'the run is where it was');
@@ -107,12 +107,12 @@ pageTest('a broken promise comes first, and leads to its moment', {}, async (pag
 pageTest('a link holds the comparison', {}, async (page) => {
   await crashed(page);
   await compare(page, '3000');
-  const figures = row(page, 'Outages');
+  const figures = row(page, 'Leaderless');
   await page.getByRole('button', { name: 'Link to this comparison' }).click();
   const link = await page.locator('#compare-link').inputValue();
   await page.goto(link);
-  await page.locator('[data-figure=Outages]').waitFor();
-  assert.deepEqual(await row(page, 'Outages'), await figures);
+  await page.locator('[data-figure=Leaderless]').waitFor();
+  assert.deepEqual(await row(page, 'Leaderless'), await figures);
   assert.match(await page.getByTestId('what-if').textContent(), /3000 instead of 1000/);
 });
 

@@ -8,3 +8,4 @@ mod forms;
 mod names;
 mod program;
 mod stored;
+mod timeline;

@@ -6,7 +6,7 @@ use super::client::OperationId;
 use bytes::Bytes;
 use quorum_base::code::{Code, choices, decode, decode_shared, encode_owned, fields};
 use quorum_kv::{Caller, Request};
-use quorum_raft::Payload;
+use quorum_raft::{Envelope, Message, Payload};
 
 /// The data of a log entry.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -101,6 +101,16 @@ impl OperationId {
             Payload::Noop => return None,
         };
         (operation != OperationId::default()).then_some(operation)
+    }
+
+    /// Returns whether a member forwards this operation to the leader with a message.
+    pub(crate) fn is_proposed_in(self, envelope: &Envelope) -> bool {
+        let Message::Propose { entries } = &envelope.message else {
+            return false;
+        };
+        entries
+            .iter()
+            .any(|entry| OperationId::of(&entry.payload) == Some(self))
     }
 }
 

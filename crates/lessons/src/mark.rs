@@ -18,6 +18,8 @@ pub enum Part {
     Timeline,
     /// `console`: `etcdctl`.
     Console,
+    /// `futures`: the line of certainty of the latest write.
+    Futures,
 }
 
 /// Something that a text refers to. Which member is the leader, say, is decided at the moment that the text describes.

@@ -10,7 +10,7 @@ use quorum_cluster::{Address, Fact, Member, OperationId, Packet, TraceEvent, Wor
 use quorum_raft::electorate::majority;
 use quorum_raft::{Ballot, Event, Index, Message, Node, NodeId, Role};
 use quorum_sim::Flight;
-use quorum_timeline::Session;
+use quorum_timeline::{Fate, Session};
 use quorum_words::key;
 
 /// How many recent events a frame has.
@@ -141,28 +141,30 @@ fn no_writes(session: &Session, names: &Names) -> Option<Vec<Span>> {
     let (world, now) = (session.world(), session.position());
     let outage = session.chronicle().outage_at(now);
     let leader = outage.and_then(|_| leader(world))?;
-    let server = leader.server()?;
+    let (server, unheard) = (leader.server()?, unheard(session));
+    let node = server.node();
     let term_of = |id| term_of(world, id);
     let mut words = Words::new(names, &term_of);
+    let is_stalled = |id: NodeId| world.member(id).is_some_and(|it| it.settings().stalled);
     let key = if leader.settings().paused {
         key!("said.no-writes-paused")
     } else if !server.store().alarms().is_empty() {
         key!("said.no-writes-alarm")
-    } else if server.node().transfer_target().is_some() {
+    } else if node.transfer_target().is_some() {
         key!("said.no-writes-transfer")
-    } else if leader.settings().stalled {
+    } else if leader.settings().stalled && node.awaits_disk() {
         key!("said.no-writes-disk")
+    } else if voters(world).into_iter().any(is_stalled) {
+        key!("said.no-writes-disks")
+    } else if unheard == 0 && node.commit_index() < node.last_index() {
+        // What the first open entry lacks says more.
+        words.say(key!("said.no-writes"), &[]);
+        words.text(" ");
+        return Some([words.spans, waiting(world, names)].concat());
     } else {
         key!("said.no-writes-alone")
     };
     words.of(key, leader.id());
-    // What a majority has stored, although the leader could not learn of it.
-    let known = world.members().filter_map(Member::server);
-    let known = known.map(|server| server.node().commit_index()).max()?;
-    let certain = session.chronicle().certain_at(now);
-    let unheard = server.node().entries(known.next()..=certain);
-    let unheard = unheard.filter(|entry| OperationId::of(&entry.payload).is_some());
-    let unheard = unheard.count();
     let key = match unheard {
         0 => return Some(words.spans),
         1 => key!("said.certain-unheard-one"),
@@ -171,6 +173,23 @@ fn no_writes(session: &Session, names: &Names) -> Option<Vec<Span>> {
     words.text(" ");
     words.say(key, &[("n", Word(&unheard))]);
     Some(words.spans)
+}
+
+/// How many writes in the log of the leader are certain, although no member knows it.
+fn unheard(session: &Session) -> usize {
+    let (world, chronicle) = (session.world(), session.chronicle());
+    let known = world.members().map(Member::commit_index).max();
+    let open = known.unwrap_or_default().next()..=chronicle.certain_at(session.position());
+    let entries = leading(world).map(|leader| leader.entries(open));
+    let writes = entries
+        .into_iter()
+        .flatten()
+        .filter_map(|entry| OperationId::of(&entry.payload));
+    // A leader that was replaced has other entries at these places.
+    let fates = writes.map(|write| chronicle.fate_of(write, session.position()));
+    fates
+        .filter(|fate| matches!(fate, Some(Fate::Certain(_))))
+        .count()
 }
 
 /// What the cluster is waiting for.

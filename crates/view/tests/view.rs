@@ -35,7 +35,23 @@ fn a_leader_that_waits_for_its_disk_is_what_everybody_waits_for() {
     let stall = Action::StallDisk { member: leader };
     session.act(stall).unwrap();
     put(&mut session, leader, "joe");
-    let told = format!("infra{leader} is waiting for its disk, and sends nothing until then");
+    let told = format!(
+        "infra{leader} is waiting for its disk, so nobody can write. One write is certain, and no member knows it"
+    );
+    said(&mut session, &told);
+}
+
+#[test]
+fn a_leader_with_a_slow_disk_is_waited_for_although_somebody_can_write() {
+    let mut session = cluster(3, 7);
+    let (member, disk) = (leader(&session), session.options().disk);
+    let disk = quorum_sim::DiskOptions {
+        sync_us: 100_000,
+        ..disk
+    };
+    session.act(Action::SetDisk { member, disk }).unwrap();
+    put(&mut session, member, "joe");
+    let told = format!("infra{member} is waiting for its disk, and sends nothing until then");
     said(&mut session, &told);
 }
 

@@ -32,7 +32,7 @@ impl Kind for Embedded {
                     <h1 class="visually-hidden">{say!("top.brand")}</h1>
                     <div class="stagewrap">{page.stage()}</div>
                     {sentence::view(run, &page.said)}
-                    if shows(ViewId::Log) { <div class="needed">{log::view(run, true, false)}</div> }
+                    if shows(ViewId::Log) { <div class="needed">{log::view(run, true, log::Look::Usual)}</div> }
                     if shows(ViewId::Write) { <div class="needed"><div class="write">{page.write()}</div></div> }
                     if shows(ViewId::Console) { <div class="needed"><div class="write">{page.console()}</div></div> }
                     if shows(ViewId::Branches) { {timeline::view(&page.tools.timeline, run)} }

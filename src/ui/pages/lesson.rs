@@ -30,7 +30,10 @@ impl Kind for Lesson {
     /// The kind of step, for the style sheet: it `asks` or `does`, has few members, and tables beside the ring.
     fn classes(&self, page: &Page) -> Classes {
         let state = &page.tools.lesson;
-        let tables = [Part::Keys, Part::Log].map(|part| state.shows(part));
+        let tables = [Part::Keys, Part::Log, Part::Futures];
+        let tables = tables.into_iter().filter(|part| state.shows(*part)).count();
+        // Whoever watches a future needs the ring.
+        let has_futures = state.names(Part::Futures) && !state.is_exploring(&page.run);
         classes!(
             "lesson",
             state.kind(),
@@ -39,8 +42,9 @@ impl Kind for Lesson {
                 3 => Some("few"),
                 _ => None,
             },
-            tables.contains(&true).then_some("with-table"),
-            (tables == [true; 2]).then_some("with-tables"),
+            (tables > 0).then_some("with-table"),
+            (tables > 1).then_some("with-tables"),
+            has_futures.then_some("with-futures"),
             page.layout.is_open(ViewId::Cut).then_some("with-cut"),
         )
     }
@@ -83,7 +87,8 @@ impl Kind for Lesson {
                             if state.guide().is_some() { {stage::picture(&page.tools.stage, run)} }
                         </div>
                         {page.lesson_table(Part::Keys, || lesson::stored(state, run))}
-                        {page.lesson_table(Part::Log, || lesson_log(run))}
+                        {page.lesson_table(Part::Log, || lesson_log(state, run))}
+                        {page.lesson_table(Part::Futures, || inspector::why::futures(&page.tools.inspector.why, &run.side_frame.names))}
                     </div>
                     <div class="lesson-tools" data-used={tools.is_some().to_string()}>{marks_button()}{tools.unwrap_or_default()}</div>
                     <div class="lesson-say" data-plays={plays.to_string()}>
@@ -177,7 +182,9 @@ impl Page {
 }
 
 /// The logs, with a legend below them.
-fn lesson_log(run: &Run) -> Html {
+fn lesson_log(state: &lesson::State, run: &Run) -> Html {
+    // No sign is there before the lesson has told what it means.
+    let tells_certain = state.has_named(Part::Futures);
     let states = [
         ("committed", key!("log.committed")),
         ("stored", key!("log.stored")),
@@ -189,8 +196,11 @@ fn lesson_log(run: &Run) -> Html {
     });
     html! {
         <>
-            {log::view(run, true, true)}
-            <p class="log-legend" aria-hidden="true">{for legend}</p>
+            {log::view(run, true, log::Look::Taught { tells_certain })}
+            <p class="log-legend" aria-hidden="true">
+                {for legend}
+                if tells_certain { <span><b class="certain">{run.side_frame.certain.to_string()}</b>{say!("log.certain")}</span> }
+            </p>
         </>
     }
 }

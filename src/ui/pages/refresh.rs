@@ -1,6 +1,7 @@
 //! Refreshes what the page shows of the run.
 
 use super::Page;
+use crate::lessons::Part;
 use crate::ui::run::{Highlights, ViewId};
 
 impl Page {
@@ -66,6 +67,9 @@ impl Page {
 
     pub(super) fn refresh_tools(&mut self) {
         self.tools.refresh(&self.run);
+        if self.tools.lesson.shows(Part::Futures) {
+            self.tools.inspector.why.refresh_futures(&self.run);
+        }
         match self.run.incident {
             // A lesson is about its own run.
             Some(_) => self.run.highlights.refresh(Highlights::default()),

@@ -27,6 +27,11 @@ impl Kind for Workbench {
             layout.sidebar_open.then_some("with-left"),
             has_scenario.then_some("with-scenario"),
             (layout.sheet == Some(Area::Inspector)).then_some("with-member"),
+            page.tools
+                .timeline
+                .picture
+                .has_marks
+                .then_some("under-load"),
             (layout.dock == ViewId::Console).then_some("with-console"),
         )
     }
@@ -41,7 +46,7 @@ impl Kind for Workbench {
                     <div class="stagecol">
                         {page.stages()}
                         {sentence::view(run, &page.said)}
-                        {log::view(run, layout.sheet == Some(Area::Log), false)}
+                        {log::view(run, layout.sheet == Some(Area::Log), log::Look::Usual)}
                         {page.turns.show(Slot::Write, || page.dock())}
                     </div>
                     {page.turns.show(Slot::Inspector, || page.inspector())}

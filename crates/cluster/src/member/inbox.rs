@@ -26,6 +26,13 @@ pub(super) enum Item {
 }
 
 impl Inbox {
+    pub(super) fn packets(&self) -> impl Iterator<Item = &SharedPacket> {
+        self.items.iter().filter_map(|item| match item {
+            Item::Message(_, flight) => Some(&flight.payload),
+            Item::Receipt(_) | Item::Alarm(_) => None,
+        })
+    }
+
     /// The facts about the messages that are lost with the process.
     pub(super) fn lost(self) -> impl Iterator<Item = Fact> {
         let items = self.items.into_iter();

@@ -1,8 +1,8 @@
-//! Whether anybody can write.
+//! Whether anybody can write, and whether a write is still on its way.
 
 use super::World;
 use crate::address::Address;
-use crate::client::ClientId;
+use crate::client::{ClientId, OperationId};
 use crate::member::Member;
 use quorum_raft::electorate::majority;
 use quorum_raft::{Node, NodeId, Role};
@@ -19,6 +19,15 @@ impl World {
     pub fn takes_writes(&self) -> bool {
         self.members()
             .any(|member| self.leads_on(member) && self.counts(member))
+    }
+
+    /// Returns whether a write can still reach the log of a leader: a message carries it there, or a member holds it. A member
+    /// proposes a write only once, so otherwise it is in a log already, or never will be.
+    pub fn is_under_way(&self, write: OperationId) -> bool {
+        let mut servers = self.members().filter_map(Member::server);
+        self.flights()
+            .any(|(_, flight)| flight.payload.asks_for(write))
+            || servers.any(|server| server.holds(write))
     }
 
     fn leads_on(&self, leader: &Member) -> bool {

@@ -12,12 +12,13 @@ use std::ops::Range;
 /// How many things can have a halo at the same time.
 pub const MAX_MARKS: usize = 3;
 
-const PARTS: [(&str, Part); 5] = [
+const PARTS: [(&str, Part); 6] = [
     ("write", Part::Write),
     ("log", Part::Log),
     ("keys", Part::Keys),
     ("timeline", Part::Timeline),
     ("console", Part::Console),
+    ("futures", Part::Futures),
 ];
 
 type Rule = fn(&mut Words<'_>) -> Result<Mark, ScriptError>;

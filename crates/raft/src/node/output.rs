@@ -278,6 +278,11 @@ impl Node {
         !self.options.async_storage_writes && self.log.last_in_flight().is_some()
     }
 
+    /// The messages that the next [`Node::ready`] will bring, unless the node still waits for its disk then.
+    pub fn unsent(&self) -> &[Envelope] {
+        &self.out.messages
+    }
+
     #[inline(never)]
     fn next_write(&mut self, ready: &mut Ready) {
         let hard_state = self.hard_state();

@@ -21,6 +21,7 @@ use certain::CertainEntries;
 use quorum_cluster::{Address, Fact, OperationId, TraceEvent, World};
 use quorum_raft::{Event, Index, NodeId, Role, Term};
 use quorum_sim::SimTime;
+use std::ops::RangeInclusive;
 use std::sync::OnceLock;
 use waits::GatheredWaits;
 
@@ -125,7 +126,7 @@ pub struct Chronicle {
     /// Whether nobody can write, or a disk stands still: then everything that is stored or applied may change that.
     is_strained: bool,
     /// The entries that a leader has put into its log in this step.
-    appended: Option<(NodeId, Index, Index)>,
+    appended: Vec<(NodeId, RangeInclusive<Index>)>,
     /// The highest index that was committed in this step.
     committed: Option<Index>,
     /// Whether a member received a message from a leader in this step. Followers learn of commits
@@ -152,6 +153,7 @@ impl Chronicle {
             marks,
             cuts,
             absences,
+            vacancies: outages.clone().into(),
             outages,
             ..Chronicle::default()
         }
@@ -204,7 +206,7 @@ impl Chronicle {
                 Event::Committed { index } => {
                     self.committed = self.committed.max(Some(*index));
                 }
-                Event::Appended { first, last } => self.appended = Some((*member, *first, *last)),
+                Event::Appended { first, last } => self.appended.push((*member, *first..=*last)),
                 Event::ConfChanged { .. } => self.look = true,
                 Event::TransferStarted { .. } | Event::TransferAborted { .. } => {
                     self.look_for_outage = true;
@@ -235,8 +237,8 @@ impl Chronicle {
         if let Some(index) = self.committed.take().filter(|_| !told) {
             self.mark(at, Happening::Committed(index));
         }
-        if let Some((leader, first, last)) = self.appended.take() {
-            self.note_entries(leader, first, last, world);
+        while let Some((leader, new)) = self.appended.pop() {
+            self.note_entries(at, leader, new, world);
         }
         if let Some(certain) = now.certain {
             self.certain.add(at, certain, world);
@@ -351,7 +353,7 @@ impl Chronicle {
             outages: until(&self.outages, |outage| before(&outage.from)),
             waits: GatheredWaits::of(&requests),
             requests,
-            certain: self.certain.until(step),
+            certain: self.certain.until(then.position()),
             cut_links: cut_links(world),
             changes: self.changes + 1,
             look_for_outage: true,

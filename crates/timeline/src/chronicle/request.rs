@@ -6,6 +6,7 @@ use crate::position::Position;
 use quorum_cluster::{Call, ClientError, OperationId, Outcome, World};
 use quorum_raft::{Index, NodeId, Term};
 use quorum_sim::SimTime;
+use std::ops::RangeInclusive;
 
 /// A request of a client.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -15,8 +16,8 @@ pub struct Request {
     pub returned: Option<SimTime>,
     pub kind: RequestKind,
     pub end: RequestEnd,
-    /// The entry of a write, since a leader has put it into its log, and the step in which it did.
-    entry: Option<(Index, Term, u64)>,
+    /// The entry of a write, since a leader has put it into its log, and when it did.
+    entry: Option<(Index, Term, Position)>,
 }
 
 /// What a request is for.
@@ -80,7 +81,7 @@ impl Chronicle {
         &self.requests
     }
 
-    fn request(&self, id: OperationId) -> Option<&Request> {
+    pub fn request(&self, id: OperationId) -> Option<&Request> {
         self.requests.get(place_of(id))
     }
 
@@ -101,9 +102,15 @@ impl Chronicle {
         Some(OperationId(place as u64 + 1))
     }
 
-    /// What becomes of an entry, as far as the branch goes.
-    pub fn fate(&self, index: Index, term: Term) -> Fate {
-        self.certain.fate(index, term)
+    /// What has become of an entry until `now`. A leader put it into its log at `made`.
+    pub fn fate(&self, entry: (Index, Term), made: Position, now: Position) -> Fate {
+        self.certain.fate(entry, made, now)
+    }
+
+    /// The same of a write; `None` if no leader has put it into its log until `now`.
+    pub fn fate_of(&self, write: OperationId, now: Position) -> Option<Fate> {
+        let (index, term, made) = self.request(write)?.entry?;
+        (made <= now).then(|| self.fate((index, term), made, now))
     }
 
     /// The last entry that was certain at a position.
@@ -130,17 +137,17 @@ impl Chronicle {
     /// Notes which writes a leader has put into its log.
     pub(super) fn note_entries(
         &mut self,
+        at: Position,
         leader: NodeId,
-        first: Index,
-        last: Index,
+        new: RangeInclusive<Index>,
         world: &World,
     ) {
         let server = world.member(leader).and_then(|member| member.server());
-        let entries = server.map(|server| server.node().entries(first..=last));
+        let entries = server.map(|server| server.node().entries(new));
         for entry in entries.into_iter().flatten() {
             let write = OperationId::of(&entry.payload);
             if let Some(request) = write.and_then(|id| self.requests.get_mut(place_of(id))) {
-                request.entry = Some((entry.index, entry.term, world.steps()));
+                request.entry = Some((entry.index, entry.term, at));
             }
         }
     }
@@ -150,7 +157,7 @@ impl Chronicle {
         let known = self.requests.iter().zip(then.iter());
         let known = known.map(|(request, operation)| {
             let mut request = *request;
-            request.entry = request.entry.filter(|(.., noted)| *noted <= step);
+            request.entry = request.entry.filter(|(.., made)| made.step <= step);
             if operation.returned.is_none() {
                 (request.returned, request.end) = (None, RequestEnd::Waiting);
             }

@@ -104,21 +104,15 @@ impl Session {
     }
 
     /// Calls `see` with the world at a position of the current branch, and after each step from
-    /// there to another, but not more than `budget` steps. Does not move the playhead.
-    pub fn look_through(
-        &self,
-        from: Position,
-        to: Position,
-        budget: u64,
-        see: &mut dyn FnMut(&World),
-    ) {
+    /// there to another. Does not move the playhead.
+    pub fn look_through(&self, from: Position, to: Position, see: &mut dyn FnMut(&World)) {
         let (history, start) = (self.history(), SeekTarget::Step(from.step));
         let (mut state, _) = history.begin(history.segment_at(start));
         history.replay(&mut state, start, u64::MAX, &mut |_| (), &mut |_| ());
         see(&state.world);
         let seen = &mut |state: &RunState| see(&state.world);
         let end = SeekTarget::Step(to.step);
-        history.replay(&mut state, end, budget, &mut |_| (), seen);
+        history.replay(&mut state, end, u64::MAX, &mut |_| (), seen);
     }
 
     /// The number of steps from the end of the branch to the next one with this landmark, if it is

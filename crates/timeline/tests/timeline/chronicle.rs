@@ -23,10 +23,7 @@ fn outline(session: &Session) -> impl PartialEq + std::fmt::Debug {
 fn fates(session: &Session) -> Vec<Option<Fate>> {
     let chronicle = session.chronicle();
     let writes = 1..=chronicle.requests().len() as u64;
-    let fate = |id| {
-        let (index, term) = chronicle.entry_of(OperationId(id))?;
-        Some(chronicle.fate(index, term))
-    };
+    let fate = |id| chronicle.fate_of(OperationId(id), session.end());
     writes.map(fate).collect()
 }
 

@@ -2,15 +2,13 @@
 //! never return. All who are left have to vote, so only the newest log can win: the entry stays if that one has it. So no
 //! future has to be played: it is enough to compare the ends of the logs on the disks.
 
-use quorum_cluster::{Action, World};
+use quorum_cluster::{Action, Member, World};
 use quorum_raft::electorate::majority;
 use quorum_raft::{Index, NodeId, Term};
 use quorum_timeline::{Position, Session};
 
 /// The most futures that are shown each in a row of its own: those of five members.
-const ROWS: usize = 10;
-/// How many steps are looked through. A write that is open for longer shows how it stands now.
-const STEPS: u64 = 5_000;
+const ROWS: u64 = 10;
 
 /// What a disk has at some moment.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -42,61 +40,71 @@ pub struct Share {
     pub all: u64,
 }
 
-/// Looks at the disks from one position to another. Returns a row for each future, unless there are too many, and in how many
-/// futures the entry stays.
+/// What the disks say of an entry.
+#[derive(Debug, Default)]
+pub(super) struct Futures {
+    /// A row for each future; none if there are too many, or if the voters change meanwhile.
+    pub rows: Vec<Future>,
+    pub shares: Vec<Share>,
+    /// When it came to the disk of a member, oldest first.
+    pub stored: Vec<(NodeId, Position)>,
+}
+
+/// Looks at the disks from one position to another. Times count from that of the first one.
 pub(super) fn futures(
     session: &Session,
     entry: (Index, Term),
     [from, to]: [Position; 2],
-) -> (Vec<Future>, Vec<Share>) {
-    let mut history: History = Vec::new();
-    let mut voters = Vec::new();
-    let mut see = |world: &World| {
-        voters = world.conf().voters;
-        let disks = world
-            .members()
-            .map(|member| disk(world, member.id(), entry));
-        let disks: Vec<Disk> = disks.collect();
-        if history.last().is_none_or(|(_, before)| *before != disks) {
-            history.push((world.now().since(from.time), disks));
+) -> Futures {
+    let (mut futures, mut history) = (Futures::default(), History::new());
+    let mut all_voters: Vec<Vec<NodeId>> = Vec::new();
+    session.look_through(from, to, &mut |world: &World| {
+        let disks: Vec<Disk> = world.members().map(|member| disk(member, entry)).collect();
+        let (voters, time) = (world.conf().voters, world.now());
+        let before = history.last().map_or(&[][..], |(_, before)| before);
+        if before == disks && all_voters.last() == Some(&voters) {
+            return;
         }
-    };
-    session.look_through(from, to, STEPS, &mut see);
-    see(session.world());
-    let shares = history
-        .iter()
-        .map(|(from_us, disks)| share(disks, &voters, *from_us));
-    let mut shares: Vec<Share> = shares.collect();
-    shares.dedup_by_key(|share| (share.kept, share.all));
-    let all = shares.last().map_or(0, |share| share.all);
-    if all > ROWS as u64 {
-        return (Vec::new(), shares);
-    }
-    let groups = groups(&voters, majority(voters.len()));
-    let mut rows: Vec<Future> = groups
-        .iter()
-        .map(|group| row(group, &voters, &history))
-        .collect();
-    rows.sort_by_key(|row| {
-        let since = row.kept.last().map_or(u64::MAX, |(from, _)| *from);
-        (since, row.without.clone())
+        let had_it = |id: NodeId| before.iter().any(|it| it.member == id && it.has_it);
+        let new = disks.iter().filter(|it| it.has_it && !had_it(it.member));
+        let step = world.steps();
+        futures
+            .stored
+            .extend(new.map(|it| (it.member, Position { step, time })));
+        futures
+            .shares
+            .push(share(&disks, &voters, time.since(from.time)));
+        history.push((time.since(from.time), disks));
+        all_voters.push(voters);
+        all_voters.dedup();
     });
-    (rows, shares)
+    futures.shares.dedup_by_key(|share| (share.kept, share.all));
+    let is_few = futures.shares.iter().all(|share| share.all <= ROWS);
+    if let ([voters], true) = (&all_voters[..], is_few) {
+        let groups = groups(voters, majority(voters.len()));
+        futures.rows = groups
+            .iter()
+            .map(|group| row(group, voters, &history))
+            .collect();
+        futures.rows.sort_by_key(|row| {
+            let since = row.kept.last().map_or(u64::MAX, |(from, _)| *from);
+            (since, row.without.clone())
+        });
+    }
+    futures
 }
 
-fn disk(world: &World, id: NodeId, (index, term): (Index, Term)) -> Disk {
-    let stored = world.member(id).map(|member| member.stored());
-    let last = stored.map(|stored| match stored.entries.last() {
+fn disk(member: &Member, (index, term): (Index, Term)) -> Disk {
+    let stored = member.stored();
+    let last = match stored.entries.last() {
         Some(entry) => (entry.term, entry.index),
         None => (stored.snapshot.term, stored.snapshot.index),
-    });
-    let has_it = stored.is_some_and(|stored| match stored.entry(index) {
-        Some(entry) => entry.term == term,
-        None => index <= stored.snapshot.index,
-    });
+    };
+    // No snapshot has it yet, since only what is certain comes into one.
+    let has_it = stored.entry(index).is_some_and(|entry| entry.term == term);
     Disk {
-        member: id,
-        last: last.unwrap_or_default(),
+        member: member.id(),
+        last,
         has_it,
     }
 }
@@ -179,6 +187,14 @@ pub fn actions(world: &World, without: &[NodeId]) -> Vec<Action> {
     for member in members().filter(|id| voters.contains(id) && !without.contains(id)) {
         actions.push(Action::Resume { member });
         actions.push(Action::ResumeDisk { member });
+        // With slow disks the rest may never elect a leader, which is another question.
+        let disk = world.options().disk;
+        if world
+            .member(member)
+            .is_some_and(|it| it.settings().disk != disk)
+        {
+            actions.push(Action::SetDisk { member, disk });
+        }
         actions.push(Action::Restart { member });
     }
     actions

@@ -13,7 +13,7 @@ use crate::member_names::Names;
 use crate::wording::labels::{call_line, client_name};
 use crate::wording::names::{duration, seconds};
 use crate::wording::phrase::{phrase, word};
-use quorum_cluster::{Operation, Outcome};
+use quorum_cluster::{Operation, OperationId, Outcome};
 use quorum_raft::{Index, NodeId, Term};
 use quorum_sim::SimTime;
 use quorum_timeline::{Fate, Position, Session};
@@ -31,7 +31,7 @@ pub struct Certainty {
     pub answer: String,
     /// Who learned of it, and when.
     pub remark: String,
-    /// A row for each future; none if there are too many.
+    /// A row for each future; none if there are too many, or if the voters change meanwhile.
     pub futures: Vec<Future>,
     /// In how many futures the entry stays, oldest first.
     pub shares: Vec<Share>,
@@ -96,10 +96,21 @@ impl Axis {
     }
 }
 
+/// The entry of the latest write that a leader has put into its log until the playhead.
+pub fn latest_write(session: &Session) -> Option<(Index, Term)> {
+    let chronicle = session.chronicle();
+    let mut writes = (1..=session.operations().len() as u64)
+        .rev()
+        .map(OperationId);
+    let is_logged = |id: &OperationId| chronicle.fate_of(*id, session.position()).is_some();
+    chronicle.entry_of(writes.find(is_logged)?)
+}
+
 /// `None` if the run no longer tells when the entry was made, or if there is none.
 pub fn certainty(session: &Session, index: Index, term: Term) -> Option<Certainty> {
     let (mut life, now) = (life(session, index, term), session.position());
-    let (leader, proposed) = life.proposed?;
+    // Of an entry in a snapshot nobody knows the term.
+    let (leader, proposed) = life.proposed.filter(|_| term > Term(0))?;
     let write = life
         .operation
         .or_else(|| session.chronicle().write_of(index, term));
@@ -108,10 +119,7 @@ pub fn certainty(session: &Session, index: Index, term: Term) -> Option<Certaint
         life.command = call_line(&request.call);
     }
     let begin = request.map_or(proposed.time, |request| request.called);
-    let fate = match session.chronicle().fate(index, term) {
-        Fate::Certain(at) | Fate::Gone(at) if at > now => Fate::Open,
-        fate => fate,
-    };
+    let fate = life.fate(session);
     let answered = request.and_then(|request| match request.returned.as_ref()? {
         (at, Outcome::Answered(_)) => Some(*at),
         _ => None,
@@ -149,8 +157,9 @@ pub fn certainty(session: &Session, index: Index, term: Term) -> Option<Certaint
         time: begin,
         ..proposed
     };
-    let (futures, shares) = futures::futures(session, (index, term), [from, end]);
-    let (verdict, answer) = verdict(fate, begin, shares.last());
+    let futures = futures::futures(session, (index, term), [from, end]);
+    let share = futures.shares.last().copied().unwrap_or_default();
+    let (verdict, answer) = verdict(fate, begin, share);
     let is_over = match fate {
         Fate::Open => false,
         Fate::Gone(_) => true,
@@ -162,13 +171,13 @@ pub fn certainty(session: &Session, index: Index, term: Term) -> Option<Certaint
     Some(Certainty {
         is_over,
         about: about(session, &life, request, &names, leader),
-        remark: remark(&marks, verdict),
-        told: told(&life, fate, (request, answered), begin),
+        remark: remark(&marks, verdict, share),
+        told: told(&life, fate, &futures.stored, (request, answered), begin),
         command: life.command,
         verdict,
         answer,
-        futures,
-        shares,
+        futures: futures.rows,
+        shares: futures.shares,
         marks,
         axis: Axis {
             begin,
@@ -204,8 +213,7 @@ fn about(
     }
 }
 
-fn verdict(fate: Fate, begin: SimTime, share: Option<&Share>) -> (Verdict, String) {
-    let share = share.copied().unwrap_or_default();
+fn verdict(fate: Fate, begin: SimTime, share: Share) -> (Verdict, String) {
     match fate {
         Fate::Certain(at) => {
             let after = duration(at.time.since(begin));
@@ -223,7 +231,7 @@ fn verdict(fate: Fate, begin: SimTime, share: Option<&Share>) -> (Verdict, Strin
 }
 
 /// Who learned of it, and how much later: `infra1 knew it 10 ms later, client B 15 ms later.`
-fn remark(marks: &[Mark], verdict: Verdict) -> String {
+fn remark(marks: &[Mark], verdict: Verdict, share: Share) -> String {
     let certain = marks.iter().find(|mark| mark.is_certain);
     let since = certain.map_or(u64::MAX, |mark| mark.at_us);
     // Only without a rule of Raft somebody relies on a write that can still be lost.
@@ -239,6 +247,10 @@ fn remark(marks: &[Mark], verdict: Verdict) -> String {
     let after = |mark: &Mark| duration(mark.at_us - since);
     match (verdict, later.next(), later.next()) {
         (Verdict::Gone, ..) => say!("certain.never").to_owned(),
+        (Verdict::Open, ..) if share.kept == 0 => say!("certain.would-be-lost").to_owned(),
+        (Verdict::Open, ..) if share.kept == share.all => {
+            say!("certain.may-be-replaced").to_owned()
+        }
         (Verdict::Open, ..) => say!("certain.may-be-lost").to_owned(),
         (_, None, _) => say!("certain.unheard").to_owned(),
         (_, Some(one), None) => tell!("certain.knew", who = one.name, time = after(one)),
@@ -256,6 +268,7 @@ fn remark(marks: &[Mark], verdict: Verdict) -> String {
 fn told(
     life: &Life,
     fate: Fate,
+    stored: &[(NodeId, Position)],
     (request, answered): (Option<&Operation>, Option<SimTime>),
     begin: SimTime,
 ) -> Vec<Told> {
@@ -270,29 +283,21 @@ fn told(
     } else if let Some((leader, at)) = life.proposed {
         told.push((at.time, phrase(key!("certain.writes"), &member(leader))));
     }
-    let decided = match fate {
-        Fate::Certain(at) | Fate::Gone(at) => Some(at),
-        Fate::Open => None,
-    };
-    for copy in &life.copies {
-        let stored = copy.stored;
-        if let Some(at) = stored.filter(|at| decided.is_none_or(|decided| *at <= decided)) {
-            let key = match fate == Fate::Certain(at) {
-                true => key!("certain.stores-last"),
-                false => key!("certain.stores"),
-            };
-            told.push((at.time, phrase(key, &member(copy.member))));
-        }
+    for (id, at) in stored {
+        let key = match fate == Fate::Certain(*at) {
+            true => key!("certain.stores-last"),
+            false => key!("certain.stores"),
+        };
+        told.push((at.time, phrase(key, &member(*id))));
     }
-    let is_own = |at: Position| life.copies.iter().any(|copy| copy.stored == Some(at));
+    let is_own = |at: Position| stored.iter().any(|(_, stored)| *stored == at);
     if let Fate::Certain(at) = fate
         && !is_own(at)
     {
         told.push((at.time, phrase(key!("certain.with-later"), &[])));
     }
     if let Fate::Gone(at) = fate {
-        let index = [("index", word(life.index))];
-        told.push((at.time, phrase(key!("certain.replaced"), &index)));
+        told.push((at.time, phrase(key!("certain.replaced"), &[])));
     }
     if let Some((leader, at)) = life.committed {
         told.push((at.time, phrase(key!("certain.commits"), &member(leader))));

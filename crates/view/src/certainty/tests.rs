@@ -3,6 +3,7 @@ use crate::trial::{ask, three};
 use quorum_cluster::{Action, OperationId, World, WorldOptions};
 use quorum_kv::Request;
 use quorum_script::{Runner, SCENARIOS, Script};
+use quorum_sim::DiskOptions;
 
 /// Five members with a leader, and a write that has just been sent to it.
 fn written(options: WorldOptions) -> Session {
@@ -146,4 +147,40 @@ fn an_entry_of_an_older_term_is_certain_with_a_later_one() {
     let told: Vec<String> = told.collect();
     let later = "a later entry is on enough disks: certain";
     assert!(told.iter().any(|it| it == later), "{told:?}");
+}
+
+#[test]
+fn what_happens_later_does_not_change_the_line() {
+    let mut session = written(WorldOptions::with_members(3));
+    session.advance(100_000);
+    let then = latest(&session);
+    for member in [1, 2].map(NodeId) {
+        session.act(Action::Crash { member }).unwrap();
+        session.act(Action::WipeDisk { member }).unwrap();
+    }
+    session.advance(100_000);
+    let later = latest(&session);
+    assert_eq!(
+        (later.futures, later.shares, later.told),
+        (then.futures, then.shares, then.told)
+    );
+}
+
+#[test]
+fn a_future_is_played_with_usual_disks() {
+    let mut session = written(WorldOptions::with_members(3));
+    let usual = session.options().disk;
+    let (member, disk) = (
+        NodeId(1),
+        DiskOptions {
+            sync_us: 5_000_000,
+            ..usual
+        },
+    );
+    session.act(Action::SetDisk { member, disk }).unwrap();
+    for action in actions(session.world(), &[NodeId(3)]) {
+        let _ = session.act(action);
+    }
+    session.advance(2_000_000);
+    assert!(session.world().takes_writes());
 }

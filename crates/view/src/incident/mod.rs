@@ -21,14 +21,12 @@ pub use script::{replay, script, simulate};
 pub use sequence::sequence;
 
 use crate::member_names::Names;
-use crate::timeline::{TimelineView, Window, outline, vacancy_words};
-use crate::wording::names::duration;
+use crate::timeline::{TimelineView, Window, leaderless_names, picture};
 use quorum_incident::stamp::{Moment, SECOND};
 use quorum_incident::{Change, Incident, Standing, What};
 use quorum_raft::{NodeId, Term};
 use quorum_sim::SimTime;
 use quorum_timeline::{Absence, Chronicle, Cut, Happening, Lane, Mark, Outage, Position, Stretch};
-use quorum_words::say;
 
 /// An incident, prepared for drawing.
 #[derive(Debug, Default)]
@@ -93,7 +91,7 @@ impl DrawnIncident {
 
     /// The timeline of this window, `width` pixels wide.
     pub fn timeline(&self, window: Window, width: u32) -> TimelineView {
-        let mut view = outline(
+        let mut view = picture(
             &self.chronicle,
             window,
             width,
@@ -196,18 +194,6 @@ impl DrawnIncident {
         let mut outages: Vec<Outage> = outages.collect();
         outages.sort_by_key(|outage| outage.from);
         outages
-    }
-}
-
-/// What a time without a leader is called: `no leader for 1.6 s`, then `1.6 s`. If no line tells of the next leader, it is
-/// not known how long it took.
-fn leaderless_names(outage: &Outage) -> Vec<String> {
-    match outage.to {
-        Some(to) => {
-            let lasted = to.time.since(outage.from.time);
-            vec![vacancy_words(lasted), duration(lasted)]
-        }
-        None => vec![say!("time.vacant").to_owned()],
     }
 }
 

@@ -1,11 +1,11 @@
 //! An incident as a scene.
 
-use super::{DrawnIncident, Pace, axis, frame, leaderless_names, position, sequence};
+use super::{DrawnIncident, Pace, axis, frame, position, sequence};
 use crate::frame::Frame;
 use crate::member_names::Names;
 use crate::scene::Scene;
 use crate::sequence::{Picture, View, Wanted};
-use crate::timeline::{TimelineView, Window};
+use crate::timeline::{TimelineView, Window, leaderless_names};
 use quorum_incident::stamp::Moment;
 use quorum_sim::SimTime;
 use quorum_timeline::{Chronicle, Happening, Landmark, Outage, Position};

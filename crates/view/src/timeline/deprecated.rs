@@ -1,6 +1,10 @@
-//! Released functions that are methods of [`Names`](crate::Names) now.
+//! Released names, for programs that use them.
 
-use super::{TimelineView, Told, outage_names, words_at, words_under};
+use super::outages::bands;
+use super::{
+    OutageView, TimelineView, Told, Window, leaderless_names, outage_names, picture, words_at,
+    words_under,
+};
 use crate::member_names::Names;
 use crate::wording::names::{known, named};
 use quorum_sim::SimTime;
@@ -9,6 +13,27 @@ use quorum_timeline::{Chronicle, Comparison, Happening, Session};
 named! {
     happening_words(what: Happening) -> String
     comparison_words(comparison: &Comparison, first: &str, second: &str, at: SimTime) -> Vec<String>
+}
+
+/// A time without a leader.
+#[deprecated(note = "use `OutageView`")]
+pub type VacancyView = OutageView;
+
+/// The part of an outline that lies in the window. How far the run goes is not known here, so it goes to the end of the window.
+#[deprecated(note = "now `view::Scene::timeline`")]
+pub fn outline(chronicle: &Chronicle, window: Window, width: u32) -> TimelineView {
+    let end = window.to();
+    picture(chronicle, window, width, end, &|it| outage_names(it, end))
+}
+
+/// A picture with nothing but the times without a leader.
+#[expect(deprecated, reason = "programs still read the released field")]
+pub(super) fn with_vacancies(chronicle: &Chronicle, window: Window, width: u32) -> TimelineView {
+    let all = chronicle.vacancies();
+    TimelineView {
+        vacancies: bands(all, window, width, window.to(), &leaderless_names),
+        ..TimelineView::default()
+    }
 }
 
 /// Now [`Scene::under_words`](crate::Scene::under_words).

@@ -10,8 +10,10 @@ mod window;
 mod wording;
 
 #[expect(deprecated, reason = "released names, for programs that use them")]
-pub use deprecated::{comparison_words, happening_words, playhead_words, under_words};
-pub(crate) use outages::{OutageNames, outage_names};
+pub use deprecated::{
+    VacancyView, comparison_words, happening_words, outline, playhead_words, under_words,
+};
+pub(crate) use outages::{OutageNames, leaderless_names, outage_names};
 pub use outages::{OutageView, outage_summary};
 pub use requests::{RequestMark, grows};
 pub(crate) use requests::{longest_wait, request_words};
@@ -52,6 +54,11 @@ pub struct TimelineView {
     pub cuts: Vec<(u32, u32)>,
     /// Where nobody could write.
     pub outages: Vec<OutageView>,
+    /// Where nobody led.
+    #[deprecated(
+        note = "use `outages`: with a leader, too, there are times in which nobody can write"
+    )]
+    pub vacancies: Vec<OutageView>,
     /// Whether the run has so many requests that their marks tell something.
     pub has_marks: bool,
     /// The requests of clients.
@@ -138,12 +145,12 @@ pub fn timeline(session: &Session, window: Window, width: u32) -> TimelineView {
     let names = |outage: &Outage| outage_names(outage, end);
     TimelineView {
         branches: branches(session, window, width),
-        ..outline(session.chronicle(), window, width, end, &names)
+        ..picture(session.chronicle(), window, width, end, &names)
     }
 }
 
 /// The same of an outline, whoever has written it. `end`: how far it goes. `names`: what an outage is called.
-pub(crate) fn outline(
+pub(crate) fn picture(
     chronicle: &Chronicle,
     window: Window,
     width: u32,
@@ -174,13 +181,12 @@ pub(crate) fn outline(
         cuts: cuts
             .map(|cut| (place(cut.from.time), until(cut.to)))
             .fold(Vec::new(), join),
-        outages: outages::outages(chronicle, window, width, end, names),
+        outages: outages::bands(chronicle.outages(), window, width, end, names),
         has_marks: requests::are_many(chronicle),
         requests: requests::requests(chronicle, window, width, end),
-        concluded: Vec::new(),
         axis: axis(window, width),
-        branches: Vec::new(),
         lanes,
+        ..deprecated::with_vacancies(chronicle, window, width)
     }
 }
 

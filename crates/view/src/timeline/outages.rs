@@ -1,6 +1,6 @@
 //! The times in which nobody could write, as bands.
 
-use super::Window;
+use super::{Window, vacancy_words};
 use crate::wording::names::duration;
 use quorum_sim::SimTime;
 use quorum_timeline::{Chronicle, Outage};
@@ -9,7 +9,7 @@ use quorum_words::{say, tell};
 /// The width of a letter in a band, in pixels.
 const LETTER: u32 = 6;
 
-/// Bands are at least this wide, and this far apart, in pixels.
+/// Bands are at least this wide, in pixels.
 const LEAST: u32 = 2;
 
 /// A time in which nobody could write.
@@ -27,14 +27,13 @@ pub struct OutageView {
 pub(crate) type OutageNames<'a> = &'a dyn Fn(&Outage) -> Vec<String>;
 
 /// The bands in the window. `end`: how far the run goes.
-pub(super) fn outages(
-    chronicle: &Chronicle,
+pub(super) fn bands(
+    all: &[Outage],
     window: Window,
     width: u32,
     end: SimTime,
     names: OutageNames,
 ) -> Vec<OutageView> {
-    let all = chronicle.outages();
     let first = all.partition_point(|it| it.to.is_some_and(|to| to.time < window.from));
     let seen = all[first..].iter();
     let mut views: Vec<OutageView> = Vec::new();
@@ -44,13 +43,18 @@ pub(super) fn outages(
             place(outage.from.time),
             outage.to.map_or(width, |to| place(to.time)),
         );
-        // If many are narrow, not all are drawn.
-        let is_apart = views.last().is_none_or(|last| from >= last.to + LEAST);
-        if is_apart && to >= from + LEAST {
-            let room = to.min(place(end)).saturating_sub(from);
-            let fits = |name: &String| name.chars().count() as u32 * LETTER + 8 <= room;
-            let label = names(outage).into_iter().find(fits).unwrap_or_default();
-            views.push(OutageView { from, to, label });
+        // However short it was, it is seen. Of many narrow ones, each widens the band that it touches.
+        let is_narrow = to < from + LEAST;
+        let to = to.max(from + LEAST);
+        match views.last_mut() {
+            _ if outage.to.is_some_and(|to| to.time == outage.from.time) => {}
+            Some(last) if is_narrow && from <= last.to => last.to = last.to.max(to),
+            _ => {
+                let room = to.min(place(end)).saturating_sub(from);
+                let fits = |name: &String| name.chars().count() as u32 * LETTER + 8 <= room;
+                let label = names(outage).into_iter().find(fits).unwrap_or_default();
+                views.push(OutageView { from, to, label });
+            }
         }
     }
     views
@@ -65,6 +69,18 @@ pub(crate) fn outage_names(outage: &Outage, end: SimTime) -> Vec<String> {
             say!("time.starting").to_owned(),
         ],
         false => vec![tell!("time.outage", time = time), time],
+    }
+}
+
+/// What a time without a leader is called: `no leader for 1.6 s`, then `1.6 s`. If no line tells of the next leader, it is
+/// not known how long it took.
+pub(crate) fn leaderless_names(outage: &Outage) -> Vec<String> {
+    match outage.to {
+        Some(to) => {
+            let lasted = to.time.since(outage.from.time);
+            vec![vacancy_words(lasted), duration(lasted)]
+        }
+        None => vec![say!("time.vacant").to_owned()],
     }
 }
 

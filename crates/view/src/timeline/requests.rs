@@ -142,6 +142,22 @@ impl TimelineView {
             .map(|(_, mark)| mark)
     }
 
+    /// The mark of a request, even if another one is drawn in its place; `None` if it is out of sight.
+    pub fn mark_of(
+        &self,
+        chronicle: &Chronicle,
+        id: OperationId,
+        end: SimTime,
+    ) -> Option<RequestMark> {
+        let request = chronicle.request(id).filter(|_| self.has_marks)?;
+        let in_sight = (self.window.from..=self.window.to()).contains(&request.called);
+        in_sight.then_some(RequestMark {
+            x: self.window.place(request.called, self.width),
+            height: Height::of(request.took_us(end)),
+            sign: request.sign()?,
+        })
+    }
+
     /// The request that a mark stands for: of several, the first one.
     pub fn request_of(&self, chronicle: &Chronicle, mark: RequestMark) -> Option<OperationId> {
         let (window, width) = (self.window, self.width);
@@ -176,8 +192,7 @@ pub(crate) fn longest_wait(chronicle: &Chronicle, now: SimTime) -> Option<Operat
 /// A request, and how long it took or has waited at a moment: `client B: put name joe · 34 ms`.
 pub(crate) fn request_words(session: &Session, id: OperationId, now: SimTime) -> Option<String> {
     let operation = client::operation(session.whole_operations(), id)?;
-    let place = usize::try_from(id.0).ok()?.checked_sub(1)?;
-    let request = session.chronicle().requests().get(place)?;
+    let request = session.chronicle().request(id)?;
     let what = format!(
         "{}: {}",
         client_name(operation.client),
@@ -317,6 +332,7 @@ mod tests {
                 let request = chronicle.requests()[id.0 as usize - 1];
                 assert_eq!(view.window.place(request.called, WIDTH), mark.x);
                 assert_eq!(request.sign(), Some(mark.sign));
+                assert_eq!(view.mark_of(chronicle, id, session.now()), Some(*mark));
             }
             assert_eq!(view.request_near(500, 200, (4, 4)), None);
         }

@@ -411,3 +411,16 @@ fn the_axis_has_round_moments_far_enough_apart() {
     assert_eq!(view.axis[0].1, "1.234 s");
     assert_eq!(view.axis[1].1, "1.235 s");
 }
+
+#[test]
+fn a_short_outage_is_seen_in_a_long_run() {
+    let (mut session, member) = crate::trial::three();
+    session.advance(100_000_000);
+    let crashed = session.now();
+    session.act(Action::Crash { member }).unwrap();
+    session.advance(100_000_000);
+    let window = Window::whole(session.end().time);
+    let band = timeline(&session, window, 100).outages.pop().unwrap();
+    let from = window.place(crashed, 100);
+    assert_eq!((band.from, band.to), (from, from + 2));
+}

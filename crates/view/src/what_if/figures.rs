@@ -6,9 +6,7 @@ use crate::table::table;
 use crate::wording::names::duration;
 use quorum_cluster::{Operation, Outcome, Property};
 use quorum_sim::SimTime;
-use quorum_timeline::{
-    Chronicle, Fate, Happening, Position, Request, RequestEnd, RequestKind, Session,
-};
+use quorum_timeline::{Fate, Happening, Position, Request, RequestEnd, RequestKind, Session};
 use quorum_words::{Key, key, say};
 use serde::{Deserialize, Serialize};
 
@@ -16,12 +14,10 @@ table! {
     /// Something that is measured, in the order of the table. Requests are those that read or write: others may wait for
     /// as long as they like, such as watches.
     enum Figure, key: Key {
-        /// How long nobody could write, once somebody could; `None` if nobody ever could.
-        Outages: key!("what-if.outages");
+        /// How long nobody could write, with or without a leader, once somebody could; `None` if nobody ever could.
+        Leaderless: key!("what-if.outages");
         /// How many writes have no known result: they may have been carried out or not.
         Unknown: key!("what-if.unknown");
-        /// How many of these were carried out; `None` if there are none.
-        CarriedOut: key!("what-if.carried-out");
         /// How many requests have failed, and changed nothing.
         Failed: key!("what-if.failed");
         /// How many times a leader was elected.
@@ -34,8 +30,10 @@ table! {
         Slowest: key!("what-if.slowest");
         /// How many messages members sent to each other.
         Messages: key!("what-if.messages");
+        /// How many properties were violated. [`Found::broken`](super::Found::broken) says which, and when.
+        Violated: key!("what-if.violated");
         /// How long it took until somebody could write.
-        Start: key!("what-if.start");
+        Founding: key!("what-if.start");
     }
 }
 
@@ -46,15 +44,17 @@ impl Figure {
 
     /// Whether it is left out if it is zero.
     pub(super) fn is_rare(self) -> bool {
-        matches!(self, Figure::Failed | Figure::Unknown)
+        matches!(self, Figure::Failed | Figure::Unknown | Figure::Violated)
     }
 
     /// Writes a value with its unit.
     pub(super) fn write(self, value: u64) -> String {
         match self {
-            Figure::Outages | Figure::Median | Figure::Most | Figure::Slowest | Figure::Start => {
-                duration(value)
-            }
+            Figure::Leaderless
+            | Figure::Median
+            | Figure::Most
+            | Figure::Slowest
+            | Figure::Founding => duration(value),
             _ => value.to_string(),
         }
     }
@@ -72,6 +72,8 @@ pub struct Tally {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Figures {
     values: [Option<u64>; Figure::ALL.len()],
+    /// How many of the writes with an unknown outcome are certain.
+    pub executed: u64,
     /// The promises that it broke: the place of the property in the list of all, and the step and the time.
     broken: Vec<(usize, u64, u64)>,
 }
@@ -89,23 +91,25 @@ impl Figures {
         let outages = chronicle.outages();
         let start = outages.first().and_then(|start| start.to);
         let later = || outages.iter().skip(1).map(|outage| outage.lasted_us(now));
+        let broken = broken(session);
         let values = Figure::ALL.map(|figure| match figure {
-            Figure::Outages => start.map(|_| later().sum()),
+            Figure::Leaderless => start.map(|_| later().sum()),
             Figure::Unknown => Some(requests.unknown),
-            Figure::CarriedOut => (requests.unknown > 0).then_some(requests.carried_out),
             Figure::Failed => Some(requests.failed),
             Figure::Elections => Some(elections),
             Figure::Median => requests.waited(50),
             Figure::Most => requests.waited(99),
             Figure::Slowest => requests.waited(100),
             Figure::Messages => Some(tally.messages),
-            Figure::Start => start.map(|at| at.time.0),
+            Figure::Violated => Some(broken.len() as u64),
+            Figure::Founding => start.map(|at| at.time.0),
         });
         let place = |property| Property::ALL.iter().position(|it| *it == property);
-        let broken = broken(session).into_iter();
+        let broken = broken.into_iter();
         let broken = broken.filter_map(|it| Some((place(it.property)?, it.at.step, it.at.time.0)));
         Figures {
             values,
+            executed: requests.executed,
             broken: broken.collect(),
         }
     }
@@ -131,7 +135,7 @@ impl Figures {
 struct Requests {
     failed: u64,
     unknown: u64,
-    carried_out: u64,
+    executed: u64,
     /// How long each has waited, in microseconds, the shortest time first.
     waits: Vec<u64>,
 }
@@ -150,7 +154,8 @@ impl Requests {
                 RequestEnd::Failed => all.failed += 1,
                 RequestEnd::Waiting | RequestEnd::Unknown if request.kind == RequestKind::Write => {
                     all.unknown += 1;
-                    all.carried_out += u64::from(was_carried_out(chronicle, operation));
+                    let fate = chronicle.fate_of(operation.id, session.end());
+                    all.executed += u64::from(matches!(fate, Some(Fate::Certain(_))));
                 }
                 _ => {}
             }
@@ -179,9 +184,4 @@ fn is_overdue(request: &Request, session: &Session) -> bool {
 /// Whether a member has refused a request at once.
 fn was_refused(operation: &Operation) -> bool {
     matches!(&operation.returned, Some((_, Outcome::Failed(error))) if error.is_certain())
-}
-
-fn was_carried_out(chronicle: &Chronicle, write: &Operation) -> bool {
-    let entry = chronicle.entry_of(write.id);
-    entry.is_some_and(|(index, term)| matches!(chronicle.fate(index, term), Fate::Certain(_)))
 }

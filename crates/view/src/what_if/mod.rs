@@ -54,6 +54,8 @@ pub struct Found {
     /// What else differs, in one sentence; empty as long as nothing is known.
     pub sentence: String,
     pub rows: Vec<Row>,
+    /// Says how many of the writes with an unknown outcome were executed, if there are such writes and one seed was tried.
+    pub executed: Option<String>,
     /// How many seeds were tried, and how many will be.
     pub runs: (usize, usize),
     /// Says that some runs are not compared, because not every action was possible in them.
@@ -304,6 +306,7 @@ impl WhatIf {
                 false => sentence(&rows, broken.is_empty()),
             },
             broken,
+            executed: executed(&compared),
             runs: (done, self.wanted),
             refused: (left_out > 0 && !rows.is_empty())
                 .then(|| tell!("what-if.left-out", n = left_out, all = done)),
@@ -404,7 +407,7 @@ fn row(figure: Figure, measured: &[&[Figures; 2]]) -> Option<Row> {
         return None;
     }
     // Where nobody could ever write, the figure for the start says so.
-    if figure == Figure::Outages && all.iter().any(Vec::is_empty) {
+    if figure == Figure::Leaderless && all.iter().any(Vec::is_empty) {
         return None;
     }
     let medians = all.each_ref().map(|runs| {
@@ -413,7 +416,7 @@ fn row(figure: Figure, measured: &[&[Figures; 2]]) -> Option<Row> {
         sorted.get(sorted.len() / 2).copied()
     });
     let none = match figure {
-        Figure::Start => say!("what-if.never"),
+        Figure::Founding => say!("what-if.never"),
         _ => "–",
     };
     let written = medians.map(|median| median.map_or(none.to_owned(), |it| figure.write(it)));
@@ -430,12 +433,27 @@ fn row(figure: Figure, measured: &[&[Figures; 2]]) -> Option<Row> {
     })
 }
 
+/// What the clients of writes with an unknown outcome cannot know.
+fn executed(compared: &[&[Figures; 2]]) -> Option<String> {
+    let [both] = compared else {
+        return None;
+    };
+    let [here, there] = both.each_ref().map(|run| run.executed);
+    let is_unknown = |run: &Figures| run.get(Figure::Unknown) > Some(0);
+    let told = || tell!("what-if.executed", here = here, there = there);
+    both.iter().any(is_unknown).then(told)
+}
+
 /// `Nobody could write: 2.4 s instead of 0.9 s.`, for the first three rows that differ. `is_all`: nothing else is told.
 fn sentence(rows: &[Row], is_all: bool) -> String {
     if rows.is_empty() {
         return String::new();
     }
-    let different = rows.iter().filter(|row| row.differs).take(3);
+    // Broken promises are told by their names.
+    let different = rows
+        .iter()
+        .filter(|row| row.differs && row.figure != Figure::Violated)
+        .take(3);
     let told = different.map(|row| instead(row.figure.name(), &row.written));
     let told: Vec<String> = told.collect();
     match told.is_empty() {

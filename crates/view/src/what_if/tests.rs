@@ -50,7 +50,7 @@ fn a_longer_election_timeout_leaves_the_cluster_without_a_leader_for_longer() {
         },
         1,
     );
-    let [here, there] = measured(&what_if, Figure::Outages);
+    let [here, there] = measured(&what_if, Figure::Leaderless);
     assert!(there > here * 2, "{here} {there}");
     let found = what_if.found();
     let changed = ["Elections, election timeout, ms: 450 instead of 150"];
@@ -77,7 +77,7 @@ fn the_crash_of_the_leader_waits_for_a_leader_of_the_other_cluster() {
     for [here, there] in what_if.measured.values().flatten() {
         assert_eq!(here.get(Figure::Elections), Some(2));
         assert_eq!(there.get(Figure::Elections), Some(2));
-        let [here, there] = [here, there].map(|figures| figures.get(Figure::Outages).unwrap());
+        let [here, there] = [here, there].map(|figures| figures.get(Figure::Leaderless).unwrap());
         assert!(there > 4 * here, "{here} {there}");
     }
     assert!(what_if.found().delayed.is_some());
@@ -94,19 +94,24 @@ fn only_a_cluster_that_had_a_leader_is_without_one() {
         options.raft.election_timeout_max *= 4;
     };
     let what_if = other(&session, slower, 1);
-    let [here, there] = measured(&what_if, Figure::Outages);
+    let [here, there] = measured(&what_if, Figure::Leaderless);
     // The run itself says the same.
     let outages = session.chronicle().outages().iter();
     let lasted: Vec<u64> = outages.map(|it| it.lasted_us(session.now())).collect();
-    let [start, _] = measured(&what_if, Figure::Start);
+    let [start, _] = measured(&what_if, Figure::Founding);
     assert_eq!(lasted, [start, here]);
     assert!(there > here);
     // If there never is a leader, the table says that, and no time.
     let never = |options: &mut WorldOptions| options.network.latency_us = 2_000_000;
     let what_if = other(&session, never, 1);
     let found = what_if.found();
-    assert!(found.rows.iter().all(|row| row.figure != Figure::Outages));
-    let founding = found.rows.iter().find(|row| row.figure == Figure::Start);
+    assert!(
+        found
+            .rows
+            .iter()
+            .all(|row| row.figure != Figure::Leaderless)
+    );
+    let founding = found.rows.iter().find(|row| row.figure == Figure::Founding);
     assert_eq!(founding.unwrap().written[1], "never");
 }
 
@@ -186,7 +191,7 @@ fn a_played_incident_is_compared_with_its_crash_at_any_timeout() {
             },
             1,
         );
-        let [here, there] = measured(&what_if, Figure::Outages);
+        let [here, there] = measured(&what_if, Figure::Leaderless);
         assert!(there > here, "{timeout}: {here} {there}");
     }
 }
@@ -205,7 +210,7 @@ fn nobody_can_write_while_the_disks_of_a_majority_stand_still() {
     }
     session.advance(1_000_000);
     let what_if = other(&session, |options| options.network.latency_us += 1, 1);
-    let [here, _] = measured(&what_if, Figure::Outages);
+    let [here, _] = measured(&what_if, Figure::Leaderless);
     assert_eq!(here, 50_000);
 }
 
@@ -259,7 +264,7 @@ fn actions_wait_for_a_leader_only_if_there_is_none() {
     // In this run somebody acts as soon as the first leader is elected. The other one elects it at the same time.
     let found = other(&figure_8(), without_own_term, 1).found();
     assert_eq!(found.delayed, None);
-    let start = found.rows.iter().find(|row| row.figure == Figure::Start);
+    let start = found.rows.iter().find(|row| row.figure == Figure::Founding);
     assert!(!start.unwrap().differs);
 }
 
@@ -459,7 +464,8 @@ fn a_write_may_be_carried_out_although_its_client_never_learns_that() {
     session.advance(5_000_000);
     let what_if = other(&session, |options| options.network.latency_us += 1, 1);
     assert_eq!(measured(&what_if, Figure::Unknown), [1, 1]);
-    assert_eq!(measured(&what_if, Figure::CarriedOut), [1, 1]);
+    let told = "Of the writes with unknown outcome, 1 took effect in this run, and 1 in the other.";
+    assert_eq!(what_if.found().executed.as_deref(), Some(told));
 }
 
 #[test]

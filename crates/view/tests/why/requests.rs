@@ -1,7 +1,8 @@
 //! Why a request waits, fails, or reads what is old.
 
 use super::*;
-use quorum_cluster::{Action, Links, OperationId, WorldOptions};
+use quorum_cluster::{Action, ClientId, Links, OperationId, WorldOptions};
+use quorum_kv::Request;
 use quorum_raft::rules::{Rule, Rules};
 use quorum_raft::{ReadMode, Role};
 use quorum_sim::{ClockRate, DiskOptions};
@@ -40,7 +41,7 @@ fn a_write_in_the_minority_waits_and_is_lost_when_another_has_its_place() {
         let replaced = links(
             session,
             &why,
-            "Another entry 2 has taken its place for good",
+            "The log of a later leader is certain without this entry 2",
         );
         tells(session, &why, never);
         assert_eq!(why.tone, Tone::Bad);
@@ -56,7 +57,91 @@ fn a_write_in_the_minority_waits_and_is_lost_when_another_has_its_place() {
     // The answer for an earlier moment does not know what came later.
     session.seek_step(replaced - 1);
     let before = why(&session, Topic::Operation(operation));
-    assert!(!told(&before).iter().any(|it| it.contains("for good")));
+    assert!(!told(&before).iter().any(|it| it.contains("later leader")));
+}
+
+#[test]
+fn a_write_that_was_forwarded_to_a_dead_leader_is_never_executed() {
+    let mut session = cluster(3, 1);
+    let member = leader(&session);
+    let via = others(&session, &[member])[0];
+    act(&mut session, Action::Crash { member });
+    let operation = put(&mut session, via, "joe");
+    session.advance(3 * SECOND);
+    let failed = why(&session, Topic::Operation(operation));
+    tells(&session, &failed, "No leader has put it into its log");
+    tells(&session, &failed, "never executed, and never will be");
+    assert_eq!(failed.tone, Tone::Bad);
+}
+
+#[test]
+fn a_write_that_waits_somewhere_on_its_way_may_still_be_executed() {
+    let stops: [fn(NodeId, NodeId) -> Vec<Action>; 3] = [
+        |via, _| vec![Action::Pause { member: via }],
+        |_, leader| {
+            vec![Action::HoldLinks {
+                links: Links::To(leader),
+            }]
+        },
+        // A member that waits for its disk forwards nothing.
+        |via, leader| {
+            let request = Action::Request {
+                client: ClientId(1),
+                member: leader,
+                request: Request::put("before", "1"),
+            };
+            vec![Action::StallDisk { member: via }, request]
+        },
+    ];
+    for stop in stops {
+        let mut session = cluster(3, 1);
+        let leader = leader(&session);
+        let via = others(&session, &[leader])[0];
+        for action in stop(via, leader) {
+            act(&mut session, action);
+        }
+        session.advance(30_000);
+        let operation = put(&mut session, via, "joe");
+        session.advance(3 * SECOND);
+        let failed = why(&session, Topic::Operation(operation));
+        tells(&session, &failed, "but may still be");
+    }
+}
+
+#[test]
+fn a_lost_write_stays_lost_when_its_place_is_in_a_snapshot() {
+    let mut options = WorldOptions::with_members(3);
+    (
+        options.raft.compaction_distance,
+        options.raft.compaction_tail,
+    ) = (3, 0);
+    let mut session = Session::new(options, 1).unwrap();
+    session.advance(SECOND);
+    let old = leader(&session);
+    act(
+        &mut session,
+        Action::CutLinks {
+            links: Links::Of(old),
+        },
+    );
+    let operation = put(&mut session, old, "lost");
+    session.advance(2 * SECOND);
+    act(&mut session, Action::Heal);
+    for _ in 0..8 {
+        session.advance(200_000);
+        let new = leader(&session);
+        put(&mut session, new, "later");
+    }
+    assert!(
+        session
+            .world()
+            .members()
+            .all(|it| it.stored().entry(Index(2)).is_none())
+    );
+    let failed = why(&session, Topic::Operation(operation));
+    tells(&session, &failed, "never executed, and never will be");
+    let told = told(&failed);
+    assert!(!told.iter().any(|it| it.contains("committed")), "{told:#?}");
 }
 
 #[test]

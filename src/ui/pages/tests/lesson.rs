@@ -3,6 +3,7 @@
 use super::*;
 use crate::lessons::Phase;
 use crate::ui::pages::Reported;
+use crate::ui::tools::inspector::{self, why};
 use crate::ui::tools::{lesson, share};
 use crate::words::speak;
 use serde_json::json;
@@ -160,6 +161,25 @@ fn the_workbench_shows_the_same_run_and_has_the_words_at_its_side() {
     assert_eq!(page.layout.sidebar, ViewId::Lesson);
     page.send(layout::Message::ShowLesson(true));
     assert_eq!(page.kind.name(), "lesson");
+}
+
+#[test]
+fn a_step_shows_the_futures_of_the_latest_write_and_later_ones_underline_what_is_certain() {
+    let mut page = learning("when-certain");
+    page.send(lesson::Message::Step(3));
+    assert!(page.drawn().has(".logs") && !page.drawn().has("[data-certain=true]"));
+    page.send(lesson::Message::Step(4));
+    let drawn = page.drawn();
+    assert_eq!(drawn.all(".with-futures .future").len(), 10);
+    assert_eq!(drawn.text(".futures .all"), "10 of 10");
+    let watch = why::Message::Watch(page.run.session.now(), vec![NodeId(1), NodeId(2)]);
+    page.send(inspector::Message::Answer(watch));
+    assert!(!page.drawn().has(".with-futures"), "the ring is back");
+    page.send(lesson::Message::Step(6));
+    let drawn = page.drawn();
+    assert!(!drawn.has(".future"));
+    assert_eq!(drawn.texts("[data-certain=true] b").last().unwrap(), "6");
+    assert!(!drawn.has(".cell[data-index='6'][data-state=committed]"));
 }
 
 #[test]

@@ -156,6 +156,11 @@ fn an_entry_and_its_command_wait_because_of_the_cut() {
     page.send(command);
     let question = page.text("[data-testid=why-question]");
     assert_eq!(question, "Why does put name joe wait?");
+    assert_eq!(
+        page.drawn().texts(".why h2")[0],
+        question,
+        "the reason comes first"
+    );
     page.until_answered();
     page.send(command);
     let question = page.text("[data-testid=why-question]");
@@ -163,7 +168,7 @@ fn an_entry_and_its_command_wait_because_of_the_cut() {
     // The others have elected a leader meanwhile, whose own entry has that place.
     let facts = page.chain();
     assert!(
-        facts.contains("Another entry 2 has taken its place for good"),
+        facts.contains("The log of a later leader is certain without this entry 2"),
         "{facts}"
     );
     assert!(

@@ -153,6 +153,7 @@ impl Tool for State {
         // The whole page is drawn anew, so the list of keys is at its top.
         self.keys.hide();
         self.operations.forget_words();
+        self.why.forget_words();
     }
 }
 

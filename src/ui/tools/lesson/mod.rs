@@ -364,8 +364,15 @@ impl State {
     /// Whether a part of the page is shown in the present step: if the step names it and, in a task, if an earlier step
     /// did.
     pub fn shows(&self, part: Part) -> bool {
-        let does = self.guide().filter(|guide| guide.task().is_some());
-        self.names(part) || does.is_some_and(|guide| guide.parts().contains(&part))
+        // The futures are no tool.
+        let does = self.guide().is_some_and(|guide| guide.task().is_some());
+        self.names(part) || does && part != Part::Futures && self.has_named(part)
+    }
+
+    /// Whether the present step or an earlier one names a part of the page.
+    pub fn has_named(&self, part: Part) -> bool {
+        self.guide()
+            .is_some_and(|guide| guide.parts().contains(&part))
     }
 
     /// Whether the present step names a part of the page.

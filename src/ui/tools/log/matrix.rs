@@ -83,13 +83,24 @@ struct Logs {
     watches: Option<[SizeWatch; 2]>,
 }
 
-/// Renders the logs. `open`: whether they are open as a sheet. `taught`: whether a lesson shows them. Then columns are wide
-/// where there is room for several of them, and have no signs that no lesson explains.
-pub fn view(run: &Run, open: bool, taught: bool) -> Html {
-    let frame = &run.side_frame;
-    let (wide, certain) = match taught {
-        true => (true, Index(0)),
-        false => (false, frame.certain),
+/// Who shows the logs.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Look {
+    Usual,
+    /// A lesson. Columns are wide where there is room for several of them.
+    Taught {
+        tells_certain: bool,
+    },
+}
+
+/// Renders the logs. `open`: whether they are open as a sheet.
+pub fn view(run: &Run, open: bool, look: Look) -> Html {
+    let (frame, wide) = (&run.side_frame, look != Look::Usual);
+    let certain = match look {
+        Look::Taught {
+            tells_certain: false,
+        } => Index(0),
+        _ => frame.certain,
     };
     html! {
         <Logs columns={frame.columns} {certain} rows={frame.rows.clone()} members={frame.members.clone()} selected={run.member}

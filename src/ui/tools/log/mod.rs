@@ -11,7 +11,7 @@ use crate::ui::pace::{Shared, memo};
 use crate::ui::run::{Run, Tool};
 use crate::view::inspector::why::life;
 use card::Card;
-pub use matrix::view;
+pub use matrix::{Look, view};
 use yew::prelude::*;
 
 /// What a person can ask of the logs.

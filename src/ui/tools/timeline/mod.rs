@@ -38,7 +38,7 @@ pub fn view(state: &State, run: &Run) -> Html {
     };
     html! {
         <Picture picture={state.picture.clone()} height={state.height} tip={state.tip.clone()}
-            points={state.pointed.is_some()} status={run.status.clone()} outages={state.outages.clone()}
+            points={state.pointed.is_some()} selected={state.selected} status={run.status.clone()} outages={state.outages.clone()}
             playhead={state.playhead.clone()} {place} />
     }
 }

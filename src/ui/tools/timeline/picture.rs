@@ -9,7 +9,7 @@ use crate::ui::elements::chart::use_gestures;
 use crate::ui::elements::click;
 use crate::ui::pace::{Moving, Shared, memo, mover};
 use crate::ui::run::ask;
-use crate::view::timeline::{BranchView, OutageView, TimelineView};
+use crate::view::timeline::{BranchView, OutageView, RequestMark, TimelineView};
 use crate::words::{say, tell};
 use yew::prelude::*;
 
@@ -26,6 +26,8 @@ pub struct PictureProps {
     pub tip: Option<(u32, String)>,
     /// Whether the pointer is on the mark of a request.
     pub points: bool,
+    /// The mark of the request that is selected.
+    pub selected: Option<RequestMark>,
     /// The result of the last step, undo or branch, as a sentence.
     pub status: Option<String>,
     /// How long nobody could write, as a sentence.
@@ -79,6 +81,9 @@ pub fn Picture(props: &PictureProps) -> Html {
                 aria-valuetext={props.playhead.clone()}>
                 {memo(Drawing { picture: props.picture.clone(), height: props.height })}
                 {for picture.outages.iter().filter(|outage| !outage.label.is_empty()).map(outage)}
+                if let Some(mark) = props.selected {
+                    <i class="tl-selected" style={format!("left:{}px;top:{}px", mark.x, Plan::of(props.height, picture).place(mark.height))} />
+                }
                 {mover("div", "tl-rest", Moving::End(window, width), Html::default())}
                 {mover("div", "tl-future", Moving::Playhead(window, width), Html::default())}
                 {mover("div", "tl-playhead", Moving::Playhead(window, width), Html::default())}

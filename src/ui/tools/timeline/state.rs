@@ -10,8 +10,9 @@ use crate::ui::elements::chart::Gesture;
 use crate::ui::pace::Shared;
 use crate::ui::run::{Navigation, Permission, Run, Speed, Tool, ViewId};
 use crate::view::Wording;
+use crate::view::inspector::why::Topic;
 use crate::view::stage::geometry::Point;
-use crate::view::timeline::{self, TimelineView, Window, landing};
+use crate::view::timeline::{self, RequestMark, TimelineView, Window, landing};
 use crate::words::{say, tell};
 
 /// As near as this to the pointer counts as under it, in pixels.
@@ -28,6 +29,8 @@ pub struct State {
     pub height: u32,
     /// The request whose mark is under the pointer.
     pub pointed: Option<OperationId>,
+    /// The mark of the request that the inspector tells of.
+    pub selected: Option<RequestMark>,
     /// How long nobody could write, as a sentence.
     pub outages: Option<String>,
     /// The playhead in words, while the run is paused.
@@ -152,6 +155,10 @@ impl Tool for State {
         let is_run = run.incident.is_none();
         let summary = is_run.then(|| timeline::outage_summary(scene.outline(), end));
         self.outages = summary.flatten();
+        self.selected = match run.question.filter(|_| run.views.contains(&ViewId::Why)) {
+            Some(Topic::Operation(id)) => self.picture.mark_of(scene.outline(), id, end),
+            _ => None,
+        };
         self.pointed = self.lens.hover.and_then(|x| self.request_at(x, run));
         let request = self.pointed.and_then(|id| scene.request_words(id, end));
         let under = |x| {
@@ -204,7 +211,7 @@ impl State {
             Gesture::Move(_, at) => self.pointer = at,
             Gesture::Up(..) => {
                 if let Some(id) = self.pressed.take() {
-                    run.ask(Navigation::Operation(id));
+                    select(id, run);
                 }
             }
             Gesture::Cancel(_) => self.pressed = None,
@@ -302,4 +309,15 @@ impl State {
             .comparison_words(&comparison, &here, &there, at);
         self.compared = Some((other, lines));
     }
+}
+
+/// Asks what has become of a request. Answers tell of the past, so the playhead goes to its end if that lies ahead.
+fn select(id: OperationId, run: &mut Run) {
+    let request = run.session.chronicle().request(id);
+    let returned = request.and_then(|request| request.returned);
+    let end = returned.unwrap_or(run.session.end().time);
+    if end > run.session.now() {
+        run.go_to(end);
+    }
+    run.ask(Navigation::Why(Some(Topic::Operation(id))));
 }

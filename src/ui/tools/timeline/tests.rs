@@ -9,6 +9,7 @@ use crate::sim::SimTime;
 use crate::timeline::{Landmark, Session};
 use crate::ui::elements::chart::Gesture;
 use crate::ui::run::{Effect, Navigation, Run, Speed, Tool, ViewId};
+use crate::view::inspector::why::Topic;
 use crate::view::stage::geometry::Point;
 use crate::view::timeline::Window;
 
@@ -341,10 +342,10 @@ fn a_click_on_the_mark_of_a_request_selects_it_and_the_playhead_stays() {
         page.touch(Gesture::Down(1, mark));
         page.touch(Gesture::Up(1, mark));
         let asked = page.run.effects.pop();
-        let Some(Effect::Navigate(Navigation::Operation(selected))) = asked else {
+        let Some(Effect::Navigate(Navigation::Why(selected))) = asked else {
             panic!("a request is selected");
         };
-        assert_eq!(selected, id);
+        assert_eq!(selected, Some(Topic::Operation(id)));
         assert_eq!(page.now(), now);
         let lanes = Point::new(mark.x, height - 2.0);
         page.touch(Gesture::Move(1, lanes));
@@ -355,6 +356,25 @@ fn a_click_on_the_mark_of_a_request_selects_it_and_the_playhead_stays() {
             page.run.effects.is_empty() && page.now() < now,
             "below it, a click seeks"
         );
+    }
+}
+
+#[test]
+fn a_click_on_a_mark_ahead_goes_to_the_end_of_its_request_and_frames_it() {
+    let mut page = Page::new();
+    load(&mut page);
+    let (mark, id) = first_mark(&page);
+    page.run.go_to(SimTime::ZERO);
+    page.touch(Gesture::Down(1, mark));
+    page.touch(Gesture::Up(1, mark));
+    let request = page.run.session.chronicle().request(id);
+    assert_eq!(Some(page.now()), request.unwrap().returned);
+    page.run.question = Some(Topic::Operation(id));
+    for (view, framed) in [(ViewId::Why, true), (ViewId::Keys, false)] {
+        page.run.views = [view].into();
+        page.refresh();
+        let first = page.time.picture.requests[0];
+        assert_eq!(page.time.selected, framed.then_some(first));
     }
 }
 

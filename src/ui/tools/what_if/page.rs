@@ -4,7 +4,7 @@ use super::{Message, State};
 use crate::ui::browser::home;
 use crate::ui::elements::{LinkField, broken_promise, button, copied_words, error};
 use crate::ui::run::ask;
-use crate::view::what_if::{BrokenPromise, Found, MANY, Row};
+use crate::view::what_if::{BrokenPromise, Figure, Found, MANY, Row};
 use crate::words::{say, tell};
 use yew::prelude::*;
 
@@ -29,7 +29,7 @@ pub fn view(state: &State) -> Html {
                 if !found.sentence.is_empty() { <p><b>{found.sentence.clone()}</b></p> }
             </div>
             if !found.rows.is_empty() { {table(&found)} }
-            {for found.refused.iter().chain(&found.delayed).map(|remark| html! { <p class="small">{remark.clone()}</p> })}
+            {for found.executed.iter().chain(&found.refused).chain(&found.delayed).map(|remark| html! { <p class="small">{remark.clone()}</p> })}
             if plays {
                 <div class="row">
                     <progress max={wanted.to_string()} value={done.to_string()}
@@ -77,7 +77,9 @@ fn link(state: &State) -> Html {
 
 fn table(found: &Found) -> Html {
     let (done, _) = found.runs;
-    let rows = found.rows.iter().map(|row| {
+    // The broken promises stand above it.
+    let rows = found.rows.iter();
+    let rows = rows.filter(|row| row.figure != Figure::Violated).map(|row| {
         let values = row.written.iter();
         let values = values.map(|text| html! { <td class="num">{text.clone()}</td> });
         html! {

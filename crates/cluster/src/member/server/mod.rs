@@ -209,6 +209,14 @@ impl Server {
         self.inbox.items.len()
     }
 
+    /// Returns whether the process has a write that it has neither put into its log nor passed on.
+    pub(crate) fn holds(&self, write: OperationId) -> bool {
+        let mut unsent = self.node.unsent().iter();
+        self.stage_of(write) == Some(Stage::Held)
+            || self.inbox.packets().any(|packet| packet.asks_for(write))
+            || unsent.any(|envelope| write.is_proposed_in(envelope))
+    }
+
     /// The ticks that the node has been given so far.
     pub fn ticked(&self) -> u64 {
         self.ticked

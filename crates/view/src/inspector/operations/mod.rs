@@ -9,11 +9,14 @@
 mod bars;
 mod fit;
 mod lanes;
+mod slowest;
 #[cfg(test)]
 mod tests;
 
 pub use bars::{OperationPage, operation_page};
 pub use fit::{LEAST_US, span};
+#[expect(deprecated, reason = "released names, for programs that use them")]
+pub use slowest::{Cause, Slow, slowest};
 
 use super::keys::{clipped, legible};
 use crate::member_names::Names;

@@ -11,9 +11,9 @@ use crate::rules;
 use crate::wording::phrase::phrase;
 use quorum_cluster::{Action, Address, Fact, Packet, TraceEvent, World};
 use quorum_raft::rules::Rule;
-use quorum_raft::{Envelope, Index, NodeId, Term};
+use quorum_raft::{Envelope, NodeId, Term};
 use quorum_sim::{Flight, FlightId, SimTime};
-use quorum_timeline::{Fate, Happening, Position, Session, Standing};
+use quorum_timeline::{Happening, Position, Session, Standing};
 use quorum_words::{Key, key};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -88,15 +88,6 @@ impl<'a> Case<'a> {
             let mut facts = self.session.trace().between(cut.time, then).rev();
             facts.find(|event| is_cut(&event.fact)).map(at)
         })
-    }
-
-    /// What has become of an entry so far. The outline of the run knows what comes later, too.
-    pub fn fate(&self, index: Index, term: Term) -> Fate {
-        let now = self.session.position();
-        match self.session.chronicle().fate(index, term) {
-            Fate::Certain(at) | Fate::Gone(at) if at > now => Fate::Open,
-            fate => fate,
-        }
     }
 
     /// The facts, the latest first.

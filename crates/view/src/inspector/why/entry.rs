@@ -32,7 +32,7 @@ pub(super) fn why(case: &Case, index: Index, term: Term) -> Why {
     why.origin(case, &life);
     match why.tone {
         Tone::Good => why.committed(case, &life),
-        Tone::Bad => why.gone(case, index, term),
+        Tone::Bad => why.gone(case, &life),
         Tone::Open => why.add_open(case, &life),
     }
     why
@@ -116,21 +116,21 @@ impl Why {
     }
 
     /// Adds since when nothing can undo the entry any more, or another one that has its place.
-    pub(super) fn settled(&mut self, case: &Case, index: Index, term: Term) {
-        let (at, key) = match case.fate(index, term) {
+    pub(super) fn settled(&mut self, case: &Case, life: &Life) {
+        let (at, key) = match life.fate(case.session) {
             Fate::Open => return,
             Fate::Certain(at) => (at, key!("why.entry.certain")),
             Fate::Gone(at) => (at, key!("why.entry.replaced")),
         };
-        self.say(Some(at), key, &[("index", word(index))]);
+        self.say(Some(at), key, &[("index", word(life.index))]);
     }
 
     /// Adds whose entry has taken the place of one that no member has any more, and since when for good.
-    pub(super) fn replaced(&mut self, case: &Case, index: Index, term: Term) {
+    pub(super) fn replaced(&mut self, case: &Case, life: &Life) {
         let there = case
             .world
             .members()
-            .filter_map(|it| members::entry(it, index));
+            .filter_map(|it| members::entry(it, life.index));
         let other = there.map(|entry| entry.term).max();
         let elected = case
             .marked(&|what| matches!(what, Happening::Elected(_, term) if Some(*term) == other));
@@ -140,15 +140,15 @@ impl Why {
             };
             self.tell(case, case.around(at).last(&led));
         }
-        self.settled(case, index, term);
+        self.settled(case, life);
     }
 
     /// Explains why no member has the entry any more.
-    fn gone(&mut self, case: &Case, wanted: Index, term: Term) {
-        self.replaced(case, wanted, term);
+    fn gone(&mut self, case: &Case, life: &Life) {
+        self.replaced(case, life);
         let dropped = case.recent(&|fact| {
             matches!(fact, Fact::Learned { event: Event::Truncated { from, to }, .. }
-                if (*from..=*to).contains(&wanted))
+                if (*from..=*to).contains(&life.index))
         });
         self.tell(case, dropped);
         if dropped.is_none() {
@@ -170,7 +170,7 @@ impl Why {
     /// Explains why the entry is not committed yet.
     pub(super) fn add_open(&mut self, case: &Case, life: &Life) {
         self.rule = case.rule(Rule::MajorityQuorum);
-        self.settled(case, life.index, life.term);
+        self.settled(case, life);
         let Some(node) = members::leading(case.world) else {
             self.say(None, key!("why.entry.no-leader"), &[]);
             self.chain.extend(leader::why(case).chain);

@@ -7,7 +7,7 @@ use crate::packets::at;
 use crate::wording::labels::{call_line, command_line};
 use quorum_cluster::{self as cluster, Fact, Member, OperationId};
 use quorum_raft::{Event, Index, NodeId, Payload, Role, Term};
-use quorum_timeline::{Position, Session};
+use quorum_timeline::{Fate, Position, Session};
 
 /// The life of an entry up to the playhead.
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -85,7 +85,7 @@ pub(super) fn life_of(case: &Case, index: Index, term: Term) -> Life {
     let copy = |member: &Member| Copy {
         member: member.id(),
         term: term_of(case.world, member.id()),
-        state: state(member, index, term),
+        state: state(case, member, index, term),
         ..Copy::default()
     };
     let mut life = Life {
@@ -109,30 +109,30 @@ pub(super) fn life_of(case: &Case, index: Index, term: Term) -> Life {
 /// Whether anybody knows the entry to be committed.
 pub(super) fn is_committed(case: &Case, index: Index, term: Term) -> bool {
     let mut members = case.world.members();
-    members.any(|member| commits(member, index, term))
+    members
+        .any(|member| index <= member.commit_index() && state(case, member, index, term).is_there())
 }
 
 /// Whether anybody has the entry.
 pub(super) fn is_there(case: &Case, index: Index, term: Term) -> bool {
     let mut members = case.world.members();
-    members.any(|member| state(member, index, term).is_there())
+    members.any(|member| state(case, member, index, term).is_there())
 }
 
 /// Whether a member has the entry.
-fn state(member: &Member, index: Index, term: Term) -> CopyState {
+fn state(case: &Case, member: &Member, index: Index, term: Term) -> CopyState {
+    // A snapshot does not say which entries it stands for.
+    let is_gone = || {
+        let (chronicle, now) = (case.session.chronicle(), case.session.position());
+        term > Term(0) && matches!(chronicle.fate((index, term), now, now), Fate::Gone(_))
+    };
     match entry(member, index) {
         Some(held) if held.term != term => CopyState::Other(held.term),
         Some(_) if index <= stored_index(member) => CopyState::Stored,
         Some(_) => CopyState::Unsynced,
-        None if index <= last_index(member) => CopyState::Snapshot,
+        None if index <= last_index(member) && !is_gone() => CopyState::Snapshot,
         None => CopyState::Missing,
     }
-}
-
-/// Whether a member knows this very entry to be committed.
-fn commits(member: &Member, index: Index, term: Term) -> bool {
-    // What is in a snapshot is committed.
-    index <= member.commit_index() && entry(member, index).is_none_or(|held| held.term == term)
 }
 
 impl Life {
@@ -152,6 +152,18 @@ impl Life {
             }
             // The cluster's own commands belong to no client.
             self.operation = Some(command.operation).filter(|id| id.0 > 0);
+        }
+    }
+
+    /// What has become of the entry until the playhead; open if the run does not tell when it was made.
+    pub(crate) fn fate(&self, session: &Session) -> Fate {
+        match self.proposed.filter(|_| self.term > Term(0)) {
+            Some((_, made)) => {
+                session
+                    .chronicle()
+                    .fate((self.index, self.term), made, session.position())
+            }
+            None => Fate::Open,
         }
     }
 

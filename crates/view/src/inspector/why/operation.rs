@@ -99,7 +99,7 @@ pub(super) fn why(case: &Case, id: OperationId) -> Why {
     }
     why.tell(case, find(|fact| matches!(fact, Fact::Returned { .. })));
     if let Some(Outcome::Failed(error)) = outcome {
-        why.failed(case, operation, *error, &facts, life.as_ref());
+        why.failed(case, operation, *error, &facts);
     }
     why
 }
@@ -160,7 +160,7 @@ impl Why {
             if !life.is_committed {
                 return match is_there(case, index, term) {
                     true => self.add_open(case, life),
-                    false => self.replaced(case, index, term),
+                    false => self.replaced(case, life),
                 };
             }
             let committed = life.committed.map(|(_, at)| at);
@@ -274,26 +274,35 @@ impl Why {
         operation: &Operation,
         error: ClientError,
         facts: &[&TraceEvent],
-        life: Option<&Life>,
     ) {
         let was_applied = facts
             .iter()
             .any(|it| matches!(it.fact, Fact::Applied { .. }));
-        let fate = life.map(|life| case.fate(life.index, life.term));
-        if let Some(Fate::Gone(_)) = fate {
-            self.tone = Tone::Bad;
-        }
+        let fate = case
+            .session
+            .chronicle()
+            .fate_of(operation.id, case.session.position());
         // These never become entries.
         let is_logged = !matches!(*operation.call, Call::Defragment | Call::MoveLeader(_));
         let key = match fate {
             _ if error.is_certain() => Some(key!("why.operation.certain")),
             _ if !operation.call.is_write() => None,
             _ if !is_logged => Some(key!("why.operation.unknown")),
-            Some(Fate::Gone(_)) if was_applied => Some(key!("why.operation.undone")),
-            Some(Fate::Gone(_)) => Some(key!("why.operation.never")),
+            Some(Fate::Gone(_)) if was_applied => {
+                self.tone = Tone::Bad;
+                Some(key!("why.operation.undone"))
+            }
             _ if was_applied => Some(key!("why.operation.executed")),
             Some(Fate::Certain(_)) => Some(key!("why.operation.will-be")),
-            Some(Fate::Open) | None => Some(key!("why.operation.open")),
+            Some(Fate::Open) => Some(key!("why.operation.open")),
+            None if case.world.is_under_way(operation.id) => Some(key!("why.operation.open")),
+            Some(Fate::Gone(_)) | None => {
+                if fate.is_none() {
+                    self.say(None, key!("why.operation.no-entry"), &[]);
+                }
+                self.tone = Tone::Bad;
+                Some(key!("why.operation.never"))
+            }
         };
         if let Some(key) = key {
             self.say(None, key, &[]);

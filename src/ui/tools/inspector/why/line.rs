@@ -5,8 +5,8 @@ use crate::raft::NodeId;
 use crate::sim::SimTime;
 use crate::ui::elements::{button, sentence};
 use crate::ui::run::ask;
-use crate::view::Names;
-use crate::view::certainty::{Axis, Certainty, Future, Mark, Share, Verdict};
+use crate::view::certainty::{Axis, Certainty, Future, Share, Verdict};
+use crate::view::{Names, names::duration};
 use crate::words::{say, tell};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
@@ -34,12 +34,6 @@ pub fn view(certainty: &Certainty, names: &Names) -> Html {
         Verdict::Open => "open",
         Verdict::Gone => "gone",
     };
-    let told = certainty.told.iter().map(|told| {
-        let at = told.at;
-        html! {
-            <li>{button("moment", told.ms.clone(), Message::Time(at))}<span>{sentence(&told.sentence, names)}</span></li>
-        }
-    });
     let about = match certainty.futures.is_empty() {
         false => say!("certain.futures").to_owned(),
         true => tell!(
@@ -48,20 +42,30 @@ pub fn view(certainty: &Certainty, names: &Names) -> Html {
         ),
     };
     html! {
-        <>
-            <div class="sect certainty" data-testid="certainty" data-verdict={verdict}>
-                <p><code>{certainty.command.clone()}</code></p>
-                <p class="dim">{certainty.about.clone()}</p>
-                <h2 class="verdict">{certainty.answer.clone()}</h2>
-                <p>{certainty.remark.clone()}</p>
-                {picture(certainty, names)}
-                <p class="faint small">{about}</p>
-            </div>
-            <div class="sect">
-                <h2>{say!("certain.happened")}</h2>
-                <ol class="plain told">{for told}</ol>
-            </div>
-        </>
+        <div class="sect certainty" data-testid="certainty" data-verdict={verdict}>
+            <p><code>{certainty.command.clone()}</code></p>
+            <p class="dim">{certainty.about.clone()}</p>
+            <h2 class="verdict">{certainty.answer.clone()}</h2>
+            <p>{certainty.remark.clone()}</p>
+            {picture(certainty, names)}
+            <p class="faint small">{about}</p>
+        </div>
+    }
+}
+
+/// What happened to the write, with a link to each moment.
+pub fn told(certainty: &Certainty, names: &Names) -> Html {
+    let told = certainty.told.iter().map(|told| {
+        let at = told.at;
+        html! {
+            <li>{button("moment", told.ms.clone(), Message::Time(at))}<span>{sentence(&told.sentence, names)}</span></li>
+        }
+    });
+    html! {
+        <div class="sect">
+            <h2>{say!("certain.happened")}</h2>
+            <ol class="plain told">{for told}</ol>
+        </div>
     }
 }
 
@@ -69,7 +73,7 @@ fn x(axis: &Axis, us: u64) -> f64 {
     LEFT + axis.place(us) * (WIDTH - LEFT)
 }
 
-fn picture(certainty: &Certainty, names: &Names) -> Html {
+pub fn picture(certainty: &Certainty, names: &Names) -> Html {
     let axis = &certainty.axis;
     let rows = match certainty.futures.len() {
         0 => AREA,
@@ -95,7 +99,7 @@ fn picture(certainty: &Certainty, names: &Names) -> Html {
             {for futures}
             if certainty.futures.is_empty() { <path class="stays" d={area(&certainty.shares, axis, end)} /> }
             {for lines}
-            {for moments(&certainty.marks, axis, end)}
+            {for moments(certainty, end)}
         </svg>
     }
 }
@@ -105,9 +109,15 @@ fn numbers(shares: &[Share], axis: &Axis) -> Vec<Html> {
     let mut free = WIDTH;
     let mut numbers = Vec::new();
     for share in shares.iter().rev().filter(|share| share.kept > 0) {
-        let text = tell!("certain.share", kept = share.kept, all = share.all);
-        let width = text.chars().count() as f64 * LETTER;
-        let from = x(axis, share.from_us).min(free - width);
+        let whole = tell!("certain.share", kept = share.kept, all = share.all);
+        let (place, width) = (x(axis, share.from_us), |text: &str| {
+            text.chars().count() as f64 * LETTER
+        });
+        let text = match numbers.is_empty() || place + width(&whole) <= free {
+            true => whole,
+            false => share.kept.to_string(),
+        };
+        let from = place.min(free - width(&text));
         if from < LEFT {
             break;
         }
@@ -169,7 +179,7 @@ fn row(future: &Future, axis: &Axis, (y, sure, usual): (f64, f64, SimTime), name
     }
 }
 
-/// The moment under the pointer; `None` if the click came from elsewhere, such as a screen reader.
+/// The moment under the pointer; `None` on the name of a row, or if the click came from elsewhere, such as a screen reader.
 fn moment(event: &MouseEvent, axis: &Axis) -> Option<SimTime> {
     if event.detail() == 0 {
         return None;
@@ -177,7 +187,7 @@ fn moment(event: &MouseEvent, axis: &Axis) -> Option<SimTime> {
     let picture = event.target()?.dyn_into::<Element>().ok()?;
     let edges = picture.closest("svg").ok()??.get_bounding_client_rect();
     let x = (f64::from(event.client_x()) - edges.left()) / edges.width() * WIDTH;
-    Some(axis.moment((x - LEFT) / (WIDTH - LEFT)))
+    (x >= LEFT).then(|| axis.moment((x - LEFT) / (WIDTH - LEFT)))
 }
 
 /// The share of the futures in which the write is kept, as an area.
@@ -190,13 +200,13 @@ fn area(shares: &[Share], axis: &Axis, end: f64) -> String {
     path + &format!("H{WIDTH}V{end}Z")
 }
 
-/// Below the picture: when somebody learns of it. Names that would cover each other move apart.
-fn moments(marks: &[Mark], axis: &Axis, end: f64) -> Vec<Html> {
+/// Below the picture: its beginning, and when somebody learns of it. Names that would cover each other move apart.
+fn moments(Certainty { marks, axis, .. }: &Certainty, end: f64) -> Vec<Html> {
     let mut places: Vec<f64> = marks.iter().map(|mark| x(axis, mark.at_us)).collect();
     let last = WIDTH - NAME / 2.0;
     for place in 0..places.len() {
         let least = match place {
-            0 => LEFT / 2.0,
+            0 => LEFT + NAME / 2.0,
             _ => places[place - 1] + NAME,
         };
         places[place] = places[place].max(least);
@@ -208,13 +218,15 @@ fn moments(marks: &[Mark], axis: &Axis, end: f64) -> Vec<Html> {
     }
     let named = marks.iter().zip(places).map(|(mark, x)| {
         let class = if mark.is_certain { "sure" } else { "learns" };
-        let (x, ms) = (format!("{x:.1}"), (mark.at_us + 500) / 1_000);
+        let (x, time) = (format!("{x:.1}"), duration(mark.at_us));
         html! {
             <g {class} text-anchor="middle">
-                <text class="ms" x={x.clone()} y={format!("{:.1}", end + 15.0)}>{ms}</text>
+                <text class="ms" x={x.clone()} y={format!("{:.1}", end + 15.0)}>{time}</text>
                 <text {x} y={format!("{:.1}", end + 28.0)}>{mark.name.clone()}</text>
             </g>
         }
     });
-    named.collect()
+    let y = format!("{:.1}", end + 15.0);
+    let zero = html! { <text x={LEFT.to_string()} {y} text-anchor="middle">{"0"}</text> };
+    named.chain([zero]).collect()
 }

@@ -9,12 +9,12 @@ mod tests;
 
 use crate::raft::{Index, NodeId, Term};
 use crate::sim::SimTime;
-use crate::timeline::{BranchId, Position};
+use crate::timeline::{BranchId, Position, Session};
 use crate::ui::run::Run;
-use crate::view::certainty::{Certainty, actions, certainty};
+use crate::view::certainty::{Certainty, actions, certainty, latest_write};
 use crate::view::inspector::why::{Offer, Topic, Why, offers, why};
 use crate::words::{say, tell};
-pub use panel::panel;
+pub use panel::{futures, panel};
 
 /// What a person can ask of an answer.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -29,6 +29,29 @@ pub enum Message {
     Watch(SimTime, Vec<NodeId>),
 }
 
+/// The line of certainty of an entry.
+#[derive(Default)]
+struct Line {
+    certainty: Option<Certainty>,
+    /// For what it was looked up: the entry, the branch, the playhead.
+    made_of: Option<((Index, Term), BranchId, Position)>,
+}
+
+impl Line {
+    /// To look at the disks takes long, so that is done only if there may be something new to tell.
+    fn refresh(&mut self, entry: Option<(Index, Term)>, session: &Session) {
+        let (branch, now) = (session.current_branch(), session.position());
+        let is_over = self.certainty.as_ref().is_some_and(|it| it.is_over);
+        let stays = self.made_of.is_some_and(|(known, own, then)| {
+            (Some(known), own) == (entry, branch) && (then == now || is_over && then < now)
+        });
+        if !stays {
+            self.certainty = entry.and_then(|(index, term)| certainty(session, index, term));
+            self.made_of = entry.map(|entry| (entry, branch, now));
+        }
+    }
+}
+
 #[derive(Default)]
 pub struct State {
     /// All questions that make sense now, unless one was asked.
@@ -36,8 +59,10 @@ pub struct State {
     why: Option<Why>,
     /// Whether the question is about an entry, and not about a request.
     is_about_entry: bool,
-    /// What becomes of the entry that the question is about, and the branch and the question for which it was looked up.
-    certainty: Option<(BranchId, Topic, Certainty)>,
+    /// What becomes of the entry that the question is about.
+    line: Line,
+    /// The same of the latest write, while a lesson shows its futures.
+    latest: Line,
     /// The moment for which the question was asked.
     asked: Position,
     /// The playhead.
@@ -88,29 +113,23 @@ impl State {
         };
         self.why = run.question.map(|topic| why(session, topic));
         self.is_about_entry = matches!(run.question, Some(Topic::Entry(..)));
-        self.refresh_certainty(run);
-    }
-
-    fn refresh_certainty(&mut self, run: &Run) {
-        let (session, before) = (&run.session, self.certainty.take());
-        let branch = session.current_branch();
         let entry = match run.question {
             Some(Topic::Entry(index, term)) => Some((index, term)),
             Some(Topic::Operation(id)) => session.chronicle().entry_of(id),
             _ => None,
         };
-        let (Some(topic), Some((index, term))) = (run.question, entry) else {
-            return;
-        };
-        // To look at the disks again takes long.
-        let stays = |(known, about, told): &(BranchId, Topic, Certainty)| {
-            let last = told.told.last().map_or(SimTime::ZERO, |last| last.at);
-            (*known, *about) == (branch, topic) && told.is_over && last <= session.now()
-        };
-        self.certainty = before.filter(stays).or_else(|| {
-            let certainty = certainty(session, index, term)?;
-            Some((branch, topic, certainty))
-        });
+        self.line.refresh(entry, session);
+    }
+
+    /// Looks up the futures of the latest write.
+    pub fn refresh_futures(&mut self, run: &Run) {
+        self.latest
+            .refresh(latest_write(&run.session), &run.session);
+    }
+
+    /// Forgets all texts, since the page has another language.
+    pub fn forget_words(&mut self) {
+        (self.line, self.latest) = Default::default();
     }
 }
 

@@ -18,6 +18,15 @@ pub fn panel(state: &State, names: &Names) -> Html {
     html! { <div class="why" data-testid="why">{content}</div> }
 }
 
+/// The futures of the latest write, for a lesson.
+pub fn futures(state: &State, names: &Names) -> Html {
+    let content = match &state.latest.certainty {
+        Some(certainty) => line::picture(certainty, names),
+        None => html! { <p class="faint">{say!("certain.no-write")}</p> },
+    };
+    html! { <div class="lesson-futures">{content}</div> }
+}
+
 fn questions(offers: &[Offer], names: &Names) -> Html {
     let offers = offers.iter().map(|offer| {
         html! {
@@ -42,10 +51,31 @@ fn answer(state: &State, why: &Why, names: &Names) -> Html {
         Tone::Bad => "bad",
     };
     let reasons = why.chain.iter().map(|it| reason(it, state.now, names));
-    let certainty = state.certainty.as_ref().map(|(.., certainty)| certainty);
+    let certainty = state.line.certainty.as_ref();
     // Once an entry is certain, its line has told everything.
     let is_told =
         state.is_about_entry && certainty.is_some_and(|it| it.verdict == Verdict::Certain);
+    let reasons = html! {
+        <div class="sect" data-tone={tone}>
+            if !is_told {
+                <h2 class="why-question" data-testid="why-question">{sentence(&why.question, names)}</h2>
+                <ol class="why-chain">{for reasons}</ol>
+            }
+            if let Some(rule) = &why.rule { {rule_box(rule)} }
+        </div>
+    };
+    let line = certainty
+        .map(|it| line::view(it, names))
+        .unwrap_or_default();
+    let told = certainty
+        .map(|it| line::told(it, names))
+        .unwrap_or_default();
+    // Whoever asks why a request waits, or has failed, reads that first.
+    let parts = match (why.tone, state.is_about_entry) {
+        (Tone::Good, _) => [line, told, reasons],
+        (_, true) => [line, reasons, told],
+        (_, false) => [reasons, line, told],
+    };
     html! {
         <>
             <div class="why-head">
@@ -59,14 +89,7 @@ fn answer(state: &State, why: &Why, names: &Names) -> Html {
                     </p>
                 }
             </div>
-            if let Some(certainty) = certainty { {line::view(certainty, names)} }
-            <div class="sect" data-tone={tone}>
-                if !is_told {
-                    <h2 class="why-question" data-testid="why-question">{sentence(&why.question, names)}</h2>
-                    <ol class="why-chain">{for reasons}</ol>
-                }
-                if let Some(rule) = &why.rule { {rule_box(rule)} }
-            </div>
+            {for parts}
         </>
     }
 }

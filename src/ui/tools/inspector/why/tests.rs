@@ -75,7 +75,7 @@ fn an_index_means_the_leaders_entry_and_none_where_there_is_none() {
 #[test]
 fn a_future_is_a_branch_in_which_the_power_fails_and_some_members_never_return() {
     let (mut state, mut run, _) = answered();
-    let certainty = state.certainty.clone().unwrap().2;
+    let certainty = state.line.certainty.clone().unwrap();
     // The leader alone has the entry on its disk, and never returns.
     let leader = run.session.world().leader().unwrap().id();
     let (main, at) = (run.session.current_branch(), certainty.told[1].at);
@@ -93,10 +93,10 @@ fn a_future_is_a_branch_in_which_the_power_fails_and_some_members_never_return()
         run.status
             .clone()
             .unwrap()
-            .contains(&format!("infra{leader} will never return"))
+            .contains(&format!("Lost for good: infra{leader}."))
     );
     pass(&mut run, 2_000_000);
     state.refresh(&run);
-    let lost = state.certainty.unwrap().2;
+    let lost = state.line.certainty.unwrap();
     assert_eq!(lost.verdict, crate::view::certainty::Verdict::Gone);
 }

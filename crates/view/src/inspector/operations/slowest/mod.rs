@@ -1,0 +1,134 @@
+//! The slowest requests in the chart, and what they waited for. Released names: the page has the marks of the timeline instead.
+#![allow(deprecated, reason = "the released names use each other")]
+
+mod path;
+mod spent;
+
+use super::lanes::{fits, keys_of, latest};
+use crate::member_names::Names;
+use crate::sequence::View;
+use crate::wording::labels::{call_line, client_name};
+use crate::wording::names::duration;
+use quorum_cluster::{Operation, OperationId, Outcome};
+use quorum_raft::NodeId;
+use quorum_timeline::Session;
+use quorum_words::{say, tell};
+
+/// The most requests that are listed.
+const LISTED: usize = 8;
+/// A cause is left out if its part of the time is smaller than one divided by this.
+const LEAST_PART: u64 = 40;
+
+/// What a request waited for.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[deprecated(note = "use `view::inspector::why`")]
+pub enum Cause {
+    /// The client had no answer, and asked again.
+    Retry,
+    /// The member knew no leader.
+    Leader,
+    /// Messages were on their way.
+    Network,
+    /// A message that it needed was lost.
+    Lost,
+    /// The disk of this member was writing.
+    Disk(NodeId),
+    /// A majority did not answer.
+    Majority,
+    /// The process of this member was slow or paused.
+    Process(NodeId),
+}
+
+impl Cause {
+    /// The CSS class.
+    pub fn class(self) -> &'static str {
+        match self {
+            Cause::Retry => "retry",
+            Cause::Leader => "leader",
+            Cause::Network => "network",
+            Cause::Lost => "lost",
+            Cause::Disk(_) => "disk",
+            Cause::Majority => "majority",
+            Cause::Process(_) => "process",
+        }
+    }
+
+    fn words(self, names: &Names) -> String {
+        match self {
+            Cause::Retry => say!("slow.retry").to_owned(),
+            Cause::Leader => say!("slow.leader").to_owned(),
+            Cause::Network => say!("slow.network").to_owned(),
+            Cause::Lost => say!("slow.lost").to_owned(),
+            Cause::Majority => say!("slow.majority").to_owned(),
+            Cause::Disk(id) => tell!("slow.disk", member = names.member(id)),
+            Cause::Process(id) => tell!("slow.process", member = names.member(id)),
+        }
+    }
+}
+
+/// A request that took long.
+#[derive(Clone, PartialEq, Debug)]
+#[deprecated(note = "use `timeline::Request`")]
+pub struct Slow {
+    pub id: OperationId,
+    /// `client A: put name joe`
+    pub words: String,
+    /// How long it took, or takes: `812 ms`.
+    pub took: String,
+    /// Whether it succeeded; `None` while it waits.
+    pub answered: Option<bool>,
+    /// What it waited for, the longest first: the cause, how long in microseconds, and both in words. Empty if that was
+    /// not asked for.
+    pub parts: Vec<(Cause, u64, String)>,
+}
+
+/// The slowest requests that are at least partly in this view, on keys that begin with `prefix`. `explained`: whether to
+/// find out what they waited for, which takes another pass through the trace.
+#[deprecated(
+    note = "use `Chronicle::requests` for how long each request took, and `view::inspector::why` for the reason"
+)]
+pub fn slowest(session: &Session, view: View, prefix: &str, explained: bool) -> Vec<Slow> {
+    let (names, now) = (Names::of(session.world()), session.end().time);
+    let all = latest(session, view.to());
+    let ended = |operation: &Operation| operation.returned.as_ref().map_or(now, |(at, _)| *at);
+    let in_sight = all.filter(|operation| ended(operation) >= view.start());
+    let wanted = in_sight.filter(|operation| {
+        let is_watch = matches!(*operation.call, quorum_cluster::Call::Watch(_));
+        !is_watch && keys_of(&operation.call).iter().any(|key| fits(key, prefix))
+    });
+    let mut slowest: Vec<&Operation> = wanted.collect();
+    slowest.sort_by_key(|operation| std::cmp::Reverse(ended(operation).since(operation.called)));
+    slowest.truncate(LISTED);
+    let slow = |operation: &Operation| {
+        let until = ended(operation);
+        let took = until.since(operation.called);
+        let mut parts = match explained {
+            true => path::parts(session, operation, until),
+            false => Vec::new(),
+        };
+        parts.retain(|(_, us)| us * LEAST_PART >= took);
+        parts.sort_by_key(|(_, us)| std::cmp::Reverse(*us));
+        let in_words = |(cause, us): (Cause, u64)| {
+            let words = format!("{} {}", cause.words(&names), duration(us));
+            (cause, us, words)
+        };
+        Slow {
+            id: operation.id,
+            words: format!(
+                "{}: {}",
+                client_name(operation.client),
+                call_line(&operation.call)
+            ),
+            took: duration(took),
+            answered: operation
+                .returned
+                .as_ref()
+                .map(|(_, outcome)| matches!(outcome, Outcome::Answered(_))),
+            parts: parts.into_iter().map(in_words).collect(),
+        }
+    };
+    slowest.into_iter().map(slow).collect()
+}
+
+#[cfg(test)]
+mod tests;

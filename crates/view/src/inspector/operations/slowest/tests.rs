@@ -1,0 +1,328 @@
+use super::*;
+use quorum_cluster::{Action, Address, ClientId, Fact, Links, WorldOptions};
+use quorum_kv::Request;
+use quorum_sim::{DiskOptions, SimTime};
+
+const SECOND: u64 = 1_000_000;
+
+/// Three members, and who leads them.
+fn begun() -> (Session, NodeId) {
+    let options = WorldOptions {
+        client_timeout_us: 5 * SECOND,
+        request_timeout_us: 7 * SECOND,
+        ..WorldOptions::with_members(3)
+    };
+    let mut session = Session::new(options, 7).unwrap();
+    session.advance(SECOND);
+    let leader = session.world().leader().unwrap().id();
+    (session, leader)
+}
+
+fn run(before: impl FnOnce(&mut Session, NodeId)) -> Vec<Slow> {
+    let (mut session, leader) = begun();
+    before(&mut session, leader);
+    let others = session.world().members().map(|member| member.id());
+    let member = { others }.find(|id| *id != leader).unwrap();
+    let (client, request) = (ClientId(0), Request::put("name", "joe"));
+    session
+        .act(Action::Request {
+            client,
+            member,
+            request,
+        })
+        .unwrap();
+    session.advance(4 * SECOND);
+    let view = View {
+        from: 0,
+        span_us: 10 * SECOND,
+    };
+    slowest(&session, view, "", true)
+}
+
+fn first(slow: &[Slow]) -> (Cause, u64) {
+    let (cause, us, _) = &slow[0].parts[0];
+    (*cause, *us)
+}
+
+#[test]
+fn a_request_in_quiet_times_waits_for_messages() {
+    let slow = run(|_, _| {});
+    assert_eq!(slow.len(), 1);
+    assert_eq!(slow[0].answered, Some(true));
+    assert_eq!(first(&slow).0, Cause::Network);
+    assert!(slow[0].words.ends_with("put name joe"), "{}", slow[0].words);
+}
+
+#[test]
+fn without_a_leader_it_waits_for_one() {
+    let slow = run(|session, leader| {
+        session.act(Action::Crash { member: leader }).unwrap();
+        // Wait until the others have noticed.
+        while session.world().members().any(|member| {
+            let node = member.server().map(|server| server.node());
+            node.is_some_and(|node| node.leader() == Some(leader))
+        }) {
+            session.step();
+        }
+    });
+    // An election takes at least as long as a message to another member and back.
+    let mut parts = slow[0].parts.iter();
+    let waited = parts.find(|(cause, ..)| *cause == Cause::Leader);
+    assert!(waited.is_some_and(|(_, us, _)| *us > 1_000), "{slow:?}");
+}
+
+#[test]
+fn what_was_lost_on_its_way_to_a_crashed_leader_is_told() {
+    let slow = run(|session, leader| {
+        session.act(Action::Crash { member: leader }).unwrap();
+    });
+    let (cause, us) = first(&slow);
+    assert_eq!(cause, Cause::Lost, "{slow:?}");
+    assert!(us > SECOND);
+}
+
+#[test]
+fn a_read_that_a_dead_leader_was_asked_about_is_asked_again() {
+    let slow = run(|session, leader| {
+        let request = Request::get("name", false);
+        let (client, member) = (ClientId(1), NodeId(leader.0 % 3 + 1));
+        let ask = Action::Request {
+            client,
+            member,
+            request,
+        };
+        session.act(ask).unwrap();
+        session.advance(25_000);
+        session.act(Action::Crash { member: leader }).unwrap();
+    });
+    let read = slow.iter().find(|slow| slow.words.contains("get")).unwrap();
+    let got = |wanted: Cause| read.parts.iter().any(|(cause, ..)| *cause == wanted);
+    assert_eq!(read.answered, Some(true));
+    assert!(got(Cause::Leader) && got(Cause::Retry), "{read:?}");
+    assert!(!got(Cause::Majority), "{read:?}");
+}
+
+#[test]
+fn the_disk_that_is_needed_for_a_majority_is_named() {
+    let slow = run(|session, leader| {
+        let disk = DiskOptions {
+            write_us: 1_000,
+            sync_us: 70_000,
+            jitter_us: 0,
+        };
+        let ids: Vec<NodeId> = session
+            .world()
+            .members()
+            .map(|member| member.id())
+            .collect();
+        for member in ids.iter().copied().filter(|id| *id != leader) {
+            session.act(Action::SetDisk { member, disk }).unwrap();
+        }
+    });
+    let (cause, us) = first(&slow);
+    assert!(matches!(cause, Cause::Disk(_)) && us > 50_000, "{slow:?}");
+}
+
+#[test]
+fn who_gets_no_majority_is_told_so() {
+    let slow = run(|session, leader| {
+        let links = Links::Of(leader);
+        session.act(Action::CutLinks { links }).unwrap();
+        let member = leader;
+        let (client, request) = (ClientId(1), Request::put("name", "ann"));
+        session
+            .act(Action::Request {
+                client,
+                member,
+                request,
+            })
+            .unwrap();
+    });
+    let lost = slow.iter().find(|slow| slow.words.contains("ann")).unwrap();
+    assert_eq!(lost.answered, None);
+    let (cause, us, _) = lost.parts[0];
+    assert_eq!(cause, Cause::Majority, "{lost:?}");
+    assert!(us > 3 * SECOND, "{lost:?}");
+}
+
+#[test]
+fn a_request_that_reaches_into_the_chart_is_in_the_list() {
+    let (mut session, leader) = crate::trial::three();
+    let called = session.now().0;
+    crate::trial::ask(&mut session, 0, leader, Request::put("name", "joe"));
+    session.advance(SECOND);
+    let returned = session.operations().get(0).unwrap().returned.as_ref();
+    let returned = returned.unwrap().0.0;
+    let listed = |from: u64| {
+        let view = View {
+            from: from as i64,
+            span_us: SECOND,
+        };
+        slowest(&session, view, "", false).len()
+    };
+    assert_eq!([called + 1, returned + 1].map(listed), [1, 0]);
+}
+
+/// A disk that takes this long for a write.
+fn slow_disk(sync_us: u64) -> DiskOptions {
+    DiskOptions {
+        write_us: 1_000,
+        sync_us,
+        jitter_us: 0,
+    }
+}
+
+#[test]
+fn the_leaders_own_disk_is_named() {
+    let slow = run(|session, member| {
+        let disk = slow_disk(100_000);
+        session.act(Action::SetDisk { member, disk }).unwrap();
+    });
+    let (cause, us) = first(&slow);
+    assert!(matches!(cause, Cause::Disk(_)), "{slow:?}");
+    assert!(us > 95_000, "{slow:?}");
+}
+
+/// How long the disk of a member was writing, and how long messages waited for its process, between two moments. It is
+/// counted from the trace without following any causes.
+fn recorded(session: &Session, member: NodeId, from: SimTime, to: SimTime) -> [u64; 2] {
+    let (mut writing, mut waiting) = (None, Vec::new());
+    let (mut wrote_us, mut busy_us) = (0, 0);
+    let mut last = SimTime::ZERO;
+    let end = [(session.end().time, None)];
+    let facts = session.whole_trace().iter();
+    let facts = facts.map(|event| (event.time, Some(&event.fact)));
+    for (time, fact) in facts.chain(end) {
+        let span = time.min(to).since(last.max(from));
+        wrote_us += if writing.is_some() { span } else { 0 };
+        busy_us += if waiting.is_empty() { 0 } else { span };
+        last = time;
+        let Some(fact) = fact else { break };
+        match fact {
+            Fact::Wrote { member: of, .. } if *of == member => writing = Some(time),
+            Fact::Synced { member: of, .. } if *of == member => writing = None,
+            Fact::Crashed { member: of, .. } if *of == member => {
+                writing = None;
+                waiting.clear();
+            }
+            Fact::Waiting { flight, to, .. } if *to == Address::Member(member) => {
+                waiting.push(*flight);
+            }
+            Fact::Delivered { flight, .. } | Fact::Lost { flight, .. } => {
+                waiting.retain(|other| other != flight);
+            }
+            _ => {}
+        }
+    }
+    [wrote_us, busy_us]
+}
+
+#[test]
+fn in_random_runs_no_cause_gets_more_than_the_record_has() {
+    let mut named = [0; 7];
+    for seed in 1..30 {
+        let mut session = Session::new(WorldOptions::with_members(3), seed).unwrap();
+        let mut draw = seed;
+        let mut random = |below: u64| {
+            draw = draw
+                .wrapping_mul(6_364_136_223_846_793_005)
+                .wrapping_add(1_442_695_040_888_963_407);
+            (draw >> 33) % below
+        };
+        let load = Some(quorum_cluster::Workload::default());
+        let client = ClientId(3);
+        session.act(Action::SetLoad { client, load }).unwrap();
+        for _ in 0..12 {
+            let member = NodeId(1 + random(3));
+            let links = Links::Of(member);
+            let action = match random(5) {
+                0 => Action::Crash { member }.during(600_000),
+                1 => Action::Pause { member }.during(500_000),
+                2 => Action::CutLinks { links }.during(900_000),
+                3 => Action::SetDisk {
+                    member,
+                    disk: slow_disk(random(200_000)),
+                },
+                _ => Action::SetDelay {
+                    links,
+                    latency_us: random(80_000),
+                    jitter_us: 0,
+                },
+            };
+            // Actions that are impossible now are skipped.
+            let _ = session.act(action);
+            session.advance(200_000 + random(600_000));
+        }
+        for operation in session.whole_operations().iter() {
+            let until = operation.returned.as_ref().map(|(at, _)| *at);
+            let until = until.unwrap_or(session.end().time);
+            let took = until.since(operation.called);
+            if took < 50_000 {
+                continue;
+            }
+            let parts = path::parts(&session, operation, until);
+            let sum: u64 = parts.iter().map(|(_, us)| us).sum();
+            assert_eq!(sum, took, "seed {seed}: {operation:?}: {parts:?}");
+            for (cause, us) in &parts {
+                let (member, which) = match cause {
+                    Cause::Disk(member) => (*member, 0),
+                    Cause::Process(member) => (*member, 1),
+                    _ => continue,
+                };
+                let most = recorded(&session, member, operation.called, until)[which];
+                assert!(
+                    *us <= most,
+                    "seed {seed}: {operation:?}: {parts:?}, but {most}"
+                );
+            }
+            let most = parts.iter().max_by_key(|(_, us)| *us);
+            let place = match most.unwrap().0 {
+                Cause::Retry => 0,
+                Cause::Leader => 1,
+                Cause::Network => 2,
+                Cause::Lost => 3,
+                Cause::Disk(_) => 4,
+                Cause::Majority => 5,
+                Cause::Process(_) => 6,
+            };
+            named[place] += 1;
+        }
+    }
+    // Each cause, except for repeated requests, was the main one of some request.
+    assert!(named[1..].iter().all(|count| *count > 0), "{named:?}");
+}
+
+#[test]
+fn the_stalled_disk_of_a_leader_that_was_deposed_is_named() {
+    let (mut session, leader) = begun();
+    let ask = |session: &mut Session, value: &'static str| {
+        crate::trial::ask(session, 0, leader, Request::put("name", value));
+        session.advance(1_000);
+    };
+    ask(&mut session, "joe");
+    session.act(Action::StallDisk { member: leader }).unwrap();
+    ask(&mut session, "ann");
+    ask(&mut session, "eve");
+    session.advance(2 * SECOND);
+    assert_ne!(session.world().leader().map(|it| it.id()), Some(leader));
+    session.act(Action::ResumeDisk { member: leader }).unwrap();
+    session.advance(4 * SECOND);
+    let view = View {
+        from: 0,
+        span_us: 10 * SECOND,
+    };
+    let slow = slowest(&session, view, "", true);
+    let of_disk = |value: &str| {
+        let slow = slow.iter().find(|slow| slow.words.ends_with(value));
+        let parts = &slow.unwrap().parts;
+        let part = parts.iter().find(|part| part.0 == Cause::Disk(leader));
+        part.map(|(_, us, _)| us / 100_000)
+    };
+    // The first write is with the new leader already; the others came while the disk stood still, and are lost.
+    let [first, lost, too] = ["joe", "ann", "eve"].map(of_disk);
+    assert_eq!(
+        [first, lost, too],
+        [Some(20), Some(19), Some(19)],
+        "{slow:?}"
+    );
+}
