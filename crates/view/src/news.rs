@@ -1,5 +1,6 @@
 //! The one sentence under the stage: what just happened, or what the cluster is waiting for.
 
+use super::client::operation;
 use super::frame::{RecentEvent, Span};
 use super::inspector::checks::in_words;
 use super::member_names::Names;
@@ -18,8 +19,23 @@ const RECENT: usize = 60;
 
 /// What just happened, or what the cluster is waiting for.
 pub(super) fn sentence(session: &Session, names: &Names) -> Vec<Span> {
-    let told = news(session, names).or_else(|| no_writes(session, names));
+    let no_writes = no_writes(session, names);
+    // That nobody can write matters more than the next of many requests.
+    let is_noise = |fact: &Fact| no_writes.is_some() && is_of_workload(session, fact);
+    let told = news(session, names, &is_noise).or(no_writes);
     told.unwrap_or_else(|| waiting(session.world(), names))
+}
+
+/// Whether a fact is about a request of a client that sends continuously.
+fn is_of_workload(session: &Session, fact: &Fact) -> bool {
+    let (Fact::Called { operation: id, .. }
+    | Fact::Held { operation: id, .. }
+    | Fact::Returned { operation: id, .. }) = fact
+    else {
+        return false;
+    };
+    let client = operation(session.operations(), *id).map(|it| it.client);
+    client.is_some_and(|client| session.world().workload_of(client).is_some())
 }
 
 /// The latest facts worth telling, oldest first.
@@ -63,7 +79,7 @@ fn is_routine(fact: &Fact) -> bool {
 
 /// The first major fact of the latest step that has one, if it is fresh; a violation, or that a member refuses to
 /// start, before all others.
-fn news(session: &Session, names: &Names) -> Option<Vec<Span>> {
+fn news(session: &Session, names: &Names, is_noise: &dyn Fn(&Fact) -> bool) -> Option<Vec<Span>> {
     let since = session.now().0.saturating_sub(NEWS_US);
     let fresh = session
         .trace()
@@ -71,7 +87,7 @@ fn news(session: &Session, names: &Names) -> Option<Vec<Span>> {
         .rev()
         .take_while(|event| event.time.0 >= since);
     let mut news: Option<(u64, Vec<Span>)> = None;
-    for event in fresh {
+    for event in fresh.filter(|event| !is_noise(&event.fact)) {
         if news.as_ref().is_some_and(|(step, _)| *step != event.step) {
             break;
         }
@@ -280,7 +296,31 @@ fn agreement(words: &mut Words, world: &World, leader: &Node) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use quorum_cluster::{Action, WorldOptions};
+    use quorum_cluster::{Action, ClientId, Links, Workload, WorldOptions};
+
+    #[test]
+    fn many_requests_do_not_hide_that_nobody_can_write() {
+        let (mut session, leader) = crate::trial::three();
+        let load = Some(Workload {
+            per_second: 1_000,
+            ..Workload::default()
+        });
+        session
+            .act(Action::SetLoad {
+                client: ClientId(0),
+                load,
+            })
+            .unwrap();
+        session.advance(100_000);
+        session
+            .act(Action::CutLinks {
+                links: Links::To(leader),
+            })
+            .unwrap();
+        session.advance(60_000);
+        let told = Names::default().plain(&sentence(&session, &Names::default()));
+        assert!(told.contains("so nobody can write"), "{told}");
+    }
 
     #[test]
     fn the_timer_of_a_paused_member_does_not_run_out_first() {

@@ -36,7 +36,7 @@ use crate::view::commands::{self, Target, Way};
 use crate::view::incident::IncidentScene;
 use crate::view::inspector::why::Topic;
 use crate::view::stage::{LookAhead, look_ahead};
-use crate::view::{MessageView, Scene, Wording, message_view};
+use crate::view::{MessageView, Scene, Wording, WritesView, message_view};
 use crate::words::{key, language, say, tell};
 use std::rc::Rc;
 
@@ -256,12 +256,22 @@ impl Run {
         let until = self.session.now().after(ahead_us);
         let next = self.session.world().next_time();
         let is_near = next.is_some_and(|at| at <= until) && self.incident.is_none();
-        self.scene().position().step != self.frame.step || is_near
+        self.scene().position().step != self.frame.step || is_near || self.has_outage_grown()
+    }
+
+    /// Whether nobody can write, for noticeably longer than the frame says. Time passes although nothing happens.
+    fn has_outage_grown(&self) -> bool {
+        let WritesView::NoneFor(us) = self.frame.vitals.writes else {
+            return false;
+        };
+        let grown = self.scene().position().time.since(self.frame.time);
+        grown >= (us / 10).clamp(10_000, 100_000)
     }
 
     /// Whether the tools beside the stage are older than the stage.
     pub fn is_side_behind(&self) -> bool {
         self.side_frame.step != self.frame.step
+            || self.side_frame.vitals.writes != self.frame.vitals.writes
     }
 
     /// Carries out an action now. If it is impossible, returns `false` and says why at `place`.

@@ -150,7 +150,7 @@ pub fn certainty(session: &Session, index: Index, term: Term) -> Option<Certaint
         Fate::Certain(at) | Fate::Gone(at) => at,
     };
     let last = marks.last().map_or(0, |mark| mark.at_us);
-    let span_us = (end.time.since(begin).max(last) * 9 / 8).max(1_000);
+    let span_us = (end.time.since(begin).max(last) * 5 / 4).max(1_000);
     let certain_us = marks.iter().find(|mark| mark.is_certain);
     let near_us = certain_us.map_or(span_us / 4, |mark| mark.at_us).max(1_000);
     let from = Position {

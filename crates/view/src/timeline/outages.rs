@@ -7,7 +7,7 @@ use quorum_timeline::{Chronicle, Outage};
 use quorum_words::{say, tell};
 
 /// The width of a letter in a band, in pixels.
-const LETTER: u32 = 6;
+const LETTER: u32 = 7;
 
 /// Bands are at least this wide, in pixels.
 const LEAST: u32 = 2;

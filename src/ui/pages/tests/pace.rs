@@ -4,6 +4,7 @@ use super::*;
 use crate::cluster::{Action, ClientId, Workload};
 use crate::raft::Role;
 use crate::view::FlightView;
+use crate::view::WritesView;
 
 /// Makes the next frame when the page wants it. Returns the wall-clock time until then, in milliseconds.
 fn next_frame(page: &mut Page) -> u32 {
@@ -99,6 +100,29 @@ fn answers_and_tables_are_looked_up_a_few_times_a_second_and_are_true_in_a_pause
         page.send(Time::Play);
         assert_eq!(looked_up(&page), here(&page));
     }
+}
+
+#[test]
+fn the_header_counts_on_while_nobody_can_write_and_nothing_happens() {
+    let mut page = page(3);
+    page.schedule = Schedule::watched(false);
+    page.advance(1_000_000);
+    for member in [1, 2, 3].map(NodeId) {
+        page.run.session.act(Action::Crash { member }).unwrap();
+    }
+    let crashed = page.run.session.now();
+    page.send(Time::Speed(9));
+    for _ in 0..60 {
+        page.frame_after(50_000);
+    }
+    let lasted = page.run.session.now().since(crashed);
+    let WritesView::NoneFor(told) = page.run.side_frame.vitals.writes else {
+        panic!("all members are down");
+    };
+    assert!(
+        lasted >= 2_000_000 && lasted - told < 400_000,
+        "{told} of {lasted}"
+    );
 }
 
 #[test]

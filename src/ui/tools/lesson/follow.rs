@@ -3,7 +3,7 @@
 use super::{Open, State, words};
 use crate::cluster::Action;
 use crate::kv::Request;
-use crate::lessons::{Guide, GuideEvent, Phase};
+use crate::lessons::{Guide, GuideEvent, Part, Phase};
 use crate::timeline::RecordedAction;
 use crate::ui::run::{Effect, Navigation, Run, ViewId, Wait};
 use crate::view::lesson as view;
@@ -109,8 +109,9 @@ impl State {
         if self.explained != Some((open.name.clone(), guide.number())) {
             self.explained = Some((open.name.clone(), guide.number()));
             self.met.leave();
-            // A step with a question or a task has enough to read.
-            if guide.phase() == Phase::Reading {
+            // A step with a question or a task has enough to read, and one with futures has no ring.
+            let has_ring = !guide.step().parts().any(|part| part == Part::Futures);
+            if guide.phase() == Phase::Reading && has_ring {
                 self.met.begin(&run.session, &guide.parts());
             }
         }

@@ -53,8 +53,9 @@ pub fn Picture(props: &PictureProps) -> Html {
     let label = |(x, text): &(u32, String)| {
         html! { <span style={format!("left:{x}px")}>{text.clone()}</span> }
     };
+    let plan = Plan::of(props.height, picture);
     html! {
-        <section class={classes!("timeline", picture.has_marks.then_some("with-marks"))}
+        <section class={classes!("timeline", picture.has_marks.then_some("with-marks"), plan.is_low().then_some("low"))}
             aria-label={say!("time.label")} dir="ltr">
             <div class="tl-bar">
                 <p class="tl-told" role="status" data-testid="time-told">{props.status.clone()}</p>
@@ -74,7 +75,7 @@ pub fn Picture(props: &PictureProps) -> Html {
                 {zoom(2, say!("time.zoom-in"), "+")}
                 {zoom(-99, say!("time.zoom-all"), "↔")}
             </div>
-            if picture.has_marks { {scale(Plan::of(props.height, picture))} }
+            if picture.has_marks { {scale(plan)} }
             <div class={classes!("tl-area", props.points.then_some("points"))} ref={&area} role="slider" tabindex="0"
                 aria-label={say!("time.playhead-label")} aria-valuemin="0"
                 aria-valuemax={milliseconds(props.place.1)} aria-valuenow={milliseconds(props.place.0)}
@@ -82,7 +83,7 @@ pub fn Picture(props: &PictureProps) -> Html {
                 {memo(Drawing { picture: props.picture.clone(), height: props.height })}
                 {for picture.outages.iter().filter(|outage| !outage.label.is_empty()).map(outage)}
                 if let Some(mark) = props.selected {
-                    <i class="tl-selected" style={format!("left:{}px;top:{}px", mark.x, Plan::of(props.height, picture).place(mark.height))} />
+                    <i class="tl-selected" style={format!("left:{}px;top:{}px", mark.x, plan.place(mark.height))} />
                 }
                 {mover("div", "tl-rest", Moving::End(window, width), Html::default())}
                 {mover("div", "tl-future", Moving::Playhead(window, width), Html::default())}

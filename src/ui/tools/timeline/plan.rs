@@ -44,6 +44,11 @@ impl Plan {
         }
     }
 
+    /// Whether the marks have a strip only.
+    pub fn is_low(&self) -> bool {
+        self.marks.is_some() && self.lanes.1 < LOW
+    }
+
     /// Where a mark of this height is.
     pub fn place(&self, height: Height) -> u32 {
         let (top, bottom) = self.marks.unwrap_or_default();

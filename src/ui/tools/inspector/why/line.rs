@@ -20,11 +20,11 @@ const PITCH: f64 = 16.0;
 const BAR: f64 = 11.0;
 /// The room above the rows for the numbers of futures, and below them for the names of moments.
 const ABOVE: f64 = 18.0;
-const BELOW: f64 = 32.0;
+const BELOW: f64 = 38.0;
 /// The height of the area that stands for many rows.
 const AREA: f64 = 96.0;
 /// The least distance between the middles of two names below the picture.
-const NAME: f64 = 52.0;
+const NAME: f64 = 48.0;
 /// The width of a letter.
 const LETTER: f64 = 6.1;
 
@@ -87,18 +87,12 @@ pub fn picture(certainty: &Certainty, names: &Names) -> Html {
     let futures = certainty.futures.iter().enumerate();
     let futures = futures
         .map(|(place, it)| row(it, axis, (ABOVE + place as f64 * PITCH, sure, usual), names));
-    let lines = certainty.marks.iter().map(|mark| {
-        let class = if mark.is_certain { "sure" } else { "learns" };
-        let x = x(axis, mark.at_us);
-        html! { <path {class} d={format!("M{x:.1} {:.1}V{:.1}", ABOVE - 4.0, end + 3.0)} /> }
-    });
     html! {
         <svg class="futures" viewBox={format!("0 0 {WIDTH} {height}")} role="group" aria-label={certainty.answer.clone()}>
             <text class="without" x="0" y="11">{if certainty.futures.is_empty() { "" } else { say!("certain.without") }}</text>
             {for numbers(&certainty.shares, axis)}
             {for futures}
             if certainty.futures.is_empty() { <path class="stays" d={area(&certainty.shares, axis, end)} /> }
-            {for lines}
             {for moments(certainty, end)}
         </svg>
     }
@@ -108,7 +102,9 @@ pub fn picture(certainty: &Certainty, names: &Names) -> Html {
 fn numbers(shares: &[Share], axis: &Axis) -> Vec<Html> {
     let mut free = WIDTH;
     let mut numbers = Vec::new();
-    for share in shares.iter().rev().filter(|share| share.kept > 0) {
+    // At first no disk has it.
+    let first = shares.iter().take_while(|share| share.kept == 0).count();
+    for share in shares[first..].iter().rev() {
         let whole = tell!("certain.share", kept = share.kept, all = share.all);
         let (place, width) = (x(axis, share.from_us), |text: &str| {
             text.chars().count() as f64 * LETTER
@@ -200,7 +196,7 @@ fn area(shares: &[Share], axis: &Axis, end: f64) -> String {
     path + &format!("H{WIDTH}V{end}Z")
 }
 
-/// Below the picture: its beginning, and when somebody learns of it. Names that would cover each other move apart.
+/// A line for each moment, with its name below the picture. Names that would cover each other move apart, and their lines bend.
 fn moments(Certainty { marks, axis, .. }: &Certainty, end: f64) -> Vec<Html> {
     let mut places: Vec<f64> = marks.iter().map(|mark| x(axis, mark.at_us)).collect();
     let last = WIDTH - NAME / 2.0;
@@ -216,17 +212,24 @@ fn moments(Certainty { marks, axis, .. }: &Certainty, end: f64) -> Vec<Html> {
         *place = place.min(most);
         most = *place - NAME;
     }
-    let named = marks.iter().zip(places).map(|(mark, x)| {
+    let y = format!("{:.1}", end + 21.0);
+    let named = marks.iter().zip(places).map(|(mark, middle)| {
         let class = if mark.is_certain { "sure" } else { "learns" };
-        let (x, time) = (format!("{x:.1}"), duration(mark.at_us));
+        let (from, top) = (x(axis, mark.at_us), ABOVE - 4.0);
+        let line = format!(
+            "M{from:.1} {top}V{:.1}L{middle:.1} {:.1}",
+            end + 1.0,
+            end + 10.0
+        );
+        let x = format!("{middle:.1}");
         html! {
             <g {class} text-anchor="middle">
-                <text class="ms" x={x.clone()} y={format!("{:.1}", end + 15.0)}>{time}</text>
-                <text {x} y={format!("{:.1}", end + 28.0)}>{mark.name.clone()}</text>
+                <path d={line} />
+                <text class="ms" x={x.clone()} y={y.clone()}>{duration(mark.at_us)}</text>
+                <text {x} y={format!("{:.1}", end + 34.0)}>{mark.name.clone()}</text>
             </g>
         }
     });
-    let y = format!("{:.1}", end + 15.0);
-    let zero = html! { <text x={LEFT.to_string()} {y} text-anchor="middle">{"0"}</text> };
+    let zero = html! { <text x={LEFT.to_string()} y={y.clone()} text-anchor="middle">{"0"}</text> };
     named.chain([zero]).collect()
 }

@@ -10,7 +10,7 @@ mod tests;
 use crate::raft::{Index, NodeId, Term};
 use crate::sim::SimTime;
 use crate::timeline::{BranchId, Position, Session};
-use crate::ui::run::Run;
+use crate::ui::run::{Run, ViewId};
 use crate::view::certainty::{Certainty, actions, certainty, latest_write};
 use crate::view::inspector::why::{Offer, Topic, Why, offers, why};
 use crate::words::{say, tell};
@@ -23,7 +23,7 @@ pub enum Message {
     Go(Position),
     /// Goes to a time of the life of an entry.
     Time(SimTime),
-    /// Goes back to the moment in which the answer was given.
+    /// Goes back to the moment in which the answer was given, also from a future.
     Back,
     /// Plays a future: at this time the power fails everywhere, and these members never return.
     Watch(SimTime, Vec<NodeId>),
@@ -69,13 +69,15 @@ pub struct State {
     pub(super) now: Position,
     /// The branch in whose past somebody follows the links of the answer. Meanwhile the answer stays as it is.
     frozen: Option<BranchId>,
+    /// Where somebody was before they watched a future.
+    left: Option<(BranchId, Position)>,
 }
 
 impl State {
     /// Opens a question, or the list of questions.
     pub fn ask(&mut self, topic: Option<Topic>, run: &mut Run) {
         run.question = topic;
-        self.frozen = None;
+        (self.frozen, self.left) = (None, None);
         self.refresh(run);
     }
 
@@ -89,10 +91,21 @@ impl State {
                 self.frozen = Some(run.session.current_branch());
                 run.go_to(time);
             }
-            Message::Watch(time, without) => watch(time, &without, run),
+            Message::Watch(time, without) => {
+                self.left = self
+                    .left
+                    .or(Some((run.session.current_branch(), self.asked)));
+                watch(time, &without, run);
+            }
             Message::Back => {
                 self.frozen = None;
-                run.go(self.asked);
+                // Somebody may have deleted that branch.
+                let left = self
+                    .left
+                    .take()
+                    .filter(|(branch, _)| run.session.switch_branch(*branch).is_ok());
+                run.go(left.map_or(self.asked, |(_, at)| at));
+                run.status = None;
             }
         }
     }
@@ -101,6 +114,8 @@ impl State {
     pub fn refresh(&mut self, run: &Run) {
         let session = &run.session;
         self.now = session.position();
+        self.left
+            .take_if(|(branch, _)| *branch == session.current_branch());
         let is_followed = self.now < self.asked && self.frozen == Some(session.current_branch());
         if is_followed {
             return;
@@ -134,12 +149,16 @@ impl State {
 }
 
 fn watch(time: SimTime, without: &[NodeId], run: &mut Run) {
+    let all = actions(run.session.world(), without);
+    if let Some(refused) = all.into_iter().find(|it| !run.allowed.permits_action(it)) {
+        // That says why not.
+        run.try_action(refused, ViewId::Stage);
+        return;
+    }
     run.go_to(time);
     for action in actions(run.session.world(), without) {
         // What is not broken needs no repair.
-        if run.allowed.permits_action(&action) {
-            let _ = run.session.act(action);
-        }
+        let _ = run.session.act(action);
     }
     run.status = Some(match without {
         [] => say!("certain.watched-all").to_owned(),

@@ -21,7 +21,9 @@ pub fn panel(state: &State, names: &Names) -> Html {
 /// The futures of the latest write, for a lesson.
 pub fn futures(state: &State, names: &Names) -> Html {
     let content = match &state.latest.certainty {
-        Some(certainty) => line::picture(certainty, names),
+        Some(certainty) => html! {
+            <><p><code>{certainty.command.clone()}</code>{" "}<b>{certainty.answer.clone()}</b></p>{line::picture(certainty, names)}</>
+        },
         None => html! { <p class="faint">{say!("certain.no-write")}</p> },
     };
     html! { <div class="lesson-futures">{content}</div> }
@@ -71,7 +73,7 @@ fn answer(state: &State, why: &Why, names: &Names) -> Html {
         .map(|it| line::told(it, names))
         .unwrap_or_default();
     // Whoever asks why a request waits, or has failed, reads that first.
-    let parts = match (why.tone, state.is_about_entry) {
+    let parts = match (why.tone, state.is_about_entry || state.left.is_some()) {
         (Tone::Good, _) => [line, told, reasons],
         (_, true) => [line, reasons, told],
         (_, false) => [reasons, line, told],
@@ -82,7 +84,12 @@ fn answer(state: &State, why: &Why, names: &Names) -> Html {
                 <button type="button" class="btn ghost why-all" onclick={click(Navigation::Why(None))}>
                     {"‹ "}{say!("why.page.all")}
                 </button>
-                if state.now < state.asked {
+                if state.left.is_some() {
+                    <p class="why-then">
+                        <span>{say!("certain.in-future")}</span>
+                        {button("btn", say!("certain.back"), Message::Back)}
+                    </p>
+                } else if state.now < state.asked {
                     <p class="why-then">
                         <span>{tell!("why.page.as-of", time = state.asked.time)}</span>
                         {button("btn", say!("why.page.back"), Message::Back)}

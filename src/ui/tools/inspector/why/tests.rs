@@ -2,7 +2,7 @@ use super::super::trial::{pass, written};
 use super::*;
 use crate::cluster::Action;
 use crate::raft::NodeId;
-use crate::ui::run::ViewId;
+use crate::ui::run::{Allowed, Permission};
 
 /// A run in which the latest entry has been written by a client.
 fn answered() -> (State, Run, Topic) {
@@ -97,6 +97,27 @@ fn a_future_is_a_branch_in_which_the_power_fails_and_some_members_never_return()
     );
     pass(&mut run, 2_000_000);
     state.refresh(&run);
-    let lost = state.line.certainty.unwrap();
+    let lost = state.line.certainty.clone().unwrap();
     assert_eq!(lost.verdict, crate::view::certainty::Verdict::Gone);
+    send(&mut state, Message::Back, &mut run);
+    assert_eq!(run.session.current_branch(), main);
+    assert_eq!(
+        state.line.certainty,
+        Some(certainty),
+        "the next row can be tried"
+    );
+}
+
+#[test]
+fn no_future_is_played_where_faults_are_not_allowed() {
+    let (mut state, mut run, _) = answered();
+    run.allowed = Allowed::only(vec![Permission::Time]);
+    let here = run.session.position();
+    send(
+        &mut state,
+        Message::Watch(SimTime::ZERO, vec![NodeId(1)]),
+        &mut run,
+    );
+    assert_eq!((run.session.position(), &run.status), (here, &None));
+    assert!(run.notice.is_some() && state.left.is_none());
 }
