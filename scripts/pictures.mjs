@@ -181,6 +181,18 @@ const pictures = [
     },
   },
   {
+    // The futures of an ordinary write.
+    file: 'pictures/certainty.png', width: 1440, height: 900, of: ['.certainty'],
+    async go(page) {
+      await pause(page);
+      await stepUntil(page, async () => await page.locator('.logrow [data-state=committed]').count() === 5);
+      await send(page, 'put', 'name', 'joe', Number((await vital(page, 'leader')).replace('infra', '')));
+      await untilAnswered(page);
+      await page.getByTestId('answer').getByRole('button', { name: 'Why?' }).click();
+      await page.getByTestId('certainty').waitFor();
+    },
+  },
+  {
     // What a write costs from Tokyo, while one is on its way from there.
     file: 'pictures/places.png', width: 1440, height: 1000, of: ['.stagewrap', '.inspector'],
     async go(page) {

@@ -32,7 +32,7 @@
 //! | `[data-testid=life-card]`, `life` | the life of an entry: the card, the table |
 //! | `[data-testid=sequence]`, `sequence-tip`, `sequence-chosen`; `.sq-plot`, `.sq-name[data-lane]`; a class per look, see `view::sequence::Look` | the sequence view |
 //! | `.tl-area`, `.tl-playhead`, `.tl-elected`, `.tl-crash`, `.tl-cut`, `.tl-branch` | the timeline: one path per look, one button per branch |
-//! | `[data-testid=outage]` | how long nobody could write, in the timeline |
+//! | `[data-testid=outage]`, `outages`; `.tl-write`, `.tl-unknown`, `.tl-selected` | in the timeline: how long nobody could write, and the sum; the marks of requests |
 //! | `main[data-log][data-inspector]`, `#open-left`, `#open-log`, `#open-inspector` | the parts that can be opened, and their buttons |
 //! | `[data-testid=stands]` | what the console says while the run is paused |
 //! | `[data-testid=time-tip]`, `time-told` | the tooltip of the timeline; the result of the last step, undo or branch |

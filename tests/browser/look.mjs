@@ -70,7 +70,7 @@ export function look(stands) {
     link: '.link.spoken',
     messages: '.flight[data-spoken=itself] .frame',
     entry: '.cell.asked',
-    part: 'tr[data-spoken=true], .write[data-spoken=true], .lesson-table[data-spoken=true] .matrix',
+    part: 'tr[data-spoken=true], .write[data-spoken=true], .lesson-table[data-spoken=true] :is(.matrix, .futures)',
   };
   for (const word of document.querySelectorAll('.lesson-text .spoken')) {
     const means = [...document.querySelectorAll(shown[word.dataset.of])].filter(isDrawn);
@@ -101,7 +101,8 @@ export function look(stands) {
   }
 
   // The members, and the last entries of the log that fit.
-  for (const disc of document.querySelectorAll('.stage .member .disc')) {
+  // The futures of a write have the place of the ring.
+  for (const disc of document.querySelectorAll('.page:not(.with-futures) .stage .member .disc')) {
     const why = hides(disc, ...middle(disc.getBoundingClientRect()));
     if (why && !/flight|client|wall|member/.test(why)) faults.add(`member ${told(disc.closest('.member'))} is ${why}`);
   }

@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 
+import { underWrites } from '../../scripts/browser.mjs';
 import {
   clock, cut, leftOpen, newCluster, pause, roles, send, setSpeed, speeds, step, stepUntil, steps, untilAnswered, untilLeader,
 } from './quorum.mjs';
@@ -100,7 +101,22 @@ pageTest('a row of the line of certainty plays what happens if the power fails a
   const box = await rows.last().boundingBox();
   // Early, the write is on no disk: it is lost.
   await page.mouse.click(box.x + box.width * 0.25, box.y + box.height / 2);
-  await page.getByTestId('time-told').filter({ hasText: 'will never return' }).waitFor();
+  await page.getByTestId('time-told').filter({ hasText: 'Lost for good' }).waitFor();
   await stepUntil(page, async () => (await page.getByTestId('certainty').getAttribute('data-verdict')) === 'gone');
   assert.equal((await roles(page)).filter((role) => role === 'crashed').length, 1);
+  await page.getByRole('button', { name: 'Go back', exact: true }).click();
+  await page.locator('[data-testid=certainty][data-verdict=certain]').waitFor();
+});
+
+pageTest('a click on the mark of a write frames it and shows its line, and the logs stay whole', {}, async (page) => {
+  await setSpeed(page, speeds.fastest);
+  await underWrites(page, speeds.real);
+  await page.locator('.tl-area .tl-write').waitFor();
+  await pause(page);
+  const [x, y] = /M(\d+) (\d+)/.exec(await page.locator('.tl-area .tl-write').getAttribute('d')).slice(1).map(Number);
+  await page.locator('.tl-area').click({ position: { x, y } });
+  assert.match(await page.locator('.verdict').textContent(), /^Certain after \d+ ms$/);
+  const [area, frame] = [await page.locator('.tl-area').boundingBox(), await page.locator('.tl-selected').boundingBox()];
+  assert.ok(Math.hypot(frame.x + frame.width / 2 - area.x - x, frame.y + frame.height / 2 - area.y - y) < 2);
+  assert.ok(await page.locator('.scroller').evaluate((logs) => logs.scrollHeight - logs.clientHeight) < 4);
 });
