@@ -1,13 +1,12 @@
 //! The one sentence under the stage: what just happened, or what the cluster is waiting for.
 
-use super::client::operation;
 use super::frame::{RecentEvent, Span};
 use super::inspector::checks::in_words;
 use super::member_names::Names;
 use super::members::{campaigner, leader, leading, next_timeout, term_of, voters};
 use super::wording::describe::Fill::{Member as Name, Word};
 use super::wording::describe::{NEWS_US, Words};
-use quorum_cluster::{Address, Fact, Member, OperationId, Packet, TraceEvent, World};
+use quorum_cluster::{Address, ClientId, Fact, Member, OperationId, Packet, TraceEvent, World};
 use quorum_raft::electorate::majority;
 use quorum_raft::{Ballot, Event, Index, Message, Node, NodeId, Role};
 use quorum_sim::Flight;
@@ -21,21 +20,21 @@ const RECENT: usize = 60;
 pub(super) fn sentence(session: &Session, names: &Names) -> Vec<Span> {
     let no_writes = no_writes(session, names);
     // That nobody can write matters more than the next of many requests.
-    let is_noise = |fact: &Fact| no_writes.is_some() && is_of_workload(session, fact);
-    let told = news(session, names, &is_noise).or(no_writes);
+    let has_load = |id| session.world().workload_of(ClientId(id)).is_some();
+    let rare_only = no_writes.is_some() && (0..ClientId::COUNT).any(has_load);
+    let told = news(session, names, rare_only).or(no_writes);
     told.unwrap_or_else(|| waiting(session.world(), names))
 }
 
-/// Whether a fact is about a request of a client that sends continuously.
-fn is_of_workload(session: &Session, fact: &Fact) -> bool {
-    let (Fact::Called { operation: id, .. }
-    | Fact::Held { operation: id, .. }
-    | Fact::Returned { operation: id, .. }) = fact
-    else {
-        return false;
-    };
-    let client = operation(session.operations(), *id).map(|it| it.client);
-    client.is_some_and(|client| session.world().workload_of(client).is_some())
+/// Whether a fact is rare, however many requests there are.
+fn is_rare(fact: &Fact) -> bool {
+    match fact {
+        Fact::Learned { event, .. } => matches!(event, Event::RoleChanged { .. }),
+        _ => matches!(
+            fact,
+            Fact::Acted(_) | Fact::Violated(_) | Fact::FailedToStart { .. }
+        ),
+    }
 }
 
 /// The latest facts worth telling, oldest first.
@@ -79,7 +78,7 @@ fn is_routine(fact: &Fact) -> bool {
 
 /// The first major fact of the latest step that has one, if it is fresh; a violation, or that a member refuses to
 /// start, before all others.
-fn news(session: &Session, names: &Names, is_noise: &dyn Fn(&Fact) -> bool) -> Option<Vec<Span>> {
+fn news(session: &Session, names: &Names, rare_only: bool) -> Option<Vec<Span>> {
     let since = session.now().0.saturating_sub(NEWS_US);
     let fresh = session
         .trace()
@@ -87,7 +86,7 @@ fn news(session: &Session, names: &Names, is_noise: &dyn Fn(&Fact) -> bool) -> O
         .rev()
         .take_while(|event| event.time.0 >= since);
     let mut news: Option<(u64, Vec<Span>)> = None;
-    for event in fresh.filter(|event| !is_noise(&event.fact)) {
+    for event in fresh.filter(|event| !rare_only || is_rare(&event.fact)) {
         if news.as_ref().is_some_and(|(step, _)| *step != event.step) {
             break;
         }
@@ -296,7 +295,7 @@ fn agreement(words: &mut Words, world: &World, leader: &Node) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use quorum_cluster::{Action, ClientId, Links, Workload, WorldOptions};
+    use quorum_cluster::{Action, Links, Workload, WorldOptions};
 
     #[test]
     fn many_requests_do_not_hide_that_nobody_can_write() {

@@ -8,7 +8,7 @@ pub use futures::{Future, Share, actions};
 
 use crate::client::operation;
 use crate::frame::Span;
-use crate::inspector::why::{Life, life};
+use crate::inspector::why::{Life, life_until_answer};
 use crate::member_names::Names;
 use crate::wording::labels::{call_line, client_name};
 use crate::wording::names::{duration, seconds};
@@ -108,13 +108,11 @@ pub fn latest_write(session: &Session) -> Option<(Index, Term)> {
 
 /// `None` if the run no longer tells when the entry was made, or if there is none.
 pub fn certainty(session: &Session, index: Index, term: Term) -> Option<Certainty> {
-    let (mut life, now) = (life(session, index, term), session.position());
+    let write = session.chronicle().write_of(index, term);
+    let request = write.and_then(|id| operation(session.operations(), id));
+    let mut life = life_until_answer(session, (index, term), request);
     // Of an entry in a snapshot nobody knows the term.
     let (leader, proposed) = life.proposed.filter(|_| term > Term(0))?;
-    let write = life
-        .operation
-        .or_else(|| session.chronicle().write_of(index, term));
-    let request = write.and_then(|id| operation(session.operations(), id));
     if let Some(request) = request {
         life.command = call_line(&request.call);
     }
@@ -146,7 +144,7 @@ pub fn certainty(session: &Session, index: Index, term: Term) -> Option<Certaint
     marks.sort_by_key(|mark| mark.at_us);
     // While it is open, the picture goes on to the present moment.
     let end = match fate {
-        Fate::Open => now,
+        Fate::Open => session.position(),
         Fate::Certain(at) | Fate::Gone(at) => at,
     };
     let last = marks.last().map_or(0, |mark| mark.at_us);

@@ -9,7 +9,7 @@ use crate::members::term_of;
 use crate::packets::{at, ends_of};
 use crate::rules;
 use crate::wording::phrase::phrase;
-use quorum_cluster::{Action, Address, Fact, Packet, TraceEvent, World};
+use quorum_cluster::{Action, Address, Fact, Operation, Outcome, Packet, TraceEvent, World};
 use quorum_raft::rules::Rule;
 use quorum_raft::{Envelope, NodeId, Term};
 use quorum_sim::{Flight, FlightId, SimTime};
@@ -53,6 +53,19 @@ impl<'a> Case<'a> {
     pub fn around(&self, at: Position) -> Case<'a> {
         Case {
             from: Some(at.time),
+            names: self.names.clone(),
+            ..*self
+        }
+    }
+
+    /// The same for the way of a request. If it was answered, all of that lies before the answer.
+    pub fn for_request(&self, request: Option<&Operation>) -> Case<'a> {
+        let answered = request.and_then(|request| match request.returned.as_ref()? {
+            (at, Outcome::Answered(_)) if at.since(request.called) < AROUND_US => Some(*at),
+            _ => None,
+        });
+        Case {
+            from: answered.or(self.from),
             names: self.names.clone(),
             ..*self
         }

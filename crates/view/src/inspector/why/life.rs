@@ -5,7 +5,7 @@ use crate::client::operation;
 use crate::members::{entry, last_index, stored_index, term_of};
 use crate::packets::at;
 use crate::wording::labels::{call_line, command_line};
-use quorum_cluster::{self as cluster, Fact, Member, OperationId};
+use quorum_cluster::{self as cluster, Fact, Member, Operation, OperationId};
 use quorum_raft::{Event, Index, NodeId, Payload, Role, Term};
 use quorum_timeline::{Fate, Position, Session};
 
@@ -79,6 +79,15 @@ impl CopyState {
 /// The life of an entry up to the playhead.
 pub fn life(session: &Session, index: Index, term: Term) -> Life {
     life_of(&Case::new(session), index, term)
+}
+
+/// The same, but only up to the answer to its request, if there is one. That is quick however long ago it was.
+pub(crate) fn life_until_answer(
+    session: &Session,
+    (index, term): (Index, Term),
+    request: Option<&Operation>,
+) -> Life {
+    life_of(&Case::new(session).for_request(request), index, term)
 }
 
 pub(super) fn life_of(case: &Case, index: Index, term: Term) -> Life {

@@ -15,6 +15,7 @@ mod start;
 mod violation;
 mod vote;
 
+pub(crate) use life::life_until_answer;
 pub use life::{Copy, CopyState, Life, life};
 pub use offers::{Offer, offers, present};
 

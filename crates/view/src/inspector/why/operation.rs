@@ -70,6 +70,7 @@ pub(super) fn why(case: &Case, id: OperationId) -> Why {
     let Some(operation) = operation(case.session.operations(), id) else {
         return offer(case, id);
     };
+    let case = &case.for_request(Some(operation));
     let facts = facts(case, id);
     let outcome = operation.returned.as_ref().map(|(_, outcome)| outcome);
     let life = entry_of(case, id);

@@ -92,7 +92,10 @@ pub fn picture(certainty: &Certainty, names: &Names) -> Html {
             <text class="without" x="0" y="11">{if certainty.futures.is_empty() { "" } else { say!("certain.without") }}</text>
             {for numbers(&certainty.shares, axis)}
             {for futures}
-            if certainty.futures.is_empty() { <path class="stays" d={area(&certainty.shares, axis, end)} /> }
+            if certainty.futures.is_empty() {
+                <path class="stays" d={area(&certainty.shares, axis, end)} />
+                <path class="lost" d={format!("M{LEFT} {end}H{WIDTH}")} />
+            }
             {for moments(certainty, end)}
         </svg>
     }
@@ -114,8 +117,9 @@ fn numbers(shares: &[Share], axis: &Axis) -> Vec<Html> {
             false => share.kept.to_string(),
         };
         let from = place.min(free - width(&text));
-        if from < LEFT {
-            break;
+        // Far from its place, a number would tell something else.
+        if !numbers.is_empty() && from < place - 3.0 * LETTER {
+            continue;
         }
         free = from - LETTER;
         let class = if share.kept == share.all {

@@ -9,10 +9,10 @@ mod tests;
 
 use crate::raft::{Index, NodeId, Term};
 use crate::sim::SimTime;
-use crate::timeline::{BranchId, Position, Session};
+use crate::timeline::{BranchId, Position, RequestEnd, Session};
 use crate::ui::run::{Run, ViewId};
 use crate::view::certainty::{Certainty, actions, certainty, latest_write};
-use crate::view::inspector::why::{Offer, Topic, Why, offers, why};
+use crate::view::inspector::why::{Offer, Tone, Topic, Why, offers, why};
 use crate::words::{say, tell};
 pub use panel::{futures, panel};
 
@@ -63,6 +63,8 @@ pub struct State {
     line: Line,
     /// The same of the latest write, while a lesson shows its futures.
     latest: Line,
+    /// The question and the branch, if the answer is final. To give it again would read the run back to its subject.
+    is_final_for: Option<(Topic, BranchId)>,
     /// The moment for which the question was asked.
     asked: Position,
     /// The playhead.
@@ -120,8 +122,14 @@ impl State {
         if is_followed {
             return;
         }
+        let branch = session.current_branch();
+        let stays = self.is_final_for == run.question.map(|topic| (topic, branch))
+            && self.asked <= self.now;
         self.frozen = None;
         self.asked = self.now;
+        if stays && run.question.is_some() {
+            return;
+        }
         self.offers = match run.question {
             None => offers(session),
             Some(_) => Vec::new(),
@@ -134,6 +142,23 @@ impl State {
             _ => None,
         };
         self.line.refresh(entry, session);
+        let topic = run.question.filter(|topic| self.is_final(*topic, session));
+        self.is_final_for = topic.map(|topic| (topic, branch));
+    }
+
+    /// Whether the answer stays as it is, however the run goes on.
+    fn is_final(&self, topic: Topic, session: &Session) -> bool {
+        let is_over = self.line.certainty.as_ref().is_some_and(|it| it.is_over);
+        let tone = self.why.as_ref().map(|why| why.tone);
+        match topic {
+            Topic::Entry(..) => is_over && tone == Some(Tone::Good),
+            Topic::Operation(id) => session.chronicle().request(id).is_some_and(|request| {
+                let has_ended = request.returned.is_some_and(|at| at < session.now());
+                has_ended
+                    && (request.end != RequestEnd::Unknown || is_over || tone == Some(Tone::Bad))
+            }),
+            _ => false,
+        }
     }
 
     /// Looks up the futures of the latest write.
@@ -144,7 +169,7 @@ impl State {
 
     /// Forgets all texts, since the page has another language.
     pub fn forget_words(&mut self) {
-        (self.line, self.latest) = Default::default();
+        (self.line, self.latest, self.is_final_for) = Default::default();
     }
 }
 

@@ -1,6 +1,6 @@
 use super::super::trial::{pass, written};
 use super::*;
-use crate::cluster::Action;
+use crate::cluster::{Action, OperationId};
 use crate::raft::NodeId;
 use crate::ui::run::{Allowed, Permission};
 
@@ -120,4 +120,20 @@ fn no_future_is_played_where_faults_are_not_allowed() {
     );
     assert_eq!((run.session.position(), &run.status), (here, &None));
     assert!(run.notice.is_some() && state.left.is_none());
+}
+
+#[test]
+fn a_final_answer_is_not_looked_up_again_unless_time_goes_back() {
+    let (mut state, mut run, entry) = answered();
+    for topic in [entry, Topic::Operation(OperationId(1))] {
+        state.ask(Some(topic), &mut run);
+        let here = run.session.position();
+        state.why.take().unwrap();
+        pass(&mut run, 100_000);
+        state.refresh(&run);
+        assert_eq!(state.why, None);
+        run.go(here);
+        state.refresh(&run);
+        assert!(state.why.is_some());
+    }
 }
