@@ -199,7 +199,7 @@ fn lesson_log(state: &lesson::State, run: &Run) -> Html {
             {log::view(run, true, log::Look::Taught { tells_certain })}
             <p class="log-legend" aria-hidden="true">
                 {for legend}
-                if tells_certain { <span><b class="certain">{run.side_frame.certain.to_string()}</b>{say!("log.certain")}</span> }
+                if tells_certain { <span><b class="certain">{say!("log.underlined")}</b>{say!("log.certain")}</span> }
             </p>
         </>
     }

@@ -178,7 +178,7 @@ fn a_step_shows_the_futures_of_the_latest_write_and_later_ones_underline_what_is
     page.send(lesson::Message::Step(6));
     let drawn = page.drawn();
     assert!(!drawn.has(".future"));
-    assert_eq!(drawn.texts("[data-certain=true] b").last().unwrap(), "6");
+    assert_eq!(drawn.texts("[data-certain=true]").last().unwrap(), "6");
     assert!(!drawn.has(".cell[data-index='6'][data-state=committed]"));
 }
 

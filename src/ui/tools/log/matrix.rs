@@ -199,7 +199,7 @@ impl Component for Logs {
         let props = ctx.props();
         let head = html! {
             <span class="legend faint">
-                if props.certain > Index(0) { <b class="certain">{props.certain.to_string()}</b>{format!(" = {} · ", say!("log.certain"))} }
+                if props.certain > Index(0) { <b class="certain">{say!("log.underlined")}</b>{" = "}{say!("log.certain")}{" · "} }
                 {say!("log.legend")}
             </span>
         };
@@ -289,9 +289,8 @@ impl Memo for Head {
             let index = self.first + i as u64;
             let is_certain = index <= self.certain.0;
             html! {
-                <span class="index" role="columnheader" key={index} data-certain={is_certain.to_string()}>
-                    if is_certain { <b>{index}</b><span class="visually-hidden">{", "}{say!("log.certain")}</span> } else { {index} }
-                </span>
+                <span class="index" role="columnheader" key={index} data-certain={is_certain.then_some("true")}
+                    title={is_certain.then(|| say!("log.certain"))}>{index}</span>
             }
         });
         html! {
