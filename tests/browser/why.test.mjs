@@ -99,8 +99,9 @@ pageTest('a row of the line of certainty plays what happens if the power fails a
   const rows = page.locator('.future');
   assert.equal(await rows.count(), 3);
   const box = await rows.last().boundingBox();
-  // Early, the write is on no disk: it is lost.
-  await page.mouse.click(box.x + box.width * 0.25, box.y + box.height / 2);
+  // Only the leader has the write on disk then, and in this row it never returns.
+  const kept = await rows.first().locator('.kept').boundingBox();
+  await page.mouse.click(kept.x + kept.width / 2, box.y + box.height / 2);
   await page.getByTestId('time-told').filter({ hasText: 'Lost for good' }).waitFor();
   await stepUntil(page, async () => (await page.getByTestId('certainty').getAttribute('data-verdict')) === 'gone');
   assert.equal((await roles(page)).filter((role) => role === 'crashed').length, 1);

@@ -88,7 +88,7 @@ impl Kind for Lesson {
                         </div>
                         {page.lesson_table(Part::Keys, || lesson::stored(state, run))}
                         {page.lesson_table(Part::Log, || lesson_log(state, run))}
-                        {page.lesson_table(Part::Futures, || inspector::why::futures(&page.tools.inspector.why, &run.side_frame.names))}
+                        {page.lesson_table(Part::Futures, || inspector::why::futures(&page.tools.inspector.why))}
                     </div>
                     <div class="lesson-tools" data-used={tools.is_some().to_string()}>{marks_button()}{tools.unwrap_or_default()}</div>
                     <div class="lesson-say" data-plays={plays.to_string()}>

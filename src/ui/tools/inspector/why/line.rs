@@ -28,7 +28,7 @@ const NAME: f64 = 48.0;
 /// The width of a letter.
 const LETTER: f64 = 6.1;
 
-pub fn view(certainty: &Certainty, names: &Names) -> Html {
+pub fn view(certainty: &Certainty) -> Html {
     let verdict = match certainty.verdict {
         Verdict::Certain => "certain",
         Verdict::Open => "open",
@@ -47,7 +47,7 @@ pub fn view(certainty: &Certainty, names: &Names) -> Html {
             <p class="dim">{certainty.about.clone()}</p>
             <h2 class="verdict">{certainty.answer.clone()}</h2>
             <p>{certainty.remark.clone()}</p>
-            {picture(certainty, names)}
+            {picture(certainty)}
             <p class="faint small">{about}</p>
         </div>
     }
@@ -73,7 +73,7 @@ fn x(axis: &Axis, us: u64) -> f64 {
     LEFT + axis.place(us) * (WIDTH - LEFT)
 }
 
-pub fn picture(certainty: &Certainty, names: &Names) -> Html {
+pub fn picture(certainty: &Certainty) -> Html {
     let axis = &certainty.axis;
     let rows = match certainty.futures.len() {
         0 => AREA,
@@ -85,8 +85,8 @@ pub fn picture(certainty: &Certainty, names: &Names) -> Html {
     let certain = certainty.marks.iter().find(|mark| mark.is_certain);
     let sure = certain.map_or(WIDTH, |mark| x(axis, mark.at_us));
     let futures = certainty.futures.iter().enumerate();
-    let futures = futures
-        .map(|(place, it)| row(it, axis, (ABOVE + place as f64 * PITCH, sure, usual), names));
+    let futures =
+        futures.map(|(place, it)| row(it, axis, (ABOVE + place as f64 * PITCH, sure, usual)));
     html! {
         <svg class="futures" viewBox={format!("0 0 {WIDTH} {height}")} role="group" aria-label={certainty.answer.clone()}>
             <text class="without" x="0" y="11">{if certainty.futures.is_empty() { "" } else { say!("certain.without") }}</text>
@@ -134,7 +134,7 @@ fn numbers(shares: &[Share], axis: &Axis) -> Vec<Html> {
 
 /// A future: a line while the write would be lost, and a bar while it would be kept.
 /// `sure`: the place since when the write is certain. `usual`: when the power fails for those who don't point at a moment.
-fn row(future: &Future, axis: &Axis, (y, sure, usual): (f64, f64, SimTime), names: &Names) -> Html {
+fn row(future: &Future, axis: &Axis, (y, sure, usual): (f64, f64, SimTime)) -> Html {
     let without = future.without.iter().map(NodeId::to_string);
     let without: Vec<String> = without.collect();
     let label = match without.is_empty() {
@@ -168,9 +168,8 @@ fn row(future: &Future, axis: &Axis, (y, sure, usual): (f64, f64, SimTime), name
             watch(usual);
         }
     };
-    let members = names.members(&future.without);
     html! {
-        <g class="future" key={label.clone()} role="button" tabindex="0" aria-label={tell!("certain.watch", members = members)} {onclick} {onkeydown}>
+        <g class="future" key={label.clone()} role="button" tabindex="0" aria-label={tell!("certain.watch", members = label)} {onclick} {onkeydown}>
             <rect class="whole" x="0" y={format!("{y:.1}")} width={WIDTH.to_string()} height={PITCH.to_string()} />
             <text x="0" y={format!("{:.1}", y + 11.5)}>{label}</text>
             <path class="lost" d={format!("M{LEFT} {:.1}H{WIDTH}", y + 2.0 + BAR / 2.0)} />

@@ -180,7 +180,17 @@ fn watch(time: SimTime, without: &[NodeId], run: &mut Run) {
         run.try_action(refused, ViewId::Stage);
         return;
     }
+    // In a future in which the entry is never made, its write can still be asked about.
+    if let Some(Topic::Entry(index, term)) = run.question
+        && let Some(write) = run.session.chronicle().write_of(index, term)
+    {
+        run.question = Some(Topic::Operation(write));
+    }
     run.go_to(time);
+    // In the past, the first action opens a branch.
+    if run.session.is_live() {
+        run.session.fork();
+    }
     for action in actions(run.session.world(), without) {
         // What is not broken needs no repair.
         let _ = run.session.act(action);

@@ -19,10 +19,10 @@ pub fn panel(state: &State, names: &Names) -> Html {
 }
 
 /// The futures of the latest write, for a lesson.
-pub fn futures(state: &State, names: &Names) -> Html {
+pub fn futures(state: &State) -> Html {
     let content = match &state.latest.certainty {
         Some(certainty) => html! {
-            <><p><code>{certainty.command.clone()}</code>{" "}<b>{certainty.answer.clone()}</b></p>{line::picture(certainty, names)}</>
+            <><p><code>{certainty.command.clone()}</code>{" "}<b>{certainty.answer.clone()}</b></p>{line::picture(certainty)}</>
         },
         None => html! { <p class="faint">{say!("certain.no-write")}</p> },
     };
@@ -66,9 +66,7 @@ fn answer(state: &State, why: &Why, names: &Names) -> Html {
             if let Some(rule) = &why.rule { {rule_box(rule)} }
         </div>
     };
-    let line = certainty
-        .map(|it| line::view(it, names))
-        .unwrap_or_default();
+    let line = certainty.map(line::view).unwrap_or_default();
     let told = certainty
         .map(|it| line::told(it, names))
         .unwrap_or_default();

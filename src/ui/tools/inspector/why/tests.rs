@@ -137,3 +137,18 @@ fn a_final_answer_is_not_looked_up_again_unless_time_goes_back() {
         assert!(state.why.is_some());
     }
 }
+
+#[test]
+fn a_future_leaves_the_run_alone_at_any_moment_and_is_about_the_write() {
+    for is_early in [true, false] {
+        let (mut state, mut run, _) = answered();
+        let (main, end) = (run.session.current_branch(), run.session.end());
+        let sent = state.line.certainty.as_ref().unwrap().axis.begin;
+        let at = if is_early { sent } else { end.time };
+        send(&mut state, Message::Watch(at, vec![NodeId(1)]), &mut run);
+        assert_ne!(run.session.current_branch(), main);
+        assert_eq!(run.question, Some(Topic::Operation(OperationId(1))));
+        send(&mut state, Message::Back, &mut run);
+        assert_eq!(run.session.end(), end);
+    }
+}
