@@ -118,6 +118,6 @@ pageTest('a click on the mark of a write frames it and shows its line, and the l
   await page.locator('.tl-area').click({ position: { x, y } });
   assert.match(await page.locator('.verdict').textContent(), /^Certain after \d+ ms$/);
   const [area, frame] = [await page.locator('.tl-area').boundingBox(), await page.locator('.tl-selected').boundingBox()];
-  assert.ok(Math.hypot(frame.x + frame.width / 2 - area.x - x, frame.y + frame.height / 2 - area.y - y) < 2);
+  assert.ok(Math.hypot(frame.x + frame.width / 2 - area.x - x, frame.y + frame.height / 2 - area.y - y) < 2, JSON.stringify({ x, y, area, frame }));
   assert.ok(await page.locator('.scroller').evaluate((logs) => logs.scrollHeight - logs.clientHeight) < 4);
 });

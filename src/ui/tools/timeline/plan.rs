@@ -59,9 +59,10 @@ impl Plan {
     pub fn height(&self, y: f64, pixels: u32) -> Option<(i32, u32)> {
         let (top, bottom) = self.marks?;
         let scale = f64::from(Height::MOST.0) / f64::from(bottom.saturating_sub(top).max(1));
+        // `place` rounds down.
         let height = (f64::from(bottom) - y) * scale;
         let reach = f64::from(pixels) * scale;
-        (y < f64::from(self.lanes.0)).then_some((height as i32, reach.ceil() as u32))
+        (y < f64::from(self.lanes.0)).then_some((height.ceil() as i32, reach.ceil() as u32))
     }
 }
 
@@ -91,6 +92,11 @@ mod tests {
                 assert_eq!(plan.height(lowest.into(), 0), Some((0, 0)));
             }
             assert_eq!(plan.height(height.into(), 0), None, "there is a lane");
+        }
+        let plan = Plan::of(166, &picture(true, 5));
+        for height in 0..=Height::MOST.0 {
+            let place = plan.place(Height(height)).into();
+            assert_eq!(plan.height(place, 0), Some((height.into(), 0)));
         }
         assert_eq!(Plan::of(76, &picture(false, 5)).lanes, (0, 76));
     }
