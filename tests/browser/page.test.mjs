@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 
-import { pause, setSpeed, speeds, untilLeader } from './quorum.mjs';
+import { clock, pause, play, setSpeed, speeds, until, untilLeader } from './quorum.mjs';
 import { pageTest } from './support.mjs';
 
 pageTest('the page starts and says what it is', {}, async (page) => {
@@ -22,33 +22,47 @@ pageTest('it has an icon for tabs, and one for home screens', { address: '' }, a
   assert.deepEqual(sizes[1].slice(1), [180, 180]);
 });
 
-/**
- * How many seconds of the run pass in 60 ms, as the clock shows them after a pause. The time begins with a drawing, or,
- * if the run does not play yet, with the click that starts it.
- */
-const passed = (page, plays) => page.evaluate(async (plays) => {
-  const clock = document.querySelector('[data-testid=clock]');
-  const button = () => document.querySelector('footer .play');
-  if (plays) await new Promise((drawn) => { new MutationObserver(drawn).observe(clock, { subtree: true, characterData: true, childList: true }); });
-  else button().click();
-  const before = Number.parseFloat(clock.textContent);
-  await new Promise((done) => { setTimeout(done, 60); });
-  const { outerHTML } = button();
-  button().click();
-  while (button().outerHTML === outerHTML) await new Promise((done) => { setTimeout(done); });
-  return Number.parseFloat(clock.textContent) - before;
-}, plays);
+/** Pauses the run at real time, and stops the browser's clock. From then on only `window.later(ms)` moves it, however slow the machine is. */
+async function holdTime(page) {
+  await setSpeed(page, speeds.real);
+  await pause(page);
+  await page.evaluate(() => {
+    let now = Math.ceil(performance.now());
+    performance.now = () => now;
+    window.later = (ms) => { now += ms; };
+  });
+}
+
+const milliseconds = async (page) => Math.round(await clock(page) * 1_000);
+
+/** Presses *Pause* so many milliseconds later, with no frame in between. */
+async function pauseAfter(page, ms) {
+  await page.evaluate((ms) => {
+    window.later(ms);
+    document.querySelector('footer .play').click();
+  }, ms);
+  await page.locator('footer').getByRole('button', { name: 'Play', exact: true }).waitFor();
+}
 
 pageTest('what is asked between two drawings happens at the moment that is seen', {}, async (page) => {
-  await setSpeed(page, speeds.real);
   await untilLeader(page);
-  assert.ok(await passed(page, true) >= 0.05, 'the run stands where it was drawn last');
+  await holdTime(page);
+  const before = await milliseconds(page);
+  await play(page);
+  await page.evaluate(() => window.later(40));
+  await until(page, (before) => Number.parseFloat(document.querySelector('[data-testid=clock]').textContent) * 1_000 > before + 1, before);
+  // Longer than from one heartbeat to the next, so a quiet time ends in it.
+  await pauseAfter(page, 160);
+  assert.equal(await milliseconds(page) - before, 200);
 });
 
 pageTest('time passes from the moment on at which somebody plays', {}, async (page) => {
-  await setSpeed(page, speeds.real);
-  await pause(page);
-  assert.ok(await passed(page, false) >= 0.05);
+  await holdTime(page);
+  const before = await milliseconds(page);
+  await page.evaluate(() => window.later(1_000));
+  await play(page);
+  await pauseAfter(page, 60);
+  assert.equal(await milliseconds(page) - before, 60);
 });
 
 pageTest('a message is drawn before it is sent, and is seen from then on; in a run that stands there is none', {}, async (page) => {

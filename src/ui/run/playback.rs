@@ -222,9 +222,9 @@ impl Playback {
         }
     }
 
-    /// Whether time passes faster because of a quiet time.
+    /// Whether time passes faster because of a quiet time. From real time on, it never does.
     pub fn hurries(&self) -> bool {
-        self.quicker > 0
+        self.present() != self.speed
     }
 
     /// The speed at this moment, also during a quiet time.

@@ -33,6 +33,19 @@ fn time_passes_at_the_chosen_speed_while_the_run_plays() {
 }
 
 #[test]
+fn from_real_time_on_no_time_is_lost_where_a_quiet_time_ends() {
+    for (step, times) in [(9, 1), (10, 2), (12, 10)] {
+        let mut page = page(5);
+        page.send(Time::Speed(step));
+        // The first election, and many heartbeats.
+        for frames in 1..=60 {
+            page.frame_after(60_000);
+            assert_eq!(page.run.session.now().0, frames * 60_000 * times);
+        }
+    }
+}
+
+#[test]
 fn under_a_steady_load_what_is_beside_the_stage_is_looked_up_now_and_then_only() {
     let mut page = page(3);
     page.schedule = Schedule::exhausted(false);
