@@ -348,7 +348,7 @@ impl Packet {
     }
 
     /// Returns whether it brings an operation to a member: from its client, or from a member that forwards it.
-    pub(super) fn asks_for(&self, wanted: OperationId) -> bool {
+    pub fn asks_for(&self, wanted: OperationId) -> bool {
         match self {
             Packet::Request { operation, .. } => *operation == wanted,
             Packet::Raft(envelope) => wanted.is_proposed_in(envelope),

@@ -1,7 +1,7 @@
 //! Which message a fact or an entry is about.
 
 use quorum_cluster::{Address, Fact, OperationId, Packet, TraceEvent};
-use quorum_raft::{Entry, Message};
+use quorum_raft::Message;
 use quorum_sim::FlightId;
 use quorum_timeline::Position;
 use std::sync::Arc;
@@ -42,12 +42,8 @@ pub(super) fn ends_of(fact: &Fact) -> Option<(Address, Address)> {
 /// its log entry do not count: the leader sends them again by itself.
 pub(super) fn carries(packet: &Packet, id: OperationId) -> bool {
     match packet {
-        Packet::Request { operation, .. } | Packet::Response { operation, .. } => *operation == id,
-        Packet::Raft(envelope) => match &envelope.message {
-            Message::Propose { entries } => entries.iter().any(|entry| is_of(entry, id)),
-            _ => false,
-        },
-        _ => false,
+        Packet::Response { operation, .. } => *operation == id,
+        _ => packet.asks_for(id),
     }
 }
 
@@ -60,9 +56,4 @@ pub(super) fn vote_of(message: &Message) -> Option<(bool, bool)> {
         Message::PreVoteResponse { .. } => Some((false, true)),
         _ => None,
     }
-}
-
-/// Whether an entry belongs to an operation.
-pub(super) fn is_of(entry: &Entry, id: OperationId) -> bool {
-    OperationId::of(&entry.payload) == Some(id)
 }
