@@ -87,6 +87,8 @@ pub fn message(key: &str, focus: Focus, selected: NodeId) -> Option<Message> {
         "D" => Time::Step(Landmark::Message, false).into(),
         "e" => Time::Step(Landmark::Election, true).into(),
         "E" => Time::Step(Landmark::Election, false).into(),
+        "m" => Time::Request(true).into(),
+        "M" => Time::Request(false).into(),
         "." => Time::StepChosen(true).into(),
         "," => Time::StepChosen(false).into(),
         "PageDown" => Time::Page(true).into(),
@@ -165,11 +167,12 @@ const KEYS: [Fixed; 7] = [
 ];
 
 /// The keys for runs.
-const KEYS_OF_RUNS: [Fixed; 14] = [
+const KEYS_OF_RUNS: [Fixed; 15] = [
     (&["shift ←", "shift →"], key!("time.key.commit")),
     (&["D", "d"], key!("time.key.message")),
     (&["E", "e"], key!("time.key.election")),
     (&[",", "."], key!("time.key.chosen")),
+    (&["M", "m"], key!("time.key.request")),
     (&["ctrl Z", "ctrl Y"], key!("time.key.undo")),
     (&["y"], key!("why.key")),
     (&["n", "N"], key!("key.next")),

@@ -24,6 +24,8 @@ use quorum_words::{key, say, tell};
 pub struct Certainty {
     /// The entry as a command: `put name joe`.
     pub command: String,
+    /// Whether it is the no-op with which a new leader begins its term.
+    pub is_empty: bool,
     /// `client A through infra1 at 2.863 s · entry 48`
     pub about: String,
     pub verdict: Verdict,
@@ -172,6 +174,7 @@ pub fn certainty(session: &Session, index: Index, term: Term) -> Option<Certaint
         remark: remark(&marks, verdict, share),
         told: told(&life, fate, &futures.stored, (request, answered), begin),
         command: life.command,
+        is_empty: life.is_empty,
         verdict,
         answer,
         futures: futures.rows,

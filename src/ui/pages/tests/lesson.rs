@@ -4,15 +4,13 @@ use super::*;
 use crate::lessons::Phase;
 use crate::ui::pages::Reported;
 use crate::ui::tools::inspector::{self, why};
-use crate::ui::tools::{lesson, share};
-use crate::words::speak;
+use crate::ui::tools::lesson;
 use serde_json::json;
-use std::collections::BTreeSet;
 use std::fs;
 
 impl Page {
     /// Loads the texts that the page has asked for, as the browser would.
-    fn load(&mut self) {
+    pub(super) fn load(&mut self) {
         for address in self.wanted() {
             let text = fs::read_to_string(&address).map_err(|error| error.to_string());
             self.send(lesson::Message::Loaded(address, text));
@@ -20,7 +18,7 @@ impl Page {
     }
 
     /// Makes frames until the lesson is in this phase.
-    fn watch(&mut self, phase: Phase) {
+    pub(super) fn watch(&mut self, phase: Phase) {
         for _ in 0..2_000 {
             if self.tools.lesson.phase() == Some(phase) {
                 return;
@@ -42,7 +40,7 @@ impl Page {
     }
 }
 
-fn learning(name: &str) -> Page {
+pub(super) fn learning(name: &str) -> Page {
     let mut page = page(5);
     page.send(lesson::Message::Open(name.to_owned()));
     page.load();
@@ -281,24 +279,6 @@ fn two_writes_at_once_are_at_once_however_slow_the_learner_is() {
 }
 
 #[test]
-fn a_puzzle_counts_the_moves_and_takes_them_back() {
-    const MOVES: &str = "[data-testid=moves]";
-    let mut page = learning("two-leaders");
-    let leader = page.run.session.world().leader().unwrap().id();
-    let other = page.run.frame.ids.iter().copied().find(|id| *id != leader);
-    assert_eq!(page.text(MOVES), "Your moves: 0");
-    page.send(Control::Switch(Command::Crash, other.unwrap()));
-    assert_eq!(page.text(MOVES), "Your moves: 1");
-    page.send(Time::Undo);
-    assert_eq!(page.text(MOVES), "Your moves: 0");
-    page.send(Control::Switch(Command::Isolate, leader));
-    page.run.playback.playing = true;
-    page.watch(Phase::Done { by_learner: true });
-    assert_eq!(page.text(MOVES), "Your moves: 1. It takes no fewer.");
-    assert!(page.text(".seen").contains("different terms"));
-}
-
-#[test]
 fn the_form_has_what_the_task_asks_for_from_its_first_moment() {
     let mut page = learning("old-answer");
     let form = |page: &Page| {
@@ -324,156 +304,6 @@ fn the_form_has_what_the_task_asks_for_from_its_first_moment() {
     assert_eq!(form(&page), asked("joe"));
     page.send(write::Message::Value("ev".to_owned()));
     assert_eq!(form(&page), asked("ev"), "what is typed stays");
-}
-
-#[test]
-fn a_puzzle_can_always_be_started_again() {
-    const MOVES: &str = "[data-testid=moves]";
-    let mut page = learning("stop-four");
-    page.send(Control::Switch(Command::Crash, NodeId(1)));
-    page.frame_after(100_000);
-    assert_eq!(page.text(MOVES), "Your moves: 1");
-    let (code, at) = visits::kept(&page);
-    let progress = page.tools.lesson.progress.clone();
-    let mut page = super::page(5);
-    page.tools.lesson.progress = progress;
-    page.tools
-        .lesson
-        .keep(crate::ui::pages::saved_run(&code, at.as_ref()));
-    page.send(lesson::Message::Open("stop-four".to_owned()));
-    page.load();
-    assert_eq!(
-        page.text(MOVES),
-        "Your moves: 1",
-        "a reload takes nothing back"
-    );
-    let again = |page: &Page| page.text(".moves").contains("Start again");
-    assert!(again(&page));
-    page.send(lesson::Message::StartAgain);
-    assert_eq!(page.text(MOVES), "Your moves: 0");
-    assert!(!page.drawn().has(".exploring"));
-
-    // Whoever goes back before the beginning is told so, and has the same button.
-    page.run.go_to(crate::sim::SimTime(1_000));
-    page.refresh();
-    assert!(again(&page) && page.text("[data-testid=hint]").contains("exploring"));
-    assert!(!page.drawn().has(".exploring"), "there is no second one");
-    page.send(lesson::Message::StartAgain);
-    page.send(lesson::Message::ShowMe);
-    page.watch(Phase::Done { by_learner: false });
-    assert!(again(&page));
-}
-
-#[test]
-fn a_solved_puzzle_shows_what_it_says_until_somebody_goes_on() {
-    let mut page = learning("two-leaders");
-    let leader = page.run.session.world().leader().unwrap().id();
-    let here = page.run.session.now();
-    page.frame_after(1_000_000);
-    assert_eq!(
-        page.run.session.now(),
-        here,
-        "time waits for the first move"
-    );
-    page.send(Control::Switch(Command::Isolate, leader));
-    page.watch(Phase::Done { by_learner: true });
-    for _ in 0..100 {
-        page.frame_after(100_000);
-    }
-    let done = page.run.session.now();
-    let drawn = page.drawn();
-    let leaders = drawn.attributes(".member[data-role=leader]", "data-member");
-    assert_eq!(
-        leaders.iter().collect::<BTreeSet<_>>().len(),
-        2,
-        "{leaders:?}"
-    );
-    page.send(Time::Play);
-    page.frame_after(100_000);
-    assert!(page.run.session.now() > done);
-}
-
-#[test]
-fn hints_of_a_puzzle_come_when_they_are_asked_for() {
-    let mut page = learning("two-leaders");
-    for _ in 0..900 {
-        page.frame_after(100_000);
-    }
-    assert!(!page.drawn().has("[data-testid=hint]"));
-    let button = |page: &Page| page.drawn().texts(".moves button")[0].clone();
-    for words in ["must not hear", "does not know it", "Isolate"] {
-        assert_eq!(button(&page), "Hint");
-        page.send(lesson::Message::Hint);
-        assert!(page.text("[data-testid=hint]").contains(words));
-        assert!(page.tools.lesson.said.contains(words));
-    }
-    assert_eq!(button(&page), "Show me");
-    page.send(lesson::Message::StartAgain);
-    let leader = page.run.session.world().leader().unwrap().id();
-    page.send(Control::Switch(Command::Isolate, leader));
-    page.send(lesson::Message::Hint);
-    assert!(page.text("[data-testid=hint]").contains("Let time pass"));
-}
-
-#[test]
-fn whoever_almost_solves_a_puzzle_reads_why_it_does_not_count() {
-    let mut page = learning("two-leaders");
-    let leader = page.run.session.world().leader().unwrap().id();
-    page.send(Control::Switch(Command::Crash, leader));
-    let why = "Whoever is down believes nothing. The old leader has to go on running.";
-    assert_eq!(page.text("[data-testid=almost]"), why);
-    assert_eq!(page.tools.lesson.said, why);
-    page.send(lesson::Message::StartAgain);
-    assert!(!page.drawn().has("[data-testid=almost]"));
-}
-
-#[test]
-fn the_editor_says_what_the_checker_finds() {
-    let mut page = page(5);
-    page.send(lesson::Message::Open(String::new()));
-    let text = "---\ntitle: T\nminutes: 1\nlearn: L.\n---\n```quorum\nstart 3 members\nwait until leader\n```\n\
-                ## Do\nWords.\n```do\ngoal value name = joe at all\n```\n```quorum\ncrash infra1\n```\n";
-    page.send(lesson::Message::Write(text.to_owned()));
-    assert_eq!(page.text(".mistakes"), "");
-    let (check, _) = page.tools.background().unwrap();
-    page.send(check);
-    assert!(page.text(".mistakes").contains("does not reach this goal"));
-    assert!(page.tools.background().is_none(), "once is enough");
-}
-
-#[test]
-fn another_language_changes_the_words_and_nothing_else() {
-    let mut page = learning("leader-crashes");
-    page.send(lesson::Message::Next);
-    let here = page.run.session.position();
-    page.send(layout::Message::Speak(Language::Portuguese));
-    page.load();
-    let said = page.tools.lesson.said.clone();
-    speak(Language::English);
-    assert_eq!(
-        (page.tools.lesson.phase(), page.run.session.position()),
-        (Some(Phase::Asking), here)
-    );
-    assert!(said.contains("líder"), "{said}");
-}
-
-#[test]
-fn a_lesson_with_mistakes_says_where_they_are() {
-    let mut page = learning("no-such-lesson");
-    assert!(
-        page.tools
-            .lesson
-            .trouble()
-            .unwrap()
-            .contains("lessons/no-such-lesson/en.md")
-    );
-    page.send(lesson::Message::Open("own.md".to_owned()));
-    let text = "---\ntitle: T\nminutes: 1\nlearn: L.\n---\n## One\n```quorum\ncrush infra1\n```\n";
-    page.send(lesson::Message::Loaded(
-        "own.md".to_owned(),
-        Ok(text.to_owned()),
-    ));
-    assert!(page.tools.lesson.trouble().unwrap().contains("own.md:8:1"));
 }
 
 #[test]
@@ -530,80 +360,4 @@ fn each_lesson_of_the_course_plays_to_its_end() {
             }
         }
     }
-}
-
-#[test]
-fn a_script_that_is_dropped_on_the_page_is_a_lesson() {
-    let mut page = page(5);
-    let script = "# Two.\nstart 2 members\n# They elect a leader.\nwait until leader\n# It crashes.\ncrash leader\n";
-    page.send(share::Message::File(Ok(script.to_owned())));
-    assert_eq!((page.kind.name(), page.run.frame.ids.len()), ("lesson", 2));
-    page.send(lesson::Message::Next);
-    page.watch(Phase::Playing);
-    page.send(lesson::Message::File(Err("it is too long".to_owned())));
-    assert!(page.tools.lesson.trouble().is_some());
-}
-
-#[test]
-fn a_lesson_in_several_files_is_read_in_the_language_that_is_spoken() {
-    let file = |title: &str| {
-        let step = "```quorum\nstart 3 members\n```\n\n## One\n\nWords.\n";
-        Ok(format!(
-            "---\ntitle: {title}\nminutes: 1\nlearn: {title}\n---\n\n{step}"
-        ))
-    };
-    let mut page = page(5);
-    page.send(lesson::Message::Languages);
-    for (code, title) in [("pt", "Chaves"), ("en", "Keys")] {
-        page.send(lesson::Message::Translation(code.to_owned(), file(title)));
-    }
-    let learned = |page: &mut Page| {
-        page.send(lesson::Message::Next);
-        page.tools.lesson.said.clone()
-    };
-    assert_eq!(learned(&mut page), "Keys");
-    page.send(layout::Message::Speak(Language::Portuguese));
-    let said = page.tools.lesson.said.clone();
-    speak(Language::English);
-    assert_eq!(said, "Chaves");
-}
-
-#[test]
-fn a_lesson_that_a_language_lacks_is_shown_in_english() {
-    speak(Language::Portuguese);
-    let mut page = page(5);
-    page.send(lesson::Message::Open("keys".to_owned()));
-    let wanted = page.wanted().pop().unwrap();
-    page.send(lesson::Message::Loaded(wanted, Err("404".to_owned())));
-    assert_eq!(page.wanted(), ["lessons/keys/en.md"]);
-    let text = fs::read_to_string("lessons/keys/en.md").unwrap();
-    page.send(lesson::Message::Loaded(
-        "lessons/keys/en.md".to_owned(),
-        Ok(text),
-    ));
-    speak(Language::English);
-    assert_eq!(page.tools.lesson.phase(), Some(Phase::Reading));
-}
-
-#[test]
-fn a_file_that_is_called_by_a_language_has_others_beside_it() {
-    let mut page = page(5);
-    let text = fs::read_to_string("lessons/keys/en.md").unwrap();
-    page.send(lesson::Message::Open("mine/first/en.md".to_owned()));
-    let wanted = page.wanted();
-    assert_eq!(wanted, ["mine/first/en.md"]);
-    page.send(lesson::Message::Loaded(wanted[0].clone(), Ok(text)));
-    page.send(layout::Message::Speak(Language::Portuguese));
-    let wanted = page.wanted().pop();
-    page.send(lesson::Message::Loaded(
-        "mine/first/pt.md".to_owned(),
-        Err("404".to_owned()),
-    ));
-    speak(Language::English);
-    assert_eq!(wanted.as_deref(), Some("mine/first/pt.md"));
-    assert_eq!(
-        page.wanted(),
-        ["mine/first/en.md"],
-        "it is read as it is then"
-    );
 }

@@ -6,11 +6,14 @@ mod faults;
 mod given;
 mod incident;
 mod lesson;
+mod lesson_files;
 mod pace;
+mod puzzle;
 mod random;
 mod shown;
 mod site;
 mod visits;
+mod why;
 
 use super::{Embedded, Incident, Lesson, Page, Proofs};
 use crate::cluster::{OperationId, WorldOptions};

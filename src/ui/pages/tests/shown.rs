@@ -3,7 +3,6 @@
 use super::drawn::{Drawn, text};
 use super::*;
 use crate::raft::rules::{Rule, Rules};
-use crate::raft::{Index, Term};
 use crate::ui::elements::chart::Gesture;
 use crate::ui::pages::{Focus, message};
 use crate::ui::tools::inspector::operations;
@@ -11,7 +10,7 @@ use crate::view::commands::Way;
 
 impl Page {
     /// Presses keys of the page, one after the other.
-    fn press(&mut self, keys: &[&str]) {
+    pub(super) fn press(&mut self, keys: &[&str]) {
         for key in keys {
             let asked = message(key, Focus::Page, self.run.member);
             self.send(asked.unwrap_or_else(|| panic!("{key} does nothing")));
@@ -20,7 +19,7 @@ impl Page {
 
     /// Lets the run go on until this holds of what is drawn.
     #[track_caller]
-    fn until(&mut self, mut holds: impl FnMut(&Drawn) -> bool) {
+    pub(super) fn until(&mut self, mut holds: impl FnMut(&Drawn) -> bool) {
         for _ in 0..2_000 {
             if holds(&self.drawn()) {
                 return;
@@ -31,7 +30,7 @@ impl Page {
     }
 
     /// Lets the run go on until a member leads, and returns its number.
-    fn until_leader(&mut self) -> u64 {
+    pub(super) fn until_leader(&mut self) -> u64 {
         while self.run.frame.vitals.leader.is_none() {
             self.advance(10_000);
         }
@@ -39,25 +38,25 @@ impl Page {
     }
 
     /// Sends a request with the form.
-    fn ask_for(&mut self, verb: Verb, key: &str, value: &str, through: u64) {
+    pub(super) fn ask_for(&mut self, verb: Verb, key: &str, value: &str, through: u64) {
         self.send(write::Message::Key(key.to_owned()));
         self.send(write::Message::Value(value.to_owned()));
         self.send(Control::TalkTo(NodeId(through)));
         self.send(write::Message::Send(verb));
     }
 
-    fn until_answered(&mut self) {
+    pub(super) fn until_answered(&mut self) {
         self.until(|page| !page.has("[data-testid=answer][data-outcome=pending]"));
     }
 
     /// The facts of the answer that is open.
-    fn chain(&self) -> String {
+    pub(super) fn chain(&self) -> String {
         self.drawn().texts(".why-chain li").join("\n")
     }
 }
 
 /// A cluster with a leader and `name=joe`, and the number of the leader.
-fn written(members: usize) -> (Page, u64) {
+pub(super) fn written(members: usize) -> (Page, u64) {
     let mut page = page(members);
     let leader = page.until_leader();
     page.ask_for(Verb::Put, "name", "joe", leader);
@@ -102,100 +101,6 @@ fn an_entry_is_stored_by_one_after_the_other_and_committed_by_a_majority() {
     });
     assert!(seen.iter().any(|(stored, _)| (1..3).contains(stored)));
     assert!(seen.iter().any(|(_, committed)| *committed == 1));
-}
-
-#[test]
-fn a_committed_entry_tells_how_and_ends_in_the_rule() {
-    let (mut page, leader) = written(3);
-    page.send(Navigation::Why(Some(Topic::Entry(Index(2), Term(1)))));
-    let drawn = page.drawn();
-    assert!(drawn.text(".verdict").starts_with("Certain after "));
-    let facts = drawn.text(".told");
-    for fact in [
-        "client A sends it to infra".to_owned(),
-        "has it on disk: certain".to_owned(),
-        format!("infra{leader} knows: committed"),
-        "client A hears OK".to_owned(),
-    ] {
-        assert!(facts.contains(&fact), "{facts}");
-    }
-    let rule = drawn.text("[data-testid=why-rule]");
-    assert!(rule.contains("majority of the voters") && rule.contains("§5.1"));
-    assert_eq!(drawn.all(".cell.asked").len(), 3, "the column stands out");
-}
-
-#[test]
-fn an_entry_and_its_command_wait_because_of_the_cut() {
-    let mut page = page(5);
-    let leader = page.until_leader();
-    let near = if leader == 1 { 2 } else { 1 };
-    page.advance(500_000);
-    page.send(stage::Message::CutOff(vec![NodeId(leader), NodeId(near)]));
-    page.ask_for(Verb::Put, "name", "joe", leader);
-    page.until(|page| {
-        page.has(&format!(
-            ".logrow[data-member='{near}'] .cell[data-index='2'][data-state=stored]"
-        ))
-    });
-    page.advance(30_000);
-    page.send(Navigation::Why(Some(Topic::Entry(Index(2), Term(1)))));
-    let drawn = page.drawn();
-    let question = drawn.text("[data-testid=why-question]");
-    assert_eq!(question, "Why is entry 2 not committed?");
-    let facts = page.chain();
-    let of_majority = format!("A majority of 5 is 3; infra{leader} knows of 2");
-    assert!(facts.contains(&of_majority), "{facts}");
-    assert_eq!(facts.matches(" is cut").count(), 3, "{facts}");
-    assert_eq!(
-        drawn.attribute("[data-testid=certainty]", "data-verdict"),
-        "open"
-    );
-    assert_eq!(drawn.all(".future").len(), 10);
-
-    let command = Navigation::Why(Some(Topic::Operation(OperationId(1))));
-    page.send(command);
-    let question = page.text("[data-testid=why-question]");
-    assert_eq!(question, "Why does put name joe wait?");
-    assert_eq!(
-        page.drawn().texts(".why h2")[0],
-        question,
-        "the reason comes first"
-    );
-    page.until_answered();
-    page.send(command);
-    let question = page.text("[data-testid=why-question]");
-    assert_eq!(question, "Why did put name joe fail?");
-    // The others have elected a leader meanwhile, whose own entry has that place.
-    let facts = page.chain();
-    assert!(
-        facts.contains("The log of a later leader is certain without this entry 2"),
-        "{facts}"
-    );
-    assert!(
-        facts.contains("never executed, and never will be"),
-        "{facts}"
-    );
-}
-
-#[test]
-fn without_a_majority_the_crashes_explain_that_nobody_leads() {
-    let (mut page, leader) = written(3);
-    let other = if leader == 1 { 2 } else { 1 };
-    for member in [leader, other] {
-        page.press(&[&member.to_string(), "c"]);
-    }
-    assert_eq!(page.drawn().vital("writes"), "none for 0 ms");
-    assert!(
-        !page.drawn().has("[data-vital=can-lose]"),
-        "there is nothing to lose"
-    );
-    page.press(&["y"]);
-    assert_eq!(page.drawn().buttons("Why is there no leader?").len(), 1);
-    page.send(Navigation::Why(Some(Topic::Leader)));
-    let facts = page.chain();
-    let few = "At most 1 of 3 voters run and reach each other; a majority is 2";
-    assert!(facts.contains(few), "{facts}");
-    assert!(facts.contains(&format!("infra{other} crashed")), "{facts}");
 }
 
 /// A run in which a leader that was cut off has answered with an old value, since the rule against that is off.

@@ -17,6 +17,8 @@ pub enum Message {
     StepChosen(bool),
     /// Choose what the step buttons step to.
     StepBy(Landmark),
+    /// Select the next request that has a mark, or the one before.
+    Request(bool),
     /// To the beginning of the run.
     Start,
     /// To the end of the branch.

@@ -76,6 +76,7 @@ impl Tool for State {
             Message::Step(landmark, forward) => self.step_to(landmark, forward, run),
             Message::StepChosen(forward) => self.step_to(self.step_by, forward, run),
             Message::StepBy(landmark) => self.step_by = landmark,
+            Message::Request(forward) => self.select_next(forward, run),
             Message::Start => {
                 run.go(Position::START);
                 run.status = None;
@@ -216,6 +217,28 @@ impl State {
             }
             Gesture::Cancel(_) => self.pressed = None,
             _ => {}
+        }
+    }
+
+    /// Selects the mark after the selected one, or before it. Without one, it begins at the playhead.
+    fn select_next(&self, forward: bool, run: &mut Run) {
+        let chronicle = run.scene().outline();
+        // Requests are numbered from 1, in the order in which they were sent.
+        let sent = chronicle.sent_before(run.scene().position().time) as u64;
+        let (before, after) = match (run.question, self.selected) {
+            (Some(Topic::Operation(id)), Some(_)) => (id.0, id.0),
+            _ => (sent + 1, sent),
+        };
+        let marks = self.picture.requests.iter();
+        let marked = marks.filter_map(|mark| self.picture.request_of(chronicle, *mark));
+        let next = match forward {
+            true => marked.filter(|id| id.0 > after).min(),
+            false => marked.filter(|id| id.0 < before).max(),
+        };
+        run.playback.playing = false;
+        run.status = next.is_none().then(|| say!("time.nowhere").to_owned());
+        if let Some(id) = next {
+            select(id, run);
         }
     }
 

@@ -28,7 +28,8 @@ const NAME: f64 = 48.0;
 /// The width of a letter.
 const LETTER: f64 = 6.1;
 
-pub fn view(certainty: &Certainty) -> Html {
+/// `question`: what somebody has asked, if the line is the whole answer.
+pub fn view(certainty: &Certainty, question: Option<Html>) -> Html {
     let verdict = match certainty.verdict {
         Verdict::Certain => "certain",
         Verdict::Open => "open",
@@ -43,7 +44,12 @@ pub fn view(certainty: &Certainty) -> Html {
     };
     html! {
         <div class="sect certainty" data-testid="certainty" data-verdict={verdict}>
-            <p><code>{certainty.command.clone()}</code></p>
+            {question}
+            if certainty.is_empty {
+                <p>{say!("why.life.noop")}</p>
+            } else {
+                <p><code>{certainty.command.clone()}</code></p>
+            }
             <p class="dim">{certainty.about.clone()}</p>
             <h2 class="verdict">{certainty.answer.clone()}</h2>
             <p>{certainty.remark.clone()}</p>

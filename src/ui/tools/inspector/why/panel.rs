@@ -54,19 +54,25 @@ fn answer(state: &State, why: &Why, names: &Names) -> Html {
     };
     let reasons = why.chain.iter().map(|it| reason(it, state.now, names));
     let certainty = state.line.certainty.as_ref();
-    // Once an entry is certain, its line has told everything.
-    let is_told =
-        state.is_about_entry && certainty.is_some_and(|it| it.verdict == Verdict::Certain);
+    let question = html! {
+        <h2 class="why-question" data-testid="why-question">{sentence(&why.question, names)}</h2>
+    };
+    // Once an entry is certain and committed, its line answers the question.
+    let is_told = state.is_about_entry
+        && why.tone == Tone::Good
+        && certainty.is_some_and(|it| it.verdict == Verdict::Certain);
     let reasons = html! {
         <div class="sect" data-tone={tone}>
             if !is_told {
-                <h2 class="why-question" data-testid="why-question">{sentence(&why.question, names)}</h2>
+                {question.clone()}
                 <ol class="why-chain">{for reasons}</ol>
             }
             if let Some(rule) = &why.rule { {rule_box(rule)} }
         </div>
     };
-    let line = certainty.map(line::view).unwrap_or_default();
+    let line = certainty
+        .map(|it| line::view(it, is_told.then_some(question)))
+        .unwrap_or_default();
     let told = certainty
         .map(|it| line::told(it, names))
         .unwrap_or_default();
