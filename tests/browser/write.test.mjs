@@ -73,7 +73,13 @@ pageTest('the question of a long answer stays in sight', {}, async (page) => {
   assert.ok(there);
 });
 
-pageTest('pending operations of several clients wait side by side', {}, async (page) => {
+/** Fails unless the last two answers are wholly in sight. */
+async function twoAreInSight(page) {
+  const [list, last] = await page.evaluate(() => ['.answers', '.answers li:nth-last-child(2)'].map((one) => document.querySelector(one).getBoundingClientRect().top));
+  assert.ok(last >= list - 1, `${last} is above ${list}`);
+}
+
+pageTest('pending operations of several clients wait side by side', { width: 1280, height: 720 }, async (page) => {
   await setSpeed(page, speeds.fastest);
   await newCluster(page, 5);
   const leader = await untilLeader(page);
@@ -84,13 +90,12 @@ pageTest('pending operations of several clients wait side by side', {}, async (p
   await send(page, 'put', 'c', '3', others[1]);
   assert.equal(await page.locator('[data-client]').count(), 3);
   assert.deepEqual((await answers(page)).map((answer) => answer.outcome), ['pending', 'pending', 'pending']);
+  await twoAreInSight(page);
   await play(page);
   await until(page, () => document.querySelectorAll('[data-outcome=done]').length === 3);
   const entries = (await log(page, leader)).map((cell) => cell.label);
   for (const entry of ['a=1', 'b=2', 'c=3']) assert.ok(entries.includes(entry), `${entry} in ${entries}`);
-  // Two of the answers are in sight.
-  const [list, last] = await page.evaluate(() => ['.answers', '.answers li:nth-last-child(2)'].map((one) => document.querySelector(one).getBoundingClientRect().top));
-  assert.ok(last >= list - 1, `${last} is above ${list}`);
+  await twoAreInSight(page);
 });
 
 pageTest('a write through a crashed member waits, says until when, and goes through when the member is back', {}, async (page) => {

@@ -17,7 +17,7 @@ use crate::words::{say, tell};
 
 /// As near as this to the pointer counts as under it, in pixels.
 const REACH: u32 = 5;
-/// How often a picture is made again that changes with time alone, in microseconds of the run.
+/// How often a picture is made again that changes with time alone, in microseconds of a run that plays.
 const TENTH_US: u64 = 100_000;
 
 #[derive(Default)]
@@ -137,7 +137,9 @@ impl Tool for State {
         let (window, width) = (self.window(run), self.lens.width);
         let changes = scene.outline().changes();
         let end = scene.end().time;
-        let lasts = timeline::grows(scene.outline(), end).then_some(end.0 / TENTH_US);
+        // In a pause, people compare the band with the header.
+        let every_us = if run.playback.playing { TENTH_US } else { 1 };
+        let lasts = timeline::grows(scene.outline(), end).then_some(end.0 / every_us);
         let branch = run.session.current_branch();
         let made_of = (branch, changes, lasts.unwrap_or(0), window, width);
         if self.drawn != Some(made_of) {

@@ -412,3 +412,22 @@ fn while_nobody_can_write_the_picture_goes_on_and_the_sum_is_told() {
     let summary = page.time.outages.unwrap();
     assert!(summary.starts_with("Nobody could write: "), "{summary}");
 }
+
+#[test]
+fn in_a_pause_the_band_is_as_long_as_its_sum() {
+    let mut page = Page::new();
+    for member in 1..=3 {
+        page.crash(member);
+    }
+    page.touch(Gesture::Size(100_000.0, 80.0));
+    page.run.playback.playing = true;
+    for us in [110_000, 7_000] {
+        page.run.session.advance(us);
+        page.refresh();
+    }
+    let band = |page: &Page| page.time.picture.outages.last().unwrap().label.clone();
+    assert!(band(&page).contains("110 ms"), "it is drawn now and then");
+    page.send(Message::Play);
+    assert!(band(&page).contains("117 ms"), "{}", band(&page));
+    assert!(page.time.outages.unwrap().contains("117 ms"));
+}
