@@ -121,3 +121,16 @@ pageTest('a click on the mark of a write frames it and shows its line, and the l
   assert.ok(Math.hypot(frame.x + frame.width / 2 - area.x - x, frame.y + frame.height / 2 - area.y - y) < 2, JSON.stringify({ x, y, area, frame }));
   assert.ok(await page.locator('.scroller').evaluate((logs) => logs.scrollHeight - logs.clientHeight) < 4);
 });
+
+pageTest('a key selects a mark and says which, and Tab goes on to its futures', {}, async (page) => {
+  await setSpeed(page, speeds.fastest);
+  await underWrites(page, speeds.real);
+  await page.locator('.tl-area .tl-write').waitFor();
+  await pause(page);
+  await page.keyboard.press('Home');
+  await page.keyboard.press('m');
+  assert.match(await page.getByTestId('time-told').textContent(), /^client A: .* · \d/);
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('Tab');
+  assert.equal(await page.locator('.future:focus').count(), 1);
+});

@@ -8,7 +8,7 @@ use crate::timeline::{BranchError, BranchId, Landmark, Position};
 use crate::ui::elements::Lens;
 use crate::ui::elements::chart::Gesture;
 use crate::ui::pace::Shared;
-use crate::ui::run::{Navigation, Permission, Run, Speed, Tool, ViewId};
+use crate::ui::run::{Effect, Navigation, Permission, Run, Speed, Tool, ViewId};
 use crate::view::Wording;
 use crate::view::inspector::why::Topic;
 use crate::view::stage::geometry::Point;
@@ -238,10 +238,14 @@ impl State {
             false => marked.filter(|id| id.0 < before).max(),
         };
         run.playback.playing = false;
-        run.status = next.is_none().then(|| say!("time.nowhere").to_owned());
-        if let Some(id) = next {
-            select(id, run);
-        }
+        let Some(id) = next else {
+            run.status = Some(say!("time.nowhere").to_owned());
+            return;
+        };
+        select(id, run);
+        // A screen reader says which one it is, and Tab goes on in its answer.
+        run.status = run.scene().request_words(id, run.scene().end().time);
+        run.ask(Effect::Focus(".why"));
     }
 
     /// Moves the playhead to a pixel. A finger that has just come down there means what happened near it.
@@ -344,5 +348,6 @@ fn select(id: OperationId, run: &mut Run) {
     if end > run.session.now() {
         run.go_to(end);
     }
+    run.status = None;
     run.ask(Navigation::Why(Some(Topic::Operation(id))));
 }

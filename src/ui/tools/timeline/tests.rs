@@ -339,8 +339,10 @@ fn a_click_on_the_mark_of_a_request_selects_it_and_the_playhead_stays() {
         let (_, words) = page.time.tip.clone().unwrap();
         assert!(words.starts_with("client B: "), "{words}");
         assert_eq!(page.time.pointed, Some(id));
+        page.run.status = Some("about another request".to_owned());
         page.touch(Gesture::Down(1, mark));
         page.touch(Gesture::Up(1, mark));
+        assert_eq!(page.run.status, None);
         let asked = page.run.effects.pop();
         let Some(Effect::Navigate(Navigation::Why(selected))) = asked else {
             panic!("a request is selected");

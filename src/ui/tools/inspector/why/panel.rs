@@ -15,7 +15,7 @@ pub fn panel(state: &State, names: &Names) -> Html {
         Some(why) => answer(state, why, names),
         None => questions(&state.offers, names),
     };
-    html! { <div class="why" data-testid="why">{content}</div> }
+    html! { <div class="why" data-testid="why" tabindex="-1">{content}</div> }
 }
 
 /// The futures of the latest write, for a lesson.
