@@ -120,6 +120,8 @@ pageTest('a click on the mark of a write frames it and shows its line, and the l
   const [area, frame] = [await page.locator('.tl-area').boundingBox(), await page.locator('.tl-selected').boundingBox()];
   assert.ok(Math.hypot(frame.x + frame.width / 2 - area.x - x, frame.y + frame.height / 2 - area.y - y) < 2, JSON.stringify({ x, y, area, frame }));
   assert.ok(await page.locator('.scroller').evaluate((logs) => logs.scrollHeight - logs.clientHeight) < 4);
+  await page.setViewportSize({ width: 640, height: 800 });
+  assert.ok((await page.locator('.tl-area').boundingBox()).width > 500, 'in a narrow window the marks have a row of their own');
 });
 
 pageTest('a key selects a mark and says which, and Tab goes on to its futures', {}, async (page) => {

@@ -18,11 +18,12 @@ const RECENT: usize = 60;
 
 /// What just happened, or what the cluster is waiting for.
 pub(super) fn sentence(session: &Session, names: &Names) -> Vec<Span> {
-    let no_writes = no_writes(session, names);
+    let outage = session.chronicle().outage_at(session.position());
     // That nobody can write matters more than the next of many requests.
     let has_load = |id| session.world().workload_of(ClientId(id)).is_some();
-    let rare_only = no_writes.is_some() && (0..ClientId::COUNT).any(has_load);
-    let told = news(session, names, rare_only).or(no_writes);
+    let rare_only = outage.is_some() && (0..ClientId::COUNT).any(has_load);
+    let told =
+        news(session, names, rare_only).or_else(|| outage.and_then(|_| no_writes(session, names)));
     told.unwrap_or_else(|| waiting(session.world(), names))
 }
 
@@ -151,11 +152,10 @@ fn copies(leader: &Node, index: Index) -> usize {
         .count()
 }
 
-/// Why nobody can write, although somebody leads.
+/// Why nobody can write during an outage; `None` if nobody leads.
 fn no_writes(session: &Session, names: &Names) -> Option<Vec<Span>> {
-    let (world, now) = (session.world(), session.position());
-    let outage = session.chronicle().outage_at(now);
-    let leader = outage.and_then(|_| leader(world))?;
+    let world = session.world();
+    let leader = leader(world)?;
     let (server, unheard) = (leader.server()?, unheard(session));
     let node = server.node();
     let term_of = |id| term_of(world, id);
@@ -319,6 +319,12 @@ mod tests {
         session.advance(60_000);
         let told = Names::default().plain(&sentence(&session, &Names::default()));
         assert!(told.contains("so nobody can write"), "{told}");
+        for member in [1, 2, 3].map(NodeId) {
+            session.act(Action::Crash { member }).unwrap();
+        }
+        session.advance(500_000);
+        let told = Names::default().plain(&sentence(&session, &Names::default()));
+        assert!(told.starts_with("All members are down"), "{told}");
     }
 
     #[test]

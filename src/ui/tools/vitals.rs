@@ -51,11 +51,16 @@ impl Memo for Shown {
     fn view(&self) -> Html {
         let vitals: &Vitals = &self.vitals;
         let leader = vitals.leader.map(|id| self.names.member(id));
+        // Only members that run tell these numbers.
+        let told = |number: u64| match vitals.reachable {
+            0 => "–".to_owned(),
+            _ => number.to_string(),
+        };
         html! {
             <section class="vitals" aria-label={say!("top.vitals")} style={term_style(vitals.term)} data-leader={leader}>
                 {writes(vitals)}
-                {vital(define(key!("word.term"), say!("vital.term")), "term", vitals.term.to_string())}
-                {vital(define(key!("word.revision"), say!("vital.revision")), "revision", vitals.revision.to_string())}
+                {vital(define(key!("word.term"), say!("vital.term")), "term", told(vitals.term.0))}
+                {vital(define(key!("word.revision"), say!("vital.revision")), "revision", told(vitals.revision))}
                 {safe(vitals)}
                 if !vitals.modified.is_empty() {
                     <div class="vital warn" title={vitals.modified.join(", ")}>

@@ -212,6 +212,16 @@ fn a_member_that_lags_is_named_beside_the_key() {
 }
 
 #[test]
+fn while_all_members_are_down_the_header_tells_no_term_and_no_revision() {
+    let (mut page, _) = written(2);
+    let told = |page: &Page| ["term", "revision"].map(|name| page.drawn().vital(name));
+    page.press(&["1", "c"]);
+    assert_eq!(told(&page), ["1", "2"]);
+    page.press(&["2", "c"]);
+    assert_eq!(told(&page), ["–", "–"]);
+}
+
+#[test]
 fn a_missing_key_is_an_answer() {
     let (mut page, leader) = written(3);
     let answers = |page: &Page| page.drawn().texts("[data-testid=answer]").join("\n");
