@@ -312,7 +312,7 @@ impl Dice {
 
     fn timeline(&mut self) -> Time {
         let branch = BranchId(self.below(5) as u32);
-        match self.below(27) {
+        match self.below(28) {
             0 => Time::Play,
             1 => Time::Speed(self.size(15)),
             2 => Time::Slower,
@@ -331,6 +331,7 @@ impl Dice {
             23 => Time::Rename(branch, self.text()),
             24 => Time::AskDelete(Some(branch).filter(|_| self.coin())),
             25 => Time::Delete(branch),
+            26 => Time::Request(self.coin()),
             _ => Time::Compare(branch),
         }
     }

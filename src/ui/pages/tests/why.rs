@@ -129,6 +129,10 @@ fn keys_go_from_mark_to_mark_and_begin_at_the_playhead() {
         page.press(&["y"]);
         selects(&mut page, key, id);
     }
+    let told = |page: &Page| page.text("[data-testid=time-told]");
+    assert!(told(&page).contains("put name ann · "), "{}", told(&page));
+    page.press(&[" "]);
+    assert_eq!(told(&page), "");
 }
 
 #[test]

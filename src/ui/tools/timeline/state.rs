@@ -64,7 +64,8 @@ impl Tool for State {
         }
         match message {
             Message::Play => {
-                if run.incident.is_some() {
+                // The words of a selected mark would hide how long nobody could write.
+                if run.incident.is_some() || self.selected.is_some() && !run.playback.playing {
                     run.status = None;
                 }
                 self.leave_undone(run);
