@@ -36,7 +36,7 @@ fn told(name: &str, attempt: &str) -> String {
     let lesson = Lesson::parse(&text).unwrap();
     let (mut session, played) = play(&lesson).unwrap();
     let mut guide = Guide::new(lesson.clone(), played, &mut session);
-    guide.read_puzzles(&text, &session);
+    guide.read_file(&text, &mut session);
     let step = guide.step().clone();
 
     // The same lesson with another story.

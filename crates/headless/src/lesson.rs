@@ -27,6 +27,9 @@ pub(super) const HELP: &str = "\
 Plays each lesson from its start to its end. Whoever follows it has to come through: every task is
 open at first and done by the story below it, and whatever the words speak of is there.
 
+Each answer of a decision is played without the rule that it names. The first difference has to
+be what the member does.
+
 The story of a puzzle is also tried at 60 moments. If it needs luck, a note says so.
 
 A folder holds a lesson: en.md, pt.md and so on, which may differ in their words only.
@@ -130,7 +133,7 @@ fn languages(
                 message: edition_advice(older),
             });
         }
-        flaws.extend(lessons::check(&lesson));
+        flaws.extend(lessons::check_file(&lesson, &text));
         flaws.extend(lost_links(&lesson, path));
         match &first {
             // In another language it is the same puzzle.
@@ -144,6 +147,7 @@ fn languages(
             Some((first, first_text)) => {
                 flaws.extend(lessons::compare(&lesson, first));
                 flaws.extend(lessons::compare_puzzles(&text, first_text));
+                flaws.extend(lessons::compare_decisions(&text, first_text));
             }
         }
         for Flaw { line, message } in &flaws {

@@ -23,6 +23,12 @@ pub(super) fn check(lesson: &Lesson, path: &Path, writes: bool) -> Vec<Flaw> {
         return Vec::new();
     }
     let mut flaws = shape(&lesson.steps);
+    if !lesson.has_one_cluster() {
+        flaws.push(Flaw {
+            line: lesson.script.start.line,
+            message: "the page of a question plays one cluster: no later step can start its own".to_owned(),
+        });
+    }
     // The other checks say why a story fails.
     if let (true, Ok(played)) = (flaws.is_empty(), story(lesson)) {
         let message = match writes {

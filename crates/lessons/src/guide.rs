@@ -1,5 +1,6 @@
 //! A learner's way through a lesson.
 
+mod decide;
 mod free;
 mod hints;
 mod puzzle;
@@ -9,11 +10,13 @@ mod travel;
 
 pub use puzzle::Help;
 
-use super::lesson::{Lesson, Puzzle, Question, Step, Task};
+use super::decision::PlayedDecision;
+use super::lesson::{Besides, Lesson, Question, Step, Task};
 use super::mark::Part;
 use super::play::{Halo, Played, PlayedStep, Read, play};
 use super::watch::Watch;
 use free::Free;
+use quorum_raft::rules::Rule;
 use quorum_timeline::{BranchId, Position, Recording, Session};
 use still::Still;
 
@@ -33,8 +36,14 @@ pub struct Guide {
     phase: Phase,
     /// The chosen answer to the question of this step, as a place among the choices.
     answer: Option<usize>,
-    /// What each step says besides its task, if it is a puzzle.
-    puzzles: Vec<Option<Puzzle>>,
+    /// The puzzle or the decision of each step.
+    besides: Vec<Besides>,
+    /// The decision of this step.
+    decision: Option<PlayedDecision>,
+    /// The rule that the chosen answer breaks, and where the step is in the run without it.
+    without: Option<(Rule, PlayedStep)>,
+    /// How often another run has taken the place of the session.
+    runs: u64,
     /// The hints that were given for the next goal, as places among those of the task.
     given: Vec<usize>,
     /// Whether the run was stopped once while the learner read this step: its text is true only for a while.
@@ -110,13 +119,21 @@ pub enum GuideEvent {
 impl Guide {
     /// Begins a lesson that was [played](super::play), at its first step.
     pub fn new(lesson: Lesson, played: Played, session: &mut Session) -> Guide {
+        Guide::at(lesson, played, 0, session)
+    }
+
+    /// Begins at a step. The session has its cluster.
+    fn at(lesson: Lesson, played: Played, step: usize, session: &mut Session) -> Guide {
         let mut guide = Guide {
+            step: step.min(lesson.steps.len() - 1),
             lesson,
             played,
-            step: 0,
             phase: Phase::Reading,
             answer: None,
-            puzzles: Vec::new(),
+            besides: Vec::new(),
+            decision: None,
+            without: None,
+            runs: 0,
             given: Vec::new(),
             has_rested: false,
             still: None,
@@ -125,8 +142,25 @@ impl Guide {
             done: None,
             own: None,
         };
-        guide.open(0, session);
+        guide.open(step, session);
         guide
+    }
+
+    /// Reads in the file of the lesson which tasks are puzzles, and which questions are decisions. Call it after
+    /// [`Guide::new`], [`Guide::resume`] and [`Guide::translate`]. Without it, they are tasks and questions like any other.
+    /// Returns whether the step begins anew, since it has another decision now.
+    pub fn read_file(&mut self, text: &str, session: &mut Session) -> bool {
+        let (were_known, before) = (!self.besides.is_empty(), self.choices());
+        self.besides = Lesson::read(text).map_or_else(|_| Vec::new(), |(_, besides)| besides);
+        if !were_known && self.is_puzzle() {
+            self.stand(session);
+        }
+        let is_other = self.phase != Phase::Finished && self.choices() != before;
+        match is_other {
+            true => self.open(self.step, session),
+            false => self.point_anew(),
+        }
+        is_other
     }
 
     pub fn lesson(&self) -> &Lesson {
@@ -166,9 +200,17 @@ impl Guide {
         &self.lesson.steps[self.step]
     }
 
-    /// Where the step is in the lesson's run.
+    /// Where the step is in the lesson's run, or in the run without the rule that the learner has broken.
     pub fn place(&self) -> &PlayedStep {
-        &self.played.steps[self.step]
+        match &self.without {
+            Some((_, place)) => place,
+            None => &self.played.steps[self.step],
+        }
+    }
+
+    /// Changes whenever the guide puts another run in the place of the session.
+    pub fn runs(&self) -> u64 {
+        self.runs
     }
 
     pub fn phase(&self) -> Phase {
@@ -295,6 +337,7 @@ impl Guide {
             Phase::Reading if from < stop => self.play(Phase::Playing, from, session),
             Phase::Stopped if stop < end => self.play(Phase::GoingOn, stop, session),
             Phase::Playing | Phase::GoingOn | Phase::Showing => self.arrive(session),
+            Phase::Stopped if self.without.is_some() => self.open(self.step, session),
             Phase::Finished => {}
             _ => self.open(self.step + 1, session),
         }
@@ -319,7 +362,11 @@ impl Guide {
     pub fn open(&mut self, step: usize, session: &mut Session) {
         let last = self.lesson.steps.len() - 1;
         self.own = self.own_run(session);
-        self.step = step.min(last);
+        let left = std::mem::replace(&mut self.step, step.min(last));
+        let is_elsewhere = self.lesson.start_of(left) != self.lesson.start_of(self.step);
+        if self.without.take().is_some() || is_elsewhere {
+            self.play_again(session);
+        }
         (self.answer, self.given, self.done) = (None, Vec::new(), None);
         self.phase = match self.step() {
             _ if step > last => Phase::Finished,
@@ -329,6 +376,7 @@ impl Guide {
             Step { task: Some(_), .. } => Phase::Doing,
             _ => Phase::Reading,
         };
+        self.find_decision(session);
         // At the end no text describes another moment, so the learner keeps looking at what they have done.
         if self.phase != Phase::Finished || self.own.is_none() {
             self.rest(session);
@@ -362,7 +410,8 @@ impl Guide {
         let choices = self.question().map_or(0, |question| question.choices.len());
         if self.phase == Phase::Asking && choice < choices {
             self.answer = Some(choice);
-            self.play(Phase::Playing, self.place().from, session);
+            self.break_rule(choice, session);
+            self.play(Phase::Playing, self.begins(), session);
         }
     }
 
@@ -386,7 +435,7 @@ impl Guide {
     /// Goes back to the moment that the text describes. A task starts again from its beginning.
     pub fn come_back(&mut self, session: &mut Session) {
         match self.phase {
-            Phase::Playing | Phase::Showing => self.play(self.phase, self.place().from, session),
+            Phase::Playing | Phase::Showing => self.play(self.phase, self.begins(), session),
             Phase::GoingOn => self.play(self.phase, self.place().stop, session),
             Phase::Finished if self.own.is_some() => self.show_own_run(session),
             _ => self.rest(session),
@@ -405,6 +454,8 @@ impl Guide {
         );
         match &self.free {
             None => branch != self.played.branch || here < from,
+            // Time waits for whoever decides.
+            _ if self.phase == Phase::Asking && self.decision.is_some() && here != self.begins() => true,
             Some(free) if may_act => !free.leads_to(branch, session) || here < free.from,
             Some(free) => branch != free.branch || here < free.from || !free.is_untouched(session),
         }

@@ -2,7 +2,8 @@
 
 use super::mark::{Mark, Part};
 use super::text::{Link, Span, Text};
-use quorum_script::{Condition, Script};
+use quorum_raft::rules::Rule;
+use quorum_script::{Condition, Script, StatementKind, Target};
 use std::ops::Range;
 
 /// A lesson in one language.
@@ -41,6 +42,17 @@ impl Lesson {
     /// How many steps have a question or a task.
     pub fn asking(&self) -> usize {
         self.steps.iter().filter(|step| step.asks()).count()
+    }
+
+    /// The place of the statement that starts the cluster of a step; `None` if that is the first cluster.
+    pub(super) fn start_of(&self, step: usize) -> Option<usize> {
+        let before = &self.script.statements[..self.steps.get(step)?.story.start];
+        { before.iter() }.rposition(|statement| matches!(statement.kind, StatementKind::Start(_)))
+    }
+
+    /// Whether all steps play in the same cluster.
+    pub fn has_one_cluster(&self) -> bool {
+        self.start_of(0) == self.start_of(self.steps.len().saturating_sub(1))
     }
 
     /// The names of the lessons that this one links to, each with the line of the step that has the link.
@@ -123,6 +135,31 @@ pub struct Goal {
     pub text: Vec<Span>,
     /// The hints of the task that help with this goal, as places among them.
     pub hints: Range<usize>,
+}
+
+/// What a step says besides its [`Step`], whose fields are released.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub(super) struct Besides {
+    pub(super) puzzle: Option<Puzzle>,
+    pub(super) decision: Option<Decision>,
+}
+
+/// What a question says that begins with `as infra3`.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(super) struct Decision {
+    pub(super) member: Target,
+    /// For each answer, the rule without which it is played.
+    pub(super) without: Vec<Option<Rule>>,
+    pub(super) moral: Option<Moral>,
+}
+
+/// What learners remember of a decision: `**I vote once in a term.** A term has one leader at most.`
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Moral {
+    /// The rule, in the voice of the member.
+    pub rule: Vec<Span>,
+    /// The promise that the rule keeps.
+    pub promise: Vec<Span>,
 }
 
 /// What a puzzle says besides its task.

@@ -12,6 +12,7 @@
 //!   [`script`](quorum_script), with places in the Markdown file.
 //! - `afterword`: the text below the story of a step.
 //! - `guide`: where a learner is, and where each button leads. `watch` sees when a task is done.
+//! - `decision`: a question that a learner answers as one member. A wrong answer is played without a rule of Raft.
 //! - `proof`: a link that proves that somebody has done a task. `earlier` has the puzzles as they were.
 //! - `puzzle`: tasks that count the moves. `search` looks for a shorter way, and `trial` plays the way of the lesson at
 //!   many moments.
@@ -24,9 +25,13 @@
 //! # One run, many ways
 //! The lesson's run is a branch of a session, played to its end before the first step is shown. Learners who watch move
 //! along it. Learners who act get a branch of their own, so the next step stays where it was.
+//!
+//! A step with its own cluster, and an answer without a rule, have other options, so they are other sessions. The guide
+//! puts them in the place of the one that it is given.
 
 mod afterword;
 mod check;
+mod decision;
 mod earlier;
 mod flaw;
 mod from_script;
@@ -48,12 +53,13 @@ mod trial;
 mod watch;
 
 pub use afterword::afterwords;
-pub use check::{check, compare};
+pub use check::{check, check_file, compare, compare_decisions};
+pub use decision::PlayedDecision;
 pub use flaw::Flaw;
 pub use from_script::{from_script, is_script};
 pub use guide::{Forward, Guide, GuideEvent, Help, Phase};
 pub use handout::{Handout, HandoutError};
-pub use lesson::{Choice, Goal, Lesson, Question, Step, Task};
+pub use lesson::{Choice, Goal, Lesson, Moral, Question, Step, Task};
 pub use mark::{Mark, Part};
 pub use package::{NEEDED, Packed, package};
 pub use parser::{MAX_LESSON_BYTES, MAX_MARKS};

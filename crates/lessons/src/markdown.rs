@@ -32,7 +32,8 @@ pub(super) struct Heading {
 
 /// A fenced block.
 pub(super) struct Fence {
-    /// The word behind the first fence, such as `quorum`. A `puzzle` is a `do` that counts the moves.
+    /// The word behind the first fence, such as `quorum`. A `puzzle` is a `do` that counts the moves, and a story that
+    /// starts the cluster of a step is a `cluster`.
     pub(super) word: String,
     pub(super) counts_moves: bool,
     pub(super) bytes: Range<usize>,
@@ -84,8 +85,14 @@ pub(super) fn sections<'a>(text: &'a str, bytes: Range<usize>, words: &[&str]) -
                     _ => bytes.end..bytes.end,
                 };
                 let counts_moves = word == "puzzle";
+                let is_first = section.heading.is_some() && section.fences.is_empty();
+                let word = match &word[..] {
+                    "puzzle" => "do".to_owned(),
+                    "quorum" if is_first && starts(&text[inside.clone()]) => "cluster".to_owned(),
+                    _ => word,
+                };
                 section.fences.push(Fence {
-                    word: if counts_moves { "do".to_owned() } else { word },
+                    word,
                     counts_moves,
                     bytes,
                     inside,
@@ -96,6 +103,12 @@ pub(super) fn sections<'a>(text: &'a str, bytes: Range<usize>, words: &[&str]) -
         }
     }
     sections
+}
+
+/// Whether a story begins with `start`.
+fn starts(story: &str) -> bool {
+    let mut words = story.lines().filter_map(|line| line.split_whitespace().next());
+    words.find(|word| !word.starts_with('#')) == Some("start")
 }
 
 /// The items before the end of an element.

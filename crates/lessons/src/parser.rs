@@ -1,12 +1,13 @@
 //! Parses a Markdown file into a [`Lesson`], or into a list of its errors.
 
 mod blocks;
+mod decision;
 mod front;
 mod marks;
 
 pub use marks::MAX_MARKS;
 
-use super::lesson::{Lesson, Puzzle, Question, Step, Task};
+use super::lesson::{Besides, Lesson, Puzzle, Question, Step, Task};
 use super::markdown::{Fence, Heading, Section, sections};
 use super::source::Source;
 use super::text::Text;
@@ -43,11 +44,11 @@ impl Lesson {
     /// # Errors
     /// Everything that is wrong with it.
     pub fn parse(text: &str) -> Result<Lesson, ScriptErrors> {
-        Lesson::with_puzzles(text).map(|(lesson, _)| lesson)
+        Lesson::read(text).map(|(lesson, _)| lesson)
     }
 
-    /// Reads a lesson, and for each step what its puzzle says besides the task.
-    pub(super) fn with_puzzles(text: &str) -> Result<(Lesson, Vec<Option<Puzzle>>), ScriptErrors> {
+    /// Reads a lesson, and what each step says besides.
+    pub(super) fn read(text: &str) -> Result<(Lesson, Vec<Besides>), ScriptErrors> {
         if text.len() > MAX_LESSON_BYTES {
             let message = format!(
                 "this lesson has {} bytes; the limit is {MAX_LESSON_BYTES}",
@@ -61,7 +62,7 @@ impl Lesson {
         if let Some(before) = sections.next() {
             parser.beginning(&before);
         }
-        let (steps, puzzles): (Vec<Step>, Vec<Option<Puzzle>>) =
+        let (steps, besides): (Vec<Step>, Vec<Besides>) =
             sections.filter_map(|section| parser.step(&section)).unzip();
         if steps.is_empty() && parser.errors.is_empty() {
             return Err(ScriptErrors::whole(
@@ -84,7 +85,7 @@ impl Lesson {
                     steps,
                     script,
                 };
-                Ok((lesson, puzzles))
+                Ok((lesson, besides))
             }
             _ => Err(ScriptErrors { errors }),
         }
@@ -134,8 +135,12 @@ impl Parser<'_> {
         }
     }
 
-    fn step(&mut self, section: &Section<'_>) -> Option<(Step, Option<Puzzle>)> {
+    fn step(&mut self, section: &Section<'_>) -> Option<(Step, Besides)> {
         let heading = section.heading.as_ref()?;
+        for fence in section.fenced("cluster") {
+            self.script.start_anew();
+            self.story(fence);
+        }
         self.check(heading, section);
         let mut text = Text::default();
         text.blocks = self.blocks(section, 0..section.story_end(), &mut text.marks);
@@ -143,8 +148,10 @@ impl Parser<'_> {
         for fence in section.fenced("look") {
             self.look(fence, &mut text.marks);
         }
-        let asked = section.fenced("ask").next().map(|fence| self.ask(fence));
-        let (mut question, replies) = asked.unzip();
+        let asks = section.fenced("ask").next();
+        let (mut question, answers) = asks.map(|fence| self.ask(fence)).unzip();
+        let answers = answers.unwrap_or_default();
+        let decision = self.decision(section, &text, question.as_ref(), &answers);
         let mut tasks = section.fenced("do");
         let task: Option<(Task, Option<Puzzle>)> = tasks.next().and_then(|fence| self.task(fence));
         let (task, puzzle) = task.unzip();
@@ -157,8 +164,8 @@ impl Parser<'_> {
         }
         let stop = self.script.count();
         if let Some(Question { choices, .. }) = &mut question {
-            for (choice, bytes) in choices.iter_mut().zip(replies.into_iter().flatten()) {
-                choice.reply = self.text(bytes);
+            for (choice, answer) in choices.iter_mut().zip(answers) {
+                choice.reply = self.text(answer.reply);
             }
         }
         if let Some(fence) = stories.next() {
@@ -173,7 +180,8 @@ impl Parser<'_> {
             story: begin..stop,
             rest: stop..self.script.count(),
         };
-        Some((step, puzzle.flatten()))
+        let puzzle = puzzle.flatten();
+        Some((step, Besides { puzzle, decision }))
     }
 
     /// Checks that the blocks of a step go together.
@@ -233,7 +241,9 @@ impl Parser<'_> {
         }
         let late = fences.find(|fence| fence.word != "quorum");
         let late = late.map(|fence| fence.bytes.clone());
-        if let Some(late) = section.text_after(section.afterword().end).or(late) {
+        // A decision ends with its moral.
+        let text = section.text_after(section.afterword().end);
+        if let Some(late) = text.filter(|_| self.decider(section).is_none()).or(late) {
             let message = "this is read before the story of the step, so it stands above it";
             self.wrong(late, message, "or begin another step with `## `");
         }

@@ -81,27 +81,48 @@ pub enum Halo {
     Part(Part),
 }
 
-/// Plays a lesson to its end. The session returns to the beginning of the first step, with the rest of the run ahead.
+/// Plays a lesson to its end. The session returns to the beginning of the first step, with the rest of the run ahead. If
+/// steps start clusters of their own, it has that of the first step.
 ///
 /// # Errors
 /// The statement that fails. Its line is that of the lesson's file.
 pub fn play(lesson: &Lesson) -> Result<(Session, Played), Failure> {
+    play_for(lesson, 0)
+}
+
+/// The same, but the session has the cluster of this step.
+pub(super) fn play_for(lesson: &Lesson, wanted: usize) -> Result<(Session, Played), Failure> {
     let mut runner = Runner::new(lesson.script.clone());
     let session = lesson.script.session(None);
     let mut session = session.map_err(|error| impossible(lesson, error.to_string()))?;
-    let mut steps = Vec::new();
-    let first = lesson.steps.first().map_or(0, |step| step.story.start);
-    statements(0..first, &mut runner, &mut session)?;
-    for step in &lesson.steps {
+    let (mut steps, mut kept) = (Vec::new(), None);
+    for (number, step) in lesson.steps.iter().enumerate() {
+        let is_over = number > wanted && lesson.start_of(number) != lesson.start_of(wanted);
+        if is_over && kept.is_none() {
+            kept = Some(session.clone());
+        }
+        statements(0..step.story.start, &mut runner, &mut session)?;
         steps.push(play_step(step, &mut runner, &mut session)?);
     }
     // The last statement may have violated a safety property.
     statements(0..usize::MAX, &mut runner, &mut session)?;
+    let mut session = kept.unwrap_or(session);
     let branch = session.current_branch();
-    if let Some(first) = steps.first() {
-        session.seek_position(first.from);
+    if let Some(place) = steps.get(wanted) {
+        session.seek_position(place.from);
     }
     Ok((session, Played { branch, steps }))
+}
+
+/// The run of the cluster of a step, to its end. The other clusters are not played. `None` if the story fails.
+pub(super) fn run_of(lesson: &Lesson, step: usize) -> Option<Session> {
+    let start = lesson.start_of(step);
+    let mut steps = lesson.steps.iter().enumerate();
+    let (_, last) = steps.rfind(|(other, _)| lesson.start_of(*other) == start)?;
+    let mut session = lesson.script.session(None).ok()?;
+    let mut runner = Runner::resume(lesson.script.clone(), start.unwrap_or(0), Names::new());
+    statements(0..last.rest.end, &mut runner, &mut session).ok()?;
+    Some(session)
 }
 
 /// Plays a lesson that was read from a text. If the text names no edition, and the story succeeds only by the rules of an
@@ -217,7 +238,7 @@ fn statements(
     Ok(moments)
 }
 
-fn halos(text: &Text, session: &Session, names: &Names) -> Vec<Halo> {
+pub(super) fn halos(text: &Text, session: &Session, names: &Names) -> Vec<Halo> {
     let world = session.world();
     let halo = |mark: &Mark| match mark {
         Mark::Members(members) => Halo::Members(members.who(world, names)),

@@ -6,7 +6,7 @@
 
 use super::earlier::earlier;
 use super::lesson::Lesson;
-use super::play::{PlayedStep, play};
+use super::play::{PlayedStep, play_for};
 use super::watch::Watch;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 use quorum_base::{Phrase, Say, phrase, says};
@@ -189,7 +189,8 @@ impl Proof {
         // A run of an earlier release follows the rules of that release.
         let mut lesson = lesson.clone();
         lesson.script.start.options.edition = self.run.options.edition;
-        let (own, played) = play(&lesson).map_err(|error| ProofError::Lesson(error.to_string()))?;
+        let played = play_for(&lesson, self.step);
+        let (own, played) = played.map_err(|error| ProofError::Lesson(error.to_string()))?;
         let PlayedStep { from, names, .. } = &played.steps[self.step];
         let ends = self.run.branches.iter().map(|branch| branch.end.step);
         let steps = ends.max().unwrap_or(0).saturating_sub(from.step);

@@ -1,7 +1,7 @@
 //! Which tasks are puzzles, and whether they say the same in another language.
 
 use super::flaw::Flaw;
-use super::lesson::{Lesson, Puzzle};
+use super::lesson::{Besides, Lesson, Puzzle};
 use super::markdown::Section;
 use super::parser::steps;
 
@@ -14,16 +14,14 @@ pub fn puzzles(lesson: &str) -> Vec<bool> {
 /// Finds puzzles that say something else than in another language. Only the words may differ. The line numbers are
 /// those of `lesson`.
 pub fn compare_puzzles(lesson: &str, other: &str) -> Vec<Flaw> {
-    let (Ok((lesson, puzzles)), Ok((_, others))) =
-        (Lesson::with_puzzles(lesson), Lesson::with_puzzles(other))
-    else {
+    let (Ok((lesson, puzzles)), Ok((_, others))) = (Lesson::read(lesson), Lesson::read(other)) else {
         return Vec::new();
     };
-    let says = |puzzle: &Option<Puzzle>| {
+    let says = |besides: &Besides| {
         let Puzzle {
             near_misses,
             needless,
-        } = puzzle.clone()?;
+        } = besides.puzzle.clone()?;
         let near_misses = near_misses.into_iter();
         let needless = needless.into_iter();
         Some((

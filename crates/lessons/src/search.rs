@@ -1,7 +1,7 @@
 //! The search for a shorter way through a puzzle. Its story is the shortest that its author knows.
 
 use super::lesson::{Lesson, Task};
-use super::play::{PlayedStep, play};
+use super::play::{PlayedStep, play_for};
 use super::watch::Watch;
 use quorum_cluster::{Action, World};
 use quorum_raft::NodeId;
@@ -31,7 +31,7 @@ pub struct Shorter {
 /// # Errors
 /// The statement that fails in the lesson's story.
 pub fn shorter(lesson: &Lesson, step: usize, runs: usize) -> Result<Shorter, Failure> {
-    let (mut session, played) = play(lesson)?;
+    let (mut session, played) = play_for(lesson, step)?;
     let nothing = Shorter {
         runs: 0,
         moves: None,

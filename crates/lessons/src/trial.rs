@@ -29,7 +29,7 @@ pub fn notes(lesson: &Lesson, text: &str) -> Vec<Flaw> {
         return Vec::new();
     };
     let mut guide = Guide::new(lesson.clone(), played, &mut session);
-    guide.read_puzzles(text, &session);
+    guide.read_file(text, &mut session);
     let mut notes = Vec::new();
     for (number, step) in lesson.steps.iter().enumerate() {
         guide.open(number, &mut session);

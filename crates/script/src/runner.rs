@@ -264,6 +264,12 @@ impl Runner {
                 self.names.insert(name.clone(), member);
                 Ok(Step::Done)
             }
+            (StatementKind::Start(start), _) => {
+                let started = Session::new(start.options.clone(), start.seed);
+                *session = started.map_err(|error| impossible(error.to_string()))?;
+                self.names.clear();
+                Ok(Step::Done)
+            }
             (StatementKind::Expect(condition), _) => {
                 let judge = self.judge(session);
                 match judge.holds(condition) {
@@ -377,6 +383,7 @@ impl Runner {
             | StatementKind::Wait(_)
             | StatementKind::WaitUntil { .. }
             | StatementKind::Step(_)
+            | StatementKind::Start(_)
             | StatementKind::Expect(_) => Ok(Vec::new()),
         }
     }

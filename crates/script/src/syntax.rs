@@ -116,6 +116,8 @@ pub enum StatementKind {
     Step(u64),
     /// `expect`
     Expect(Condition),
+    /// `start` in a step of a lesson: another cluster takes the place of the session, and all names are forgotten.
+    Start(Box<Start>),
 }
 
 /// Maintenance that a client asks for.

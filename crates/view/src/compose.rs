@@ -189,15 +189,18 @@ fn fill_running(world: &World, member: &Member, server: &Server, view: &mut Memb
     if member.settings().paused {
         view.note = say!("state.paused");
     } else if view.role != RoleView::Leader {
-        view.timer = node.election_timer().and_then(|timer| {
-            let started = server.ticked().saturating_sub(timer.elapsed);
-            Some(TimerView {
-                started: member.time_of_tick(started)?,
-                fires: member.time_of_tick(started + timer.timeout)?,
-                scale_us: world.options().raft.election_timeout_max * quorum_cluster::TICK_US,
-            })
-        });
+        view.timer = timer(world, member, server);
     }
+}
+
+pub(crate) fn timer(world: &World, member: &Member, server: &Server) -> Option<TimerView> {
+    let timer = server.node().election_timer()?;
+    let started = server.ticked().saturating_sub(timer.elapsed);
+    Some(TimerView {
+        started: member.time_of_tick(started)?,
+        fires: member.time_of_tick(started + timer.timeout)?,
+        scale_us: world.options().raft.election_timeout_max * quorum_cluster::TICK_US,
+    })
 }
 
 /// A client URL without the scheme: `127.0.0.1:2379`.

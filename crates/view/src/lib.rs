@@ -27,6 +27,7 @@ pub mod commands;
 pub mod embed;
 pub mod incident;
 pub mod inspector;
+pub mod knowledge;
 pub mod lesson;
 pub mod log;
 pub mod places;

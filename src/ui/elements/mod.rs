@@ -1,6 +1,7 @@
 //! Small components that several tools use.
 
 mod button;
+mod cell;
 pub mod chart;
 mod command;
 mod commands;
@@ -11,6 +12,7 @@ mod lens;
 mod life;
 mod link;
 mod marks;
+mod member;
 mod promise;
 mod sheet;
 mod spans;
@@ -22,6 +24,7 @@ pub use button::{
     BACK, FORWARD, button, click, close_button, icon_button, play_again, play_button, segment,
     shape_button, tab,
 };
+pub use cell::{cell_label, cell_state, cell_text};
 pub use command::CommandText;
 pub use commands::{command_bar, command_button, is_in_bar, target_name};
 pub use definition::{DefinitionBox, close_definition, define, explained};
@@ -31,6 +34,7 @@ pub use lens::Lens;
 pub use life::life_table;
 pub use link::{LinkField, copied_words};
 pub use marks::{Mark, marks, marks_button};
+pub use member::{be_button, crown, role_name, timer};
 pub use promise::broken_promise;
 pub use sheet::sheet_head;
 pub use spans::sentence;

@@ -99,6 +99,7 @@ pub fn message(key: &str, focus: Focus, selected: NodeId) -> Option<Message> {
         "-" => Time::Zoom(-2).into(),
         "ctrl+z" => Time::Undo.into(),
         "ctrl+Z" | "ctrl+y" => Time::Redo.into(),
+        "b" => Navigation::Be.into(),
         "y" => Navigation::Why(None).into(),
         "s" => toggle(ViewId::Sequence),
         "[" => Time::Slower.into(),
@@ -167,7 +168,7 @@ const KEYS: [Fixed; 7] = [
 ];
 
 /// The keys for runs.
-const KEYS_OF_RUNS: [Fixed; 15] = [
+const KEYS_OF_RUNS: [Fixed; 16] = [
     (&["shift ←", "shift →"], key!("time.key.commit")),
     (&["D", "d"], key!("time.key.message")),
     (&["E", "e"], key!("time.key.election")),
@@ -175,6 +176,7 @@ const KEYS_OF_RUNS: [Fixed; 15] = [
     (&["M", "m"], key!("time.key.request")),
     (&["ctrl Z", "ctrl Y"], key!("time.key.undo")),
     (&["y"], key!("why.key")),
+    (&["b"], key!("know.key")),
     (&["n", "N"], key!("key.next")),
     (&["c"], key!("key.crash")),
     (&["p"], key!("key.pause")),

@@ -2,11 +2,12 @@
 
 use super::{Kind, Page, Place};
 use crate::lessons::{Part, Phase};
+use crate::raft::NodeId;
 use crate::ui::browser::close_menu;
 use crate::ui::elements::{close_button, marks_button};
 use crate::ui::layout::{brand, language_button, lesson_switch, theme_button};
 use crate::ui::run::{Navigation, Run, ViewId};
-use crate::ui::tools::{inspector, lesson, log, sentence, share, stage, timeline};
+use crate::ui::tools::{Message, inspector, knowledge, lesson, log, sentence, share, stage, timeline};
 use crate::words::{key, say};
 use yew::prelude::*;
 
@@ -37,7 +38,7 @@ impl Kind for Lesson {
         classes!(
             "lesson",
             state.kind(),
-            match state.members() {
+            match page.run.session.options().members {
                 0..=2 => Some("few one-or-two"),
                 3 => Some("few"),
                 _ => None,
@@ -46,17 +47,13 @@ impl Kind for Lesson {
             (tables > 1).then_some("with-tables"),
             has_futures.then_some("with-futures"),
             page.layout.is_open(ViewId::Cut).then_some("with-cut"),
+            state.sums_up().then_some("with-morals"),
         )
     }
 
     fn draw(&self, page: &Page) -> Html {
         let (run, state) = (&page.run, &page.tools.lesson);
         let answers = page.layout.is_open(ViewId::Why);
-        let plays = matches!(
-            state.phase(),
-            Some(Phase::Playing | Phase::GoingOn | Phase::Showing)
-        );
-        let tools = stage::tools(&page.tools.stage, run, state.cuts());
         // The order is that of reading, and of the Tab key.
         html! {
             <>
@@ -82,27 +79,10 @@ impl Kind for Lesson {
                         {lesson::exploring(state)}
                     </section>
                     {lesson::foot(state)}
-                    <div class="lesson-picture">
-                        <div class="stagewrap">
-                            if state.guide().is_some() { {stage::picture(&page.tools.stage, run)} }
-                        </div>
-                        {page.lesson_table(Part::Keys, || lesson::stored(state, run))}
-                        {page.lesson_table(Part::Log, || lesson_log(state, run))}
-                        {page.lesson_table(Part::Futures, || inspector::why::futures(&page.tools.inspector.why))}
-                    </div>
-                    <div class="lesson-tools" data-used={tools.is_some().to_string()}>{marks_button()}{tools.unwrap_or_default()}</div>
-                    <div class="lesson-say" data-plays={plays.to_string()}>
-                        // While a question is open, the sentence would give away the answer.
-                        if state.asks_now(run) {
-                            {lesson::asks()}
-                        } else {
-                            {sentence::view(run, &page.said)}{lesson::stopped(state)}
-                        }
-                    </div>
-                    <footer class="transport" aria-label={say!("play.title")}>
-                        {timeline::small(run)}
-                        {lesson::line(state)}
-                    </footer>
+                    {match self.member(page) {
+                        Some(_) => page.lesson_member(),
+                        None => page.lesson_run(),
+                    }}
                 </main>
                 {log::card(&page.tools.log)}
                 {page.panels()}
@@ -128,6 +108,23 @@ impl Kind for Lesson {
         }
     }
 
+    fn member(&self, page: &Page) -> Option<NodeId> {
+        let decides = page.tools.lesson.decides(&page.run);
+        decides.map(|decision| decision.member)
+    }
+
+    /// While the learner decides, no key lets time pass, acts, or shows what the member cannot know.
+    fn divert(&self, page: &Page, message: Message) -> Option<Message> {
+        let is_harmless = match &message {
+            Message::Navigate(Navigation::Open(view) | Navigation::Close(view) | Navigation::Toggle(view)) => {
+                [ViewId::Help, ViewId::Share, ViewId::Embed].contains(view)
+            }
+            Message::Navigate(_) | Message::Control(_) | Message::Timeline(_) | Message::Stage(_) => false,
+            _ => true,
+        };
+        (is_harmless || self.member(page).is_none()).then_some(message)
+    }
+
     fn follow(&self, page: &mut Page) {
         page.hold(page.layout.is_open(ViewId::Why));
         page.tools.lesson.look(&page.run);
@@ -139,6 +136,62 @@ impl Kind for Lesson {
 }
 
 impl Page {
+    /// The picture, the sentence and the controls of the run.
+    fn lesson_run(&self) -> Html {
+        let (run, state) = (&self.run, &self.tools.lesson);
+        let plays = matches!(
+            state.phase(),
+            Some(Phase::Playing | Phase::GoingOn | Phase::Showing)
+        );
+        let tools = stage::tools(&self.tools.stage, run, state.cuts());
+        html! {
+            <>
+                <div class="lesson-picture">
+                    if state.sums_up() {
+                        {lesson::morals(state)}
+                    } else {
+                        <div class="stagewrap">
+                            if state.guide().is_some() { {stage::picture(&self.tools.stage, run)} }
+                            {lesson::curtain(state)}
+                        </div>
+                    }
+                    {self.lesson_table(Part::Keys, || lesson::stored(state, run))}
+                    {self.lesson_table(Part::Log, || lesson_log(state, run))}
+                    {self.lesson_table(Part::Futures, || inspector::why::futures(&self.tools.inspector.why))}
+                </div>
+                <div class="lesson-tools" data-used={tools.is_some().to_string()}>{marks_button()}{tools.unwrap_or_default()}</div>
+                <div class="lesson-say" data-plays={plays.to_string()}>
+                    // While a question is open, the sentence would give away the answer.
+                    if state.asks_now(run) {
+                        {lesson::asks()}
+                    } else {
+                        {sentence::view(run, &self.said)}{lesson::stopped(state)}
+                    }
+                </div>
+                <footer class="transport" aria-label={say!("play.title")}>
+                    {timeline::small(run)}
+                    {lesson::line(state)}
+                </footer>
+            </>
+        }
+    }
+
+    /// The same places while the learner decides: they have only what the member knows.
+    fn lesson_member(&self) -> Html {
+        let (state, known) = (&self.tools.lesson, &self.tools.knowledge);
+        html! {
+            <>
+                <div class="lesson-picture">
+                    {knowledge::picture(known)}
+                    <div class="lesson-table" data-named="true">{knowledge::table(known, false)}</div>
+                </div>
+                <div class="lesson-tools" data-used="false">{marks_button()}</div>
+                <div class="lesson-say" data-plays="false">{lesson::waits()}</div>
+                <footer class="transport" aria-label={say!("play.title")}>{lesson::line(state)}</footer>
+            </>
+        }
+    }
+
     /// A table beside the ring, if the step is about it. Its place is there from the beginning of the step, so that the
     /// ring keeps its size.
     fn lesson_table(&self, part: Part, draw: impl FnOnce() -> Html) -> Html {

@@ -6,6 +6,7 @@ mod embedded;
 mod incident;
 mod keys;
 mod lesson;
+mod member;
 mod page;
 mod proofs;
 mod refresh;
@@ -24,13 +25,16 @@ pub use embedded::Embedded;
 pub use incident::Incident;
 pub use keys::{Focus, message, name};
 pub use lesson::Lesson;
+pub use member::Member;
 pub use page::Page;
 pub use proofs::Proofs;
 pub use saved_position::{SavedPosition, checksum, saved_run};
 pub use url_parameters::UrlParameters;
 pub use workbench::Workbench;
 
+use crate::raft::NodeId;
 use crate::ui::run::ViewId;
+use crate::ui::tools::Message;
 use crate::words::Key;
 use yew::{Classes, Html};
 
@@ -65,6 +69,16 @@ pub trait Kind: Sync {
     /// Whether it shows the run. Otherwise the run waits.
     fn has_run(&self) -> bool {
         true
+    }
+
+    /// The member whose knowledge is shown in place of the whole run.
+    fn member(&self, _page: &Page) -> Option<NodeId> {
+        None
+    }
+
+    /// What a message means here. `None` if it does nothing.
+    fn divert(&self, _page: &Page, message: Message) -> Option<Message> {
+        Some(message)
     }
 
     /// What follows everything that somebody does.

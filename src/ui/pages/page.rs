@@ -83,6 +83,9 @@ impl Page {
     /// Does what a message asks for, and refreshes what has changed by that.
     pub fn update(&mut self, message: Message) {
         let before = self.run.fingerprint();
+        let Some(message) = self.kind.divert(self, message) else {
+            return;
+        };
         let message = self.divert(message);
         match self.tools.update(message, &mut self.run) {
             Some(Message::Navigate(navigation)) => self.navigate(navigation),
@@ -142,6 +145,13 @@ impl Page {
                     self.adopt(*session, plays);
                     self.layout.close_over();
                 }
+                Effect::Replaced => {
+                    self.run.renew();
+                    let lesson = std::mem::take(&mut self.tools.lesson);
+                    self.tools.reset();
+                    self.tools.lesson = lesson;
+                }
+                Effect::ShowLesson => self.show_lesson(true),
                 Effect::Watch(incident) => self.show_incident(incident.map(|incident| *incident)),
                 Effect::Resume(session) => self.resume(*session),
                 Effect::Type(line) => {
@@ -180,6 +190,7 @@ impl Page {
             Navigation::Close(view) => self.close(view),
             Navigation::Toggle(view) => self.toggle(view),
             Navigation::Select(target, by_key) => self.select(target, by_key),
+            Navigation::Be => self.be(),
             Navigation::Go(position) => self.run.go(position),
             Navigation::Why(topic) => self.ask(topic),
             Navigation::Operation(id) => {
@@ -292,6 +303,11 @@ impl Page {
         self.layout.sidebar = ViewId::Lesson;
         self.layout.sidebar_open |= self.layout.sidebar_fits;
         self.layout.stage = ViewId::Stage;
+        // Whoever decides stays that member, until they ask to see everything.
+        if let Some(decision) = self.tools.lesson.decides(&self.run) {
+            self.run.select(Target::Member(decision.member));
+            self.be();
+        }
     }
 
     fn speak(&mut self, language: Language) {
@@ -378,7 +394,7 @@ impl Page {
             self.run.go_to(at);
         }
         if let Some(play) = parameters.play {
-            self.run.playback.playing = play;
+            self.run.playback.playing = play && self.tools.lesson.decides(&self.run).is_none();
         }
         if let Some(at) = parameters.at {
             // A run that has just begun has to reach this moment first.

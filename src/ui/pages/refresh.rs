@@ -70,6 +70,12 @@ impl Page {
         if self.tools.lesson.shows(Part::Futures) {
             self.tools.inspector.why.refresh_futures(&self.run);
         }
+        if let Some(member) = self.kind.member(self) {
+            let decides = self.tools.lesson.decides(&self.run);
+            let own = decides.filter(|decision| decision.member == member);
+            let arrival = own.and_then(|decision| decision.arrival.as_ref());
+            self.tools.knowledge.look(&self.run, member, arrival);
+        }
         match self.run.incident {
             // A lesson is about its own run.
             Some(_) => self.run.highlights.refresh(Highlights::default()),

@@ -19,7 +19,7 @@ impl Page {
     }
 
     pub(super) fn stage(&self) -> Html {
-        stage::view(&self.tools.stage, &self.run)
+        stage::view(&self.tools.stage, &self.run, self.can_be())
     }
 
     pub(super) fn console(&self) -> Html {

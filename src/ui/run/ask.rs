@@ -29,6 +29,8 @@ pub enum Navigation {
     Select(Target, bool),
     /// Shows the answer to a question, or the list of questions. A question about an entry may leave out its term, with 0.
     Why(Option<Topic>),
+    /// Shows only what the selected member knows, or everything again.
+    Be,
     /// Goes to a moment of the run.
     Go(Position),
     /// Shows an operation among those of the clients.

@@ -17,6 +17,10 @@ pub enum Effect {
     /// Replaces the run. The present one can be restored, and whatever covers the page is closed. `true`: the new run
     /// plays.
     Adopt(Box<Session>, bool),
+    /// Says that the lesson has put another run in the place of the session. The other tools forget the old one.
+    Replaced,
+    /// Shows the lesson alone, if it is beside the workbench.
+    ShowLesson,
     /// Shows an incident instead of the run, or the run again.
     Watch(Option<Box<IncidentScene>>),
     /// Continues the run that the browser has stored since the last visit, as it was left.

@@ -9,6 +9,8 @@ pub struct Highlights {
     pub halos: Vec<Halo>,
     /// Whether everything else is dimmed.
     pub alone: bool,
+    /// The member as which the learner has decided.
+    pub you: Option<NodeId>,
 }
 
 impl Highlights {

@@ -190,6 +190,13 @@ impl Run {
         std::mem::replace(self, next).session
     }
 
+    /// Forgets what belongs to the run that the session was before.
+    pub fn renew(&mut self) {
+        self.number += 1;
+        self.selection = Shared::new(Selection::new(&self.session));
+        (self.question, self.stops_at, self.wakes, self.rush) = (None, None, None, None);
+    }
+
     /// Updates what is shown: the present moment, and the messages that will be sent within `ahead_us` microseconds.
     pub fn refresh(&mut self, ahead_us: u64) {
         self.ahead_us = ahead_us;

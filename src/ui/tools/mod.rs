@@ -18,6 +18,7 @@ pub mod embed;
 pub mod help;
 pub mod incident;
 pub mod inspector;
+pub mod knowledge;
 pub mod lesson;
 pub mod log;
 pub mod planner;
@@ -62,6 +63,7 @@ register! {
         Incident(incident)
         Stage(stage)
         Sequence(sequence)
+        Knowledge(knowledge)
         Log(log)
         Write(write)
         Console(console)

@@ -1,7 +1,7 @@
 //! What the guide does for a learner who solves a puzzle.
 
 use super::{Guide, Phase};
-use crate::lesson::{Lesson, Puzzle};
+use crate::lesson::Puzzle;
 use crate::text::Span;
 use quorum_timeline::Session;
 
@@ -20,24 +20,13 @@ pub enum Help {
 }
 
 impl Guide {
-    /// Reads in the file of the lesson which tasks are puzzles, and what they say. Call it after [`Guide::new`],
-    /// [`Guide::resume`] and [`Guide::translate`]. Without it, puzzles are tasks like any other.
-    pub fn read_puzzles(&mut self, text: &str, session: &Session) {
-        let were_known = !self.puzzles.is_empty();
-        self.puzzles =
-            Lesson::with_puzzles(text).map_or_else(|_| Vec::new(), |(_, puzzles)| puzzles);
-        if !were_known && self.is_puzzle() {
-            self.stand(session);
-        }
-    }
-
     /// Whether the task counts the moves.
     pub fn is_puzzle(&self) -> bool {
         self.puzzle().is_some()
     }
 
     pub(super) fn puzzle(&self) -> Option<&Puzzle> {
-        self.puzzles.get(self.step)?.as_ref()
+        self.besides.get(self.step)?.puzzle.as_ref()
     }
 
     /// Begins the task anew, with no moves.

@@ -2,7 +2,8 @@
 
 use super::free::Free;
 use super::{Guide, Phase};
-use crate::{Lesson, play};
+use crate::lesson::Lesson;
+use crate::play::play_for;
 use quorum_script::Failure;
 use quorum_timeline::Session;
 
@@ -21,10 +22,11 @@ impl Guide {
         // What was begun with an earlier release goes on by its rules, if the lesson succeeds by them.
         let edition = session.options().edition;
         let today = std::mem::replace(&mut lesson.script.start.options.edition, edition);
-        let begun = play(&lesson);
+        let within = step.min(lesson.steps.len() - 1);
+        let begun = play_for(&lesson, within);
         let (own, mut played) = if begun.is_err() && today != edition {
             lesson.script.start.options.edition = today;
-            play(&lesson)?
+            play_for(&lesson, within)?
         } else {
             begun?
         };
@@ -38,8 +40,7 @@ impl Guide {
             true => played.branch = session.current_branch(),
             false => *session = own,
         }
-        let mut guide = Guide::new(lesson, played, session);
-        guide.open(step, session);
+        let mut guide = Guide::at(lesson, played, step, session);
         if !is_own {
             return Ok(guide);
         }

@@ -1,7 +1,7 @@
 //! How the guide moves the session.
 
 use super::{Free, Guide, Phase};
-use crate::play::{PlayedStep, play};
+use crate::play::{PlayedStep, run_of};
 use quorum_timeline::{Position, Session};
 
 impl Guide {
@@ -10,7 +10,7 @@ impl Guide {
         let place = self.place();
         match self.phase {
             Phase::Reading | Phase::Asking | Phase::Doing | Phase::Done { by_learner: true } => {
-                place.from
+                self.begins()
             }
             Phase::Playing | Phase::Stopped | Phase::Showing | Phase::Done { .. } => place.stop,
             Phase::GoingOn | Phase::Finished => place.end,
@@ -49,18 +49,32 @@ impl Guide {
     }
 
     /// Goes to a place of the lesson's run.
-    fn go(&mut self, to: Position, session: &mut Session) {
-        let left = self.free.take();
+    pub(super) fn go(&mut self, to: Position, session: &mut Session) {
         if session.switch_branch(self.played.branch).is_err() {
-            // The learner has deleted the lesson's branch. The new session has none of the other branches.
-            let Ok((again, played)) = play(&self.lesson) else {
-                return;
-            };
-            (*session, self.played) = (again, played);
+            // The learner has deleted the lesson's branch.
+            self.play_again(session);
         }
         session.seek_position(to);
-        if let Some(free) = left {
+        if let Some(free) = self.free.take() {
             free.delete_untouched(session);
         }
+    }
+
+    /// Puts the run of this step in the place of the session.
+    pub(super) fn play_again(&mut self, session: &mut Session) {
+        let run = match &self.without {
+            Some((rule, _)) => self.run_without(*rule).map(|run| run.session),
+            None => run_of(&self.lesson, self.step),
+        };
+        if let Some(run) = run {
+            self.replace(run, session);
+        }
+    }
+
+    /// The new session has none of the branches of the old one.
+    pub(super) fn replace(&mut self, run: Session, session: &mut Session) {
+        *session = run;
+        self.played.branch = session.current_branch();
+        (self.free, self.own, self.runs) = (None, None, self.runs + 1);
     }
 }

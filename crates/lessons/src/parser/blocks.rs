@@ -1,6 +1,7 @@
 //! The blocks `ask`, `do` and `puzzle`.
 
 use super::Parser;
+use super::decision::Answer;
 use super::marks::part;
 use crate::lesson::{Choice, Goal, NearMiss, Puzzle, Question, Task};
 use crate::markdown::{Fence, sections};
@@ -9,7 +10,7 @@ use quorum_script::nearest;
 use std::ops::Range;
 
 /// What separates an answer from its reply.
-const BAR: &str = " | ";
+pub(super) const BAR: &str = " | ";
 
 /// What begins the lines of a task. Only a puzzle has the last two.
 const WORDS: [&str; 6] = ["show", "still", "goal", "hint", "unless", "almost"];
@@ -20,10 +21,11 @@ const CHOICE: &str =
 impl Parser<'_> {
     /// Reads an `ask` block. Returns only the places of the replies: they refer to the story that comes next, so they
     /// are parsed after it.
-    pub(super) fn ask(&mut self, fence: &Fence) -> (Question, Vec<Range<usize>>) {
-        let (mut choices, mut replies) = (Vec::new(), Vec::new());
+    pub(super) fn ask(&mut self, fence: &Fence) -> (Question, Vec<Answer>) {
+        let (mut choices, mut answers) = (Vec::new(), Vec::new());
         let errors = self.errors.len();
-        let mut asked = fence.inside.start..fence.inside.start;
+        let begin = self.as_line(fence).map_or(fence.inside.start, |who| who.end);
+        let mut asked = begin..begin;
         for number in self.lines(&fence.inside) {
             let (bytes, line) = (self.source.range(number), self.source.line(number));
             let indent = line.len() - line.trim_start().len();
@@ -55,7 +57,7 @@ impl Parser<'_> {
                 is_right,
                 reply: Text::default(),
             });
-            replies.push(start + bar + BAR.len()..bytes.end);
+            answers.push(self.answer(start + bar + BAR.len()..bytes.end));
         }
         // The error of a line that cannot be read is enough.
         let is_read = self.errors.len() == errors;
@@ -74,7 +76,7 @@ impl Parser<'_> {
         if is_read && !wrong.is_empty() {
             self.wrong(fence.bytes.clone(), wrong, CHOICE);
         }
-        (Question { text, choices }, replies)
+        (Question { text, choices }, answers)
     }
 
     /// Reads a `do` or a `puzzle` block.

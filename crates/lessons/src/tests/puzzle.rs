@@ -38,7 +38,7 @@ wait until value name = joe at 2
 
 fn solving(text: &str) -> (Guide, Session) {
     let (mut guide, session) = begin(text);
-    guide.read_puzzles(text, &session);
+    guide.read_file(text, &mut session);
     (guide, session)
 }
 
@@ -96,7 +96,7 @@ fn whoever_starts_again_has_made_no_move_also_after_a_break() {
     guide.watch(&mut session);
     let mut session = session.save().replay().unwrap();
     let mut guide = Guide::resume(read(PUZZLE), 0, &mut session).unwrap();
-    guide.read_puzzles(PUZZLE, &session);
+    guide.read_file(PUZZLE, &mut session);
     assert_eq!(guide.moves(&session), 1);
     assert!(guide.is_still(), "whoever comes back looks first");
     guide.start_again(&mut session);

@@ -234,5 +234,6 @@ pub(super) fn can_wait(kind: &StatementKind) -> bool {
             | StatementKind::WaitUntil { .. }
             | StatementKind::Step(_)
             | StatementKind::Expect(_)
+            | StatementKind::Start(_)
     )
 }

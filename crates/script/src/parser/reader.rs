@@ -2,11 +2,12 @@
 
 use super::super::error::{Place, ScriptError};
 use super::super::members::{Members, Target};
-use super::super::syntax::{Condition, Script, Start, Statement};
+use super::super::syntax::{Condition, Script, Start, Statement, StatementKind};
 use super::super::token::tokens;
 use super::cursor::{Cursor, Parsed};
 use super::{Context, conditions, members, start, statement};
 use quorum_cluster::MAX_MEMBERS;
+use quorum_raft::rules::Rule;
 use std::collections::BTreeSet;
 
 /// Reads a script line by line, and between the lines other text that refers to members in the same way. That text can
@@ -53,7 +54,14 @@ impl Reader {
             }
             let start = start::start(&mut cursor, number, known.edition)?;
             known.members = start.options.members as u64;
-            self.start = Some(start);
+            match self.start {
+                None => self.start = Some(start),
+                Some(_) => self.statements.push(Statement {
+                    line: number,
+                    text: cursor.text_since(0),
+                    kind: StatementKind::Start(Box::new(start)),
+                }),
+            }
             return Ok(());
         }
         let kind = statement(&mut cursor, known)?;
@@ -64,6 +72,12 @@ impl Reader {
             kind,
         });
         Ok(())
+    }
+
+    /// Has the next line start a cluster, even if there is one already.
+    pub fn start_anew(&mut self) {
+        self.known.started = false;
+        self.known.names.clear();
     }
 
     /// Whether there was a `start`, good or bad.
@@ -146,6 +160,11 @@ impl Words<'_> {
     /// One member.
     pub fn target(&mut self) -> Parsed<Target> {
         members::target(&mut self.cursor, self.known)
+    }
+
+    /// The name of a rule of Raft.
+    pub fn rule(&mut self) -> Parsed<Rule> {
+        start::rule(&mut self.cursor)
     }
 
     /// Several members.

@@ -6,7 +6,7 @@ use super::cursor::{Cursor, Parsed};
 use super::{duration, duration_us};
 use quorum_cluster::{EDITION, MAX_MEMBERS, WorldOptions, WorldOptionsError};
 use quorum_raft::ReadMode;
-use quorum_raft::rules::{Rule, Rules};
+use quorum_raft::rules::Rule;
 
 /// `start NUMBER members [seed NUMBER] [with OPTION { OPTION }]`
 pub(super) fn start(cursor: &mut Cursor<'_>, line: usize, edition: u64) -> Parsed<Start> {
@@ -85,15 +85,16 @@ fn option(cursor: &mut Cursor<'_>, options: &mut WorldOptions) -> Parsed<()> {
     } else if cursor.keyword("edition") {
         options.edition = cursor.number("an edition", 0, EDITION)?;
     } else if cursor.keyword("rule") {
-        options.raft.rules = without_rule(cursor, options.raft.rules)?;
+        options.raft.rules = options.raft.rules.without(rule(cursor)?);
+        cursor.need("off")?;
     } else {
         return Err(cursor.unexpected());
     }
     Ok(())
 }
 
-/// `RULE off`
-fn without_rule(cursor: &mut Cursor<'_>, rules: Rules) -> Parsed<Rules> {
+/// The name of a rule.
+pub(super) fn rule(cursor: &mut Cursor<'_>) -> Parsed<Rule> {
     let place = cursor.place();
     let (name, _) = cursor.text("a rule of Raft")?;
     let Some(rule) = Rule::by_name(name) else {
@@ -105,8 +106,7 @@ fn without_rule(cursor: &mut Cursor<'_>, rules: Rules) -> Parsed<Rules> {
         let error = cursor.error_at(place, format!("Raft has no rule `{name}` here"));
         return Err(error.with_help(help));
     };
-    cursor.need("off")?;
-    Ok(rules.without(rule))
+    Ok(rule)
 }
 
 /// `DURATION [jitter DURATION]`. Without the second one it is 0.

@@ -1,12 +1,14 @@
 //! A lesson as it is drawn: its texts, its timeline, and what the members have stored.
 
 mod address;
+mod harm;
 mod line;
 mod page;
 mod stored;
 mod story;
 
 pub use address::{addresses, beside, page_of, questions};
+pub use harm::{Exchange, Harm, harm};
 pub use line::{Bar, LessonLine, Reign, line, reigns};
 pub use page::{LessonPage, Words, page, script};
 pub use stored::{Spoken, StoredKeys, newest_revision, spoken, stored};

@@ -3,7 +3,7 @@
 use super::Message;
 use super::faults::faults;
 use super::form::form;
-use crate::ui::elements::{button, click, command_bar, define, error, term_style};
+use crate::ui::elements::{be_button, button, click, command_bar, define, error, term_style};
 use crate::ui::run::{Navigation, Run, ViewId};
 use crate::view::inspector::member::{DiskView, disk, log_on_disk, log_range, lost, synced};
 use crate::view::real;
@@ -56,6 +56,7 @@ impl State {
                     {command_bar(&run.selection, &run.side_frame.names, ViewId::Selected)}
                     {error("member-error", run.notice_at(ViewId::Selected))}
                     {facts(member, disk, &run.side_frame.names)}
+                    {be_button()}
                     {form(run)}
                 </div>
                 {faults(&run.side_frame)}

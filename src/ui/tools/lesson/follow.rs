@@ -1,6 +1,6 @@
 //! Follows the run of a lesson: stops it where the lesson needs it, and sets the text for a screen reader.
 
-use super::{Open, State, words};
+use super::{Open, State, decision, words};
 use crate::cluster::Action;
 use crate::kv::Request;
 use crate::lessons::{Guide, GuideEvent, Part, Phase};
@@ -103,7 +103,18 @@ impl State {
         let guide = &open.guide;
         self.pace.progress();
         (self.proved.link, self.proved.copied) = (None, None);
-        run.playback.playing = guide.phase() != Phase::Stopped;
+        if std::mem::replace(&mut open.runs, guide.runs()) != guide.runs() {
+            run.ask(Effect::Replaced);
+        }
+        let decides = guide.phase() == Phase::Asking && guide.decision().is_some();
+        if decides {
+            // The workbench would show everything.
+            run.ask(Effect::ShowLesson);
+        }
+        if guide.broken_rule().is_some() {
+            open.tried.insert(guide.number());
+        }
+        run.playback.playing = guide.phase() != Phase::Stopped && !decides;
         self.pace.begin(guide, run);
         (run.notice, run.status) = (None, None);
         if self.explained != Some((open.name.clone(), guide.number())) {
@@ -122,13 +133,24 @@ impl State {
             Phase::Finished => self.progress.finish(&open.name),
             _ => self.progress.reach(&open.name, guide.number()),
         }
-        self.said = words::said(&view::page(guide, &run.session));
         if guide.phase() == Phase::Doing {
             let (key, value) = written(&guide.place().actions);
             run.ask(Effect::Fill(key, value));
             run.talk_to_anybody();
         }
         self.pace.set_speed(guide, run);
+        self.tell(run);
+    }
+
+    /// Puts into words what has come of an answer, and sets the text for a screen reader.
+    pub(super) fn tell(&mut self, run: &Run) {
+        let Some(open) = &mut self.open else {
+            return;
+        };
+        let guide = &open.guide;
+        let is_over = guide.broken_rule().is_some() && guide.phase() == Phase::Stopped;
+        open.harm = is_over.then(|| view::harm(&run.session)).flatten();
+        self.said = words::said(&view::page(guide, &run.session)) + &decision::said(open);
     }
 }
 

@@ -49,7 +49,9 @@ pub fn foot(state: &State) -> Html {
 }
 
 fn forward(page: &LessonPage, state: &State) -> Html {
+    let is_broken = state.guide().is_some_and(|guide| guide.broken_rule().is_some());
     let name = match page.forward {
+        Leads::Next if is_broken => say!("lesson.again").to_owned(),
         Leads::Next => say!("lesson.next").to_owned(),
         Leads::Skip => say!("lesson.skip").to_owned(),
         Leads::GoOn => say!("lesson.go-on").to_owned(),

@@ -143,7 +143,7 @@ pub fn settle(focused: &str) {
     };
     let edges = |selector| find(selector).map(|found| found.get_bounding_client_rect());
     let (top, bottom) = (text.get_bounding_client_rect().top(), text.client_height());
-    let replied = edges(".lesson-question").zip(edges(".choice-reply"));
+    let replied = edges(".lesson-question").zip(edges(".outcome").or(edges(".choice-reply")));
     let down = replied.map_or(0.0, |(question, reply)| {
         let from = f64::from(text.scroll_top()) - top;
         let least = reply.bottom() + from - f64::from(bottom);

@@ -2,7 +2,7 @@
 //! that somebody opens.
 
 use super::own::{EXAMPLE, OWN};
-use super::{Message, Open, State, words};
+use super::{Message, Open, State};
 use crate::lessons::{Guide, Handout, HandoutError, Lesson, afterwords, from_script, play_text};
 use crate::script::Failure;
 use crate::ui::run::{Effect, Navigation, Run, ViewId};
@@ -10,6 +10,7 @@ use crate::view::Wording;
 use crate::view::embed::Subject;
 use crate::view::lesson::{self as view, addresses};
 use crate::words::{key, language, tell};
+use std::collections::BTreeSet;
 use std::fmt::Display;
 
 impl State {
@@ -127,16 +128,19 @@ impl State {
         if let Some(open) = self.open.as_mut().filter(|open| open.name == name)
             && open.guide.translate(lesson.clone())
         {
-            open.guide.read_puzzles(&text, &run.session);
+            let begins_anew = open.guide.read_file(&text, &mut run.session);
             (open.afterwords, open.text) = (afterwords(&text), text);
-            self.said = words::said(&view::page(&open.guide, &run.session));
+            match begins_anew {
+                true => self.arrive(run),
+                false => self.tell(run),
+            }
             return Ok(());
         }
         let step = self.progress.step(&name);
         let failed = |failure: Failure| failure.to_string();
         let (run_of_lesson, played) = play_text(&mut lesson, &text).map_err(failed)?;
         let reigns = view::reigns(&run_of_lesson);
-        let (session, mut guide) = match self.kept.take() {
+        let (mut session, mut guide) = match self.kept.take() {
             Some(mut kept) => {
                 let guide = Guide::resume(lesson, step, &mut kept).map_err(failed)?;
                 (kept, guide)
@@ -149,16 +153,19 @@ impl State {
             }
         };
         run.status = None;
-        guide.read_puzzles(&text, &session);
+        guide.read_file(&text, &mut session);
         self.next = Some(Open {
             name,
             address,
             afterwords: afterwords(&text),
             text,
             seen: guide.place().from,
+            runs: guide.runs(),
             guide,
             reigns,
             done: Vec::new(),
+            harm: None,
+            tried: BTreeSet::new(),
         });
         run.ask(Effect::Adopt(Box::new(session), true));
         Ok(())

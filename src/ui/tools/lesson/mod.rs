@@ -4,6 +4,7 @@
 //! paused, slowly where it matters, and faster where nothing happens.
 
 mod chooser;
+mod decision;
 mod follow;
 mod foot;
 mod forward;
@@ -22,6 +23,7 @@ mod stored;
 mod words;
 
 pub use chooser::chooser;
+pub use decision::{curtain, morals, waits};
 pub use foot::{exploring, foot};
 pub use forward::settle;
 pub use line::{asks, line, stopped};
@@ -40,11 +42,11 @@ use crate::ui::browser::Listed;
 use crate::ui::pace::Shared;
 use crate::ui::run::{Highlights, Priority, Run, Tool};
 use crate::view::Wording;
-use crate::view::lesson::{self as view, LessonLine, LessonPage, Reign};
+use crate::view::lesson::{self as view, Harm, LessonLine, LessonPage, Reign};
 use pace::Pace;
 use proof::Proved;
 use puzzle::Puzzle;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -112,6 +114,12 @@ struct Open {
     afterwords: Vec<Text>,
     /// The tasks that the learner has done, as their steps, and the runs with which they did them.
     done: Vec<(usize, Recording)>,
+    /// The run of the guide that the page knows: see [`Guide::runs`].
+    runs: u64,
+    /// What has come of the rule that the learner has broken, once the run has stopped.
+    harm: Option<Harm>,
+    /// The steps in which the learner has broken a rule.
+    tried: BTreeSet<usize>,
 }
 
 #[derive(Default)]
@@ -202,11 +210,13 @@ impl Tool for State {
         };
         let (guide, session) = (&open.guide, &run.session);
         let mut page = view::page(guide, session);
+        let you = guide.decision().map(|decision| decision.member);
         let of_text = || match page.is_exploring {
             true => Highlights::default(),
             false => Highlights {
                 halos: guide.halos().into_iter().cloned().collect(),
-                alone: matches!(page.phase, Phase::Reading | Phase::Asking | Phase::Stopped),
+                alone: matches!(page.phase, Phase::Reading | Phase::Asking | Phase::Stopped) && you.is_none(),
+                you,
             },
         };
         let highlights = self.pace.points_at(guide).unwrap_or_else(of_text);
@@ -221,7 +231,10 @@ impl Tool for State {
         };
         open.seen = open.seen.max(here);
         let here = (guide.number(), here);
-        self.line = view::line(guide.played(), &open.reigns, open.seen, here);
+        // Who has led is known of one run only, and a member that decides cannot know it.
+        let tells = guide.lesson().has_one_cluster() && !guide.has_decisions();
+        let reigns = if tells { &open.reigns[..] } else { &[] };
+        self.line = view::line(guide.played(), reigns, open.seen, here);
         // There, *Start again* leads back.
         page.is_exploring &= !guide.is_puzzle();
         self.page = Some(page);
@@ -366,7 +379,7 @@ impl State {
     pub fn shows(&self, part: Part) -> bool {
         // The futures are no tool.
         let does = self.guide().is_some_and(|guide| guide.task().is_some());
-        self.names(part) || does && part != Part::Futures && self.has_named(part)
+        !self.sums_up() && (self.names(part) || does && part != Part::Futures && self.has_named(part))
     }
 
     /// Whether the present step or an earlier one names a part of the page.
@@ -378,7 +391,9 @@ impl State {
     /// Whether the present step names a part of the page.
     pub fn names(&self, part: Part) -> bool {
         let guide = self.guide();
-        guide.is_some_and(|guide| guide.step().parts().any(|named| named == part))
+        // What comes of a decision is seen in the logs.
+        let decides = |guide: &Guide| part == Part::Log && guide.decision().is_some();
+        guide.is_some_and(|guide| decides(guide) || guide.step().parts().any(|named| named == part))
     }
 
     /// Whether this is a task in which somebody may have to cut the network: the lesson does, or the task is a puzzle, whose
@@ -390,12 +405,6 @@ impl State {
         let actions = guide.played().steps.iter().flat_map(|step| &step.actions);
         let mut cuts = actions.filter(|one| matches!(one.action, Action::Partition { .. }));
         guide.is_puzzle() || cuts.next().is_some()
-    }
-
-    /// With how many members the lesson begins.
-    pub fn members(&self) -> usize {
-        let guide = self.guide();
-        guide.map_or(5, |guide| guide.lesson().script.start.options.members)
     }
 
     /// Goes to another place of the lesson.

@@ -2,7 +2,7 @@
 //! the same step.
 
 use super::{Message, State};
-use crate::lessons::{MAX_LESSON_BYTES, check};
+use crate::lessons::{MAX_LESSON_BYTES, check_file};
 use crate::ui::browser::read_file;
 use crate::ui::elements::{button, file_button, typing};
 use crate::ui::run::ask;
@@ -72,7 +72,7 @@ impl State {
     pub(super) fn check(&mut self) {
         self.unchecked = false;
         let open = self.open.as_ref().filter(|open| open.name == OWN);
-        let flaws = open.map(|open| check(open.guide.lesson()));
+        let flaws = open.map(|open| check_file(open.guide.lesson(), &open.text));
         let lines = flaws.into_iter().flatten().map(|flaw| flaw.to_string());
         self.flaws = lines.collect::<Vec<_>>().join("\n");
     }

@@ -108,8 +108,8 @@ impl Pace {
             Some(_) => vec![control(&guide.place().actions.first()?.action)?],
             None => self.happened.clone(),
         };
-        let alone = false;
-        (!halos.is_empty()).then_some(Highlights { halos, alone })
+        let (alone, you) = (false, guide.decision().map(|decision| decision.member));
+        (!halos.is_empty()).then_some(Highlights { halos, alone, you })
     }
 
     /// Begins at another place of the lesson, where the run may have to wait.

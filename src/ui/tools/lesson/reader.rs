@@ -1,6 +1,7 @@
 //! The text of a lesson: the words of the step, the question with its answers, the task with its goals and hints, the
 //! end.
 
+use super::decision::outcome;
 use super::foot::own_run;
 use super::own::{OWN, editor};
 use super::proof::proof;
@@ -49,6 +50,9 @@ fn step(page: &LessonPage, open: &Open, state: &State, tools: Html) -> Html {
         true => say!("lesson.hide-script"),
         false => say!("lesson.script"),
     };
+    let decision = open.guide.decision();
+    // The script says what the member cannot know. After the answer, the voice of the member would take the room of the reply.
+    let (decides, has_decided) = (decision.is_some() && page.answer.is_none(), decision.is_some() && page.answer.is_some());
     let full = Subject::Lesson(open.address.clone(), number).address("", &[]);
     html! {
         <div class="lesson-text" key={place} data-asks={asks(page)}>
@@ -61,11 +65,13 @@ fn step(page: &LessonPage, open: &Open, state: &State, tools: Html) -> Html {
                     <a class="quiet full" target="_blank" href={full}>{say!("embed.full")}</a>
                 }
                 if open.name == OWN { {button("quiet", say!("lesson.write"), Message::ToggleWriting)} }
-                <button type="button" class="quiet" aria-expanded={state.shows_script.to_string()}
-                    onclick={click(Message::ToggleScript)}>{name}</button>
+                if !decides {
+                    <button type="button" class="quiet" aria-expanded={state.shows_script.to_string()}
+                        onclick={click(Message::ToggleScript)}>{name}</button>
+                }
             </div>
             <h1 id="lesson-words" tabindex="-1">{page.heading.clone()}</h1>
-            if state.shows_script {
+            if state.shows_script && !decides {
                 <pre class="lesson-script" tabindex="0" lang="en"><code>{
                     script(&open.text, open.guide.lesson(), open.guide.number())
                 }</code></pre>
@@ -73,11 +79,12 @@ fn step(page: &LessonPage, open: &Open, state: &State, tools: Html) -> Html {
             if page.phase == Phase::GoingOn {
                 <div class="goes-on">{afterword(open, say!("lesson.goes-on"))}</div>
             } else {
-                {words(&page.text, &open.address)}
+                if !has_decided { {words(&page.text, &open.address)} }
                 if !state.met.new.is_empty() {
                     <section class="new-marks" aria-label={say!("marks.new")}>{marks(&state.met.new)}</section>
                 }
                 {question(page, open, state.is_marked)}
+                {outcome(open)}
                 {tools}
                 {task(page, open, state)}
                 {own_run(page)}
@@ -133,6 +140,10 @@ fn answer(page: &LessonPage, open: &Open, place: usize, choice: &[Span]) -> Html
     let letter = char::from(b'A' + place as u8).to_string();
     let text: Html = choice.iter().map(plain_span).collect();
     if page.answer.is_some_and(|answer| answer != place) {
+        // A wrong answer is played, and not marked.
+        if open.guide.decision().is_some() && (open.guide.broken_rule().is_some() || page.right != Some(place)) {
+            return Html::default();
+        }
         let is_right = page.right == Some(place);
         let sign = if is_right { "✓".to_owned() } else { letter };
         return html! {
@@ -152,10 +163,14 @@ fn answer(page: &LessonPage, open: &Open, place: usize, choice: &[Span]) -> Html
     // First the run shows whether the answer is right.
     let is_right = page.reply.as_ref().is_some_and(|(_, is_right)| *is_right);
     let sign = if is_right { "✓".to_owned() } else { letter };
+    let name = match open.guide.decision() {
+        Some(_) => say!("lesson.decided"),
+        None => say!("lesson.guess"),
+    };
     html! {
         <div class="choice chosen" data-right={is_right.to_string()}>
             <span class="letter">{sign}</span>
-            <span><span class="guess">{say!("lesson.guess")}</span>{text}</span>
+            <span><span class="guess">{name}</span>{text}</span>
             if let Some((reply, _)) = &page.reply {
                 <div class="choice-reply" data-testid="reply">{words(reply, &open.address)}</div>
             }

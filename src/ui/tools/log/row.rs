@@ -1,10 +1,10 @@
 //! One member's row of the log matrix.
 
 use crate::raft::{Index, Term};
-use crate::ui::elements::term_style;
+use crate::ui::elements::{cell_label, cell_state, cell_text, term_style};
 use crate::ui::pace::{Memo, Shared};
 use crate::view::{CellState, LogCell, LogRow, RoleView, names};
-use crate::words::{Key, key, say, tell};
+use crate::words::say;
 use yew::prelude::*;
 
 /// The style of a row with `count` columns of this width, of which those before `from` are not rendered.
@@ -62,13 +62,6 @@ impl Memo for Row {
 
 impl Row {
     fn cell(&self, index: u64, cell: &LogCell) -> Html {
-        let text = match cell.state {
-            CellState::Snapshot => say!("log.snap"),
-            CellState::Missing => "",
-            // Until it is stored, a crash would take it away.
-            CellState::Unsynced => "…",
-            _ => short(&cell.label),
-        };
         // A lesson speaks of an entry where it is stored.
         let has_it = !matches!(cell.state, CellState::Missing | CellState::Unsynced);
         let mut spoken = self.spoken.iter();
@@ -77,45 +70,8 @@ impl Row {
         let asked = (is_spoken || self.asked == Some(Index(index))).then_some("asked");
         html! {
             <span class={classes!("cell", asked)} role="gridcell" key={index} style={term_style(cell.term)}
-                tabindex="-1" data-index={index.to_string()} data-state={state_names(cell.state).0}
-                data-term={cell.term.to_string()} aria-label={label(index, cell)}>{text.to_owned()}</span>
+                tabindex="-1" data-index={index.to_string()} data-state={cell_state(cell.state)}
+                data-term={cell.term.to_string()} aria-label={cell_label(index, cell)}>{cell_text(cell)}</span>
         }
-    }
-}
-
-/// What fits into a cell: of a long `key=value` the value, which tells the entries of a key apart.
-fn short(label: &str) -> &str {
-    match label.split_once('=') {
-        Some((_, value)) if label.len() > 8 && !value.is_empty() => value,
-        _ => label,
-    }
-}
-
-/// What a screen reader says of a cell.
-fn label(index: u64, cell: &LogCell) -> String {
-    let key = match cell.state {
-        CellState::Missing | CellState::Snapshot => key!("log.cell-none"),
-        _ => key!("log.cell"),
-    };
-    let state = say(state_names(cell.state).1);
-    tell(
-        key,
-        &[
-            ("index", &index),
-            ("term", &cell.term),
-            ("label", &cell.label),
-            ("state", &state),
-        ],
-    )
-}
-
-/// A cell's state as a word for styles and tests, and as one for people.
-fn state_names(state: CellState) -> (&'static str, Key) {
-    match state {
-        CellState::Committed => ("committed", key!("log.committed")),
-        CellState::Stored => ("stored", key!("log.stored")),
-        CellState::Unsynced => ("unsynced", key!("log.unsynced")),
-        CellState::Missing => ("missing", key!("log.missing")),
-        CellState::Snapshot => ("snapshot", key!("log.snapshot")),
     }
 }

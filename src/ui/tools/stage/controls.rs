@@ -5,7 +5,7 @@ use super::places::Places;
 use super::{Message, RingProps, State};
 use crate::ui::browser::media_matches;
 use crate::ui::elements::{
-    button, click, close_button, command_bar, error, is_in_bar, target_name,
+    be_button, button, click, close_button, command_bar, error, is_in_bar, target_name,
 };
 use crate::ui::run::{Navigation, Permission, Run, Selection, SharedFrame, ViewId};
 use crate::view::commands::Target;
@@ -106,7 +106,8 @@ pub fn action_bar(props: &RingProps, places: &Places, grown: f64) -> Html {
     };
     let commands = selection.commands.iter();
     let buttons = commands.filter(|view| is_in_bar(view)).count();
-    let size = size(selection.target, buttons);
+    let can_be = props.can_be && matches!(selection.target, Target::Member(_));
+    let size = size(selection.target, buttons, can_be);
     let at = places.layout.box_beside(what, size, &places.clients);
     let (left, top, width) = (tenths(at.x * grown), tenths(at.y * grown), tenths(size.0));
     html! {
@@ -115,22 +116,24 @@ pub fn action_bar(props: &RingProps, places: &Places, grown: f64) -> Html {
             <button type="button" class="btn inspect" onclick={click(Navigation::Open(ViewId::Selected))}>
                 {say!("command.more")}
             </button>
+            if can_be { {be_button()} }
         </div>
     }
 }
 
-/// The size of the bar with this many buttons, in pixels, as the style sheet has it.
-fn size(target: Target, buttons: usize) -> (f64, f64) {
+/// The size of the bar with this many buttons, in pixels, as the style sheet has it. *Be this member* has a row of its own.
+fn size(target: Target, buttons: usize, can_be: bool) -> (f64, f64) {
     // One more button opens the inspector. On a touch screen, buttons are larger.
     let buttons = buttons + 1;
     let row = match media_matches("(pointer: coarse)") {
         true => 68.0,
         false => 36.0,
     };
-    match target {
-        Target::Link(..) => (276.0, 3.0 * row + 8.0),
-        _ if buttons <= 2 => (160.0, row + 8.0),
-        _ if buttons == 3 => (236.0, row + 8.0),
-        _ => (236.0, 2.0 * row + 8.0),
-    }
+    let (width, rows) = match target {
+        Target::Link(..) => (276.0, 3.0),
+        _ if buttons <= 2 => (160.0, 1.0),
+        _ if buttons == 3 => (236.0, 1.0),
+        _ => (236.0, 2.0),
+    };
+    (width, (rows + f64::from(u8::from(can_be))) * row + 8.0)
 }

@@ -2,17 +2,16 @@
 
 use super::machine;
 use super::places::Places;
-use crate::ui::elements::{click, term_style};
-use crate::ui::pace::{Memo, Moving, Shared, mover};
+use crate::ui::elements::{click, crown, role_name, term_style, timer};
+use crate::ui::pace::{Memo, Shared};
 use crate::ui::run::{Navigation, ask};
 use crate::view::commands::Target;
-use crate::view::stage::cut::polyline;
 use crate::view::stage::geometry::{
-    LabelPlace, Point, ring_angle, tenths, timer_fraction, translate,
+    LabelPlace, Point, ring_angle, tenths, translate,
 };
 use crate::view::stage::wording::member_label;
-use crate::view::{BallotView, MemberView, RoleView, TimerView};
-use std::f64::consts::{FRAC_PI_2, TAU};
+use crate::view::{BallotView, MemberView, RoleView};
+use crate::words::say;
 use yew::prelude::*;
 
 #[derive(PartialEq)]
@@ -25,6 +24,8 @@ pub struct MemberMark {
     pub selected: bool,
     /// Whether the text of a lesson refers to the member.
     pub highlighted: bool,
+    /// Whether the learner has decided as this member.
+    pub is_you: bool,
     /// Its side of the cut.
     pub side: Option<char>,
 }
@@ -58,7 +59,7 @@ impl Memo for MemberMark {
                     {disc(member.learner, "focus-ring", arc + 8.0 * scale)}
                     if self.highlighted { <circle class="spoken-ring" r={tenths(arc + 10.0 * scale)} /> }
                     if self.selected { {brackets(arc + 7.0 * scale, scale)} }
-                    if let Some(timer) = member.timer { {view_timer(timer, arc, scale)} }
+                    if let Some(running) = member.timer { {timer(running, arc, scale)} }
                     if member.role == RoleView::Leader { {crown(radius, scale)} }
                     {disc(member.learner, "disc", radius)}
                     if member.machine.paused { {disc(member.learner, "hatching", radius)} }
@@ -94,20 +95,6 @@ fn disc(learner: bool, class: &'static str, radius: f64) -> Html {
     html! { <rect {class} x={start.clone()} y={start} width={side.clone()} height={side} rx="3" /> }
 }
 
-fn crown(radius: f64, scale: f64) -> Html {
-    let place = format!(
-        "translate(0 {})scale({})",
-        tenths(-radius - 6.0 * scale),
-        tenths(scale)
-    );
-    html! {
-        <>
-            <circle class="halo" r={tenths(radius + 10.0 * scale)} />
-            <path class="crown" transform={place} d="M-11 0l4 -11l7 7l7 -7l4 11z" />
-        </>
-    }
-}
-
 fn by_key(select: Navigation, selected: bool) -> Callback<KeyboardEvent> {
     Callback::from(move |event: KeyboardEvent| {
         // On the selected member, the space bar does nothing but play and pause.
@@ -117,17 +104,6 @@ fn by_key(select: Navigation, selected: bool) -> Callback<KeyboardEvent> {
             ask().emit(select);
         }
     })
-}
-
-/// The role as a word for styles and tests.
-fn role_name(role: RoleView) -> &'static str {
-    match role {
-        RoleView::Follower => "follower",
-        RoleView::PreCandidate => "pre-candidate",
-        RoleView::Candidate => "candidate",
-        RoleView::Leader => "leader",
-        RoleView::Crashed => "crashed",
-    }
 }
 
 fn number_height(with_term: bool, radius: f64, size: f64) -> f64 {
@@ -161,12 +137,16 @@ impl MemberMark {
             LabelPlace::Right => (beside, -2.0, "start"),
             LabelPlace::Hidden => return Html::default(),
         };
+        let name = match self.is_you {
+            true => say!("know.you").to_owned(),
+            false => member.name.clone(),
+        };
         let side = self.side.map(|side| format!(" · {side}"));
         let note = format!("{}{}", member.note, side.unwrap_or_default());
         html! {
             <>
-                if self.highlighted { {tag(&member.name, Point::new(x, y), anchor)} }
-                <text class="name" x={tenths(x)} y={tenths(y)} text-anchor={anchor}>{member.name.clone()}</text>
+                if self.highlighted { {tag(&name, Point::new(x, y), anchor)} }
+                <text class="name" x={tenths(x)} y={tenths(y)} text-anchor={anchor}>{name}</text>
                 if place != LabelPlace::Name {
                     <text class="note" x={tenths(x)} y={tenths(y + 14.0)} text-anchor={anchor}>{note}</text>
                 }
@@ -191,21 +171,6 @@ fn brackets(reach: f64, scale: f64) -> Html {
     let (r, s) = (tenths(reach), tenths(reach - 9.0 * scale));
     let d = format!("M-{r} -{s}V-{r}H-{s}M{s} -{r}H{r}V-{s}M{r} {s}V{r}H{s}M-{s} {r}H-{r}V{s}");
     html! { <path class="brackets" {d} /> }
-}
-
-/// The election timer: an arc from 12 o'clock, with a tick where it runs out.
-fn view_timer(timer: TimerView, radius: f64, scale: f64) -> Html {
-    let fires = timer_fraction(timer.started.0, timer.fires.0, timer.scale_us);
-    let angle = TAU * fires - FRAC_PI_2;
-    let at = Point::at_angle(angle);
-    let end = |r: f64| Point::new(r * at.x, r * at.y);
-    html! {
-        <g class="timer" stroke-width={tenths(4.0 * scale)}>
-            <circle class="track" r={tenths(radius)} />
-            {mover("path", "arc", Moving::Timer(timer, radius), Html::default())}
-            <path class="tick" d={polyline(&[end(radius - 4.0 * scale), end(radius + 4.0 * scale)])} />
-        </g>
-    }
 }
 
 /// The ballots of a candidate, placed as the members are.

@@ -166,6 +166,8 @@ pub struct RingProps {
     pub bar: bool,
     /// Whether the person may cut the network.
     pub can_cut: bool,
+    /// Whether the page leads to what one member knows.
+    pub can_be: bool,
     /// Whether this is the stage of a lesson, which has other places for the controls.
     pub in_lesson: bool,
     /// Whether the panel that cuts is open.
@@ -174,9 +176,10 @@ pub struct RingProps {
     pub notice: Option<String>,
 }
 
-/// Renders the stage, with its controls over the picture.
-pub fn view(state: &State, run: &Run) -> Html {
+/// Renders the stage, with its controls over the picture. `can_be`: see [`RingProps`].
+pub fn view(state: &State, run: &Run, can_be: bool) -> Html {
     let props = RingProps {
+        can_be,
         cuts: run.views.contains(&ViewId::Cut),
         notice: run.notice_at(ViewId::Stage),
         ..live(state, run)
@@ -201,6 +204,7 @@ fn live(state: &State, run: &Run) -> RingProps {
         highlights: run.highlights.clone(),
         bar: state.bar,
         can_cut: run.permits(Permission::Cut),
+        can_be: false,
         in_lesson: false,
         cuts: false,
         notice: None,

@@ -287,12 +287,14 @@ fn members(props: &RingProps, places: &Shared<Places>) -> Html {
     let names: Vec<&str> = members.iter().map(|member| &member.name[..]).collect();
     let members = members.iter().zip(names::signs(&names));
     let members = members.map(|(member, sign)| {
+        let is_you = props.highlights.you == Some(member.id);
         let mark = MemberMark {
             member: member.clone(),
             sign,
             places: places.clone(),
             selected: props.member == member.id,
-            highlighted: props.highlights.member(member.id),
+            highlighted: is_you || props.highlights.member(member.id),
+            is_you,
             side: side_of(&props.frame.sides, member.id),
         };
         keyed_memo(member.id.0, mark)

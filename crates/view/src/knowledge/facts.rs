@@ -1,0 +1,68 @@
+//! What a member knows of itself, in words.
+
+use super::Fact;
+use super::message::Line;
+use crate::member_names::Names;
+use crate::members::{entry, last_index};
+use crate::wording::names::duration;
+use quorum_cluster::{Member, Server};
+use quorum_raft::{Ballot, Index, Node, Role};
+use quorum_words::{key, say, tell};
+
+/// `timer_us`: when its election timer runs out.
+pub(super) fn facts(member: &Member, timer_us: Option<u64>, names: &Names) -> Vec<Fact> {
+    let node = member.server().map(Server::node);
+    let state = node.map_or(member.stored().hard_state, Node::hard_state);
+    let (term, vote) = (state.term, state.vote);
+    let role = match node.map(|node| (node.role(), node.leader(), node)) {
+        None => Line::of(key!("know.role.down"), term, &""),
+        Some(_) if member.settings().paused => Line::of(key!("know.role.paused"), term, &""),
+        Some((Role::Leader, ..)) => Line::of(key!("know.role.leader"), term, &""),
+        Some((Role::PreCandidate, ..)) => Line::of(key!("know.role.pre-candidate"), term.next(), &""),
+        Some((Role::Candidate, _, node)) => {
+            let ballots = node.ballots().into_iter();
+            let votes = ballots.filter(|(_, ballot)| *ballot == Some(Ballot::Granted));
+            Line::of(key!("know.role.candidate"), term, &votes.count())
+        }
+        Some((Role::Follower, Some(leader), _)) => Line::of(key!("know.role.follower"), term, &names.member(leader)),
+        Some((Role::Follower, None, _)) => Line::of(key!("know.role.no-leader"), term, &""),
+    };
+    let voted = match vote {
+        None => Line::of(key!("know.vote.none"), term, &""),
+        Some(id) if id == member.id() => Line::of(key!("know.vote.own"), term, &""),
+        Some(id) => Line::of(key!("know.vote.given"), term, &names.member(id)),
+    };
+    let fact = |name: &'static str, line: Line| Fact {
+        name,
+        line,
+        is_vote: false,
+    };
+    let timer = timer_us.map(|us| Line::plain(tell!("know.timer.left", time = duration(us))));
+    let facts = [
+        fact(say!("know.role"), role),
+        fact(say!("know.log"), log(member)),
+        Fact {
+            is_vote: vote.is_some(),
+            ..fact(say!("know.vote"), voted)
+        },
+    ];
+    facts.into_iter().chain(timer.map(|line| fact(say!("know.timer"), line))).collect()
+}
+
+/// How its log ends, and how much of it is committed.
+fn log(member: &Member) -> Line {
+    let (last, commit) = (last_index(member), member.commit_index());
+    if last == Index(0) {
+        return Line::plain(say!("know.log.empty").to_owned());
+    }
+    let in_snapshot = member.server().and_then(|server| server.node().term_at(last));
+    let term = entry(member, last).map(|entry| entry.term).or(in_snapshot);
+    let mut line = Line::of(key!("know.log.last"), term.unwrap_or(member.stored().snapshot.term), &last);
+    let committed = match commit {
+        _ if commit >= last => say!("know.log.all").to_owned(),
+        Index(0) => say!("know.log.none").to_owned(),
+        _ => tell!("know.log.some", index = commit),
+    };
+    line.after = format!("{} {committed}", line.after);
+    line
+}

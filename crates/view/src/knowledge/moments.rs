@@ -1,0 +1,56 @@
+//! The moments at which something happens to one member.
+
+use super::mailbox::is_deed;
+use crate::packets::at;
+use quorum_cluster::{Address, Fact, TraceEvent};
+use quorum_raft::{Event, NodeId};
+use quorum_timeline::{Position, Session};
+
+/// How many steps are played to find the next moment: about a minute of an idle cluster.
+const FORESIGHT: usize = 20_000;
+
+/// Whether a member gets a message, decides something, starts or stops.
+fn concerns(event: &TraceEvent, who: NodeId) -> bool {
+    match &event.fact {
+        Fact::Delivered { to, .. } => *to == Address::Member(who),
+        Fact::Learned { member, event } => *member == who && is_deed(event),
+        Fact::Started { member } | Fact::Crashed { member, .. } => *member == who,
+        _ => false,
+    }
+}
+
+/// Goes to the next such moment, or to the one before. Returns `false`, and stays, if there is none.
+pub fn next_moment(session: &mut Session, member: NodeId, forward: bool) -> bool {
+    let (here, read) = (session.position(), session.trace().len());
+    let is_it = |event: &&TraceEvent| concerns(event, member) && at(event) != here;
+    let find = |session: &Session, from: usize| session.whole_trace().from_position(from).find(is_it).map(at);
+    let mut found = match forward {
+        true => find(session, read),
+        false => session.trace().iter().rev().find(is_it).map(at),
+    };
+    if forward && found.is_none() {
+        // The run goes on only if that leads somewhere.
+        let mut future = session.clone();
+        future.go_live();
+        for _ in 0..FORESIGHT {
+            let read = future.trace().len();
+            if !future.step() {
+                break;
+            }
+            found = find(&future, read);
+            if found.is_some() {
+                *session = future;
+                break;
+            }
+        }
+    }
+    found.inspect(|to| session.seek_step(to.step)).is_some()
+}
+
+/// When a member last gave its vote, up to the playhead.
+pub fn vote_moment(session: &Session, who: NodeId) -> Option<Position> {
+    let votes = |event: &&TraceEvent| {
+        matches!(&event.fact, Fact::Learned { member, event: Event::VoteGranted { pre: false, .. } } if *member == who)
+    };
+    session.trace().iter().rev().find(votes).map(at)
+}

@@ -1,0 +1,57 @@
+//! What the cell of a log entry says.
+
+use crate::view::{CellState, LogCell};
+use crate::words::{Key, key, say, tell};
+
+pub fn cell_text(cell: &LogCell) -> String {
+    let text = match cell.state {
+        CellState::Snapshot => say!("log.snap"),
+        CellState::Missing => "",
+        // Until it is stored, a crash would take it away.
+        CellState::Unsynced => "…",
+        _ => short(&cell.label),
+    };
+    text.to_owned()
+}
+
+/// The state as a word for styles and tests.
+pub fn cell_state(state: CellState) -> &'static str {
+    state_names(state).0
+}
+
+/// What fits into a cell: of a long `key=value` the value, which tells the entries of a key apart.
+fn short(label: &str) -> &str {
+    match label.split_once('=') {
+        Some((_, value)) if label.len() > 8 && !value.is_empty() => value,
+        _ => label,
+    }
+}
+
+/// What a screen reader says of a cell.
+pub fn cell_label(index: u64, cell: &LogCell) -> String {
+    let key = match cell.state {
+        CellState::Missing | CellState::Snapshot => key!("log.cell-none"),
+        _ => key!("log.cell"),
+    };
+    let state = say(state_names(cell.state).1);
+    tell(
+        key,
+        &[
+            ("index", &index),
+            ("term", &cell.term),
+            ("label", &cell.label),
+            ("state", &state),
+        ],
+    )
+}
+
+/// A cell's state as a word for styles and tests, and as one for people.
+fn state_names(state: CellState) -> (&'static str, Key) {
+    match state {
+        CellState::Committed => ("committed", key!("log.committed")),
+        CellState::Stored => ("stored", key!("log.stored")),
+        CellState::Unsynced => ("unsynced", key!("log.unsynced")),
+        CellState::Missing => ("missing", key!("log.missing")),
+        CellState::Snapshot => ("snapshot", key!("log.snapshot")),
+    }
+}

@@ -1,0 +1,129 @@
+//! A decision: the curtain that rises after it, what has come of it, and the rules at the end of the lesson.
+
+use super::words::plain_span;
+use super::{Open, State};
+use crate::lessons::{Guide, Moral, Phase, PlayedDecision, Span};
+use crate::ui::run::Run;
+use crate::view::lesson::{Exchange, Harm};
+use crate::view::rules;
+use crate::words::say;
+use yew::prelude::*;
+
+impl State {
+    /// The decision that the learner has to make now.
+    pub fn decides(&self, run: &Run) -> Option<&PlayedDecision> {
+        self.guide()?.decision().filter(|_| self.asks_now(run))
+    }
+
+    /// Whether the rules of the lesson have the place of the picture.
+    pub fn sums_up(&self) -> bool {
+        self.guide().is_some_and(sums_up)
+    }
+}
+
+fn sums_up(guide: &Guide) -> bool {
+    guide.phase() == Phase::Finished && all_morals(guide).next().is_some()
+}
+
+fn all_morals(guide: &Guide) -> impl Iterator<Item = (usize, &Moral)> {
+    (0..guide.lesson().steps.len()).filter_map(|step| Some((step, guide.moral(step)?)))
+}
+
+/// Replaces the sentence while the learner decides.
+pub fn waits() -> Html {
+    html! { <div class="say asks"><p><b>{say!("know.waits")}</b>{" "}{say!("know.only")}</p></div> }
+}
+
+/// Lies on the ring when that comes into sight, and rises.
+pub fn curtain(state: &State) -> Html {
+    let has_decided = |guide: &Guide| guide.decision().is_some() && guide.phase() == Phase::Playing;
+    html! { if state.guide().is_some_and(has_decided) { <div class="curtain" /> } }
+}
+
+/// The heading of what has come of an answer, and the sentence below it.
+fn verdict(open: &Open) -> Option<(&'static str, Vec<Span>)> {
+    let guide = &open.guide;
+    let moral = guide.moral(guide.number());
+    match &open.harm {
+        Some(Harm { broken: Some(broken), .. }) => {
+            let demand = || Span {
+                text: rules::demand(broken.property).to_owned(),
+                ..Span::default()
+            };
+            let promise = moral.map_or_else(|| vec![demand()], |moral| moral.promise.clone());
+            Some((say!("lesson.broken"), promise))
+        }
+        Some(_) => Some((say!("lesson.vain"), Vec::new())),
+        None => {
+            let chosen = guide.question()?.choices.get(guide.answered()?)?;
+            let moral = moral.filter(|_| chosen.is_right && guide.phase() == Phase::Stopped)?;
+            Some((say!("lesson.remember"), moral.rule.clone()))
+        }
+    }
+}
+
+/// The promise that an answer breaks and the clients who suffer, or else the rule that it keeps.
+pub(super) fn outcome(open: &Open) -> Html {
+    let Some((heading, sentence)) = verdict(open) else {
+        return Html::default();
+    };
+    let clients = open.harm.iter().flat_map(|harm| &harm.clients);
+    let clients: Vec<Html> = clients.map(exchange).collect();
+    html! {
+        <section class="outcome" data-harm={open.harm.is_some().to_string()} data-testid="outcome">
+            <h2>{heading}</h2>
+            if !sentence.is_empty() { <p>{spans(&sentence)}</p> }
+            if !clients.is_empty() { <ul>{clients}</ul> }
+        </section>
+    }
+}
+
+fn exchange(one: &Exchange) -> Html {
+    html! {
+        <li data-bad={one.is_bad.to_string()}>
+            <span>{one.client.clone()}</span>{" "}<code>{one.command.clone()}</code>{" "}<b>{one.answer.clone()}</b>
+        </li>
+    }
+}
+
+/// The same for a screen reader, behind the reply.
+pub(super) fn said(open: &Open) -> String {
+    let Some((heading, sentence)) = verdict(open) else {
+        return String::new();
+    };
+    let sentence: String = sentence.iter().map(|span| &span.text[..]).collect();
+    let clients = open.harm.iter().flat_map(|harm| &harm.clients);
+    let clients = clients.map(|one| format!(" {}, {}: {}.", one.client, one.command, one.answer));
+    format!(" {heading}: {sentence}{}", clients.collect::<String>())
+}
+
+/// All rules of the lesson, each with what it protects.
+pub fn morals(state: &State) -> Html {
+    let Some(open) = &state.open else {
+        return Html::default();
+    };
+    let rows = all_morals(&open.guide).map(|(step, moral)| {
+        html! {
+            <tr>
+                <td class="number"><span>{step + 1}</span></td>
+                <th scope="row">
+                    {spans(&moral.rule)}
+                    if open.tried.contains(&step) { <small>{say!("lesson.tried")}</small> }
+                </th>
+                <td>{spans(&moral.promise)}</td>
+            </tr>
+        }
+    });
+    html! {
+        <section class="morals" tabindex="0" aria-label={say!("lesson.rules")}>
+            <table>
+                <thead><tr><td /><th scope="col">{say!("lesson.rules")}</th><th scope="col">{say!("lesson.protects")}</th></tr></thead>
+                <tbody>{for rows}</tbody>
+            </table>
+        </section>
+    }
+}
+
+fn spans(spans: &[Span]) -> Html {
+    spans.iter().map(plain_span).collect()
+}
