@@ -193,6 +193,11 @@ const pictures = [
     },
   },
   {
+    // A decision: the longer log.
+    file: 'pictures/decision.png', width: 1280, height: 720, address: '?lesson=you-are-infra3&step=2',
+    go: (page) => page.getByTestId('mail').waitFor(),
+  },
+  {
     // What a write costs from Tokyo, while one is on its way from there.
     file: 'pictures/places.png', width: 1440, height: 1000, of: ['.stagewrap', '.inspector'],
     async go(page) {

@@ -69,7 +69,8 @@ export async function foreshadow(element, styled) {
   else element.innerHTML = wishes.has('show') ? embedded : workbench();
   if (element.querySelector('.asks')) shareRoom(element);
   const stage = element.querySelector('.stage');
-  standIn(stage, Number(/^start (\d+) member/m.exec(words)?.[1] ?? 5), name !== null);
+  // Whoever decides as one member does not see the ring.
+  if (!element.querySelector('.decides')) standIn(stage, Number(/^start (\d+) member/m.exec(words)?.[1] ?? 5), name !== null);
   const picture = stage.firstChild;
   // When the program has drawn its page, the text disappears at once, but the picture a moment later: the stage is
   // empty until its size is known.

@@ -29,7 +29,7 @@ function block(text) {
 
 /** A question with its choices, without the replies. */
 function question(text) {
-  const [asked, ...choices] = text.split(/^[-+] /m);
+  const [asked, ...choices] = text.replace(/^as \S+\n/, '').split(/^[-+] /m);
   const each = choices.map((choice, i) =>
     `<div class="choice"><span class="letter">${String.fromCharCode(65 + i)}</span><span>${line(choice.split(' | ')[0])}</span></div>`);
   return `${block(asked.trim())}<div class="choices">${each.join('')}</div>`;
@@ -40,17 +40,19 @@ function question(text) {
  * `classes` in `src/ui/pages/lesson.rs` has it.
  */
 export function firstStep(text) {
-  const [, heading, rest] = /^## (.+)\n([^]*?)(?=^```quorum|^## |(?![^]))/m.exec(text) ?? [];
+  const withoutClusters = text.replace(/^```quorum\nstart [^]*?^```/gm, '');
+  const [, heading, rest] = /^## (.+)\n([^]*?)(?=^```quorum|^## |(?![^]))/m.exec(withoutClusters) ?? [];
   if (!heading) return { words: '', kind: '' };
   const blocks = rest.split(/^```(\w+)\n([^]*?)^```/m).map((part, i, all) => {
     // `split` gives texts in turn with the names and the contents of blocks.
     if (i % 3 === 1) return part === 'ask' ? question(all[i + 1]) : '';
     return i % 3 === 2 ? '' : part.split(/\n{2,}/).map((one) => one.trim()).filter(Boolean).map(block).join('');
   });
-  const tables = [/\]\(#keys\)|^(look|show).*keys/m, /\]\(#(log|entry-\d+)\)|^(look|show).*log/m].filter((names) => names.test(rest));
+  const tables = [/\]\(#keys\)|^(look|show).*keys/m, /\]\(#(log|entry-\d+)\)|^(look|show).*log|^as \S+$/m].filter((names) => names.test(rest));
   const members = Number(/^start (\d+) member/m.exec(text)?.[1]);
   const kind = [
     /^```ask/m.test(rest) && 'asks',
+    /^as \S+$/m.test(rest) && 'decides',
     members < 4 && 'few',
     members < 3 && 'one-or-two',
     tables.length > 0 && 'with-table',

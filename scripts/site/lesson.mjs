@@ -9,7 +9,7 @@ const halves = (line) => line.replace(/^[-+] /, '').split(/ \| (.*)/s, 2);
 
 /** A question with its choices. The answer is there for those who ask for it. */
 function ask(block, later, say) {
-  const [asked, ...choices] = block.trim().split(/\n(?=[-+] )/);
+  const [asked, ...choices] = block.trim().replace(/^as \S+\n/, '').split(/\n(?=[-+] )/);
   const items = choices.map((choice) => `<li>${inline(halves(choice)[0])}</li>`);
   const [right, reply] = halves(choices.find((choice) => choice.startsWith('+')));
   return `<p>${inline(asked)}</p><ol>${items.join('')}</ol>

@@ -54,6 +54,8 @@ export async function lesson(folder, code) {
   for (const token of markdown.lexer(body)) {
     const step = steps.at(-1);
     if (token.type === 'heading') steps.push({ heading: inline(token.text), first: [], later: [], blocks: {} });
+    // The cluster of a step is no story that anybody sees.
+    else if (token.lang === 'quorum' && /^start \d/m.test(token.text)) continue;
     else if (token.type === 'code' && meanings.includes(token.lang)) step && (step.blocks[token.lang] ??= token.text);
     else step?.[step.blocks.quorum === undefined ? 'first' : 'later'].push(token);
   }

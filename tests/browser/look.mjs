@@ -117,6 +117,18 @@ export function look(stands) {
       for (const other of [...labels.slice(i + 1), ...others]) if (meet(label, other)) faults.add(`the label “${label.name}” lies on “${other.name}”`);
     });
   }
+  // What a member knows: all circles are whole, and the message covers none of them, and no name.
+  const mail = document.querySelector('.mail')?.getBoundingClientRect();
+  for (const one of [...document.querySelectorAll('.knows li :is(.disc, p > *)')].filter(isDrawn)) {
+    const [area, all] = [one.getBoundingClientRect(), one.closest('.knows').getBoundingClientRect()];
+    // The corners of the box around a circle are empty.
+    const edge = one.matches('.disc') ? 0.15 * area.width : 1;
+    const name = `“${told(one.closest('li'))}”`;
+    if (area.left + edge < mail.right && mail.left < area.right - edge && area.top + edge < mail.bottom && mail.top < area.bottom - edge) {
+      faults.add(`the message lies on ${name}`);
+    }
+    if (area.left < all.left - 1 || area.right > all.right + 1 || area.top < all.top - 1 || area.bottom > all.bottom + 1) faults.add(`${name} is cut off`);
+  }
   const scroller = document.querySelector('.scroller');
   const last = [...scroller?.querySelectorAll('.index') ?? []].at(-1);
   if (last && isDrawn(last)) {

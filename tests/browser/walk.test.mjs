@@ -55,7 +55,8 @@ class Walk {
       this.faults.push(...found.map((fault) => `${this.lesson}, ${where}, ${width}×${height}${isFramed ? ' in a frame' : ''}: ${fault}`));
     }
     await this.resize(this.size);
-    const room = await this.page.locator('.stage').evaluate((stage) => stage.clientHeight);
+    // Before a decision a phone shows one log, and after it all of them.
+    const room = await this.page.locator(this.decides ? '.lesson-picture' : '.stage').evaluate((stage) => stage.clientHeight);
     this.room ??= room;
     if (Math.abs(room - this.room) > 2) this.faults.push(`${this.lesson}, ${where}: the picture was ${this.room} px high, and is ${room}`);
   }
@@ -69,6 +70,7 @@ class Walk {
     await this.press('.lesson-line .step', step - 1);
     await this.page.getByTestId('lesson-step').getByText(new RegExp(`^\\D*${step}\\b`)).waitFor();
     (this.size = randomWindow(this.random), this.room = undefined);
+    this.decides = await this.page.getByTestId('knows').count() > 0;
     await this.resize(this.size);
   }
 
@@ -77,7 +79,8 @@ class Walk {
     await this.press('button.choice', choice);
     await this.press('#lesson-next');
     await this.page.getByTestId('reply').waitFor();
-    assert.equal(await this.page.locator('.choice[data-right=true]').count(), 1, 'the right answer is marked');
+    const marks = await this.page.locator('.choice[data-right=true], .outcome[data-harm=true]').count();
+    assert.equal(marks, 1, 'the right answer is marked, or the wrong one has done harm');
   }
 
   /** Has the lesson do the task. It offers that to whoever has made no progress for a while. */
@@ -133,6 +136,8 @@ async function take(page, lesson) {
       if (step < steps) await go(step + 1);
     }
   }
+  // After a wrong decision, the button would lead back for ever.
+  if (walk.decides) await walk.open(steps);
   await page.waitForFunction(() => {
     if (document.querySelector('.known')) return true;
     document.querySelector('#lesson-next').click();

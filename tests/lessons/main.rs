@@ -147,9 +147,9 @@ fn the_whole_lessons_of_the_manual_work() {
     let blocks = manual.split("````markdown\n").skip(1);
     let examples = blocks.map(|rest| rest.split_once("````").unwrap().0);
     let whole: Vec<&str> = examples.filter(|text| text.starts_with("---")).collect();
-    assert_eq!(whole.len(), 2, "a lesson and a question");
+    assert_eq!(whole.len(), 3, "a lesson, a decision and a question");
     for text in whole {
         let lesson = Lesson::parse(text).unwrap_or_else(|e| panic!("{}", e.render("manual")));
-        assert_eq!(lessons::check(&lesson), []);
+        assert_eq!(lessons::check_file(&lesson, text), []);
     }
 }

@@ -26,7 +26,8 @@ pub(super) fn check(lesson: &Lesson, path: &Path, writes: bool) -> Vec<Flaw> {
     if !lesson.has_one_cluster() {
         flaws.push(Flaw {
             line: lesson.script.start.line,
-            message: "the page of a question plays one cluster: no later step can start its own".to_owned(),
+            message: "the page of a question plays one cluster: no later step can start its own"
+                .to_owned(),
         });
     }
     // The other checks say why a story fails.

@@ -60,7 +60,12 @@ fn pointless(step: &Step, place: &PlayedStep, session: &mut Session) -> Vec<Flaw
 }
 
 /// Plays each answer of a decision in its own run. The first difference has to be what the member does, after it is asked.
-fn decided(step: &Step, place: &PlayedStep, decision: &Decision, session: &mut Session) -> Vec<Flaw> {
+fn decided(
+    step: &Step,
+    place: &PlayedStep,
+    decision: &Decision,
+    session: &mut Session,
+) -> Vec<Flaw> {
     session.seek_position(place.from);
     let asked = session.trace().len();
     let Some(member) = decision.member.who(session.world(), &place.names) else {
@@ -71,7 +76,9 @@ fn decided(step: &Step, place: &PlayedStep, decision: &Decision, session: &mut S
         // The reply is read in this run only.
         let alone = |mut place: PlayedStep| {
             let replies = place.replies.iter_mut().enumerate();
-            replies.filter(|(other, _)| *other != choice).for_each(|(_, halos)| halos.clear());
+            replies
+                .filter(|(other, _)| *other != choice)
+                .for_each(|(_, halos)| halos.clear());
             place
         };
         let run = rule.and_then(|rule| Some((rule, Without::play(rule, place.stop, session)?)));
@@ -83,7 +90,9 @@ fn decided(step: &Step, place: &PlayedStep, decision: &Decision, session: &mut S
             None => "makes no difference up to the end of the story".to_owned(),
             Some(first) if first.facts >= asked && first.member == Some(member) => String::new(),
             Some(first) => {
-                let who = first.member.map_or("something".to_owned(), |id| format!("infra{id}"));
+                let who = first
+                    .member
+                    .map_or("something".to_owned(), |id| format!("infra{id}"));
                 let when = match first.facts < asked {
                     true => format!("before the question at {}", place.from.time),
                     false => format!("before infra{member} decides"),
@@ -92,9 +101,16 @@ fn decided(step: &Step, place: &PlayedStep, decision: &Decision, session: &mut S
             }
         };
         if !wrong.is_empty() {
-            flaws.push(Flaw::of(step, format!("`without {}` {wrong}", rule.info().name)));
+            flaws.push(Flaw::of(
+                step,
+                format!("`without {}` {wrong}", rule.info().name),
+            ));
         }
-        flaws.extend(pointless(step, &alone(run.place(step, place)), &mut run.session));
+        flaws.extend(pointless(
+            step,
+            &alone(run.place(step, place)),
+            &mut run.session,
+        ));
     }
     flaws.dedup();
     flaws
@@ -245,7 +261,8 @@ fn is_alike(one: &StatementKind, other: &StatementKind) -> bool {
 
 /// Finds decisions that are others than in another language. The line numbers are those of `lesson`.
 pub fn compare_decisions(lesson: &str, other: &str) -> Vec<Flaw> {
-    let (Ok((lesson, besides)), Ok((_, others))) = (Lesson::read(lesson), Lesson::read(other)) else {
+    let (Ok((lesson, besides)), Ok((_, others))) = (Lesson::read(lesson), Lesson::read(other))
+    else {
         return Vec::new();
     };
     let says = |besides: &Besides| {
@@ -254,7 +271,9 @@ pub fn compare_decisions(lesson: &str, other: &str) -> Vec<Flaw> {
     };
     let pairs = lesson.steps.iter().zip(besides.iter().zip(&others));
     let differ = pairs.filter(|(_, (one, other))| says(one) != says(other));
-    differ.map(|(step, _)| Flaw::of(step, "the decision is not as in the other language")).collect()
+    differ
+        .map(|(step, _)| Flaw::of(step, "the decision is not as in the other language"))
+        .collect()
 }
 
 fn differences(step: &Step, other: &Step) -> Vec<&'static str> {

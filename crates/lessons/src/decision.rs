@@ -49,12 +49,16 @@ impl Decision {
         let asked = session.trace().len();
         let rules = self.without.iter().flatten();
         let runs = rules.filter_map(|rule| Without::play(*rule, place.stop, &session));
-        let first = runs.filter_map(|run| run.difference).min_by_key(|it| it.facts);
+        let first = runs
+            .filter_map(|run| run.difference)
+            .min_by_key(|it| it.facts);
         // `check` reports the others.
         let first = first.filter(|first| first.member == Some(member) && first.facts >= asked);
         Some(PlayedDecision {
             member,
-            moment: first.as_ref().map_or(place.from, |first| first.before(&mut session).max(place.from)),
+            moment: first.as_ref().map_or(place.from, |first| {
+                first.before(&mut session).max(place.from)
+            }),
             arrival: first.and_then(|first| first.arrival),
         })
     }
@@ -74,7 +78,10 @@ impl Without {
         }
         reach(&mut session, with, stop);
         let difference = Difference::between(with, &session, stop);
-        Some(Without { session, difference })
+        Some(Without {
+            session,
+            difference,
+        })
     }
 
     /// Where the step is in this run.
@@ -83,7 +90,9 @@ impl Without {
         session.go_live();
         let stop = session.position();
         let choices = step.question.iter().flat_map(|question| &question.choices);
-        let replies: Vec<Vec<Halo>> = choices.map(|choice| halos(&choice.reply, session, &with.names)).collect();
+        let replies: Vec<Vec<Halo>> = choices
+            .map(|choice| halos(&choice.reply, session, &with.names))
+            .collect();
         let mut actions = session.recording().actions;
         actions.drain(..actions.len().saturating_sub(with.actions.len()));
         let from = match &self.difference {
@@ -118,10 +127,14 @@ fn reach(session: &mut Session, other: &Session, Position { step, time }: Positi
 
 impl Difference {
     fn between(with: &Session, without: &Session, stop: Position) -> Option<Difference> {
-        let one: Vec<&TraceEvent> = { with.whole_trace().iter() }.take_while(|event| event.step <= stop.step).collect();
+        let one: Vec<&TraceEvent> = { with.whole_trace().iter() }
+            .take_while(|event| event.step <= stop.step)
+            .collect();
         let other: Vec<&TraceEvent> = without.whole_trace().iter().collect();
         let pairs = one.iter().zip(&other);
-        let same = pairs.take_while(|(one, other)| (one.time, &one.fact) == (other.time, &other.fact)).count();
+        let same = pairs
+            .take_while(|(one, other)| (one.time, &one.fact) == (other.time, &other.fact))
+            .count();
         // In one run the member does something. The other may go on with anything, a little later.
         let begins = |facts: &[&TraceEvent]| {
             let event = facts.get(same)?;
@@ -140,7 +153,10 @@ impl Difference {
 
     /// Moves the playhead of either run to just before the difference.
     fn before(&self, session: &mut Session) -> Position {
-        let last = self.facts.checked_sub(1).and_then(|last| session.whole_trace().get(last));
+        let last = self
+            .facts
+            .checked_sub(1)
+            .and_then(|last| session.whole_trace().get(last));
         match last.map_or((0, SimTime::ZERO), |last| (last.step, last.time)) {
             (step, time) if time == self.time => session.seek_step(step),
             _ => session.seek(SimTime(self.time.0 - 1)),

@@ -455,7 +455,12 @@ impl Guide {
         match &self.free {
             None => branch != self.played.branch || here < from,
             // Time waits for whoever decides.
-            _ if self.phase == Phase::Asking && self.decision.is_some() && here != self.begins() => true,
+            _ if self.phase == Phase::Asking
+                && self.decision.is_some()
+                && here != self.begins() =>
+            {
+                true
+            }
             Some(free) if may_act => !free.leads_to(branch, session) || here < free.from,
             Some(free) => branch != free.branch || here < free.from || !free.is_untouched(session),
         }

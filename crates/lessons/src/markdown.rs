@@ -107,7 +107,9 @@ pub(super) fn sections<'a>(text: &'a str, bytes: Range<usize>, words: &[&str]) -
 
 /// Whether a story begins with `start`.
 fn starts(story: &str) -> bool {
-    let mut words = story.lines().filter_map(|line| line.split_whitespace().next());
+    let mut words = story
+        .lines()
+        .filter_map(|line| line.split_whitespace().next());
     words.find(|word| !word.starts_with('#')) == Some("start")
 }
 

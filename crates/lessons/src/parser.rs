@@ -260,7 +260,12 @@ impl Parser<'_> {
     /// Reads a `quorum` block.
     fn story(&mut self, fence: &Fence) {
         for number in self.lines(&fence.inside) {
-            let read = self.script.line(number, self.source.line(number));
+            let line = self.source.line(number);
+            let is_late = self.script.has_started() && line.trim_start().starts_with("start ");
+            let read = self.script.line(number, line).map_err(|error| match is_late {
+                true => error.with_help("another cluster starts in the first `quorum` block of a step, above its question or task"),
+                false => error,
+            });
             self.keep(read);
             if self.script.count() == MAX_STATEMENTS + 1 {
                 let message = format!("a lesson has at most {MAX_STATEMENTS} statements");

@@ -14,7 +14,8 @@ pub fn puzzles(lesson: &str) -> Vec<bool> {
 /// Finds puzzles that say something else than in another language. Only the words may differ. The line numbers are
 /// those of `lesson`.
 pub fn compare_puzzles(lesson: &str, other: &str) -> Vec<Flaw> {
-    let (Ok((lesson, puzzles)), Ok((_, others))) = (Lesson::read(lesson), Lesson::read(other)) else {
+    let (Ok((lesson, puzzles)), Ok((_, others))) = (Lesson::read(lesson), Lesson::read(other))
+    else {
         return Vec::new();
     };
     let says = |besides: &Besides| {

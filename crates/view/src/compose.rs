@@ -174,17 +174,18 @@ fn fill_running(world: &World, member: &Member, server: &Server, view: &mut Memb
     view.applied = node.applied_index();
     view.revision = server.store().revision().0;
     view.keys = first_keys(server.store());
+    // Without some rule, two may lead the same term.
+    let newest = world
+        .leader_of(member.owner().cluster)
+        .and_then(Member::server);
+    let is_replaced = newest.is_none_or(|newest| newest.node().term() > node.term());
     (view.role, view.note) = match node.role() {
         Role::Follower if view.learner => (RoleView::Follower, say!("role.learner")),
         Role::Follower => (RoleView::Follower, say!("role.follower")),
         Role::PreCandidate => (RoleView::PreCandidate, say!("role.asks-pre-votes")),
         Role::Candidate => (RoleView::Candidate, say!("role.candidate")),
-        Role::Leader
-            if world.leader_of(member.owner().cluster).map(Member::id) == Some(view.id) =>
-        {
-            (RoleView::Leader, say!("role.leader"))
-        }
-        Role::Leader => (RoleView::Leader, say!("role.believes")),
+        Role::Leader if is_replaced => (RoleView::Leader, say!("role.believes")),
+        Role::Leader => (RoleView::Leader, say!("role.leader")),
     };
     if member.settings().paused {
         view.note = say!("state.paused");

@@ -58,7 +58,12 @@ fn label(entry: &Entry, lives: &[(LeaseId, u64)], names: &Names) -> String {
     }
 }
 
-pub(crate) fn cell(member: &Member, index: Index, lives: &[(LeaseId, u64)], names: &Names) -> LogCell {
+pub(crate) fn cell(
+    member: &Member,
+    index: Index,
+    lives: &[(LeaseId, u64)],
+    names: &Names,
+) -> LogCell {
     let Some(entry) = entry(member, index) else {
         return LogCell {
             state: match index <= last_index(member) {

@@ -3,7 +3,7 @@
 use super::frame::{RecentEvent, Span};
 use super::inspector::checks::in_words;
 use super::member_names::Names;
-use super::members::{campaigner, leader, leading, next_timeout, term_of, voters};
+use super::members::{campaigner, entry, leader, leading, next_timeout, term_of, voters};
 use super::wording::describe::Fill::{Member as Name, Word};
 use super::wording::describe::{NEWS_US, Words};
 use quorum_cluster::{Address, ClientId, Fact, Member, OperationId, Packet, TraceEvent, World};
@@ -270,17 +270,22 @@ fn waiting(world: &World, names: &Names) -> Vec<Span> {
     words.spans
 }
 
-/// Logs with the same last entry agree everywhere (Log Matching, paper §5.3).
+/// Logs with the same last entry agree everywhere, by Log Matching (paper §5.3). A run without some rule may break that, so
+/// the whole entries are compared.
 fn agreement(words: &mut Words, world: &World, leader: &Node) {
     let last = leader.last_index();
-    let term = leader.term_at(last);
     let members = leader.conf().members();
-    // A crashed member has what is on its disk.
-    let there = |member: &Member| match member.server() {
-        Some(server) => server.node().term_at(last),
-        None => member.stored().entry(last).map(|entry| entry.term),
+    let has = |member: &Member| match (entry(member, last), leader.entry(last)) {
+        (Some(theirs), Some(own)) => theirs == own,
+        // One of them has it in a snapshot. A crashed member has what is on its disk.
+        (theirs, _) => {
+            let running = member
+                .server()
+                .and_then(|server| server.node().term_at(last));
+            running.or(theirs.map(|entry| entry.term)) == leader.term_at(last)
+        }
     };
-    let lacks = |id: &&NodeId| world.member(**id).and_then(there) != term;
+    let lacks = |id: &&NodeId| !world.member(**id).is_some_and(has);
     let behind = members.iter().filter(lacks).count();
     let key = match behind {
         0 if members.len() == 1 => key!("said.alone"),

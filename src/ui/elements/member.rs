@@ -3,10 +3,10 @@
 use super::button;
 use crate::ui::pace::{Moving, mover};
 use crate::ui::run::Navigation;
-use crate::words::say;
 use crate::view::stage::cut::polyline;
 use crate::view::stage::geometry::{Point, tenths, timer_fraction};
 use crate::view::{RoleView, TimerView};
+use crate::words::say;
 use std::f64::consts::{FRAC_PI_2, TAU};
 use yew::prelude::*;
 
@@ -49,7 +49,6 @@ pub fn role_name(role: RoleView) -> &'static str {
         RoleView::Crashed => "crashed",
     }
 }
-
 
 /// Leads to what the selected member knows.
 pub fn be_button() -> Html {

@@ -7,7 +7,9 @@ use crate::ui::browser::close_menu;
 use crate::ui::elements::{close_button, marks_button};
 use crate::ui::layout::{brand, language_button, lesson_switch, theme_button};
 use crate::ui::run::{Navigation, Run, ViewId};
-use crate::ui::tools::{Message, inspector, knowledge, lesson, log, sentence, share, stage, timeline};
+use crate::ui::tools::{
+    Message, inspector, knowledge, lesson, log, sentence, share, stage, timeline,
+};
 use crate::words::{key, say};
 use yew::prelude::*;
 
@@ -116,10 +118,13 @@ impl Kind for Lesson {
     /// While the learner decides, no key lets time pass, acts, or shows what the member cannot know.
     fn divert(&self, page: &Page, message: Message) -> Option<Message> {
         let is_harmless = match &message {
-            Message::Navigate(Navigation::Open(view) | Navigation::Close(view) | Navigation::Toggle(view)) => {
-                [ViewId::Help, ViewId::Share, ViewId::Embed].contains(view)
-            }
-            Message::Navigate(_) | Message::Control(_) | Message::Timeline(_) | Message::Stage(_) => false,
+            Message::Navigate(
+                Navigation::Open(view) | Navigation::Close(view) | Navigation::Toggle(view),
+            ) => [ViewId::Help, ViewId::Share, ViewId::Embed].contains(view),
+            Message::Navigate(_)
+            | Message::Control(_)
+            | Message::Timeline(_)
+            | Message::Stage(_) => false,
             _ => true,
         };
         (is_harmless || self.member(page).is_none()).then_some(message)
@@ -164,6 +169,8 @@ impl Page {
                     // While a question is open, the sentence would give away the answer.
                     if state.asks_now(run) {
                         {lesson::asks()}
+                    } else if let Some(lacks) = lesson::lacks(state, run) {
+                        {lacks}
                     } else {
                         {sentence::view(run, &self.said)}{lesson::stopped(state)}
                     }

@@ -58,8 +58,12 @@ impl Kind for Member {
     fn divert(&self, page: &Page, message: Message) -> Option<Message> {
         use timeline::Message::{Step, StepChosen};
         Some(match message {
-            Message::Timeline(Step(_, forward) | StepChosen(forward)) => knowledge::Message::Step(forward).into(),
-            Message::Layout(layout::Message::Escape) if page.layout.panel.is_none() => Navigation::Be.into(),
+            Message::Timeline(Step(_, forward) | StepChosen(forward)) => {
+                knowledge::Message::Step(forward).into()
+            }
+            Message::Layout(layout::Message::Escape) if page.layout.panel.is_none() => {
+                Navigation::Be.into()
+            }
             _ => message,
         })
     }
@@ -79,7 +83,8 @@ impl Page {
             self.effects.push(Effect::Focus("#know-leave"));
         } else if self.kind.name() == Member.name() {
             self.turn_to(&Workbench);
-            self.effects.push(Effect::Focus(".action-bar .be, .member[aria-pressed=true]"));
+            self.effects
+                .push(Effect::Focus(".action-bar .be, .member[aria-pressed=true]"));
         }
     }
 }

@@ -149,7 +149,11 @@ impl Page {
         let Some(other) = self.tools.what_if.other() else {
             return here;
         };
-        what_if::both(here, stage::view(&stage::State::default(), other, false), other)
+        what_if::both(
+            here,
+            stage::view(&stage::State::default(), other, false),
+            other,
+        )
     }
 
     /// The form that writes and reads, or the console, below the logs.

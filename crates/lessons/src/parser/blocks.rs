@@ -24,7 +24,9 @@ impl Parser<'_> {
     pub(super) fn ask(&mut self, fence: &Fence) -> (Question, Vec<Answer>) {
         let (mut choices, mut answers) = (Vec::new(), Vec::new());
         let errors = self.errors.len();
-        let begin = self.as_line(fence).map_or(fence.inside.start, |who| who.end);
+        let begin = self
+            .as_line(fence)
+            .map_or(fence.inside.start, |who| who.end);
         let mut asked = begin..begin;
         for number in self.lines(&fence.inside) {
             let (bytes, line) = (self.source.range(number), self.source.line(number));

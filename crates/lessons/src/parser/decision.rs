@@ -81,7 +81,8 @@ impl Parser<'_> {
         }
         let who = who?;
         if !text.marks.is_empty() || !question.text.marks.is_empty() {
-            let message = "the words of a decision point at nothing, since the member does not see the ring";
+            let message =
+                "the words of a decision point at nothing, since the member does not see the ring";
             self.wrong(who.clone(), message, "only its replies may");
         }
         if section.fenced("quorum").next().is_none() {
@@ -114,7 +115,8 @@ impl Parser<'_> {
                 return Some(Moral { rule, promise });
             }
         }
-        let message = "a decision ends with one paragraph: the rule in bold, then the promise that it keeps";
+        let message =
+            "a decision ends with one paragraph: the rule in bold, then the promise that it keeps";
         let help = "for example: **I vote once in a term.** A term has one leader at most.";
         self.wrong(at, message, help);
         None

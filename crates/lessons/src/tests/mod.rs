@@ -1,5 +1,6 @@
 //! Lessons as a learner and a teacher meet them, without a page.
 
+mod decision;
 mod guide;
 mod handout;
 mod parser;

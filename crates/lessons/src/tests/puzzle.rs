@@ -37,7 +37,7 @@ wait until value name = joe at 2
 ";
 
 fn solving(text: &str) -> (Guide, Session) {
-    let (mut guide, session) = begin(text);
+    let (mut guide, mut session) = begin(text);
     guide.read_file(text, &mut session);
     (guide, session)
 }

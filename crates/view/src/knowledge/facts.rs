@@ -18,13 +18,17 @@ pub(super) fn facts(member: &Member, timer_us: Option<u64>, names: &Names) -> Ve
         None => Line::of(key!("know.role.down"), term, &""),
         Some(_) if member.settings().paused => Line::of(key!("know.role.paused"), term, &""),
         Some((Role::Leader, ..)) => Line::of(key!("know.role.leader"), term, &""),
-        Some((Role::PreCandidate, ..)) => Line::of(key!("know.role.pre-candidate"), term.next(), &""),
+        Some((Role::PreCandidate, ..)) => {
+            Line::of(key!("know.role.pre-candidate"), term.next(), &"")
+        }
         Some((Role::Candidate, _, node)) => {
             let ballots = node.ballots().into_iter();
             let votes = ballots.filter(|(_, ballot)| *ballot == Some(Ballot::Granted));
             Line::of(key!("know.role.candidate"), term, &votes.count())
         }
-        Some((Role::Follower, Some(leader), _)) => Line::of(key!("know.role.follower"), term, &names.member(leader)),
+        Some((Role::Follower, Some(leader), _)) => {
+            Line::of(key!("know.role.follower"), term, &names.member(leader))
+        }
         Some((Role::Follower, None, _)) => Line::of(key!("know.role.no-leader"), term, &""),
     };
     let voted = match vote {
@@ -46,7 +50,10 @@ pub(super) fn facts(member: &Member, timer_us: Option<u64>, names: &Names) -> Ve
             ..fact(say!("know.vote"), voted)
         },
     ];
-    facts.into_iter().chain(timer.map(|line| fact(say!("know.timer"), line))).collect()
+    facts
+        .into_iter()
+        .chain(timer.map(|line| fact(say!("know.timer"), line)))
+        .collect()
 }
 
 /// How its log ends, and how much of it is committed.
@@ -55,9 +62,15 @@ fn log(member: &Member) -> Line {
     if last == Index(0) {
         return Line::plain(say!("know.log.empty").to_owned());
     }
-    let in_snapshot = member.server().and_then(|server| server.node().term_at(last));
+    let in_snapshot = member
+        .server()
+        .and_then(|server| server.node().term_at(last));
     let term = entry(member, last).map(|entry| entry.term).or(in_snapshot);
-    let mut line = Line::of(key!("know.log.last"), term.unwrap_or(member.stored().snapshot.term), &last);
+    let mut line = Line::of(
+        key!("know.log.last"),
+        term.unwrap_or(member.stored().snapshot.term),
+        &last,
+    );
     let committed = match commit {
         _ if commit >= last => say!("know.log.all").to_owned(),
         Index(0) => say!("know.log.none").to_owned(),

@@ -61,7 +61,9 @@ impl Mailbox {
             *self = Mailbox::of(session, self.member);
             return;
         }
-        trace.from_position(self.read).for_each(|event| self.take(event));
+        trace
+            .from_position(self.read)
+            .for_each(|event| self.take(event));
         self.read = trace.len();
     }
 
@@ -77,7 +79,9 @@ impl Mailbox {
                 *self = Mailbox::empty(self.member, self.read);
                 self.started = Some(event.time);
             }
-            Fact::Delivered { from, to, packet, .. } if *to == Address::Member(self.member) => {
+            Fact::Delivered {
+                from, to, packet, ..
+            } if *to == Address::Member(self.member) => {
                 if let Address::Member(from) = from {
                     let heard = self.heard.entry(*from).or_default();
                     heard.at = event.time;
@@ -87,7 +91,10 @@ impl Mailbox {
                 }
                 (self.last, self.deed) = (Some(event.clone()), None);
             }
-            Fact::Learned { member, event: learned } if *member == self.member && is_deed(learned) => {
+            Fact::Learned {
+                member,
+                event: learned,
+            } if *member == self.member && is_deed(learned) => {
                 self.deed = Some(event.clone());
             }
             _ => {}
@@ -102,7 +109,9 @@ impl Heard {
             Message::PreVoteRequest { .. } => self.led = false,
             Message::PreVoteResponse { .. } => {}
             // These go both ways, or come from anybody.
-            Message::Propose { .. } | Message::TransferLeader { .. } | Message::Committed { .. } => {}
+            Message::Propose { .. }
+            | Message::TransferLeader { .. }
+            | Message::Committed { .. } => {}
             Message::ReadIndexResponse { .. } | Message::TimeoutNow => self.led = true,
             _ => (self.term, self.led) = (term.or(self.term), message.is_from_leader()),
         }
@@ -111,15 +120,17 @@ impl Heard {
 
 /// Whether a member decides something, and does not only take note.
 pub(super) fn is_deed(event: &Event) -> bool {
-    matches!(event,
+    matches!(
+        event,
         Event::RoleChanged { .. }
-        | Event::VoteRefused { .. }
-        | Event::Appended { .. }
-        | Event::Accepted { .. }
-        | Event::AppendRefused { .. }
-        | Event::Truncated { .. }
-        | Event::Committed { .. }
-        | Event::SnapshotRestored { .. }
-        | Event::ReadConfirmed { .. }
-        | Event::VoteGranted { .. })
+            | Event::VoteRefused { .. }
+            | Event::Appended { .. }
+            | Event::Accepted { .. }
+            | Event::AppendRefused { .. }
+            | Event::Truncated { .. }
+            | Event::Committed { .. }
+            | Event::SnapshotRestored { .. }
+            | Event::ReadConfirmed { .. }
+            | Event::VoteGranted { .. }
+    )
 }

@@ -1,5 +1,6 @@
 //! A message in the voice of its sender.
 
+use crate::frame::MessageShape;
 use crate::member_names::Names;
 use crate::wording::labels::call_line;
 use crate::wording::names::duration;
@@ -13,7 +14,7 @@ use quorum_words::{Key, key, say, tell};
 pub struct Received {
     pub from: Address,
     pub sender: String,
-    /// What stands on its card on the ring; and its age, unless it has come just now.
+    /// What kind of message it is; and its age, unless it has come just now.
     pub label: String,
     /// The term that it carries.
     pub term: Option<Term>,
@@ -33,7 +34,10 @@ impl Line {
     pub(super) fn of(key: Key, term: Term, what: &dyn std::fmt::Display) -> Line {
         const PLACE: char = '\0';
         let text = tell(key, &[("term", &PLACE), ("what", what)]);
-        match text.rsplit_once(PLACE).filter(|_| say(key).contains("{term}")) {
+        match text
+            .rsplit_once(PLACE)
+            .filter(|_| say(key).contains("{term}"))
+        {
             Some((before, after)) => Line {
                 before: before.to_owned(),
                 term: Some((term, tell!("know.term", n = term))),
@@ -68,12 +72,17 @@ pub(super) fn received(arrival: &TraceEvent, now: SimTime, names: &Names) -> Opt
         Packet::Request { call, .. } => vec![Line::plain(call_line(call))],
         _ => Vec::new(),
     };
+    let what = match (from, label.shape) {
+        (Address::Client(_), _) => say!("know.request").to_owned(),
+        (_, MessageShape::Request) => label.label,
+        _ => say!("know.answer").to_owned(),
+    };
     Some(Received {
         from: *from,
         sender: names.address_name(*from),
         label: match now.since(arrival.time) {
-            ..500 => label.label,
-            us => tell!("know.ago", what = label.label, time = duration(us)),
+            ..500 => what,
+            us => tell!("know.ago", what = what, time = duration(us)),
         },
         term: label.term,
         lines: match lines.is_empty() {
@@ -91,42 +100,81 @@ fn says(envelope: &Envelope, names: &Names) -> Vec<Line> {
         Index(0) => in_term(key!("know.says.empty")),
         _ => Line::of(key!("know.says.last"), of, &last),
     };
-    let (leads, is_term) = (in_term(key!("know.says.lead")), in_term(key!("know.says.term")));
+    let (leads, is_term) = (
+        in_term(key!("know.says.lead")),
+        in_term(key!("know.says.term")),
+    );
     match &envelope.message {
-        Message::VoteRequest { last_index, last_term, .. } => {
-            vec![in_term(key!("know.says.vote")), log(*last_index, *last_term)]
+        Message::VoteRequest {
+            last_index,
+            last_term,
+            ..
+        } => {
+            vec![
+                in_term(key!("know.says.vote")),
+                log(*last_index, *last_term),
+            ]
         }
-        Message::PreVoteRequest { last_index, last_term } => {
-            vec![in_term(key!("know.says.pre-vote")), log(*last_index, *last_term)]
+        Message::PreVoteRequest {
+            last_index,
+            last_term,
+        } => {
+            vec![
+                in_term(key!("know.says.pre-vote")),
+                log(*last_index, *last_term),
+            ]
         }
         Message::VoteResponse { verdict } => vec![in_term(match verdict {
             VoteVerdict::Granted => key!("know.says.granted"),
             VoteVerdict::Refused(_) => key!("know.says.refused"),
         })],
-        Message::AppendRequest { prev_index, prev_term, entries, commit } => {
+        Message::AppendRequest {
+            prev_index,
+            prev_term,
+            entries,
+            commit,
+        } => {
             let store = match &entries[..] {
                 [] => Line::of(key!("know.says.commit"), term, commit),
                 [one] => {
                     let (index, label) = (one.index, names.entry_label(one));
                     Line::plain(tell!("know.says.store", index = index, label = label))
                 }
-                [first, .., last] => {
-                    Line::plain(tell!("know.says.store-many", first = first.index, last = last.index))
-                }
+                [first, .., last] => Line::plain(tell!(
+                    "know.says.store-many",
+                    first = first.index,
+                    last = last.index
+                )),
             };
             let before = Line::of(key!("know.says.before"), *prev_term, prev_index);
             let before = (*prev_index > Index(0)).then_some(before);
             [leads, store].into_iter().chain(before).collect()
         }
-        Message::Heartbeat { commit: Index(0), .. } => vec![leads],
-        Message::Heartbeat { commit, .. } => vec![leads, Line::of(key!("know.says.commit"), term, commit)],
-        Message::AppendAccepted { match_index: Index(0) } | Message::HeartbeatResponse { .. } => vec![is_term],
-        Message::AppendAccepted { match_index } => {
-            vec![is_term, Line::of(key!("know.says.stored"), term, match_index)]
+        Message::Heartbeat {
+            commit: Index(0), ..
+        } => vec![leads],
+        Message::Heartbeat { commit, .. } => {
+            vec![leads, Line::of(key!("know.says.commit"), term, commit)]
         }
-        Message::AppendRejected { prev_index: Index(0), .. } => vec![is_term],
+        Message::AppendAccepted {
+            match_index: Index(0),
+        }
+        | Message::HeartbeatResponse { .. } => vec![is_term],
+        Message::AppendAccepted { match_index } => {
+            vec![
+                is_term,
+                Line::of(key!("know.says.stored"), term, match_index),
+            ]
+        }
+        Message::AppendRejected {
+            prev_index: Index(0),
+            ..
+        } => vec![is_term],
         Message::AppendRejected { prev_index, .. } => {
-            vec![is_term, Line::of(key!("know.says.misfit"), term, prev_index)]
+            vec![
+                is_term,
+                Line::of(key!("know.says.misfit"), term, prev_index),
+            ]
         }
         _ => Vec::new(),
     }

@@ -79,9 +79,15 @@ pub struct Fact {
 
 /// What the owner of a mailbox knows at the playhead. `arrival`: a message that is at its door, and that it has not acted on.
 /// `None` if there is no such member now.
-pub fn knowledge(session: &Session, mailbox: &Mailbox, arrival: Option<&TraceEvent>) -> Option<Knowledge> {
+pub fn knowledge(
+    session: &Session,
+    mailbox: &Mailbox,
+    arrival: Option<&TraceEvent>,
+) -> Option<Knowledge> {
     let (world, now) = (session.world(), session.now());
-    let member = world.present().find(|member| member.id() == mailbox.member)?;
+    let member = world
+        .present()
+        .find(|member| member.id() == mailbox.member)?;
     let mut mailbox = mailbox.clone();
     arrival.into_iter().for_each(|event| mailbox.take(event));
     let names = Names::of(world);
@@ -93,10 +99,15 @@ pub fn knowledge(session: &Session, mailbox: &Mailbox, arrival: Option<&TraceEve
         Some(Role::Candidate) => RoleView::Candidate,
         Some(Role::Leader) => RoleView::Leader,
     };
-    let waits = member.server().filter(|_| role != RoleView::Leader && !member.settings().paused);
+    let waits = member
+        .server()
+        .filter(|_| role != RoleView::Leader && !member.settings().paused);
     let timer = waits.and_then(|server| timer(world, member, server));
     let news_us = NEWS_BEATS * world.options().raft.heartbeat_interval * TICK_US;
-    let last = mailbox.last.as_ref().filter(|last| now.since(last.time) <= MEMORY_US);
+    let last = mailbox
+        .last
+        .as_ref()
+        .filter(|last| now.since(last.time) <= MEMORY_US);
     let news = last.filter(|last| now.since(last.time) <= news_us);
     let silence = || match (node, last) {
         (None, _) => say!("know.down").to_owned(),
@@ -106,7 +117,10 @@ pub fn knowledge(session: &Session, mailbox: &Mailbox, arrival: Option<&TraceEve
     };
     let end = last_index(member).0;
     let log = (end.saturating_sub(ENTRIES) + 1..=end).map(Index);
-    let deed = mailbox.deed.as_ref().filter(|deed| now.since(deed.time) <= news_us);
+    let deed = mailbox
+        .deed
+        .as_ref()
+        .filter(|deed| now.since(deed.time) <= news_us);
     let deed = deed.and_then(|deed| names.describe(deed, &|_| Term(0)));
     Some(Knowledge {
         member: member.id(),
@@ -114,9 +128,13 @@ pub fn knowledge(session: &Session, mailbox: &Mailbox, arrival: Option<&TraceEve
         term: node.map_or(member.stored().hard_state.term, Node::term),
         timer,
         ring: ring(session, member, &mailbox, &names),
-        message: news.and_then(|last| message::received(last, now, &names)).ok_or_else(silence),
+        message: news
+            .and_then(|last| message::received(last, now, &names))
+            .ok_or_else(silence),
         // Only the leader knows how long a lease lives.
-        log: log.map(|index| (index, cell(member, index, &[], &names))).collect(),
+        log: log
+            .map(|index| (index, cell(member, index, &[], &names)))
+            .collect(),
         facts: facts::facts(member, timer.map(|timer| timer.fires.since(now)), &names),
         deed: deed.map(|deed| names.plain(&deed.sentence)),
     })
@@ -125,9 +143,20 @@ pub fn knowledge(session: &Session, mailbox: &Mailbox, arrival: Option<&TraceEve
 fn ring(session: &Session, member: &Member, mailbox: &Mailbox, names: &Names) -> Vec<Peer> {
     let (now, node) = (session.now(), member.server().map(Server::node));
     let conf = node.map_or(&member.stored().snapshot.conf, Node::conf);
-    let heard = |id: &NodeId| mailbox.heard.get(id).filter(|heard| now.since(heard.at) <= MEMORY_US);
+    let heard = |id: &NodeId| {
+        mailbox
+            .heard
+            .get(id)
+            .filter(|heard| now.since(heard.at) <= MEMORY_US)
+    };
     let senders = mailbox.heard.keys().filter(|id| heard(id).is_some());
-    let mut ids: BTreeSet<NodeId> = conf.voters.iter().chain(&conf.learners).chain(senders).copied().collect();
+    let mut ids: BTreeSet<NodeId> = conf
+        .voters
+        .iter()
+        .chain(&conf.learners)
+        .chain(senders)
+        .copied()
+        .collect();
     ids.insert(member.id());
     let called: Vec<String> = ids.iter().map(|id| names.member(*id)).collect();
     let signs = names::signs(&called.iter().map(String::as_str).collect::<Vec<&str>>());

@@ -23,7 +23,13 @@ fn concerns(event: &TraceEvent, who: NodeId) -> bool {
 pub fn next_moment(session: &mut Session, member: NodeId, forward: bool) -> bool {
     let (here, read) = (session.position(), session.trace().len());
     let is_it = |event: &&TraceEvent| concerns(event, member) && at(event) != here;
-    let find = |session: &Session, from: usize| session.whole_trace().from_position(from).find(is_it).map(at);
+    let find = |session: &Session, from: usize| {
+        session
+            .whole_trace()
+            .from_position(from)
+            .find(is_it)
+            .map(at)
+    };
     let mut found = match forward {
         true => find(session, read),
         false => session.trace().iter().rev().find(is_it).map(at),
@@ -49,8 +55,6 @@ pub fn next_moment(session: &mut Session, member: NodeId, forward: bool) -> bool
 
 /// When a member last gave its vote, up to the playhead.
 pub fn vote_moment(session: &Session, who: NodeId) -> Option<Position> {
-    let votes = |event: &&TraceEvent| {
-        matches!(&event.fact, Fact::Learned { member, event: Event::VoteGranted { pre: false, .. } } if *member == who)
-    };
+    let votes = |event: &&TraceEvent| matches!(&event.fact, Fact::Learned { member, event: Event::VoteGranted { pre: false, .. } } if *member == who);
     session.trace().iter().rev().find(votes).map(at)
 }

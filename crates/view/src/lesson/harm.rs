@@ -52,7 +52,8 @@ pub fn harm(session: &Session) -> Option<Harm> {
 fn misled(session: &Session) -> Option<Vec<Exchange>> {
     let mut violations = session.whole_violations().iter();
     let wrong = violations.find_map(|violation| {
-        let ends_then = |it: &&Operation| matches!(it.returned, Some((at, _)) if at == violation.later.time);
+        let ends_then =
+            |it: &&Operation| matches!(it.returned, Some((at, _)) if at == violation.later.time);
         session.operations().iter().find(ends_then)
     })?;
     let id = wrong.id;
@@ -88,7 +89,9 @@ fn exchange(operation: &Operation, is_bad: bool) -> Exchange {
         command: view.command,
         answer: match view.outcome {
             // A read prints the key, and then the value.
-            OutcomeView::Done(mut lines) => lines.pop().unwrap_or_else(|| say!("write.no-key").to_owned()),
+            OutcomeView::Done(mut lines) => lines
+                .pop()
+                .unwrap_or_else(|| say!("write.no-key").to_owned()),
             _ => say!("lesson.no-answer").to_owned(),
         },
         is_bad,

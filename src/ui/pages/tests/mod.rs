@@ -1,12 +1,14 @@
 //! Tests of what a person can ask of the whole page, without a browser.
 
 mod compare;
+mod decision;
 mod drawn;
 mod faults;
 mod given;
 mod incident;
 mod lesson;
 mod lesson_files;
+mod member;
 mod pace;
 mod puzzle;
 mod random;

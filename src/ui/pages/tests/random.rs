@@ -241,7 +241,8 @@ impl Dice {
 
     fn navigation(&mut self, page: &Page) -> Navigation {
         let view = self.pick(ViewId::ALL);
-        match self.below(16) {
+        match self.below(17) {
+            16 => Navigation::Be,
             0..3 => Navigation::Open(view),
             3 => Navigation::Close(view),
             4..8 => Navigation::Toggle(view),
@@ -563,5 +564,34 @@ proptest! {
         speak(Language::English);
         let found = page.run.session.whole_violations();
         prop_assert!(found.is_empty() || !is_sound(&page), "{:?}", found);
+    }
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { failure_persistence: None, cases: 24, ..ProptestConfig::default() })]
+
+    #[test]
+    fn whatever_a_learner_does_a_decision_is_made_without_the_ring_and_with_all_rules(
+        choices in prop::collection::vec(any::<u64>(), 1..60),
+    ) {
+        use crate::ui::tools::lesson::Message as Learner;
+        let mut page = super::lesson::learning("you-are-infra3");
+        for choice in choices {
+            let mut dice = Dice(choice);
+            match dice.below(12) {
+                0 | 1 => page.frame_after(dice.below(6_000_000)),
+                2 => page.send(layout::Message::ShowLesson(dice.coin())),
+                3 => page.send(Learner::Step(dice.size(9))),
+                4 => page.send(dice.pick(&[Learner::Next, Learner::Back, Learner::Return])),
+                5 | 6 => page.send(Learner::Answer(dice.size(2))),
+                _ => page.update(dice.message(&page)),
+            }
+            if page.kind.leads() && page.tools.lesson.decides(&page.run).is_some() {
+                let drawn = page.drawn();
+                prop_assert!(drawn.has(".knows .me") && !drawn.has(".stage, .logs, .lesson-why, .cut-panel"));
+                prop_assert!(page.run.session.options().raft.rules.all_on());
+            }
+        }
+        speak(Language::English);
     }
 }

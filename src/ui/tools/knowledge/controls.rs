@@ -17,7 +17,8 @@ pub fn chooser(state: &State, run: &Run) -> Html {
         return Html::default();
     };
     let ids: Vec<NodeId> = known.ring.iter().map(|peer| peer.id).collect();
-    let onchange = ask().reform(move |event: Event| Navigation::Select(Target::Member(ids[chosen(&event)]), false));
+    let onchange = ask()
+        .reform(move |event: Event| Navigation::Select(Target::Member(ids[chosen(&event)]), false));
     let options = known.ring.iter().map(|peer| {
         html! { <option key={peer.id.0} selected={peer.id == run.member}>{tell!("know.title", member = peer.name)}</option> }
     });
@@ -27,11 +28,18 @@ pub fn chooser(state: &State, run: &Run) -> Html {
 /// What the member has just done.
 pub fn sentence(state: &State, run: &Run) -> Html {
     let said = match &state.known {
-        Some(known) => known.deed.clone().unwrap_or_else(|| say!("know.only").to_owned()),
+        Some(known) => known
+            .deed
+            .clone()
+            .unwrap_or_else(|| say!("know.only").to_owned()),
         None => tell!("know.absent", member = run.frame.names.member(run.member)),
     };
     // A screen reader would never stop while the run plays.
-    let live = if run.playback.playing { "off" } else { "polite" };
+    let live = if run.playback.playing {
+        "off"
+    } else {
+        "polite"
+    };
     html! { <div class="say"><p data-testid="deed" aria-live={live}>{said}</p></div> }
 }
 
@@ -40,7 +48,9 @@ pub fn transport(run: &Run, play: Html) -> Html {
     let session = &run.session;
     let end = session.end().time.0.max(1);
     let mut lanes = session.chronicle().lanes().iter();
-    let stretches = lanes.find(|lane| lane.member == run.member).map_or(&[][..], |lane| &lane.stretches);
+    let stretches = lanes
+        .find(|lane| lane.member == run.member)
+        .map_or(&[][..], |lane| &lane.stretches);
     // Each lies on the one before, and reaches to the end.
     let bars = stretches.iter().map(|stretch| {
         let left = 100.0 * stretch.from.time.0 as f64 / end as f64;

@@ -64,9 +64,15 @@ impl State {
     /// Looks up what a member knows now. `arrival`: a message at its door.
     pub fn look(&mut self, run: &Run, member: NodeId, arrival: Option<&TraceEvent>) {
         let session = &run.session;
-        let owner = (member, run.number, session.current_branch(), session.edits());
+        let owner = (
+            member,
+            run.number,
+            session.current_branch(),
+            session.edits(),
+        );
         self.mailbox.take_if(|(other, _)| *other != owner);
-        let (_, mailbox) = { &mut self.mailbox }.get_or_insert_with(|| (owner, Mailbox::of(session, member)));
+        let (_, mailbox) =
+            { &mut self.mailbox }.get_or_insert_with(|| (owner, Mailbox::of(session, member)));
         mailbox.follow(session);
         self.known = knowledge(session, mailbox, arrival);
     }

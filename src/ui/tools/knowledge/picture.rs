@@ -20,17 +20,26 @@ pub fn picture(state: &State) -> Html {
         return html! { <div class="knows" /> };
     };
     let count = known.ring.len();
-    let place = |id| known.ring.iter().position(|peer| peer.id == id).map(|at| place(at, count));
+    let place = |id| {
+        known
+            .ring
+            .iter()
+            .position(|peer| peer.id == id)
+            .map(|at| place(at, count))
+    };
     let me = place(known.member).unwrap_or_default();
     let sender = match &known.message {
-        Ok(Received { from: Address::Member(id), .. }) => place(*id),
+        Ok(Received {
+            from: Address::Member(id),
+            ..
+        }) => place(*id),
         _ => None,
     };
     let peers = known.ring.iter().map(|peer| {
         let at = place(peer.id).unwrap_or_default();
         let is_me = peer.id == known.member;
         html! {
-            <li class={if is_me { "me" } else { "peer" }} key={peer.id.0} style={placed(at)} data-top={(at.y < -0.99).to_string()}>
+            <li class={if is_me { "me" } else { "peer" }} data-led={peer.led.to_string()} key={peer.id.0} style={placed(at)} data-place={side(at)}>
                 {if is_me { own(known, peer) } else { other(peer) }}
             </li>
         }
@@ -70,6 +79,15 @@ fn place(member: usize, count: usize) -> Point {
     Point::new(at.x / edge, at.y / edge)
 }
 
+/// For the style sheet, which puts a name where the message is not.
+fn side(at: Point) -> &'static str {
+    match (at.x.abs(), at.y) {
+        (..0.01, ..0.0) => "top",
+        (_, ..0.01) => "above",
+        _ => "below",
+    }
+}
+
 fn placed(at: Point) -> String {
     format!("--x:{:.3};--y:{:.3}", at.x, at.y)
 }
@@ -98,7 +116,10 @@ fn own(known: &Knowledge, me: &Peer) -> Html {
 
 fn other(peer: &Peer) -> Html {
     let then = peer.term.map(|term| tell!("know.term", n = term));
-    let then: Vec<String> = then.into_iter().chain(peer.led.then(|| say!("know.led").to_owned())).collect();
+    let then: Vec<String> = then
+        .into_iter()
+        .chain(peer.led.then(|| say!("know.led").to_owned()))
+        .collect();
     html! {
         <>
             <svg viewBox="-50 -50 100 100" aria-hidden="true">

@@ -3,10 +3,11 @@
 use super::words::plain_span;
 use super::{Open, State};
 use crate::lessons::{Guide, Moral, Phase, PlayedDecision, Span};
-use crate::ui::run::Run;
+use crate::ui::elements::button;
+use crate::ui::run::{Navigation, Run};
 use crate::view::lesson::{Exchange, Harm};
 use crate::view::rules;
-use crate::words::say;
+use crate::words::{say, tell};
 use yew::prelude::*;
 
 impl State {
@@ -34,6 +35,20 @@ pub fn waits() -> Html {
     html! { <div class="say asks"><p><b>{say!("know.waits")}</b>{" "}{say!("know.only")}</p></div> }
 }
 
+/// Replaces the sentence where a run without a rule has stopped.
+pub fn lacks(state: &State, run: &Run) -> Option<Html> {
+    let guide = state
+        .guide()
+        .filter(|guide| guide.phase() == Phase::Stopped);
+    let rule = guide?.broken_rule().filter(|_| !state.is_exploring(run))?;
+    Some(html! {
+        <div class="say">
+            <p data-testid="sentence">{tell!("lesson.lacks", rule = rules::sentence(rule))}</p>
+            {button("btn ghost say-why", say!("why.page.ask"), Navigation::Why(None))}
+        </div>
+    })
+}
+
 /// Lies on the ring when that comes into sight, and rises.
 pub fn curtain(state: &State) -> Html {
     let has_decided = |guide: &Guide| guide.decision().is_some() && guide.phase() == Phase::Playing;
@@ -45,7 +60,10 @@ fn verdict(open: &Open) -> Option<(&'static str, Vec<Span>)> {
     let guide = &open.guide;
     let moral = guide.moral(guide.number());
     match &open.harm {
-        Some(Harm { broken: Some(broken), .. }) => {
+        Some(Harm {
+            broken: Some(broken),
+            ..
+        }) => {
             let demand = || Span {
                 text: rules::demand(broken.property).to_owned(),
                 ..Span::default()

@@ -39,19 +39,23 @@ pub fn foot(state: &State) -> Html {
     let Some(page) = &state.page else {
         return Html::default();
     };
+    let is_broken = state
+        .guide()
+        .is_some_and(|guide| guide.broken_rule().is_some());
+    let returns = is_broken && page.phase == Phase::Stopped;
     html! {
-        <div class="lesson-foot">
+        <div class="lesson-foot" data-returns={returns.to_string()}>
             <button type="button" class="btn big" id="lesson-back" disabled={!page.can_go_back}
                 onclick={click(Message::Back)}>{arrow("M13 8H3m4-4L3 8l4 4")}<span>{say!("lesson.back")}</span></button>
-            {forward(page, state)}
+            {forward(page, state, returns)}
         </div>
     }
 }
 
-fn forward(page: &LessonPage, state: &State) -> Html {
-    let is_broken = state.guide().is_some_and(|guide| guide.broken_rule().is_some());
+/// `returns`: whether it leads back to a decision.
+fn forward(page: &LessonPage, state: &State, returns: bool) -> Html {
     let name = match page.forward {
-        Leads::Next if is_broken => say!("lesson.again").to_owned(),
+        Leads::Next if returns => say!("lesson.again").to_owned(),
         Leads::Next => say!("lesson.next").to_owned(),
         Leads::Skip => say!("lesson.skip").to_owned(),
         Leads::GoOn => say!("lesson.go-on").to_owned(),
@@ -68,5 +72,5 @@ fn forward(page: &LessonPage, state: &State) -> Html {
     };
     let leads = page.forward != Leads::Skip && !page.is_exploring;
     let place = format!("{} {}", state.name().unwrap_or_default(), page.step.0);
-    html! { <Forward {name} {leads} {place} asks={page.phase == Phase::Asking} /> }
+    html! { <Forward {name} {leads} {returns} {place} asks={page.phase == Phase::Asking} /> }
 }

@@ -20,6 +20,8 @@ pub struct ForwardProps {
     pub name: String,
     /// Whether it is the thing to do.
     pub leads: bool,
+    /// Whether it leads back to a decision.
+    pub returns: bool,
     /// The lesson and its step.
     pub place: String,
     /// Whether a question is open.
@@ -100,6 +102,7 @@ impl Component for Forward {
         let props = ctx.props();
         let (name, way) = match props.asks && self.is_below {
             true => (say!("lesson.answers"), "M8 3v10M4 9l4 4 4-4"),
+            false if props.returns => (&props.name[..], "M3 6h6.5a3.5 3.5 0 0 1 0 7H6M6 3L3 6l3 3"),
             false => (&props.name[..], "M3 8h10M9 4l4 4-4 4"),
         };
         let onclick = ctx.link().callback(|_| ForwardMessage::Pressed);

@@ -39,7 +39,12 @@ pub fn line(state: &State) -> Html {
     html! {
         <div class="lesson-line" role="group" aria-label={say!("lesson.steps")}>
             {for reigns}
-            <i class="head" style={format!("left:{}", percent(line.here))}></i>
+            // What comes of a broken rule is a dead end.
+            if open.guide.broken_rule().is_some() {
+                <i class="dead-end" style={format!("left:{}", percent(line.steps.get(present).copied().unwrap_or(0)))}></i>
+            } else {
+                <i class="head" style={format!("left:{}", percent(line.here))}></i>
+            }
             {for steps}
         </div>
     }

@@ -23,7 +23,7 @@ mod stored;
 mod words;
 
 pub use chooser::chooser;
-pub use decision::{curtain, morals, waits};
+pub use decision::{curtain, lacks, morals, waits};
 pub use foot::{exploring, foot};
 pub use forward::settle;
 pub use line::{asks, line, stopped};
@@ -215,7 +215,8 @@ impl Tool for State {
             true => Highlights::default(),
             false => Highlights {
                 halos: guide.halos().into_iter().cloned().collect(),
-                alone: matches!(page.phase, Phase::Reading | Phase::Asking | Phase::Stopped) && you.is_none(),
+                alone: matches!(page.phase, Phase::Reading | Phase::Asking | Phase::Stopped)
+                    && you.is_none(),
                 you,
             },
         };
@@ -379,7 +380,8 @@ impl State {
     pub fn shows(&self, part: Part) -> bool {
         // The futures are no tool.
         let does = self.guide().is_some_and(|guide| guide.task().is_some());
-        !self.sums_up() && (self.names(part) || does && part != Part::Futures && self.has_named(part))
+        !self.sums_up()
+            && (self.names(part) || does && part != Part::Futures && self.has_named(part))
     }
 
     /// Whether the present step or an earlier one names a part of the page.

@@ -52,7 +52,10 @@ fn step(page: &LessonPage, open: &Open, state: &State, tools: Html) -> Html {
     };
     let decision = open.guide.decision();
     // The script says what the member cannot know. After the answer, the voice of the member would take the room of the reply.
-    let (decides, has_decided) = (decision.is_some() && page.answer.is_none(), decision.is_some() && page.answer.is_some());
+    let (decides, has_decided) = (
+        decision.is_some() && page.answer.is_none(),
+        decision.is_some() && page.answer.is_some(),
+    );
     let full = Subject::Lesson(open.address.clone(), number).address("", &[]);
     html! {
         <div class="lesson-text" key={place} data-asks={asks(page)}>
@@ -141,7 +144,9 @@ fn answer(page: &LessonPage, open: &Open, place: usize, choice: &[Span]) -> Html
     let text: Html = choice.iter().map(plain_span).collect();
     if page.answer.is_some_and(|answer| answer != place) {
         // A wrong answer is played, and not marked.
-        if open.guide.decision().is_some() && (open.guide.broken_rule().is_some() || page.right != Some(place)) {
+        if open.guide.decision().is_some()
+            && (open.guide.broken_rule().is_some() || page.right != Some(place))
+        {
             return Html::default();
         }
         let is_right = page.right == Some(place);

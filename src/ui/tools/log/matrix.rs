@@ -333,7 +333,11 @@ mod tests {
         run.refresh(0);
         run.refresh_side();
         let mut speak_of = |halos: Vec<Halo>| {
-            run.highlights.refresh(Highlights { halos, alone: true });
+            run.highlights.refresh(Highlights {
+                halos,
+                alone: true,
+                you: None,
+            });
             spoken(&run)
         };
         let (first, member) = (Halo::Entry(Index(1)), Halo::Members(vec![leader]));

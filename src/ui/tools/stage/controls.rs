@@ -69,7 +69,7 @@ fn acts(bar: bool, selection: &Selection) -> bool {
 pub fn tools(state: &State, run: &Run, cuts: bool) -> Option<Html> {
     let frame = &run.frame;
     // While the words are about something, there is nothing else to do.
-    let is_free = !run.highlights.alone;
+    let is_free = !run.highlights.alone && run.highlights.you.is_none();
     let may_cut = is_free && run.permits(Permission::Cut);
     let acts = acts(state.bar, &run.selection);
     let (cuts, heals) = (may_cut && cuts, may_cut && is_cut(frame));

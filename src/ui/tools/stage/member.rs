@@ -6,9 +6,7 @@ use crate::ui::elements::{click, crown, role_name, term_style, timer};
 use crate::ui::pace::{Memo, Shared};
 use crate::ui::run::{Navigation, ask};
 use crate::view::commands::Target;
-use crate::view::stage::geometry::{
-    LabelPlace, Point, ring_angle, tenths, translate,
-};
+use crate::view::stage::geometry::{LabelPlace, Point, ring_angle, tenths, translate};
 use crate::view::stage::wording::member_label;
 use crate::view::{BallotView, MemberView, RoleView};
 use crate::words::say;

@@ -15,7 +15,7 @@ use quorum_check::linear::BUDGET;
 use quorum_cluster::{Evidence, Fact, Operation, OperationId, Outcome, Property, Violation};
 use quorum_sim::SimTime;
 use quorum_timeline::{Position, Session};
-use quorum_words::tell;
+use quorum_words::{say, tell};
 
 /// How many violations of a property are shown; the rest is only counted.
 const SHOWN: usize = 3;
@@ -248,6 +248,7 @@ fn in_short(operation: &Operation) -> String {
     let view = operation_view(operation);
     let answer = match view.outcome {
         OutcomeView::Pending => "…".to_owned(),
+        OutcomeView::Done(lines) if lines.is_empty() => say!("write.no-key").to_owned(),
         OutcomeView::Done(lines) => lines.join(" "),
         OutcomeView::Failed(text) | OutcomeView::Unknown(text) => text,
     };

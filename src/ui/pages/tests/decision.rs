@@ -1,0 +1,288 @@
+//! The lesson "You are infra3": what a learner sees before a decision, and after it.
+
+use super::lesson::learning;
+use super::*;
+use crate::lessons::Phase;
+use crate::ui::pages::{Reported, UrlParameters};
+use crate::ui::tools::lesson::Message as Learner;
+use crate::words::speak;
+use std::fs;
+
+const NAME: &str = "you-are-infra3";
+
+fn deciding(number: usize) -> Page {
+    let mut page = learning(NAME);
+    page.send(Learner::Step(number - 1));
+    page
+}
+
+impl Page {
+    /// Decides, and watches to where the run stops.
+    fn decide(&mut self, rightly: bool) {
+        let question = self.tools.lesson.guide().unwrap().question().unwrap();
+        let place = question
+            .choices
+            .iter()
+            .position(|it| it.is_right == rightly);
+        self.send(Learner::Answer(place.unwrap()));
+        self.watch(Phase::Stopped);
+    }
+
+    /// All of the page, also what only a screen reader finds.
+    pub(super) fn source(&self) -> String {
+        self.drawn().one(".page").html()
+    }
+}
+
+/// For each decision: the message, and what comes of the wrong answer.
+#[rustfmt::skip]
+const DECISIONS: [(&str, &str, &[&str]); 8] = [
+    ("infra5 vote?Vote for me in term 1.My log is empty.", "A term has one leader at most.",
+        &["client A put name joe OK", "client B put name ann OK", "✕ client A get name joe", "✕ client B get name ann"]),
+    ("infra1 vote?Vote for me in term 3.My last entry is 3, of term 1.", "A confirmed write is never lost.",
+        &["client A put name joe OK", "✕ client A get name ann"]),
+    ("infra1 append 4I lead term 3.Store entry 4: ∅My entry 3 is of term 2.", "All members carry out the same writes.",
+        &["client A put name joe OK", "✕ client A get name there is no such key"]),
+    ("infra1 answerIt is term 2.", "", &["✕ client A put name joe no answer"]),
+    ("client B requestget name", "A normal read is never old.", &["client A put name ann OK", "✕ client B get name joe"]),
+    ("client B request, 1 ms agoget name", "A normal read is never old.", &["client A put name ann OK", "✕ client B get name joe"]),
+    ("No message for 1.1 s.", "", &["✕ client A put name joe no answer"]),
+    ("infra1 answerIt is term 3.I have stored up to entry 1.", "What is committed is never replaced.",
+        &["client B get y --consistency=s 1", "✕ client C get y --consistency=s there is no such key"]),
+];
+
+#[test]
+fn each_wrong_answer_shows_who_suffers_and_then_the_right_one_leads_on() {
+    let mut page = learning(NAME);
+    for (mail, promise, clients) in DECISIONS {
+        page.watch(Phase::Asking);
+        let asked = page.source();
+        assert_eq!(page.text(".mail"), mail);
+        page.decide(false);
+        let drawn = page.drawn();
+        let heading = match promise {
+            "" => "No promise breaks, but a client waits in vain",
+            _ => "A promise is broken",
+        };
+        assert_eq!(
+            (
+                &drawn.text(".outcome h2")[..],
+                &drawn.texts(".outcome p").concat()[..]
+            ),
+            (heading, promise)
+        );
+        let marks = drawn.attributes(".outcome li", "data-bad").into_iter();
+        let marks = marks.map(|is_bad| if is_bad == "true" { "✕ " } else { "" });
+        let told: Vec<String> = marks
+            .zip(drawn.texts(".outcome li"))
+            .map(|(mark, text)| format!("{mark}{text}"))
+            .collect();
+        assert_eq!(told, clients);
+        assert!(
+            page.tools.lesson.said.contains(heading),
+            "a screen reader says it"
+        );
+        assert_eq!(
+            (drawn.roles().len(), drawn.all(".logrow[data-member]").len()),
+            (5, 5)
+        );
+        assert_eq!(drawn.text(".member-text[data-of='3'] .name"), "you");
+        assert!(!drawn.has("[data-right=true]"), "the answer is not marked");
+        assert!(
+            drawn
+                .text("[data-testid=sentence]")
+                .starts_with("This run lacks one rule: ")
+        );
+        assert_eq!(drawn.text("#lesson-next"), "Back to your decision");
+
+        page.send(Learner::Next);
+        assert_eq!(page.source(), asked, "time has gone back");
+        page.decide(true);
+        assert_eq!(page.text(".outcome h2"), "Your rule");
+        assert!(page.run.session.whole_violations().is_empty());
+        page.send(Learner::Next);
+    }
+    let end = page.drawn();
+    assert_eq!(end.all(".morals tbody tr small").len(), 8);
+    assert!(
+        end.text(".morals tbody tr")
+            .ends_with("A term has one leader at most.")
+    );
+}
+
+#[test]
+fn the_end_tells_only_of_the_rules_that_the_learner_has_broken() {
+    let mut page = deciding(2);
+    page.decide(false);
+    page.send(Learner::Step(8));
+    let tried = page.drawn().texts(".morals tr:has(small) .number");
+    assert_eq!(tried, ["2"]);
+}
+
+/// In these runs the others do something else. No message tells infra3.
+#[test]
+fn nothing_on_the_page_depends_on_what_infra3_cannot_know() {
+    let text = fs::read_to_string(format!("lessons/{NAME}/en.md")).unwrap();
+    let shown = |text: &str, step: usize| {
+        let mut page = page(5);
+        page.send(Learner::File(Ok(text.to_owned())));
+        page.send(Learner::ToggleScript);
+        page.send(Learner::Step(step));
+        assert!(
+            page.drawn().has(".knows .me"),
+            "{:?}",
+            page.tools.lesson.trouble()
+        );
+        (
+            page.source(),
+            page.run
+                .frame
+                .members
+                .iter()
+                .map(|it| it.role)
+                .collect::<Vec<_>>(),
+        )
+    };
+    let claims = [
+        "expect infra5 leads\n",
+        "expect infra4 leads\nexpect answer is OK\n",
+    ];
+    let text = claims
+        .iter()
+        .fold(text, |text, claim| text.replace(claim, ""));
+    for (step, from, to) in [
+        (
+            1,
+            "crash infra4 infra5\nheal\n",
+            "pause infra4 infra5\nheal\n",
+        ),
+        (
+            4,
+            "as B\nwait 4ms\n",
+            "as B\ncrash infra1 infra2 infra4 infra5\nwait 4ms\n",
+        ),
+        (
+            6,
+            "wait 1.05s\n",
+            "crash infra1 infra4 infra5\nwait 1.05s\n",
+        ),
+    ] {
+        let (one, other) = (shown(&text, step), shown(&text.replace(from, to), step));
+        assert_ne!(one.1, other.1, "the others differ");
+        assert_eq!(one.0, other.0, "step {step}");
+    }
+}
+
+#[test]
+fn while_the_learner_decides_neither_time_nor_a_key_changes_the_page() {
+    let mut page = deciding(5);
+    let asked = page.source();
+    let keys = [
+        " ",
+        "ArrowRight",
+        "ArrowLeft",
+        "End",
+        "Home",
+        "e",
+        "m",
+        "y",
+        "s",
+        "b",
+        "c",
+        "i",
+        "5",
+        "n",
+        "x",
+        "w",
+        "/",
+        "l",
+    ];
+    for key in keys {
+        page.press(&[key]);
+        page.frame_after(3_000_000);
+        assert_eq!(page.source(), asked, "{key}");
+    }
+    page.url_parameters = Some(UrlParameters {
+        play: Some(true),
+        ..UrlParameters::default()
+    });
+    page.apply_url_parameters();
+    page.frame_after(3_000_000);
+    assert_eq!(page.source(), asked);
+    page.press(&["?"]);
+    assert!(page.drawn().has("dialog"));
+}
+
+#[test]
+fn in_the_workbench_the_learner_is_still_infra3_and_the_next_decision_leaves_it() {
+    let mut page = deciding(5);
+    page.send(layout::Message::ShowLesson(false));
+    assert_eq!(page.text("#know-who [selected]"), "You are infra3");
+    assert_eq!(page.text(".mail"), DECISIONS[4].0);
+    page.send(Navigation::Be);
+    assert_eq!(page.drawn().roles().len(), 5);
+    page.send(Learner::Next);
+    assert_eq!(
+        (page.kind.name(), &page.text(".mail")[..]),
+        ("lesson", DECISIONS[5].0)
+    );
+}
+
+#[test]
+fn the_tools_forget_the_run_of_the_step_before() {
+    let mut page = deciding(1);
+    page.decide(false);
+    page.send(Navigation::Select(Target::Member(NodeId(2)), false));
+    let number = page.run.number;
+    assert!(page.tools.stage.bar && page.drawn().has(".dead-end"));
+    page.send(Learner::Step(1));
+    assert!(page.run.number > number && !page.tools.stage.bar);
+    assert!(!page.drawn().has(".dead-end"));
+}
+
+#[test]
+fn another_language_keeps_what_has_come_of_the_answer() {
+    let mut page = deciding(3);
+    page.decide(false);
+    page.send(layout::Message::Speak(Language::Portuguese));
+    page.load();
+    let outcome = page.text(".outcome");
+    speak(Language::English);
+    assert!(
+        outcome.contains("Todos os membros") && outcome.contains("cliente A"),
+        "{outcome}"
+    );
+}
+
+#[test]
+fn a_page_around_the_lesson_hears_of_both_answers() {
+    let mut page = deciding(1);
+    let mut answers = Vec::new();
+    for rightly in [false, true] {
+        let before = Reported::of(&page);
+        page.decide(rightly);
+        let events = before.until(&Reported::of(&page)).into_iter();
+        answers.extend(
+            events
+                .filter(|(name, _)| *name == "answer")
+                .map(|(_, it)| it["right"] == true),
+        );
+        page.send(Learner::Next);
+    }
+    assert_eq!(answers, [false, true]);
+}
+
+#[test]
+fn two_leaders_of_one_term_are_both_called_so_and_their_logs_do_not_agree() {
+    let mut page = deciding(1);
+    page.decide(false);
+    assert_eq!(
+        page.drawn().texts(".member-text[data-role=leader] .note"),
+        ["leader"; 2]
+    );
+    let sentence = page.run.sentence();
+    assert!(
+        sentence.ends_with("2 members lack some of its entries"),
+        "{sentence}"
+    );
+}

@@ -1,0 +1,91 @@
+// Being one member: in the lesson "You are infra3", and in the workbench.
+
+import assert from 'node:assert/strict';
+
+import { look } from './look.mjs';
+import { pause, stepUntil } from './quorum.mjs';
+import { accessible, pageTest } from './support.mjs';
+
+const address = '?lesson=you-are-infra3';
+const phone = { width: 390, height: 664, hasTouch: true, isMobile: true };
+/** For each decision, the place of its wrong answer. */
+const wrong = [0, 0, 1, 0, 1, 0, 0, 1];
+
+/** Whether all of an element is in the part of the text that is in sight. */
+const isInSight = (one) => {
+  const [inner, outer] = [one, one.closest('.lesson-text')].map((it) => it.getBoundingClientRect());
+  return inner.top >= outer.top - 1 && inner.bottom <= outer.bottom + 1;
+};
+
+/** Decides, and skips what plays. */
+async function decide(page, place) {
+  await page.locator('button.choice').nth(place).click();
+  await page.locator('.stage .member').first().waitFor();
+  await page.evaluate(() => document.querySelector('.choice-reply') ?? document.querySelector('#lesson-next').click());
+  await page.getByTestId('outcome').waitFor();
+  await page.locator('#lesson-next:focus').waitFor();
+  assert.ok(await page.getByTestId('outcome').evaluate(isInSight), 'what has come of it is in sight');
+}
+
+for (const [name, size] of [['a phone', phone], ['a laptop', { width: 1280, height: 720 }]]) {
+  for (const locale of ['en', 'pt-BR']) {
+    const soak = size !== phone || locale === 'en';
+    pageTest(`each decision is played wrong and right on ${name}, in ${locale}`, { soak, address, locale, ...size }, async (page) => {
+      for (const [step, place] of wrong.entries()) {
+        await page.getByTestId('lesson-step').getByText(new RegExp(`^\\D*${step + 1}\\b`)).waitFor();
+        await page.getByTestId('mail').waitFor();
+        assert.deepEqual(await page.evaluate(look, true), [], `decision ${step + 1}`);
+        if (step === 0) await accessible(page);
+        await decide(page, place);
+        await page.locator('.outcome[data-harm=true] [data-bad=true]').first().waitFor();
+        if (step === 0) await accessible(page);
+        await page.keyboard.press('Enter');
+        await page.locator('#lesson-question:focus').waitFor();
+        await decide(page, 1 - place);
+        await page.locator('.outcome[data-harm=false]').waitFor();
+        await page.keyboard.press('Enter');
+        if (step === 1) await page.evaluate(() => document.querySelector('.goes-on') && document.querySelector('#lesson-next').click());
+      }
+      await page.locator('.morals tbody tr').nth(7).waitFor();
+    });
+  }
+}
+
+pageTest('a reload after a wrong answer asks the same decision again', { soak: true, address }, async (page) => {
+  await page.getByRole('button', { name: /^Step 5:/ }).click();
+  await page.getByTestId('mail').getByText('get name').waitFor();
+  await decide(page, 1);
+  await page.reload();
+  await page.getByTestId('mail').getByText('get name').waitFor();
+  await decide(page, 0);
+  await page.locator('.outcome[data-harm=false]').waitFor();
+});
+
+pageTest('the pages that need no program have the words of a decision, and not its marks', { address: 'lessons/you-are-infra3/' }, async (page) => {
+  const first = await page.locator('article section').first().evaluate((section) => section.textContent);
+  assert.match(first, /same term\.\s*Do I vote for infra5\?.*Answer.*I vote once in a term/is);
+  assert.doesNotMatch(await page.locator('article').evaluate((all) => all.textContent), /as infra3|without \S+-|start 5/);
+  await page.goto(new URL('../../questions/two-leaders/', page.url()).href);
+  await page.getByRole('link', { name: 'You are infra3' }).click();
+  await page.getByRole('heading', { name: 'A client reads from me' }).waitFor();
+  await page.getByTestId('mail').waitFor();
+});
+
+pageTest('in the workbench one button shows what a member knew when it voted', { width: 1280, height: 720, parts: false }, async (page) => {
+  await pause(page);
+  await stepUntil(page, async () => await page.locator('.member[data-role=leader]').count() === 1);
+  await page.locator('.member[data-role=follower]').first().click();
+  await page.getByRole('button', { name: 'Be this member' }).click();
+  await page.getByRole('button', { name: 'Go to that moment' }).click();
+  await page.getByTestId('mail').getByText('Vote for me').waitFor();
+  assert.deepEqual(await page.evaluate(look, true), []);
+  await accessible(page);
+  await page.getByLabel('The member that you are').selectOption({ index: 1 });
+  await page.getByLabel('Your time').press('Home');
+  await page.getByTestId('mail').getByText('No message since you started.').waitFor();
+  await page.keyboard.press('3');
+  await page.locator('.me').getByRole('img', { name: /^infra3/ }).waitFor();
+  assert.equal(await page.getByLabel('The member that you are').inputValue(), 'You are infra3');
+  await page.getByRole('button', { name: 'See everything' }).click();
+  await page.locator('.stage .member').first().waitFor();
+});
