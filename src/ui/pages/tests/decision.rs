@@ -83,7 +83,10 @@ fn each_wrong_answer_shows_who_suffers_and_then_the_right_one_leads_on() {
             "a screen reader says it"
         );
         assert_eq!(
-            (drawn.roles().len(), drawn.all(".logrow[data-member]").len()),
+            (
+                drawn.all(".stage .member").len(),
+                drawn.all(".logrow[data-member]").len()
+            ),
             (5, 5)
         );
         assert_eq!(drawn.text(".member-text[data-of='3'] .name"), "you");
@@ -220,7 +223,7 @@ fn in_the_workbench_the_learner_is_still_infra3_and_the_next_decision_leaves_it(
     assert_eq!(page.text("#know-who [selected]"), "You are infra3");
     assert_eq!(page.text(".mail"), DECISIONS[4].0);
     page.send(Navigation::Be);
-    assert_eq!(page.drawn().roles().len(), 5);
+    assert_eq!(page.drawn().all(".stage .member").len(), 5);
     page.send(Learner::Next);
     assert_eq!(
         (page.kind.name(), &page.text(".mail")[..]),

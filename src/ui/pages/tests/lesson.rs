@@ -6,6 +6,7 @@ use crate::ui::pages::Reported;
 use crate::ui::tools::inspector::{self, why};
 use crate::ui::tools::lesson;
 use serde_json::json;
+use std::collections::BTreeMap;
 use std::fs;
 
 impl Page {
@@ -340,6 +341,8 @@ fn each_lesson_of_the_course_plays_to_its_end() {
     assert_eq!(names.len(), lessons.count(), "the course has all lessons");
     for name in names {
         let mut page = learning(name);
+        // A wrong decision leads back to its question, where the next answer is tried.
+        let mut tries = BTreeMap::<usize, usize>::new();
         while let Some(phase) = page
             .tools
             .lesson
@@ -348,7 +351,9 @@ fn each_lesson_of_the_course_plays_to_its_end() {
         {
             match phase {
                 Phase::Asking => {
-                    page.send(lesson::Message::Answer(0));
+                    let step = page.tools.lesson.guide().unwrap().number();
+                    let choice = *tries.entry(step).and_modify(|it| *it += 1).or_default();
+                    page.send(lesson::Message::Answer(choice));
                     page.watch(Phase::Stopped);
                 }
                 Phase::Doing => {

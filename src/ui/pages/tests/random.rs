@@ -589,7 +589,9 @@ proptest! {
             if page.kind.leads() && page.tools.lesson.decides(&page.run).is_some() {
                 let drawn = page.drawn();
                 prop_assert!(drawn.has(".knows .me") && !drawn.has(".stage, .logs, .lesson-why, .cut-panel"));
-                prop_assert!(page.run.session.options().raft.rules.all_on());
+                // Two of the stories need a leader that writes no empty entry.
+                let mut off = page.run.session.options().raft.rules.switched_off();
+                prop_assert!(off.all(|rule| rule.info().name == "noop-at-start"));
             }
         }
         speak(Language::English);
