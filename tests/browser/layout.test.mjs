@@ -83,6 +83,14 @@ pageTest('at 1024 all five logs are in sight', { width: 1024, height: 768 }, asy
   assert.ok(rows.length > 0 && rows.every((row) => row.bottom <= edge + 1), `${edge}: ${JSON.stringify(rows.at(-1))}`);
 });
 
+pageTest('a wide and low window has buttons for its sheets', { width: 1320, height: 588, parts: false }, async (page) => {
+  for (const [name, sheet] of [['Log', '#sheet-log'], ['Write', '#sheet-write'], ['Scenarios', '#left']]) {
+    await page.locator('.sheets').getByRole('button', { name }).click();
+    await page.locator(sheet).waitFor();
+  }
+  assert.deepEqual(await cutOff(page), []);
+});
+
 pageTest('on a phone the sheets are whole: their heads, the first log, the newest entry, the form', { width: 390, height: 844, hasTouch: true, isMobile: true }, async (page) => {
   await setSpeed(page, speeds.fastest);
   const leader = await untilLeader(page);

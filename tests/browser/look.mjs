@@ -133,7 +133,10 @@ export function look(stands) {
   const last = [...scroller?.querySelectorAll('.index') ?? []].at(-1);
   if (last && isDrawn(last)) {
     const [inner, outer] = [last.getBoundingClientRect(), scroller.getBoundingClientRect()];
-    if (inner.right > outer.right + 4 || inner.left < outer.left) faults.add(`entry ${told(last)} is beside the log, at ${Math.round(inner.left - outer.left)} of ${Math.round(outer.width)}`);
+    // An entry that the words speak of comes first, if there is no room for all from it on.
+    const [spoken, names] = ['.cell.asked', '.rowname'].map((part) => scroller.querySelector(part)?.getBoundingClientRect());
+    const fits = !spoken || inner.right - spoken.left <= outer.right - names.right;
+    if (fits && (inner.right > outer.right + 4 || inner.left < outer.left)) faults.add(`entry ${told(last)} is beside the log, at ${Math.round(inner.left - outer.left)} of ${Math.round(outer.width)}`);
   }
 
   // All answers are in sight, or it can be seen that there are more.

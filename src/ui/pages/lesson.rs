@@ -188,7 +188,7 @@ impl Page {
         let (state, known) = (&self.tools.lesson, &self.tools.knowledge);
         html! {
             <>
-                <div class="lesson-picture">
+                <div class="lesson-picture of-member">
                     {knowledge::picture(known)}
                     <div class="lesson-table" data-named="true">{knowledge::table(known, false)}</div>
                 </div>

@@ -114,6 +114,19 @@ fn each_wrong_answer_shows_who_suffers_and_then_the_right_one_leads_on() {
 }
 
 #[test]
+fn what_comes_of_a_decision_plays_at_one_speed_and_unmarked_to_its_end() {
+    let mut page = deciding(2);
+    let usual = page.run.playback.speed;
+    page.send(Learner::Answer(0));
+    while page.tools.lesson.phase() == Some(Phase::Playing) {
+        assert_eq!(page.run.playback.speed, usual);
+        assert!(!page.drawn().has(".dead-end, .outcome"));
+        page.frame_after(300_000);
+    }
+    assert!(page.drawn().has(".dead-end"));
+}
+
+#[test]
 fn the_end_tells_only_of_the_rules_that_the_learner_has_broken() {
     let mut page = deciding(2);
     page.decide(false);

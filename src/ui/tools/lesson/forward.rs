@@ -146,10 +146,13 @@ pub fn settle(focused: &str) {
     };
     let edges = |selector| find(selector).map(|found| found.get_bounding_client_rect());
     let (top, bottom) = (text.get_bounding_client_rect().top(), text.client_height());
-    let replied = edges(".lesson-question").zip(edges(".outcome").or(edges(".choice-reply")));
+    let replied = edges(".lesson-question").zip(edges(".choice-reply"));
     let down = replied.map_or(0.0, |(question, reply)| {
         let from = f64::from(text.scroll_top()) - top;
-        let least = reply.bottom() + from - f64::from(bottom);
+        let shows = |edge: f64| edge + from - f64::from(bottom);
+        // What has come of a decision stands below the reply, and must not push that out.
+        let outcome = edges(".outcome").map(|it| shows(it.bottom() + ROOM).min(reply.top() + from));
+        let least = shows(reply.bottom()).max(outcome.unwrap_or(0.0));
         least.max(question.top() + from - ROOM)
     });
     text.set_scroll_top(down.ceil() as i32);

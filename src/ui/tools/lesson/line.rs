@@ -40,7 +40,7 @@ pub fn line(state: &State) -> Html {
         <div class="lesson-line" role="group" aria-label={say!("lesson.steps")}>
             {for reigns}
             // What comes of a broken rule is a dead end.
-            if open.guide.broken_rule().is_some() {
+            if open.guide.broken_rule().is_some() && open.guide.phase() == Phase::Stopped {
                 <i class="dead-end" style={format!("left:{}", percent(line.steps.get(present).copied().unwrap_or(0)))}></i>
             } else {
                 <i class="head" style={format!("left:{}", percent(line.here))}></i>

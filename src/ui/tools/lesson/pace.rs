@@ -157,6 +157,11 @@ impl Pace {
             self.faster += chosen.step() as isize - set.step() as isize;
         }
         let left = guide.until_moment(&run.session).unwrap_or(0);
+        // After a decision all of the story matters, and not only its end.
+        let left = match guide.decision() {
+            Some(_) if left < LONG_BEFORE[0].0 => 0,
+            _ => left,
+        };
         let steady = run.playback.hurries() && (1..STEADY.0).contains(&left);
         let steadier = if steady { STEADY.1 } else { 0 };
         let speed = |step: usize| {
