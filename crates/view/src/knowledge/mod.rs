@@ -166,9 +166,11 @@ fn ring(session: &Session, member: &Member, mailbox: &Mailbox, names: &Names) ->
         sign,
         term: heard(&id).and_then(|heard| heard.term),
         led: heard(&id).is_some_and(|heard| heard.led),
-        heard: match heard(&id).map(|heard| now.since(heard.at)) {
-            Some(..500) => say!("know.heard-now").to_owned(),
-            Some(us) => tell!("know.heard", time = duration(us)),
+        heard: match heard(&id).map(|heard| (now.since(heard.at), heard.led)) {
+            Some((..500, true)) => say!("know.leads-now").to_owned(),
+            Some((..500, false)) => say!("know.heard-now").to_owned(),
+            Some((us, true)) => tell!("know.led-ago", time = duration(us)),
+            Some((us, false)) => tell!("know.heard", time = duration(us)),
             None if node.is_none() => String::new(),
             None if mailbox.is_whole(now) => say!("know.not-heard").to_owned(),
             None => tell!("know.long-not-heard", time = duration(MEMORY_US)),

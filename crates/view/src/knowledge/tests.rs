@@ -136,7 +136,7 @@ fn the_others_stay_what_they_were_when_they_were_last_heard() {
     session.advance(20_000);
     let known = known(&session, me);
     let dead = known.ring.iter().find(|peer| peer.id == leader).unwrap();
-    assert!(dead.led && dead.stored.is_none());
+    assert!(dead.led && dead.stored.is_none() && dead.heard.starts_with("led "));
     let said = format!(
         "infra{leader}: I lead term {}. Up to entry 1, all is committed.",
         known.term

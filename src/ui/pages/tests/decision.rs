@@ -43,10 +43,10 @@ const DECISIONS: [(&str, &str, &[&str]); 8] = [
         &["client A put name joe OK", "✕ client A get name ann"]),
     ("infra1 append 4I lead term 3.Store entry 4: ∅My entry 3 is of term 2.", "All members carry out the same writes.",
         &["client A put name joe OK", "✕ client A get name there is no such key"]),
-    ("infra1 answerIt is term 2.", "", &["✕ client A put name joe no answer"]),
+    ("infra1 answerIt is term 2.", "", &["✕ client A put name joe no answer until it gives up"]),
     ("client B requestget name", "A normal read is never old.", &["client A put name ann OK", "✕ client B get name joe"]),
     ("client B request, 1 ms agoget name", "A normal read is never old.", &["client A put name ann OK", "✕ client B get name joe"]),
-    ("No message for 1.1 s.", "", &["✕ client A put name joe no answer"]),
+    ("No message for 1.1 s.", "", &["✕ client A put name joe no answer until it gives up"]),
     ("infra1 answerIt is term 3.I have stored up to entry 1.", "What is committed is never replaced.",
         &["client B get y --consistency=s 1", "✕ client C get y --consistency=s there is no such key"]),
 ];
@@ -94,7 +94,7 @@ fn each_wrong_answer_shows_who_suffers_and_then_the_right_one_leads_on() {
         assert!(
             drawn
                 .text("[data-testid=sentence]")
-                .starts_with("This run lacks one rule: ")
+                .starts_with("Played without this rule: ")
         );
         assert_eq!(drawn.text("#lesson-next"), "Back to your decision");
 
@@ -131,7 +131,7 @@ fn the_end_tells_only_of_the_rules_that_the_learner_has_broken() {
     let mut page = deciding(2);
     page.decide(false);
     page.send(Learner::Step(8));
-    let tried = page.drawn().texts(".morals tr:has(small) .number");
+    let tried = page.drawn().texts(".morals tr:has(small) .nth");
     assert_eq!(tried, ["2"]);
 }
 

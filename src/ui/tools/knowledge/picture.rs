@@ -115,11 +115,6 @@ fn own(known: &Knowledge, me: &Peer) -> Html {
 }
 
 fn other(peer: &Peer) -> Html {
-    let then = peer.term.map(|term| tell!("know.term", n = term));
-    let then: Vec<String> = then
-        .into_iter()
-        .chain(peer.led.then(|| say!("know.led").to_owned()))
-        .collect();
     html! {
         <>
             <svg viewBox="-50 -50 100 100" aria-hidden="true">
@@ -129,7 +124,7 @@ fn other(peer: &Peer) -> Html {
                 if let Some(term) = peer.term { <text class="term-number" y="17">{format!("T{term}")}</text> }
             </svg>
             <p><b>{peer.name.clone()}</b>{" "}<span>{peer.heard.clone()}</span></p>
-            if !then.is_empty() { <p class="visually-hidden">{then.join(", ")}</p> }
+            if let Some(term) = peer.term { <p class="visually-hidden">{" "}{tell!("know.term", n = term)}</p> }
         </>
     }
 }

@@ -123,7 +123,7 @@ pub fn morals(state: &State) -> Html {
     let rows = all_morals(&open.guide).map(|(step, moral)| {
         html! {
             <tr>
-                <td class="number"><span>{step + 1}</span></td>
+                <td class="nth"><span>{step + 1}</span></td>
                 <th scope="row">
                     {spans(&moral.rule)}
                     if open.tried.contains(&step) { <small>{say!("lesson.tried")}</small> }
