@@ -1,13 +1,17 @@
 //! Checks lessons: each can be played, its tasks can be done, and it is the same in every language.
 
-use super::decision::Without;
+mod decision;
+
+pub use decision::compare_decisions;
+
 use super::flaw::Flaw;
-use super::lesson::{Besides, Decision, Lesson, Question, Step};
+use super::lesson::{Besides, Lesson, Question, Step};
 use super::mark::Part;
 use super::play::{Halo, Played, PlayedStep, Read, play, run_of};
 use super::sight::unseen;
 use super::text::{Link, Span, Text};
 use super::watch::Watch;
+use decision::decided;
 use quorum_raft::NodeId;
 use quorum_script::{Maintenance, StatementKind};
 use quorum_timeline::Session;
@@ -57,63 +61,6 @@ fn flaws(lesson: &Lesson, besides: &[Besides]) -> Vec<Flaw> {
 /// Finds words that point at something which is not there.
 fn pointless(step: &Step, place: &PlayedStep, session: &mut Session) -> Vec<Flaw> {
     [strangers(step, place), unseen(step, place, session)].concat()
-}
-
-/// Plays each answer of a decision in its own run. The first difference has to be what the member does, after it is asked.
-fn decided(
-    step: &Step,
-    place: &PlayedStep,
-    decision: &Decision,
-    session: &mut Session,
-) -> Vec<Flaw> {
-    session.seek_position(place.from);
-    let asked = session.trace().len();
-    let Some(member) = decision.member.who(session.world(), &place.names) else {
-        return vec![Flaw::of(step, "there is nobody whom `as` could mean")];
-    };
-    let mut flaws = Vec::new();
-    for (choice, rule) in decision.without.iter().enumerate() {
-        // The reply is read in this run only.
-        let alone = |mut place: PlayedStep| {
-            let replies = place.replies.iter_mut().enumerate();
-            replies
-                .filter(|(other, _)| *other != choice)
-                .for_each(|(_, halos)| halos.clear());
-            place
-        };
-        let run = rule.and_then(|rule| Some((rule, Without::play(rule, place.stop, session)?)));
-        let Some((rule, mut run)) = run else {
-            flaws.extend(pointless(step, &alone(place.clone()), session));
-            continue;
-        };
-        let wrong = match &run.difference {
-            None => "makes no difference up to the end of the story".to_owned(),
-            Some(first) if first.facts >= asked && first.member == Some(member) => String::new(),
-            Some(first) => {
-                let who = first
-                    .member
-                    .map_or("something".to_owned(), |id| format!("infra{id}"));
-                let when = match first.facts < asked {
-                    true => format!("before the question at {}", place.from.time),
-                    false => format!("before infra{member} decides"),
-                };
-                format!("makes {who} act otherwise at {}, {when}", first.time)
-            }
-        };
-        if !wrong.is_empty() {
-            flaws.push(Flaw::of(
-                step,
-                format!("`without {}` {wrong}", rule.info().name),
-            ));
-        }
-        flaws.extend(pointless(
-            step,
-            &alone(run.place(step, place)),
-            &mut run.session,
-        ));
-    }
-    flaws.dedup();
-    flaws
 }
 
 /// Finds a task that needs a tool which is not open. The workbench has every tool, but a lesson that is embedded in
@@ -257,23 +204,6 @@ fn is_alike(one: &StatementKind, other: &StatementKind) -> bool {
         }
         _ => one == other,
     }
-}
-
-/// Finds decisions that are others than in another language. The line numbers are those of `lesson`.
-pub fn compare_decisions(lesson: &str, other: &str) -> Vec<Flaw> {
-    let (Ok((lesson, besides)), Ok((_, others))) = (Lesson::read(lesson), Lesson::read(other))
-    else {
-        return Vec::new();
-    };
-    let says = |besides: &Besides| {
-        let decision = besides.decision.clone()?;
-        Some((decision.member, decision.without, decision.moral.is_some()))
-    };
-    let pairs = lesson.steps.iter().zip(besides.iter().zip(&others));
-    let differ = pairs.filter(|(_, (one, other))| says(one) != says(other));
-    differ
-        .map(|(step, _)| Flaw::of(step, "the decision is not as in the other language"))
-        .collect()
 }
 
 fn differences(step: &Step, other: &Step) -> Vec<&'static str> {

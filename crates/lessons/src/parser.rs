@@ -21,6 +21,9 @@ pub const MAX_LESSON_BYTES: usize = 256 * 1024;
 /// The fenced blocks that have a meaning in lessons.
 const FENCES: [&str; 5] = ["quorum", "look", "ask", "do", "puzzle"];
 
+/// What separates an answer from its reply.
+const BAR: &str = " | ";
+
 /// The steps in the file of a lesson, whatever is wrong with it.
 pub(super) fn steps(lesson: &str) -> impl Iterator<Item = Section<'_>> {
     let (_, body) = Parser::new(lesson).front();
@@ -203,7 +206,7 @@ impl Parser<'_> {
             );
         }
         if !self.script.has_started() {
-            let message = "before the first step a lesson starts its cluster, in a `quorum` block";
+            let message = "a lesson starts its cluster in a `quorum` block, before any other block";
             self.wrong(at, message, "for example: start 5 members seed 7");
         }
         for picture in &section.pictures {

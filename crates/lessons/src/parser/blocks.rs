@@ -1,16 +1,13 @@
 //! The blocks `ask`, `do` and `puzzle`.
 
-use super::Parser;
 use super::decision::Answer;
 use super::marks::part;
+use super::{BAR, Parser};
 use crate::lesson::{Choice, Goal, NearMiss, Puzzle, Question, Task};
 use crate::markdown::{Fence, sections};
 use crate::text::{Block, Span, Text};
 use quorum_script::nearest;
 use std::ops::Range;
-
-/// What separates an answer from its reply.
-pub(super) const BAR: &str = " | ";
 
 /// What begins the lines of a task. Only a puzzle has the last two.
 const WORDS: [&str; 6] = ["show", "still", "goal", "hint", "unless", "almost"];

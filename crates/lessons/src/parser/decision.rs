@@ -1,7 +1,6 @@
 //! What makes a question a decision: `as infra3`, `without RULE`, and the moral at the end of the step.
 
-use super::Parser;
-use super::blocks::BAR;
+use super::{BAR, Parser};
 use crate::lesson::{Decision, Moral, Question};
 use crate::markdown::{Fence, Section};
 use crate::text::{Block, Text};

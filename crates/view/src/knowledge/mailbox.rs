@@ -8,6 +8,8 @@ use std::collections::BTreeMap;
 
 /// How far back messages count, in microseconds. So nobody has to read all of a long run.
 pub(super) const MEMORY_US: u64 = 10_000_000;
+/// How far somebody can step back before all of that is read again, in microseconds.
+const NEAR_US: u64 = 300_000;
 
 /// What a member remembers of its messages. It follows one branch of a run.
 #[derive(Clone, Debug)]
@@ -15,6 +17,8 @@ pub struct Mailbox {
     pub(super) member: NodeId,
     /// How many facts of the trace it has read.
     read: usize,
+    /// The same a little earlier, from which a step back goes on.
+    earlier: Option<Box<Mailbox>>,
     /// When the process began, if that was read.
     started: Option<SimTime>,
     pub(super) heard: BTreeMap<NodeId, Heard>,
@@ -35,10 +39,19 @@ pub(super) struct Heard {
 impl Mailbox {
     /// The mailbox of a member at the playhead.
     pub fn of(session: &Session, member: NodeId) -> Mailbox {
-        let mut mailbox = Mailbox::empty(member, session.trace().len());
-        let since = SimTime(session.now().0.saturating_sub(MEMORY_US));
-        let recent = session.trace().between(since, SimTime(u64::MAX));
-        recent.for_each(|event| mailbox.take(event));
+        let trace = session.trace();
+        let before = |us: u64| SimTime(session.now().0.saturating_sub(us));
+        let read = trace.len() - trace.between(before(NEAR_US), SimTime(u64::MAX)).count();
+        let mut earlier = Mailbox::empty(member, read);
+        let older = trace.between(before(NEAR_US + MEMORY_US), before(NEAR_US));
+        older.for_each(|event| earlier.take(event));
+        Mailbox::after(earlier, session)
+    }
+
+    fn after(earlier: Mailbox, session: &Session) -> Mailbox {
+        let mut mailbox = earlier.clone();
+        mailbox.read_on(session);
+        mailbox.earlier = Some(Box::new(earlier));
         mailbox
     }
 
@@ -46,6 +59,7 @@ impl Mailbox {
         Mailbox {
             member,
             read,
+            earlier: None,
             started: None,
             heard: BTreeMap::new(),
             last: None,
@@ -53,18 +67,25 @@ impl Mailbox {
         }
     }
 
-    /// Goes to the playhead, which is on the same branch as before. A short way forward, it reads only what is new.
+    /// Goes to the playhead, which is on the same branch as before. On a short way it reads only a few facts.
     pub fn follow(&mut self, session: &Session) {
-        let trace = session.trace();
-        let is_near = |last: &TraceEvent| session.now().since(last.time) <= MEMORY_US;
-        if !trace.get(self.read.saturating_sub(1)).is_some_and(is_near) {
-            *self = Mailbox::of(session, self.member);
-            return;
+        let is_shortly_before = |mailbox: &Mailbox| {
+            let last = session.trace().get(mailbox.read.saturating_sub(1));
+            last.is_some_and(|last| session.now().since(last.time) <= MEMORY_US)
+        };
+        if is_shortly_before(self) {
+            return self.read_on(session);
         }
-        trace
-            .from_position(self.read)
-            .for_each(|event| self.take(event));
-        self.read = trace.len();
+        *self = match self.earlier.take().filter(|it| is_shortly_before(it)) {
+            Some(earlier) => Mailbox::after(*earlier, session),
+            None => Mailbox::of(session, self.member),
+        };
+    }
+
+    fn read_on(&mut self, session: &Session) {
+        let new = session.trace().from_position(self.read);
+        new.for_each(|event| self.take(event));
+        self.read = session.trace().len();
     }
 
     /// Whether it has all messages since the process began.

@@ -87,7 +87,11 @@ fn a_mailbox_that_follows_the_run_has_what_a_new_one_has() {
         let me = NodeId(2);
         let mut mailbox = Mailbox::of(&session, me);
         let end = session.end().step;
-        for step in (0..end).step_by(13).chain([end / 2, 3, end]) {
+        for step in
+            (0..end)
+                .step_by(13)
+                .chain([end / 2, end / 2 - 1, end / 2 - 20, 3, end, end - 5])
+        {
             session.seek_step(step);
             mailbox.follow(&session);
             let new = knowledge(&session, &Mailbox::of(&session, me), None);

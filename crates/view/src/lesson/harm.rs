@@ -6,6 +6,8 @@ use crate::inspector::checks::{Broken, broken, write_before};
 use crate::inspector::operations::share_keys;
 use crate::wording::labels::client_name;
 use quorum_cluster::{Operation, Outcome};
+use quorum_lessons::Guide;
+use quorum_sim::SimTime;
 use quorum_timeline::Session;
 use quorum_words::say;
 
@@ -32,17 +34,17 @@ pub struct Exchange {
     pub is_bad: bool,
 }
 
-/// The harm at the end of the first branch, wherever the playhead is. `None` if nothing is violated, and no client waits
-/// in vain.
-pub fn harm(session: &Session) -> Option<Harm> {
-    let first = session.branches().next()?.id;
+/// The harm where a step stops, wherever the playhead is. `None` if nothing is violated, and no client waits in vain.
+pub fn harm(guide: &Guide, session: &Session) -> Option<Harm> {
     let session = &mut session.clone();
-    session.switch_branch(first).ok()?;
-    session.go_live();
+    session.switch_branch(guide.played().branch).ok()?;
+    session.seek_position(guide.place().stop);
+    // The player may have gone further, by as much as a frame takes.
+    session.fork();
     let broken = broken(session).first().copied();
     let mut clients = match broken {
         Some(_) => misled(session).unwrap_or_default(),
-        None => waiting(session),
+        None => waiting(session, guide.place().from.time),
     };
     clients.drain(..clients.len().saturating_sub(MOST));
     (broken.is_some() || !clients.is_empty()).then_some(Harm { broken, clients })
@@ -69,13 +71,15 @@ fn misled(session: &Session) -> Option<Vec<Exchange>> {
     Some(related.iter().map(told).collect())
 }
 
-/// The requests that wait, and will never be answered.
-fn waiting(session: &Session) -> Vec<Exchange> {
+/// The requests that have waited since the decision, and will never be answered.
+fn waiting(session: &Session, decided: SimTime) -> Vec<Exchange> {
     let mut later = session.clone();
     later.advance(PATIENCE_US);
-    let pairs = session.operations().iter().zip(later.operations().iter());
-    let vain = pairs.filter(|(now, later)| now.returned.is_none() && !is_answered(later));
-    vain.map(|(now, _)| exchange(now, true)).collect()
+    let is_vain = |it: &&Operation| {
+        !is_answered(it) && it.returned.as_ref().is_none_or(|(at, _)| *at > decided)
+    };
+    let sent = later.operations().iter().take(session.operations().len());
+    sent.filter(is_vain).map(|it| exchange(it, true)).collect()
 }
 
 fn is_answered(operation: &Operation) -> bool {
@@ -95,5 +99,51 @@ fn exchange(operation: &Operation, is_bad: bool) -> Exchange {
             _ => say!("lesson.no-answer").to_owned(),
         },
         is_bad,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use quorum_lessons::{Lesson, play};
+
+    /// The harm of the wrong answer with this story, when the player has gone on for so long.
+    fn harm_of(cluster: &str, rule: &str, story: &str, played_us: u64) -> Option<Harm> {
+        let text = format!(
+            "---\ntitle: T\nminutes: 1\nlearn: L.\n---\n## S\n```quorum\n{cluster}\n```\n\
+             ```ask\nas infra3\nDo I?\n- Yes. | without {rule} | So.\n+ No. | So.\n```\n```quorum\n{story}\n```\n"
+        );
+        let lesson = Lesson::parse(&text).unwrap();
+        let (mut session, played) = play(&lesson).unwrap();
+        let mut guide = Guide::new(lesson, played, &mut session);
+        guide.read_file(&text, &mut session);
+        guide.answer(0, &mut session);
+        session.advance(played_us);
+        harm(&guide, &session)
+    }
+
+    #[test]
+    fn what_goes_wrong_after_the_stop_does_not_count() {
+        let cluster = "start 5 members with election 20s..30s pre-vote off check-quorum off\n\
+                       cut infra1 infra2 <-> infra4 infra5\ntime-out infra1\nwait 3ms\ntime-out infra5";
+        let harm = |story: &str| harm_of(cluster, "one-vote-per-term", story, 1_000_000);
+        assert_eq!(harm("wait 15ms"), None, "the vote is not on the disk yet");
+        assert!(
+            harm("wait 30ms").is_some_and(|harm| harm.broken.is_some() && harm.clients.is_empty())
+        );
+    }
+
+    #[test]
+    fn a_client_waits_in_vain_whether_or_not_it_has_given_up_yet() {
+        let cluster = "start 5 members with heartbeat 100ms election 1s..2s\ntime-out infra3\nwait 1s\n\
+                       cut all except infra3 -> infra3";
+        for wait in ["100ms", "9s"] {
+            let story = format!("wait 4s\nput a 1 via infra2\nwait {wait}");
+            let harm = harm_of(cluster, "check-quorum", &story, 0).unwrap();
+            assert_eq!((harm.broken, harm.clients.len()), (None, 1), "{wait}");
+        }
+        // This one gets its answer, though only after the stop.
+        let story = "wait 4s\nput a 1 via infra2\nheal\nwait 1ms";
+        assert_eq!(harm_of(cluster, "check-quorum", story, 0), None);
     }
 }

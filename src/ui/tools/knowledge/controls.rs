@@ -3,12 +3,13 @@
 use super::{Message, State};
 use crate::raft::NodeId;
 use crate::sim::SimTime;
-use crate::timeline::Standing;
+use crate::timeline::{Standing, Stretch};
 use crate::ui::elements::{BACK, FORWARD, chosen, shape_button, term_style, typing};
 use crate::ui::pace::{Moving, mover};
 use crate::ui::run::{Navigation, Run, ask};
 use crate::view::commands::Target;
 use crate::words::{key, say, tell};
+use std::collections::BTreeMap;
 use yew::prelude::*;
 
 /// Says who somebody is, and lets them be another member that this one knows of.
@@ -51,16 +52,20 @@ pub fn transport(run: &Run, play: Html) -> Html {
     let stretches = lanes
         .find(|lane| lane.member == run.member)
         .map_or(&[][..], |lane| &lane.stretches);
-    // Each lies on the one before, and reaches to the end.
-    let bars = stretches.iter().map(|stretch| {
-        let left = 100.0 * stretch.from.time.0 as f64 / end as f64;
+    // Each lies on the one before, and reaches to the end. Of those that begin at the same place only the last is seen.
+    let places = stretches
+        .iter()
+        .map(|it| (1_000 * it.from.time.0 / end, it));
+    let places: BTreeMap<u64, &Stretch> = places.collect();
+    let bars = places.into_iter().map(|(thousandths, stretch)| {
+        let left = thousandths as f64 / 10.0;
         let standing = match stretch.standing {
             Standing::Leader => "leads",
             Standing::Candidate => "asks",
             Standing::Follower => "follows",
             Standing::Paused | Standing::Crashed => "away",
         };
-        html! { <i class={standing} style={format!("left:{left:.2}%;{}", term_style(stretch.term))} /> }
+        html! { <i class={standing} style={format!("left:{left:.1}%;{}", term_style(stretch.term))} /> }
     });
     let oninput = typing(|us| Message::Seek(SimTime(us.parse::<f64>().unwrap_or(0.0) as u64)));
     html! {
