@@ -86,6 +86,6 @@ pageTest('in the workbench one button shows what a member knew when it voted', {
   await page.keyboard.press('3');
   await page.locator('.me').getByRole('img', { name: /^infra3/ }).waitFor();
   assert.equal(await page.getByLabel('The member that you are').inputValue(), 'You are infra3');
-  await page.getByRole('button', { name: 'See everything' }).click();
+  await page.getByRole('button', { name: 'See all' }).click();
   await page.locator('.stage .member').first().waitFor();
 });

@@ -113,7 +113,7 @@ pub fn knowledge(
         (None, _) => say!("know.down").to_owned(),
         (_, Some(last)) => tell!("know.silence", time = duration(now.since(last.time))),
         _ if mailbox.is_whole(now) => say!("know.no-message").to_owned(),
-        _ => tell!("know.long-silence", time = duration(MEMORY_US)),
+        _ => tell!("know.long-silence", n = MEMORY_US / 1_000_000),
     };
     let end = last_index(member).0;
     let log = (end.saturating_sub(ENTRIES) + 1..=end).map(Index);
@@ -173,7 +173,7 @@ fn ring(session: &Session, member: &Member, mailbox: &Mailbox, names: &Names) ->
             Some((us, false)) => tell!("know.heard", time = duration(us)),
             None if node.is_none() => String::new(),
             None if mailbox.is_whole(now) => say!("know.not-heard").to_owned(),
-            None => tell!("know.long-not-heard", time = duration(MEMORY_US)),
+            None => tell!("know.long-not-heard", n = MEMORY_US / 1_000_000),
         },
         stored: { node.and_then(|node| node.progress(id)) }
             .map(|progress| progress.match_index)

@@ -126,10 +126,7 @@ fn a_leader_that_is_cut_off_knows_only_that_it_hears_nothing() {
     );
     assert_eq!(other.stored, Some(Index(1)));
     session.advance(MEMORY_US);
-    assert_eq!(
-        message(&known(&session, old)),
-        "No message for over 10.0 s."
-    );
+    assert_eq!(message(&known(&session, old)), "No message for over 10 s.");
 }
 
 #[test]

@@ -93,3 +93,14 @@ fn a_frame_in_another_page_has_no_such_button() {
     page.press(&["1", "b"]);
     assert!(page.drawn().has(".action-bar") && !page.drawn().has(".be, .knows"));
 }
+
+#[test]
+fn in_a_large_cluster_the_logs_that_it_cannot_see_take_no_room() {
+    let (mut page, leader) = written(9);
+    page.press(&[&(leader % 9 + 1).to_string(), "b"]);
+    let drawn = page.drawn();
+    assert_eq!(
+        (drawn.all(".knows li").len(), drawn.all(".has li").len()),
+        (9, 1)
+    );
+}

@@ -17,6 +17,9 @@ use crate::timeline::BranchId;
 use crate::ui::run::{Run, Tool};
 use crate::view::knowledge::{Knowledge, Mailbox, knowledge, next_moment, vote_moment};
 
+/// From so many members on there is no room for the names of all.
+const CROWD: usize = 8;
+
 /// What a person can ask who is a member.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Message {

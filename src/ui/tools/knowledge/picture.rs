@@ -1,6 +1,6 @@
 //! The ring as one member has heard of it, with the last message in its middle.
 
-use super::State;
+use super::{CROWD, State};
 use crate::cluster::Address;
 use crate::ui::elements::{crown, role_name, term_style, timer};
 use crate::view::knowledge::{Knowledge, Line, Peer, Received};
@@ -12,8 +12,6 @@ use yew::prelude::*;
 /// The radius of a member in its own small picture, and that of its timer.
 const RADIUS: f64 = 30.0;
 const TIMER: f64 = 38.0;
-/// From so many members on there is no room for their names.
-const CROWD: usize = 8;
 
 pub fn picture(state: &State) -> Html {
     let Some(known) = &state.known else {

@@ -1,7 +1,7 @@
 //! What one member has: its log between those that it cannot see, its role, its vote and its timer.
 
 use super::picture::line;
-use super::{Message, State};
+use super::{CROWD, Message, State};
 use crate::raft::Index;
 use crate::ui::elements::{button, cell_label, cell_state, cell_text, term_style};
 use crate::view::LogCell;
@@ -16,6 +16,7 @@ pub fn table(state: &State, travels: bool) -> Html {
     };
     let rows = known.ring.iter().map(|peer| match peer.id == known.member {
         true => own(known, peer),
+        false if known.ring.len() >= CROWD && peer.stored.is_none() => Html::default(),
         false => other(peer),
     });
     let facts = known.facts.iter().map(|fact| {
@@ -48,7 +49,7 @@ fn own(known: &Knowledge, me: &Peer) -> Html {
         }
     };
     html! {
-        <li class="own" key={me.id.0}>
+        <li class="own">
             <b>{me.name.clone()}</b>
             <span class="entries">
                 if known.log.is_empty() { <span class="dim">{say!("know.log.empty")}</span> }
@@ -63,5 +64,5 @@ fn other(peer: &Peer) -> Html {
         Some(index) => tell!("know.stored", index = index),
         None => say!("know.unseen").to_owned(),
     };
-    html! { <li key={peer.id.0}><span>{peer.name.clone()}</span>{" "}<span class="cloth">{said}</span></li> }
+    html! { <li><span>{peer.name.clone()}</span>{" "}<span class="cloth">{said}</span></li> }
 }
