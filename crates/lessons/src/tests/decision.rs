@@ -275,6 +275,22 @@ fn the_checker_plays_each_answer_with_its_rule() {
     }
 }
 
+/// Without jitter many things happen in the same microsecond, and the story acts between them.
+#[test]
+fn a_rule_that_does_not_matter_changes_nothing_wherever_the_story_acts() {
+    for steps in 1..12 {
+        let text = format!(
+            "---\ntitle: T\nminutes: 1\nlearn: L.\n---\n## S\n```quorum\nstart 5 members with latency 5ms\ntime-out infra1\nstep {steps}\n\
+             crash infra5\n```\n```ask\nas infra3\nDo I?\n- Yes. | without read-fresh-round | So.\n+ No. | So.\n```\n```quorum\nstep 1\n```\n"
+        );
+        let flaws = check_file(&read(&text), &text);
+        assert!(
+            flaws[0].message.contains("makes no difference"),
+            "{steps}: {flaws:?}"
+        );
+    }
+}
+
 #[test]
 fn a_mistake_in_a_decision_says_what_to_change() {
     for (from, to, said) in [

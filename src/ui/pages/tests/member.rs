@@ -104,3 +104,14 @@ fn in_a_large_cluster_the_logs_that_it_cannot_see_take_no_room() {
         (9, 1)
     );
 }
+
+#[test]
+fn what_it_had_heard_in_another_branch_is_forgotten() {
+    let (mut page, _, _) = follower();
+    page.press(&["c", "c"]);
+    assert!(!page.drawn().has(".peer .crown"), "it has just started");
+    page.press(&["b", "ctrl+z", "ctrl+z", "i"]);
+    page.advance(300_000);
+    page.press(&["b"]);
+    assert!(page.drawn().has(".peer .crown"));
+}
