@@ -44,6 +44,8 @@ pub struct Guide {
     without: Option<(Rule, PlayedStep)>,
     /// How often another run has taken the place of the session.
     runs: u64,
+    /// The last of the runs that were replaced, if the learner had acted in it.
+    left: Option<Box<Session>>,
     /// The hints that were given for the next goal, as places among those of the task.
     given: Vec<usize>,
     /// Whether the run was stopped once while the learner read this step: its text is true only for a while.
@@ -134,6 +136,7 @@ impl Guide {
             decision: None,
             without: None,
             runs: 0,
+            left: None,
             given: Vec::new(),
             has_rested: false,
             still: None,
@@ -206,11 +209,6 @@ impl Guide {
             Some((_, place)) => place,
             None => &self.played.steps[self.step],
         }
-    }
-
-    /// Changes whenever the guide puts another run in the place of the session.
-    pub fn runs(&self) -> u64 {
-        self.runs
     }
 
     pub fn phase(&self) -> Phase {

@@ -145,7 +145,10 @@ impl Page {
                     self.adopt(*session, plays);
                     self.layout.close_over();
                 }
-                Effect::Replaced => {
+                Effect::Replaced(left) => {
+                    if let Some(left) = left {
+                        self.tools.share.leave(&left, false);
+                    }
                     self.run.renew();
                     let lesson = std::mem::take(&mut self.tools.lesson);
                     self.tools.reset();
@@ -303,7 +306,7 @@ impl Page {
         self.layout.sidebar = ViewId::Lesson;
         self.layout.sidebar_open |= self.layout.sidebar_fits;
         self.layout.stage = ViewId::Stage;
-        // Whoever decides stays that member, until they ask to see everything.
+        // Whoever decides stays that member, until they ask to see all.
         if let Some(decision) = self.tools.lesson.decides(&self.run) {
             self.run.select(Target::Member(decision.member));
             self.be();

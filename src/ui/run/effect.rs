@@ -17,8 +17,9 @@ pub enum Effect {
     /// Replaces the run. The present one can be restored, and whatever covers the page is closed. `true`: the new run
     /// plays.
     Adopt(Box<Session>, bool),
-    /// Says that the lesson has put another run in the place of the session. The other tools forget the old one.
-    Replaced,
+    /// Says that the lesson has put another run in the place of the session. The other tools forget the old one. If somebody had
+    /// acted in that, here it is, and it can be restored.
+    Replaced(Option<Box<Session>>),
     /// Shows the lesson alone, if it is beside the workbench.
     ShowLesson,
     /// Shows an incident instead of the run, or the run again.

@@ -73,8 +73,25 @@ impl Guide {
 
     /// The new session has none of the branches of the old one.
     pub(super) fn replace(&mut self, run: Session, session: &mut Session) {
-        *session = run;
+        let left = std::mem::replace(session, run);
+        let is_untouched = self
+            .free
+            .take()
+            .is_some_and(|free| free.is_untouched(&left));
+        if left.branches().count() > 1 + usize::from(is_untouched) {
+            self.left = Some(Box::new(left));
+        }
         self.played.branch = session.current_branch();
-        (self.free, self.own, self.runs) = (None, None, self.runs + 1);
+        (self.own, self.runs) = (None, self.runs + 1);
+    }
+
+    /// Changes whenever the guide puts another run in the place of the session.
+    pub fn runs(&self) -> u64 {
+        self.runs
+    }
+
+    /// Takes the run that was replaced, if the learner had acted in it. A page keeps it, so that nothing is lost.
+    pub fn take_left(&mut self) -> Option<Box<Session>> {
+        self.left.take()
     }
 }

@@ -18,7 +18,7 @@ impl Parser<'_> {
     fn word_after(&self, first: &str, bytes: Range<usize>) -> Option<Range<usize>> {
         let text = self.source.text[bytes.clone()].trim_end();
         let word = text.trim_start().strip_prefix(first)?;
-        let word = word.strip_prefix(' ')?.trim_start();
+        let word = word.strip_prefix(char::is_whitespace)?.trim_start();
         let end = bytes.start + text.len();
         let is_one = !word.contains(char::is_whitespace) && !word.ends_with(['?', '.']);
         is_one.then_some(end - word.len()..end)

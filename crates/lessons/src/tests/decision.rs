@@ -348,6 +348,17 @@ fn a_sentence_may_begin_with_as_or_without() {
 }
 
 #[test]
+fn a_decision_may_come_from_a_word_processor() {
+    let text = LESSON.replace("as infra3", "as\u{a0}infra3 ");
+    let text = text
+        .replace("without one", "without\u{a0}one")
+        .replace('\n', "\r\n");
+    let (mut guide, mut session) = deciding(&text);
+    guide.answer(0, &mut session);
+    assert_eq!(guide.broken_rule(), Some(Rule::OneVotePerTerm));
+}
+
+#[test]
 fn a_translation_has_the_same_clusters_and_decisions() {
     let longer = LESSON.replace("The [leader]", "More\nwords. The [leader]");
     assert_eq!(compare(&read(&longer), &read(LESSON)), []);

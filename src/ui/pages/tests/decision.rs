@@ -257,6 +257,27 @@ fn the_tools_forget_the_run_of_the_step_before() {
 }
 
 #[test]
+fn a_run_in_which_the_learner_has_acted_can_be_restored() {
+    let mut page = deciding(4);
+    let before = page.tools.share.before().cloned();
+    page.decide(false);
+    page.send(Learner::Next);
+    assert_eq!(
+        page.tools.share.before(),
+        before.as_ref(),
+        "nobody has acted"
+    );
+    page.decide(false);
+    page.press(&["1", "c"]);
+    let explored = page.run.session.save().to_code();
+    page.send(Learner::Step(5));
+    assert_eq!(
+        page.tools.share.before().map(|code| &code[..]),
+        Some(&explored[..])
+    );
+}
+
+#[test]
 fn another_language_keeps_what_has_come_of_the_answer() {
     let mut page = deciding(3);
     page.decide(false);

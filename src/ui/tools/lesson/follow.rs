@@ -100,12 +100,12 @@ impl State {
         let Some(open) = &mut self.open else {
             return;
         };
+        if std::mem::replace(&mut open.runs, open.guide.runs()) != open.runs {
+            run.ask(Effect::Replaced(open.guide.take_left()));
+        }
         let guide = &open.guide;
         self.pace.progress();
         (self.proved.link, self.proved.copied) = (None, None);
-        if std::mem::replace(&mut open.runs, guide.runs()) != guide.runs() {
-            run.ask(Effect::Replaced);
-        }
         let decides = guide.phase() == Phase::Asking && guide.decision().is_some();
         if decides {
             // The workbench would show everything.
