@@ -37,12 +37,12 @@ for (const [name, size] of [['a phone', phone], ['a laptop', { width: 1280, heig
         assert.deepEqual(await page.evaluate(look, true), [], `decision ${step + 1}`);
         if (step === 0) await accessible(page);
         await decide(page, place);
-        await page.locator('.outcome[data-harm=true] [data-bad=true]').first().waitFor();
+        await page.locator('.consequence[data-harm=true] [data-bad=true]').first().waitFor();
         if (step === 0) await accessible(page);
         await page.keyboard.press('Enter');
         await page.locator('#lesson-question:focus').waitFor();
         await decide(page, 1 - place);
-        await page.locator('.outcome[data-harm=false]').waitFor();
+        await page.locator('.consequence[data-harm=false]').waitFor();
         await page.keyboard.press('Enter');
         if (step === 1) await page.evaluate(() => document.querySelector('.goes-on') && document.querySelector('#lesson-next').click());
       }
@@ -58,7 +58,7 @@ pageTest('a reload after a wrong answer asks the same decision again', { soak: t
   await page.reload();
   await page.getByTestId('mail').getByText('get name').waitFor();
   await decide(page, 0);
-  await page.locator('.outcome[data-harm=false]').waitFor();
+  await page.locator('.consequence[data-harm=false]').waitFor();
 });
 
 pageTest('the pages that need no program have the words of a decision, and not its marks', { address: 'lessons/you-are-infra3/' }, async (page) => {

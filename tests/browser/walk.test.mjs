@@ -79,7 +79,7 @@ class Walk {
     await this.press('button.choice', choice);
     await this.press('#lesson-next');
     await this.page.getByTestId('reply').waitFor();
-    const marks = await this.page.locator('.choice[data-right=true], .outcome[data-harm=true]').count();
+    const marks = await this.page.locator('.choice[data-right=true], .consequence[data-harm=true]').count();
     assert.equal(marks, 1, 'the right answer is marked, or the wrong one has done harm');
   }
 

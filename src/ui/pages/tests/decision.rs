@@ -66,15 +66,15 @@ fn each_wrong_answer_shows_who_suffers_and_then_the_right_one_leads_on() {
         };
         assert_eq!(
             (
-                &drawn.text(".outcome h2")[..],
-                &drawn.texts(".outcome p").concat()[..]
+                &drawn.text(".consequence h2")[..],
+                &drawn.texts(".consequence p").concat()[..]
             ),
             (heading, promise)
         );
-        let marks = drawn.attributes(".outcome li", "data-bad").into_iter();
+        let marks = drawn.attributes(".consequence li", "data-bad").into_iter();
         let marks = marks.map(|is_bad| if is_bad == "true" { "✕ " } else { "" });
         let told: Vec<String> = marks
-            .zip(drawn.texts(".outcome li"))
+            .zip(drawn.texts(".consequence li"))
             .map(|(mark, text)| format!("{mark}{text}"))
             .collect();
         assert_eq!(told, clients);
@@ -101,7 +101,7 @@ fn each_wrong_answer_shows_who_suffers_and_then_the_right_one_leads_on() {
         page.send(Learner::Next);
         assert_eq!(page.source(), asked, "time has gone back");
         page.decide(true);
-        assert_eq!(page.text(".outcome h2"), "Your rule");
+        assert_eq!(page.text(".consequence h2"), "Your rule");
         assert!(page.run.session.whole_violations().is_empty());
         page.send(Learner::Next);
     }
@@ -120,7 +120,7 @@ fn what_comes_of_a_decision_plays_at_one_speed_and_unmarked_to_its_end() {
     page.send(Learner::Answer(0));
     while page.tools.lesson.phase() == Some(Phase::Playing) {
         assert_eq!(page.run.playback.speed, usual);
-        assert!(!page.drawn().has(".dead-end, .outcome"));
+        assert!(!page.drawn().has(".dead-end, .consequence"));
         page.frame_after(300_000);
     }
     assert!(page.drawn().has(".dead-end"));
@@ -283,7 +283,7 @@ fn another_language_keeps_what_has_come_of_the_answer() {
     page.decide(false);
     page.send(layout::Message::Speak(Language::Portuguese));
     page.load();
-    let outcome = page.text(".outcome");
+    let outcome = page.text(".consequence");
     speak(Language::English);
     assert!(
         outcome.contains("Todos os membros") && outcome.contains("cliente A"),

@@ -49,7 +49,7 @@ fn own(known: &Knowledge, me: &Peer) -> Html {
         }
     };
     html! {
-        <li class="own">
+        <li class="mine">
             <b>{me.name.clone()}</b>
             <span class="entries">
                 if known.log.is_empty() { <span class="dim">{say!("know.log.empty")}</span> }

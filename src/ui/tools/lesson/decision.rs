@@ -88,7 +88,7 @@ pub(super) fn outcome(open: &Open) -> Html {
     let clients = open.harm.iter().flat_map(|harm| &harm.clients);
     let clients: Vec<Html> = clients.map(exchange).collect();
     html! {
-        <section class="outcome" data-harm={open.harm.is_some().to_string()} data-testid="outcome">
+        <section class="consequence" data-harm={open.harm.is_some().to_string()} data-testid="outcome">
             <h2>{heading}</h2>
             if !sentence.is_empty() { <p>{spans(&sentence)}</p> }
             if !clients.is_empty() { <ul>{clients}</ul> }

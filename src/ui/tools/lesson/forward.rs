@@ -151,7 +151,8 @@ pub fn settle(focused: &str) {
         let from = f64::from(text.scroll_top()) - top;
         let shows = |edge: f64| edge + from - f64::from(bottom);
         // What has come of a decision stands below the reply, and must not push that out.
-        let outcome = edges(".outcome").map(|it| shows(it.bottom() + ROOM).min(reply.top() + from));
+        let outcome =
+            edges(".consequence").map(|it| shows(it.bottom() + ROOM).min(reply.top() + from));
         let least = shows(reply.bottom()).max(outcome.unwrap_or(0.0));
         least.max(question.top() + from - ROOM)
     });
