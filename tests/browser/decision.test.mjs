@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 
 import { look } from './look.mjs';
-import { pause, stepUntil } from './quorum.mjs';
+import { stepUntil } from './quorum.mjs';
 import { accessible, pageTest } from './support.mjs';
 
 const address = '?lesson=you-are-infra3';
@@ -71,8 +71,7 @@ pageTest('the pages that need no program have the words of a decision, and not i
   await page.getByTestId('mail').waitFor();
 });
 
-pageTest('in the workbench one button shows what a member knew when it voted', { width: 1280, height: 720, parts: false }, async (page) => {
-  await pause(page);
+pageTest('in the workbench one button shows what a member knew when it voted', { paused: true, width: 1280, height: 720, parts: false }, async (page) => {
   await stepUntil(page, async () => await page.locator('.member[data-role=leader]').count() === 1);
   await page.locator('.member[data-role=follower]').first().click();
   await page.getByRole('button', { name: 'Be this member' }).click();

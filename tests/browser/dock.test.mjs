@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 
-import { leftOpen, pause, until } from './quorum.mjs';
+import { leftOpen, until } from './quorum.mjs';
 import { pageTest } from './support.mjs';
 
 leftOpen('inspector');
@@ -22,8 +22,7 @@ async function drag(page, handle, dx, dy) {
   await page.mouse.up();
 }
 
-pageTest('the dock is made higher by dragging its edge, and stays so after a reload', {}, async (page) => {
-  await pause(page);
+pageTest('the dock is made higher by dragging its edge, and stays so after a reload', { paused: true }, async (page) => {
   await page.keyboard.press('/');
   await page.locator('.screen').waitFor();
   const before = await height(page);
@@ -39,8 +38,7 @@ pageTest('the dock is made higher by dragging its edge, and stays so after a rel
   assert.ok(await height(page) < after - 60, 'a double click brings the usual height back');
 });
 
-pageTest('the edges move with the keyboard and say where they are', {}, async (page) => {
-  await pause(page);
+pageTest('the edges move with the keyboard and say where they are', { paused: true }, async (page) => {
   const before = await height(page);
   await dock(page).focus();
   await page.keyboard.press('ArrowUp');
@@ -55,8 +53,7 @@ pageTest('the edges move with the keyboard and say where they are', {}, async (p
   await until(page, (usual) => Math.abs(document.querySelector('.inspector').getBoundingClientRect().width - usual) < 2, wide);
 });
 
-pageTest('however high the dock, the stage and the transport stay in sight', {}, async (page) => {
-  await pause(page);
+pageTest('however high the dock, the stage and the transport stay in sight', { paused: true }, async (page) => {
   await dock(page).focus();
   await page.keyboard.press('End');
   const stage = await page.locator('.stage').boundingBox();
@@ -66,8 +63,7 @@ pageTest('however high the dock, the stage and the transport stay in sight', {},
   assert.ok(edges <= footer + 1);
 });
 
-pageTest('the inspector is made wider, as a drawer too', { width: 1024, height: 768 }, async (page) => {
-  await pause(page);
+pageTest('the inspector is made wider, as a drawer too', { paused: true, width: 1024, height: 768 }, async (page) => {
   await page.locator('.drawer-button').click();
   const before = await width(page);
   await drag(page, side(page), -100, 0);

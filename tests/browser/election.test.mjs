@@ -26,8 +26,7 @@ pageTest('a cluster of any size elects a leader, and its members are legible', {
   }
 });
 
-pageTest('time passes while playing only, at the chosen speed', {}, async (page) => {
-  await pause(page);
+pageTest('time passes while playing only, at the chosen speed', { paused: true }, async (page) => {
   const paused = await clock(page);
   await frames(page, 12);
   assert.equal(await clock(page), paused);
@@ -38,8 +37,7 @@ pageTest('time passes while playing only, at the chosen speed', {}, async (page)
   await pause(page);
 });
 
-pageTest('a step is one event', {}, async (page) => {
-  await pause(page);
+pageTest('a step is one event', { paused: true }, async (page) => {
   const before = await steps(page);
   await page.getByRole('button', { name: 'Step', exact: true }).click();
   await page.keyboard.press('ArrowRight');

@@ -24,8 +24,7 @@ pageTest('the leader crashes, another takes over, and it returns as a follower',
   await until(page, (id) => document.querySelector(`.member[data-member="${id}"]`).dataset.role === 'follower', leader);
 });
 
-pageTest('the button that was pressed becomes its opposite, and keeps the focus', {}, async (page) => {
-  await pause(page);
+pageTest('the button that was pressed becomes its opposite, and keeps the focus', { paused: true }, async (page) => {
   await member(page, 2).click();
   const focused = () => page.evaluate(() => document.activeElement.textContent);
   await page.locator('.inspector').getByRole('button', { name: 'Crash', exact: true }).focus();
@@ -74,8 +73,7 @@ pageTest('5 = 3|2: the minority cannot commit, the majority can, and healing mak
   assert.equal((await answers(page))[0].outcome, 'unknown', 'what the first client was told stays');
 });
 
-pageTest('a stroke across the ring cuts, a click on the wall heals', {}, async (page) => {
-  await page.keyboard.press(' ');
+pageTest('a stroke across the ring cuts, a click on the wall heals', { paused: true }, async (page) => {
   const [one, two, four, five] = [await middle(page, 1), await middle(page, 2), await middle(page, 4), await middle(page, 5)];
   const between = (a, b) => ({ x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 });
   const from = between(one, five);
@@ -91,8 +89,7 @@ pageTest('a stroke across the ring cuts, a click on the wall heals', {}, async (
   assert.equal(await page.getByTestId('wall').count(), 0);
 });
 
-pageTest('a stroke may begin at a member or its name, and a click there selects it', {}, async (page) => {
-  await page.keyboard.press(' ');
+pageTest('a stroke may begin at a member or its name, and a click there selects it', { paused: true }, async (page) => {
   const name = await page.locator('.member-text[data-of="2"] .name').boundingBox();
   const [two, five] = [await middle(page, 2), await middle(page, 5)];
   const left = { x: five.x - 60, y: five.y + 70 };
@@ -108,8 +105,7 @@ pageTest('a stroke may begin at a member or its name, and a click there selects 
   }
 });
 
-pageTest('any two groups can be cut with the panel', {}, async (page) => {
-  await page.keyboard.press(' ');
+pageTest('any two groups can be cut with the panel', { paused: true }, async (page) => {
   await cut(page, [1, 3]);
   assert.equal(await page.getByTestId('wall').count(), 2, 'members that are not neighbours get a wall each');
   assert.match(await member(page, 3).getAttribute('aria-label'), /side B of the cut/);
@@ -191,8 +187,7 @@ pageTest('a member refuses to start with a damaged disk, and with an empty one, 
 });
 
 for (const [how, options] of [['a click', {}], ['a tap', { width: 390, height: 844, hasTouch: true, isMobile: true }]]) {
-  pageTest(`${how} on a link cuts it one way, slows it and makes it lossy`, options, async (page) => {
-    await page.keyboard.press(' ');
+  pageTest(`${how} on a link cuts it one way, slows it and makes it lossy`, { paused: true, ...options }, async (page) => {
     const at = part(await middle(page, 2), await middle(page, 3), 0.65); // clear of the names
     if (options.hasTouch) await page.touchscreen.tap(at.x, at.y);
     else await page.mouse.click(at.x, at.y);
@@ -213,8 +208,7 @@ for (const [how, options] of [['a click', {}], ['a tap', { width: 390, height: 8
   });
 }
 
-pageTest('the link of a client is a link too', {}, async (page) => {
-  await page.keyboard.press(' ');
+pageTest('the link of a client is a link too', { paused: true }, async (page) => {
   await send(page, 'put', 'name', 'joe', 2);
   await page.locator('[data-client="client A"] [role=button]').press('Enter');
   assert.match(await page.getByTestId('client').textContent(), /talks to.*infra2/);
@@ -230,8 +224,7 @@ pageTest('the link of a client is a link too', {}, async (page) => {
   assert.match(await page.locator('[data-client="client A"]').textContent(), /put \? unknown/);
 });
 
-pageTest('a message is followed, held, released, doubled, dropped, delivered', {}, async (page) => {
-  await page.keyboard.press(' ');
+pageTest('a message is followed, held, released, doubled, dropped, delivered', { paused: true }, async (page) => {
   await stepUntil(page, async () => await page.locator('[data-flight]').count() > 0);
   await page.keyboard.press('n');
   const shown = page.getByTestId('message');
@@ -260,8 +253,7 @@ pageTest('a message is followed, held, released, doubled, dropped, delivered', {
   assert.match(await page.getByTestId('message-state').textContent(), /lost at .*dropped by hand/);
 });
 
-pageTest('a wall is dragged elsewhere; further strokes make further groups; each wall heals alone', {}, async (page) => {
-  await page.keyboard.press(' ');
+pageTest('a wall is dragged elsewhere; further strokes make further groups; each wall heals alone', { paused: true }, async (page) => {
   await cut(page, [4, 5]);
   const [one, two, three, four] = [await middle(page, 1), await middle(page, 2), await middle(page, 3), await middle(page, 4)];
   // From between 3 and 4 to between 2 and 3.
@@ -290,8 +282,7 @@ pageTest('a wall is dragged elsewhere; further strokes make further groups; each
   assert.equal(await page.getByTestId('wall').count(), 0);
 });
 
-pageTest('a stroke of a finger cuts', { width: 390, height: 844, hasTouch: true, isMobile: true }, async (page) => {
-  await page.keyboard.press(' ');
+pageTest('a stroke of a finger cuts', { paused: true, width: 390, height: 844, hasTouch: true, isMobile: true }, async (page) => {
   const [one, two, five] = [await middle(page, 1), await middle(page, 2), await middle(page, 5)];
   const [from, to] = [part(one, two, 0.5), part(one, five, 0.5)];
   const touch = await page.context().newCDPSession(page);

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 
-import { answers, clock, leftOpen, member, pause, until, untilAnswered, untilLeader } from './quorum.mjs';
+import { answers, clock, leftOpen, member, until, untilAnswered, untilLeader } from './quorum.mjs';
 import { pageTest } from './support.mjs';
 
 leftOpen('log', 'inspector');
@@ -39,8 +39,7 @@ pageTest('everything can be done with the keyboard alone', {}, async (page) => {
   await until(page, () => document.activeElement.id === 'help'); // The focus goes back.
 });
 
-pageTest('every control is reachable with Tab, in reading order', {}, async (page) => {
-  await page.keyboard.press(' ');
+pageTest('every control is reachable with Tab, in reading order', { paused: true }, async (page) => {
   const order = [];
   for (let i = 0; i < 120; i++) {
     await page.keyboard.press('Tab');
@@ -76,8 +75,7 @@ pageTest('the theme follows the system until somebody chooses, and is remembered
   assert.equal(await ground(), 'rgb(244, 243, 239)');
 });
 
-pageTest('on a phone the rest of the page is in sheets', { width: 390, height: 844, hasTouch: true, isMobile: true }, async (page) => {
-  await pause(page);
+pageTest('on a phone the rest of the page is in sheets', { paused: true, width: 390, height: 844, hasTouch: true, isMobile: true }, async (page) => {
   assert.equal(await page.locator('#sheet-log').isVisible(), false);
   await page.getByRole('button', { name: 'Log', exact: true }).tap();
   assert.equal(await page.locator('#sheet-log').isVisible(), true);
@@ -93,8 +91,7 @@ pageTest('on a phone the rest of the page is in sheets', { width: 390, height: 8
   assert.deepEqual(small, [], 'touch targets are at least 40 px high');
 });
 
-pageTest('at 1024 pixels the inspector is a drawer', { width: 1024, height: 768 }, async (page) => {
-  await pause(page);
+pageTest('at 1024 pixels the inspector is a drawer', { paused: true, width: 1024, height: 768 }, async (page) => {
   assert.equal(await page.locator('#sheet-member').isVisible(), false);
   await member(page, 2).click();
   await page.locator('.action-bar').getByRole('button', { name: 'More…' }).click();

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 
 import { embed } from '../../scripts/browser.mjs';
-import { leftOpen, member, pause, until } from './quorum.mjs';
+import { leftOpen, member, until } from './quorum.mjs';
 import { pageTest } from './support.mjs';
 
 leftOpen('left');
@@ -16,8 +16,7 @@ const reload = async (page) => {
 
 for (const [width, height, isOpen] of [[1440, 900, true], [1366, 641, true], [1200, 720, true], [1199, 720, false], [1024, 768, false], [390, 844, false],
   [800, 500, false], [1440, 600, false]]) {
-  pageTest(`left open before, it is ${isOpen ? 'open' : 'closed'} at ${width}x${height}`, { soak: ![1199, 1200].includes(width), width, height }, async (page) => {
-    await pause(page);
+  pageTest(`left open before, it is ${isOpen ? 'open' : 'closed'} at ${width}x${height}`, { paused: true, soak: ![1199, 1200].includes(width), width, height }, async (page) => {
     assert.equal(await panel(page).count(), Number(isOpen));
     const stage = await page.locator('.stage').boundingBox();
     assert.ok(stage.width >= Math.min(width, 600), `the stage is ${stage.width} px wide`);
@@ -30,8 +29,7 @@ for (const [width, height, isOpen] of [[1440, 900, true], [1366, 641, true], [12
   });
 }
 
-pageTest('whoever closes it finds it closed the next time, and open after having opened it', {}, async (page) => {
-  await pause(page);
+pageTest('whoever closes it finds it closed the next time, and open after having opened it', { paused: true }, async (page) => {
   await panel(page).getByRole('button', { name: 'Close' }).click();
   assert.equal(await panel(page).count(), 0);
   await reload(page);
@@ -41,8 +39,7 @@ pageTest('whoever closes it finds it closed the next time, and open after having
   assert.equal(await panel(page).count(), 1);
 });
 
-pageTest('closing the drawer of a narrow window says nothing about wide ones', { width: 1024, height: 768 }, async (page) => {
-  await pause(page);
+pageTest('closing the drawer of a narrow window says nothing about wide ones', { paused: true, width: 1024, height: 768 }, async (page) => {
   await page.locator('#open-left').click();
   await page.locator('#open-left').click();
   assert.equal(await panel(page).count(), 0);
@@ -51,8 +48,7 @@ pageTest('closing the drawer of a narrow window says nothing about wide ones', {
   assert.equal(await panel(page).count(), 1);
 });
 
-pageTest('Escape closes it from within; elsewhere something else is meant', {}, async (page) => {
-  await pause(page);
+pageTest('Escape closes it from within; elsewhere something else is meant', { paused: true }, async (page) => {
   await member(page, 2).click();
   for (let i = 0; i < 4; i++) await page.keyboard.press('Escape');
   assert.equal(await panel(page).count(), 1);

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 
-import { leftOpen, pause, play, setSpeed, speeds, steps, until } from './quorum.mjs';
+import { leftOpen, play, setSpeed, speeds, steps, until } from './quorum.mjs';
 import { pageTest } from './support.mjs';
 import { openTool } from './tabs.mjs';
 
@@ -11,8 +11,7 @@ leftOpen('left', 'inspector');
 
 const text = (page) => page.locator('#real-text').inputValue();
 
-pageTest('a file is copied and saved', { permissions: ['clipboard-read', 'clipboard-write'] }, async (page) => {
-  await pause(page);
+pageTest('a file is copied and saved', { paused: true, permissions: ['clipboard-read', 'clipboard-write'] }, async (page) => {
   await openTool(page, 'For real');
   const shown = await text(page);
   await page.getByRole('button', { name: 'Copy', exact: true }).click();

@@ -197,8 +197,7 @@ pageTest('what was done a moment ago survives a tab that crashes', {}, async (pa
   await next.close();
 });
 
-pageTest('a kept run that cannot be opened says so and can be saved', {}, async (page) => {
-  await pause(page);
+pageTest('a kept run that cannot be opened says so and can be saved', { paused: true }, async (page) => {
   await page.evaluate(() => {
     addEventListener('pagehide', () => {
       for (const store of [sessionStorage, localStorage]) store.setItem('quorum.run', 'damaged-by-somebody');

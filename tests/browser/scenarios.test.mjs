@@ -149,8 +149,7 @@ pageTest('a scenario can be shared as a link', {}, async (page) => {
   assert.equal(await steps(page), end);
 });
 
-pageTest('the panel is used with the keyboard alone', {}, async (page) => {
-  await pause(page);
+pageTest('the panel is used with the keyboard alone', { paused: true }, async (page) => {
   // It is open at first: the key closes it, and brings it back with the focus in it.
   await page.locator('body').press('l');
   assert.equal(await page.locator('#left').count(), 0);

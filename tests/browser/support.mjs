@@ -165,16 +165,17 @@ function actsUntilDrawn(page) {
  * A test of the built page: `body` receives the opened page.
  *
  * `options` are those of `show` in scripts/browser.mjs, and Playwright's context options; and `address`, what follows the page's address
- * (the workbench); `look`, how the page is looked at in the end (`accessible`); `alone`, whether the test wants a profile that no
- * other test has; `soak`, whether it takes long or repeats another one, so that only `make soak` runs it.
+ * (the workbench); `paused`, whether the run waits at its first moment, since a test that pauses it stops wherever the machine has got to;
+ * `look`, how the page is looked at in the end (`accessible`); `alone`, whether the test wants a profile that no other test has;
+ * `soak`, whether it takes long or repeats another one, so that only `make soak` runs it.
  * The test fails when `body` throws, when the page wrote a warning or an error to the console, and when axe finds
  * something wrong with the page as `body` leaves it, as far as that shows anything new (`accessible(page)` looks in between).
  */
-export function pageTest(name, { address = '?workbench', look = accessible, alone = false, soak = false, ...options }, body) {
+export function pageTest(name, { paused = false, address = '?workbench', look = accessible, alone = false, soak = false, ...options }, body) {
   test(name, { tag: soak ? '@soak' : [] }, async ({ profiles, parts: left }, info) => {
     const { width, height, theme, firstVisit, parts = left, ...context } = options;
     const shown = { width, height, theme, firstVisit, parts };
-    const url = profiles.site.url + address;
+    const url = profiles.site.url + address + (paused ? '&play=no' : '');
     const page = alone
       ? await open(profiles.browser, url, { first: drawsAtOnce, ...shown, ...context })
       : await show(await profiles.fresh(context), url, shown);

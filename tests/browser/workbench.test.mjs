@@ -86,8 +86,7 @@ pageTest('while time stands still the console says so, and offers to play', {}, 
   assert.equal(await page.getByTestId('stands').count(), 0);
 });
 
-pageTest('a selected member has its buttons beside it, or in the inspector, not twice', {}, async (page) => {
-  await pause(page);
+pageTest('a selected member has its buttons beside it, or in the inspector, not twice', { paused: true }, async (page) => {
   await member(page, 2).click();
   assert.ok(await page.locator('.action-bar').isVisible());
   await page.locator('.action-bar').getByRole('button', { name: 'More…' }).click();
@@ -95,8 +94,7 @@ pageTest('a selected member has its buttons beside it, or in the inspector, not 
   assert.equal(await page.locator('.action-bar').isVisible(), false);
 });
 
-pageTest('signs explain themselves when they are pointed at, and when they have the focus', {}, async (page) => {
-  await pause(page);
+pageTest('signs explain themselves when they are pointed at, and when they have the focus', { paused: true }, async (page) => {
   for (const place of ['#branches', '[data-testid=steps] button', '[data-testid=seed] button', '.controls select']) {
     await page.locator(place).hover();
     const said = await explanation(page).textContent();
@@ -109,8 +107,7 @@ pageTest('signs explain themselves when they are pointed at, and when they have 
   }
 });
 
-pageTest('a campaign brings one question about a missing vote, and questions stay in their panel', { parts: ['inspector'] }, async (page) => {
-  await pause(page);
+pageTest('a campaign brings one question about a missing vote, and questions stay in their panel', { paused: true, parts: ['inspector'] }, async (page) => {
   await page.locator('#tab-why').click();
   for (let i = 0; i < 3; i++) await page.keyboard.press('e');
   await until(page, () => document.querySelectorAll('.question').length > 1);
