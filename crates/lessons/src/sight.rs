@@ -37,17 +37,25 @@ pub(super) fn unseen(step: &Step, place: &PlayedStep, session: &mut Session) -> 
 fn hides(halo: &Halo, world: &World) -> Option<String> {
     match halo {
         Halo::Messages => messages(world),
-        Halo::Entry(index) => {
-            let is_there = world.members().any(|member| has_entry(member, *index));
-            (!is_there).then(|| format!("no member has entry {index} at that moment"))
-        }
+        Halo::Entry(index) => entry(*index, world),
         Halo::Members(_) | Halo::Link(..) | Halo::Part(_) => None,
     }
 }
 
-fn has_entry(member: &Member, index: Index) -> bool {
-    let node = member.server().map(Server::node);
-    node.is_some_and(|node| node.entry(index).is_some()) || member.stored().entry(index).is_some()
+/// The page marks an entry where it is on the disk.
+fn entry(index: Index, world: &World) -> Option<String> {
+    let is_saved = |member: &Member| match member.server().map(Server::node) {
+        Some(node) => node.entry(index).map(|_| index <= node.stored_index()),
+        None => member.stored().entry(index).map(|_| true),
+    };
+    match world.members().filter_map(is_saved).max() {
+        None => Some(format!("no member has entry {index} at that moment")),
+        Some(false) => Some(format!(
+            "entry {index} is on no disk yet at that moment, so it gets no ring: end the story \
+             before it with a `wait until entry {index} is synced at any`"
+        )),
+        Some(true) => None,
+    }
 }
 
 fn messages(world: &World) -> Option<String> {
@@ -90,7 +98,9 @@ mod tests {
     fn what_cannot_be_seen_is_a_flaw() {
         // Only the first entry is on its way then.
         let elected = "wait until any leads";
-        assert_eq!(flaws("entry-1", elected), [""; 0]);
+        assert!(flaws("entry-1", elected)[0].contains("is synced at any"));
+        let saved = format!("{elected}\nwait until entry 1 is synced at any");
+        assert_eq!(flaws("entry-1", &saved), [""; 0]);
         assert!(flaws("entry-9", elected)[0].contains("no member has entry 9"));
         assert!(flaws("messages", elected)[0].contains("wait 8ms"));
         let later = format!("{elected}\nwait 5ms");
