@@ -61,5 +61,6 @@ pageTest('whoever presses a picture after an update is told to reload', {}, asyn
   isReplaced = true;
   await page.locator('#poster').click();
   await page.getByRole('alert').getByText('reload this page').waitFor();
+  assert.equal(await page.getByRole('main').count(), 1);
   page.problems = page.problems.filter((problem) => !/404|request failed/.test(problem));
 });

@@ -309,5 +309,6 @@ pageTest('while the program is loaded, its progress is shown; and that it could 
   await page.route('**/*.wasm', (route) => route.abort());
   await page.reload();
   await page.getByRole('alert').filter({ hasText: 'could not be loaded' }).waitFor();
+  assert.equal(await page.getByRole('main').count(), 1);
   page.problems.length = 0; // The request that failed is what is tested.
 });
