@@ -313,6 +313,31 @@ fn a_link_that_is_cut_one_way_is_drawn_one_way() {
     assert_eq!(drawn.all("[data-link=infra2-infra3] .cross").len(), 1);
     assert!(!drawn.has("[data-link=infra3-infra2]"));
     assert!(!drawn.has("[data-testid=wall]"), "one way is no wall");
+    // The arrow points at the cross.
+    let numbers = |text: &str| -> Vec<f64> {
+        let parts = text.split(|letter: char| !letter.is_ascii_digit() && letter != '.');
+        parts.filter_map(|part| part.parse().ok()).collect()
+    };
+    let cross = numbers(drawn.attribute(".trouble .cross", "transform"));
+    let tip = &numbers(drawn.attribute(".trouble .arrowhead", "d"))[2..4];
+    assert!((cross[0] - tip[0]).hypot(cross[1] - tip[1]) < 10.0);
+}
+
+#[test]
+fn a_link_that_is_cut_both_ways_is_one_line_unless_more_is_wrong_with_it() {
+    let mut page = page(3);
+    let ends = [2, 3].map(|id| crate::cluster::Address::Member(NodeId(id)));
+    page.send(Navigation::Select(Target::Link(ends[0], ends[1]), false));
+    page.send(Control::Do(Command::Cut, ViewId::Selected));
+    let drawn = page.drawn();
+    assert_eq!(
+        drawn.attributes(".trouble", "aria-label"),
+        ["infra2 ↔ infra3: cut"]
+    );
+    assert!(drawn.has(".trouble .cross") && !drawn.has(".arrowhead"));
+    page.send(Control::Direction(Way::Back));
+    page.send(Control::Do(Command::Hold, ViewId::Selected));
+    assert_eq!(page.drawn().all(".trouble .arrowhead").len(), 2);
 }
 
 #[test]

@@ -65,7 +65,10 @@ impl Memo for Links {
                 })}
                 {self.mark("link hover", self.hover)}
                 {self.mark("link selected", self.selected)}
-                {for wrong.iter().filter_map(|link| trouble(places, link, written, &self.names))}
+                {for wrong.iter().filter_map(|link| match is_severed(link, &wrong) {
+                    true => severed(places, link, &self.names),
+                    false => trouble(places, link, written, &self.names),
+                })}
             </g>
         }
     }
@@ -88,6 +91,37 @@ impl Links {
     }
 }
 
+/// Whether a link is cut both ways, and nothing else is wrong with it.
+fn is_severed(link: &LinkView, wrong: &[&LinkView]) -> bool {
+    let is_only_cut = |link: &LinkView| link.label == say!("state.cut");
+    let is_back = |other: &&LinkView| (other.from, other.to) == (link.to, link.from);
+    is_only_cut(link) && wrong.iter().copied().find(is_back).is_some_and(is_only_cut)
+}
+
+/// Such a link is one line with one cross. The first of its two directions draws it.
+fn severed(places: &Places, link: &LinkView, names: &Names) -> Option<Html> {
+    if link.to < link.from {
+        return None;
+    }
+    let ((start, from_rim), (end, to_rim)) = (places.actor(link.from)?, places.actor(link.to)?);
+    let length = start.distance(end).max(1.0);
+    let (start, end) = (
+        start.towards(end, from_rim / length),
+        end.towards(start, to_rim / length),
+    );
+    let (from, to) = (names.address_name(link.from), names.address_name(link.to));
+    Some(html! {
+        <g class="trouble cut" role="img" aria-label={format!("{from} ↔ {to}: {}", link.label)} data-link={format!("{from}-{to}")}>
+            <path class="lane" d={polyline(&[start, end])} />
+            {cross(start.towards(end, CUT_AT))}
+        </g>
+    })
+}
+
+fn cross(at: Point) -> Html {
+    html! { <path class="cross" d="M-5 -5L5 5M5 -5L-5 5" transform={translate(at)} /> }
+}
+
 /// The faults of a link, drawn along the path of its messages: dashes and a cross if nothing passes, a wave for a delay,
 /// dots for losses, two lines for duplicates, bars at the end if messages are held.
 fn trouble(places: &Places, link: &LinkView, written: bool, names: &Names) -> Option<Html> {
@@ -105,13 +139,19 @@ fn trouble(places: &Places, link: &LinkView, written: bool, names: &Names) -> Op
         ])
     };
     let held = |back: f64| across(end.moved(-x * back, -y * back), 7.0);
-    let head = polyline(&[
-        end.moved(-x * 8.0 - y * 4.0, -y * 8.0 + x * 4.0),
-        end,
-        end.moved(-x * 8.0 + y * 4.0, -y * 8.0 - x * 4.0),
-    ]);
     let middle = start.towards(end, CUT_AT);
     let is_cut = link.cut || link.refused;
+    // An arrow ends where its messages do. At the end of a cut link, a ring around the member would hide it.
+    let tip = if is_cut {
+        middle.moved(-x * 8.0, -y * 8.0)
+    } else {
+        end
+    };
+    let head = polyline(&[
+        tip.moved(-x * 8.0 - y * 4.0, -y * 8.0 + x * 4.0),
+        tip,
+        tip.moved(-x * 8.0 + y * 4.0, -y * 8.0 - x * 4.0),
+    ]);
     let class = classes!(
         "trouble",
         is_cut.then_some("cut"),
@@ -124,14 +164,12 @@ fn trouble(places: &Places, link: &LinkView, written: bool, names: &Names) -> Op
     Some(html! {
         <g {class} role="img" aria-label={label} data-link={format!("{from}-{to}")}>
             <path class="lane" d={path.clone()} />
-            <path d={head} />
+            <path class="arrowhead" d={head} />
             if link.duplicate_ppm > 0 {
                 <path class="lane" d={path} transform={translate(Point::new(-y * 4.0, x * 4.0))} />
             }
             if link.held { <path d={held(3.0)} /><path d={held(8.0)} /> }
-            if is_cut {
-                <path class="cross" d="M-5 -5L5 5M5 -5L-5 5" transform={translate(middle)} />
-            }
+            if is_cut { {cross(middle)} }
             if written && says_more {
                 <text x={tenths(middle.x - y * 12.0)} y={tenths(middle.y + x * 12.0 + 3.0)}>{link.label.clone()}</text>
             }
