@@ -11,10 +11,10 @@ const phone = { width: 390, height: 664, hasTouch: true, isMobile: true };
 /** For each decision, the place of its wrong answer. */
 const wrong = [0, 0, 1, 0, 1, 0, 0, 1];
 
-/** Whether all of an element is in the part of the text that is in sight. */
-const isInSight = (one) => {
-  const [inner, outer] = [one, one.closest('.lesson-text')].map((it) => it.getBoundingClientRect());
-  return inner.top >= outer.top - 1 && inner.bottom <= outer.bottom + 1;
+/** Whether all of an element is in that part of the one around it which is in sight. */
+const isInSight = (one, around) => {
+  const [inner, outer] = [one, one.closest(around)].map((it) => it.getBoundingClientRect());
+  return inner.height > 0 && inner.top >= outer.top - 1 && inner.bottom <= outer.bottom + 1 && inner.left >= outer.left && inner.right <= outer.right;
 };
 
 /** Decides, and skips what plays. */
@@ -24,7 +24,7 @@ async function decide(page, place) {
   await page.evaluate(() => document.querySelector('.choice-reply') ?? document.querySelector('#lesson-next').click());
   await page.getByTestId('outcome').waitFor();
   await page.locator('#lesson-next:focus').waitFor();
-  assert.ok(await page.getByTestId('outcome').evaluate(isInSight), 'what has come of it is in sight');
+  assert.ok(await page.getByTestId('outcome').evaluate(isInSight, '.lesson-text'), 'what has come of it is in sight');
 }
 
 for (const [name, size] of [['a phone', phone], ['a laptop', { width: 1280, height: 720 }]]) {
@@ -35,8 +35,10 @@ for (const [name, size] of [['a phone', phone], ['a laptop', { width: 1280, heig
         await page.getByTestId('lesson-step').getByText(new RegExp(`^\\D*${step + 1}\\b`)).waitFor();
         await page.getByTestId('mail').waitFor();
         assert.deepEqual(await page.evaluate(look, true), [], `decision ${step + 1}`);
+        assert.ok(await page.locator('.has [data-vote] dd').evaluate(isInSight, '.lesson-table'), 'its vote is in sight');
         if (step === 0) await accessible(page);
         await decide(page, place);
+        assert.ok(await page.locator('.member-text[data-of="3"] .tag').evaluate(isInSight, '.stage'), 'the ring says who you are');
         await page.locator('.consequence[data-harm=true] [data-bad=true]').first().waitFor();
         if (step === 0) await accessible(page);
         await page.keyboard.press('Enter');
@@ -87,4 +89,12 @@ pageTest('in the workbench one button shows what a member knew when it voted', {
   assert.equal(await page.getByLabel('The member that you are').inputValue(), 'You are infra3');
   await page.getByRole('button', { name: 'See all' }).click();
   await page.locator('.stage .member').first().waitFor();
+});
+
+pageTest('on a phone the button is in sight as soon as the sheet of a member opens', { paused: true, ...phone }, async (page) => {
+  await page.locator('.sheets').getByRole('button', { name: 'Member' }).tap();
+  const button = page.locator('#sheet-member .be');
+  assert.ok(await button.evaluate(isInSight, '#sheet-member'));
+  await button.tap();
+  await page.getByTestId('mail').waitFor();
 });

@@ -39,14 +39,14 @@ pub(super) fn facts(member: &Member, timer_us: Option<u64>, names: &Names) -> Ve
     let fact = |name: &'static str, line: Line| Fact {
         name,
         line,
-        is_vote: false,
+        has_voted: None,
     };
     let timer = timer_us.map(|us| Line::plain(tell!("know.timer.left", time = duration(us))));
     let facts = [
         fact(say!("know.role"), role),
         fact(say!("know.log"), log(member)),
         Fact {
-            is_vote: vote.is_some(),
+            has_voted: Some(vote.is_some()),
             ..fact(say!("know.vote"), voted)
         },
     ];

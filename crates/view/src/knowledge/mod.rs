@@ -73,8 +73,8 @@ pub struct Peer {
 pub struct Fact {
     pub name: &'static str,
     pub line: Line,
-    /// Whether it tells of a vote that the member has given.
-    pub is_vote: bool,
+    /// If this is about its vote: whether it has given one.
+    pub has_voted: Option<bool>,
 }
 
 /// What the owner of a mailbox knows at the playhead. `arrival`: a message that is at its door, and that it has not acted on.

@@ -55,8 +55,8 @@ impl State {
                     </div>
                     {command_bar(&run.selection, &run.side_frame.names, ViewId::Selected)}
                     {error("member-error", run.notice_at(ViewId::Selected))}
-                    {facts(member, disk, &run.side_frame.names)}
                     {be_button()}
+                    {facts(member, disk, &run.side_frame.names)}
                     {form(run)}
                 </div>
                 {faults(&run.side_frame)}

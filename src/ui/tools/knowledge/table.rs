@@ -21,11 +21,11 @@ pub fn table(state: &State, travels: bool) -> Html {
     });
     let facts = known.facts.iter().map(|fact| {
         html! {
-            <div>
+            <div data-vote={fact.has_voted.map(|_| "true")}>
                 <dt>{fact.name}</dt>
                 <dd>
                     {line(&fact.line)}
-                    if fact.is_vote && travels { {" "}{button("quiet", say!("know.vote.go"), Message::Vote)} }
+                    if fact.has_voted == Some(true) && travels { {" "}{button("quiet", say!("know.vote.go"), Message::Vote)} }
                 </dd>
             </div>
         }

@@ -6,11 +6,16 @@ use crate::ui::elements::{click, crown, role_name, term_style, timer};
 use crate::ui::pace::{Memo, Shared};
 use crate::ui::run::{Navigation, ask};
 use crate::view::commands::Target;
-use crate::view::stage::geometry::{LabelPlace, Point, ring_angle, tenths, translate};
+use crate::view::stage::geometry::{
+    LabelPlace, MemberPlace, Point, StageLayout, ring_angle, tenths, translate,
+};
 use crate::view::stage::wording::member_label;
 use crate::view::{BallotView, MemberView, RoleView};
 use crate::words::say;
 use yew::prelude::*;
+
+/// The width of the frame around a short name, in pixels.
+const SHORTEST_TAG: f64 = 56.0;
 
 #[derive(PartialEq)]
 pub struct MemberMark {
@@ -76,7 +81,7 @@ impl Memo for MemberMark {
                         <text class="term-number" y={tenths(radius * 0.45)}>{format!("T{}", member.term)}</text>
                     }
                     {machine::badges(&member.machine, radius, scale)}
-                    {self.label(place.label)}
+                    {self.label(place)}
                 </g>
             </>
         }
@@ -119,7 +124,7 @@ fn cross(reach: f64) -> String {
 
 impl MemberMark {
     /// The name, and a note below it.
-    fn label(&self, place: LabelPlace) -> Html {
+    fn label(&self, place: &MemberPlace) -> Html {
         let (member, layout) = (&self.member, &self.places.layout);
         // The label stays outside the ring around a member that a lesson highlights.
         let ring = if self.highlighted {
@@ -129,10 +134,12 @@ impl MemberMark {
         };
         let beside = layout.timer_radius() + 8.0 + ring;
         let below = layout.radius + 12.0 + 13.0 * layout.scale();
-        let (x, y, anchor) = match place {
+        let (x, y, anchor) = match place.label {
             LabelPlace::Below | LabelPlace::Name => (0.0, below, "middle"),
             LabelPlace::Left => (-beside, -2.0, "end"),
             LabelPlace::Right => (beside, -2.0, "start"),
+            // Learners have to find themselves, however small the ring is.
+            LabelPlace::Hidden if self.is_you => (aside(layout, place.at, beside), 5.0, "middle"),
             LabelPlace::Hidden => return Html::default(),
         };
         let name = match self.is_you {
@@ -145,7 +152,7 @@ impl MemberMark {
             <>
                 if self.highlighted { {tag(&name, Point::new(x, y), anchor)} }
                 <text class="name" x={tenths(x)} y={tenths(y)} text-anchor={anchor}>{name}</text>
-                if place != LabelPlace::Name {
+                if !matches!(place.label, LabelPlace::Name | LabelPlace::Hidden) {
                     <text class="note" x={tenths(x)} y={tenths(y + 14.0)} text-anchor={anchor}>{note}</text>
                 }
             </>
@@ -153,9 +160,19 @@ impl MemberMark {
     }
 }
 
+/// How far to the right of a member the middle of a short name is: outside the ring, unless the stage ends there.
+fn aside(layout: &StageLayout, at: Point, beside: f64) -> f64 {
+    let half = SHORTEST_TAG / 2.0;
+    let outside = (beside + half - 12.0).copysign(at.x - layout.centre.x);
+    match (half..=layout.width - half).contains(&(at.x + outside)) {
+        true => outside,
+        false => -outside,
+    }
+}
+
 /// The frame around the name of a member that a lesson highlights.
 fn tag(name: &str, at: Point, anchor: &str) -> Html {
-    let width = name.chars().count() as f64 * 8.0 + 18.0;
+    let width = (name.chars().count() as f64 * 8.0 + 18.0).max(SHORTEST_TAG);
     let left = match anchor {
         "start" => at.x - 9.0,
         "end" => at.x - width + 9.0,
