@@ -103,6 +103,16 @@ fn in_a_large_cluster_the_logs_that_it_cannot_see_take_no_room() {
         (drawn.all(".knows li").len(), drawn.all(".has li").len()),
         (9, 1)
     );
+    // What the others have told a leader stands behind its own facts.
+    page.press(&[&leader.to_string()]);
+    let drawn = page.drawn();
+    assert_eq!(
+        (
+            drawn.all(".has h2 + ul li").len(),
+            drawn.all(".has dl + ul li").len()
+        ),
+        (1, 8)
+    );
 }
 
 #[test]

@@ -14,9 +14,12 @@ pub fn table(state: &State, travels: bool) -> Html {
     let Some(known) = &state.known else {
         return html! { <section class="has" /> };
     };
-    let rows = known.ring.iter().map(|peer| match peer.id == known.member {
+    // In a crowd, the rows of the others would push the facts out of sight. Those that say something come behind them.
+    let stands_first = |peer: &&Peer| peer.id == known.member || known.ring.len() < CROWD;
+    let (first, mut behind): (Vec<&Peer>, Vec<&Peer>) = known.ring.iter().partition(stands_first);
+    behind.retain(|peer| peer.stored.is_some());
+    let rows = first.into_iter().map(|peer| match peer.id == known.member {
         true => own(known, peer),
-        false if known.ring.len() >= CROWD && peer.stored.is_none() => Html::default(),
         false => other(peer),
     });
     let facts = known.facts.iter().map(|fact| {
@@ -35,6 +38,7 @@ pub fn table(state: &State, travels: bool) -> Html {
             <h2>{say!("know.has")}</h2>
             <ul>{for rows}</ul>
             <dl>{for facts}</dl>
+            if !behind.is_empty() { <ul>{for behind.into_iter().map(other)}</ul> }
         </section>
     }
 }
