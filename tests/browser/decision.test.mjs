@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 
 import { look } from './look.mjs';
-import { stepUntil } from './quorum.mjs';
+import { frames, stepUntil } from './quorum.mjs';
 import { accessible, pageTest } from './support.mjs';
 
 const address = '?lesson=you-are-infra3';
@@ -52,6 +52,21 @@ for (const [name, size] of [['a phone', phone], ['a laptop', { width: 1280, heig
     });
   }
 }
+
+pageTest('in a frame on a phone the picture keeps the room that its words need', { address, locale: 'pt-BR', ...phone }, async (page) => {
+  for (const [lesson, step, height] of [['majority-commit', 2, 520], ['you-are-infra3', 3, 430], ['two-writers', 2, 500]]) {
+    const host = new URL(`${lesson}.html`, page.url()).href;
+    const body = `<!doctype html><html lang="en"><meta name="viewport" content="width=device-width"><title>Host</title><main><h1>A course</h1>
+      <iframe title="Quorum" style="width:100%" height="${height}" src="./?lesson=${lesson}&step=${step}"></iframe></main>`;
+    await page.route(host, (route) => route.fulfill({ contentType: 'text/html', body }));
+    await page.goto(host);
+    const frame = page.frames()[1];
+    await frame.locator('#app button.choice').first().waitFor();
+    await frame.locator('#loading').waitFor({ state: 'detached' });
+    await frames(frame, 3);
+    assert.deepEqual(await frame.evaluate(look, false), [], lesson);
+  }
+});
 
 pageTest('a reload after a wrong answer asks the same decision again', { soak: true, address }, async (page) => {
   await page.getByRole('button', { name: /^Step 5:/ }).click();
