@@ -4,7 +4,7 @@ import { say } from './words.js';
 export function failed(error) {
   const line = document.querySelector('.loading');
   line.classList.add('error');
-  if (!line.querySelector('main')?.checkVisibility?.()) line.setAttribute('role', 'main');
+  if (!line.querySelector('main')) line.setAttribute('role', 'main');
   line.querySelector('[role=status] h1').textContent = 'Quorum';
   line.querySelector('[role=alert]').textContent = say('failed').replace('{why}', () => error?.message ?? error);
 }
