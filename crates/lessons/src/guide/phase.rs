@@ -39,7 +39,7 @@ pub enum Forward {
     NextLesson,
 }
 
-/// Something that [`Guide::watch`] has noticed. The page announces it, and can stop time.
+/// Something that [`Guide::watch`](super::Guide::watch) has noticed. The page announces it, and can stop time.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum GuideEvent {
     /// The run has stopped at the moment that answers the question.
