@@ -65,18 +65,16 @@ pub fn line(
 ) -> LessonLine {
     let count = played.steps.len() as u64;
     let begin = |step: usize| step as u64 * LENGTH / count;
+    let place_in = |number: usize, position: Position| {
+        let place = &played.steps[number];
+        let all = place.end.time.since(place.from.time);
+        let passed = position.time.min(place.end.time).since(place.from.time);
+        let length = begin(number + 1) - begin(number);
+        begin(number) + (passed * length).checked_div(all).unwrap_or(0)
+    };
     let mut bars: Vec<Bar> = Vec::new();
-    let mut at = 0;
     for (number, place) in played.steps.iter().enumerate() {
-        let place_of = |position: Position| {
-            let all = place.end.time.since(place.from.time);
-            let passed = position.time.min(place.end.time).since(place.from.time);
-            let length = begin(number + 1) - begin(number);
-            begin(number) + (passed * length).checked_div(all).unwrap_or(0)
-        };
-        if number == step {
-            at = place_of(here);
-        }
+        let place_of = |position: Position| place_in(number, position);
         // A step in which no time passes counts as seen when the next one has begun.
         let is_seen = seen > place.end
             || played
@@ -113,7 +111,7 @@ pub fn line(
     LessonLine {
         steps: (0..played.steps.len()).map(begin).collect(),
         reigns: bars,
-        here: at,
+        here: played.steps.get(step).map_or(0, |_| place_in(step, here)),
     }
 }
 

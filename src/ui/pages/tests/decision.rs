@@ -45,7 +45,7 @@ const DECISIONS: [(&str, &str, &[&str]); 8] = [
         &["client A put name joe OK", "✕ client A get name there is no such key"]),
     ("infra1 answerIt is term 2.", "", &["✕ client A put name joe no answer until it gives up"]),
     ("client B requestget name", "A normal read is never old.", &["client A put name ann OK", "✕ client B get name joe"]),
-    ("client B request, 1 ms agoget name", "A normal read is never old.", &["client A put name ann OK", "✕ client B get name joe"]),
+    ("client B request · 1 ms agoget name", "A normal read is never old.", &["client A put name ann OK", "✕ client B get name joe"]),
     ("No message for 1.1 s.", "", &["✕ client A put name joe no answer until it gives up"]),
     ("infra1 answerIt is term 3.I have stored up to entry 1.", "What is committed is never replaced.",
         &["client B get y --consistency=s 1", "✕ client C get y --consistency=s there is no such key"]),
@@ -124,6 +124,18 @@ fn what_comes_of_a_decision_plays_at_one_speed_and_unmarked_to_its_end() {
         page.frame_after(300_000);
     }
     assert!(page.drawn().has(".dead-end"));
+}
+
+#[test]
+fn the_playhead_is_at_the_decision_that_somebody_jumps_to() {
+    for number in 1..=DECISIONS.len() {
+        let drawn = deciding(number).drawn();
+        assert_eq!(
+            drawn.attribute(".lesson-line .head", "style"),
+            drawn.attribute(".lesson-line [aria-current]", "style"),
+            "decision {number}"
+        );
+    }
 }
 
 #[test]
