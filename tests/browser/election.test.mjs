@@ -26,7 +26,8 @@ pageTest('a cluster of any size elects a leader, and its members are legible', {
   }
 });
 
-pageTest('time passes while playing only, at the chosen speed', { paused: true }, async (page) => {
+pageTest('time passes while playing only, at the chosen speed', {}, async (page) => {
+  await pause(page);
   const paused = await clock(page);
   await frames(page, 12);
   assert.equal(await clock(page), paused);
