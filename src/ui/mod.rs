@@ -44,6 +44,7 @@
 //! | `[data-testid=what-if]`, `what-if-sentence`, `[data-figure=Leaderless]` with `data-differs`, `.promises` for those that are broken; `[data-testid=both]` | the comparison with other settings: its page, and both runs side by side |
 //! | `[data-testid=search]`, `search-sum`, `search-failure`, `search-size` with `data-shortest` | the search for a run that goes wrong |
 //! | `[data-testid=incident]`, `incident-progress`, `incident-log`, `incident-clock`; `[data-finding=0]` with the class `logged` or `concluded` | the logs of a real cluster: what happened, a log |
+//! | `#lesson-next` with `data-plays` | the button that leads on in a lesson, and whether it skips a story that plays |
 //! | `#sheet-log`, `#sheet-write`, `#sheet-member` with `data-open` | parts that are sheets where there is little room |
 
 pub mod app;

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 
 import { look } from './look.mjs';
-import { frames, stepUntil } from './quorum.mjs';
+import { frames, skip, stepUntil } from './quorum.mjs';
 import { accessible, pageTest } from './support.mjs';
 
 const address = '?lesson=you-are-infra3';
@@ -21,7 +21,7 @@ const isInSight = (one, around) => {
 async function decide(page, place) {
   await page.locator('button.choice').nth(place).click();
   await page.locator('.stage .member').first().waitFor();
-  await page.evaluate(() => document.querySelector('.choice-reply') ?? document.querySelector('#lesson-next').click());
+  await skip(page);
   await page.getByTestId('outcome').waitFor();
   await page.locator('#lesson-next:focus').waitFor();
   assert.ok(await page.getByTestId('outcome').evaluate(isInSight, '.lesson-text'), 'what has come of it is in sight');
@@ -46,12 +46,25 @@ for (const [name, size] of [['a phone', phone], ['a laptop', { width: 1280, heig
         await decide(page, 1 - place);
         await page.locator('.consequence[data-harm=false]').waitFor();
         await page.keyboard.press('Enter');
-        if (step === 1) await page.evaluate(() => document.querySelector('.goes-on') && document.querySelector('#lesson-next').click());
+        await skip(page);
       }
       await page.locator('.morals tbody tr').nth(7).waitFor();
     });
   }
 }
+
+pageTest('a press on Skip when the story has just ended does not skip what came of the answer', { address }, async (page) => {
+  await page.getByTestId('mail').waitFor();
+  await page.evaluate(async () => {
+    document.querySelector('button.choice').click();
+    const button = () => document.querySelector('#lesson-next[data-plays=true]');
+    while (!button()) await new Promise((done) => { setTimeout(done); });
+    // The first press ends the story, and the second comes before the page is drawn again.
+    for (const one of [button(), button()]) one.click();
+  });
+  await page.locator('#lesson-next[data-plays=false]').waitFor();
+  assert.equal(await page.locator('.consequence[data-harm=true]').count(), 1);
+});
 
 pageTest('in a frame on a phone the picture keeps the room that its words need', { address, locale: 'pt-BR', ...phone }, async (page) => {
   for (const [lesson, step, height] of [['majority-commit', 2, 520], ['you-are-infra3', 3, 430], ['two-writers', 2, 500]]) {

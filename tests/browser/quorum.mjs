@@ -74,6 +74,9 @@ async function turn(page, name, other) {
   await button(other).waitFor();
 }
 
+/** Skips the story of a lesson, unless it has ended by itself. */
+export const skip = (page) => page.evaluate(() => document.querySelector('#lesson-next[data-plays=true]')?.click());
+
 /** The number of events so far. */
 export async function steps(page) {
   return Number((await page.getByTestId('steps').textContent()).replace(/\D/g, ''));

@@ -8,7 +8,7 @@ import { readFileSync } from 'node:fs';
 
 import { languages } from '../../scripts/languages.mjs';
 import { look } from './look.mjs';
-import { frames } from './quorum.mjs';
+import { frames, skip } from './quorum.mjs';
 import { accessible, pageTest } from './support.mjs';
 
 const [seed, most = 2] = (process.env.QUORUM_WALK ?? '1').split(' ').map(Number);
@@ -77,7 +77,7 @@ class Walk {
   /** Answers, and goes on to where the run stops. */
   async answer(choice) {
     await this.press('button.choice', choice);
-    await this.press('#lesson-next');
+    await skip(this.page);
     await this.page.getByTestId('reply').waitFor();
     const marks = await this.page.locator('.choice[data-right=true], .consequence[data-harm=true]').count();
     assert.equal(marks, 1, 'the right answer is marked, or the wrong one has done harm');

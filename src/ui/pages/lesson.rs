@@ -144,10 +144,7 @@ impl Page {
     /// The picture, the sentence and the controls of the run.
     fn lesson_run(&self) -> Html {
         let (run, state) = (&self.run, &self.tools.lesson);
-        let plays = matches!(
-            state.phase(),
-            Some(Phase::Playing | Phase::GoingOn | Phase::Showing)
-        );
+        let plays = state.phase().is_some_and(Phase::plays);
         let tools = stage::tools(&self.tools.stage, run, state.cuts());
         html! {
             <>

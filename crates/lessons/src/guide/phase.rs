@@ -26,6 +26,13 @@ pub enum Phase {
     Finished,
 }
 
+impl Phase {
+    /// Whether the story plays, so that another phase will follow by itself.
+    pub fn plays(self) -> bool {
+        matches!(self, Phase::Playing | Phase::GoingOn | Phase::Showing)
+    }
+}
+
 /// The label of the button that goes forward.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Forward {

@@ -335,3 +335,21 @@ fn two_leaders_of_one_term_are_both_called_so_and_their_logs_do_not_agree() {
         "{sentence}"
     );
 }
+
+#[test]
+fn a_skip_that_comes_too_late_skips_neither_what_came_of_an_answer_nor_a_decision() {
+    let mut page = deciding(2);
+    let place = |page: &Page| {
+        let guide = page.tools.lesson.guide().unwrap();
+        (guide.number() + 1, guide.phase())
+    };
+    page.send(Learner::Answer(1));
+    for _ in 0..2 {
+        page.send(Learner::Skip);
+        assert_eq!(place(&page), (2, Phase::Stopped));
+    }
+    page.send(Learner::Next);
+    page.watch(Phase::Asking);
+    page.send(Learner::Skip);
+    assert_eq!(place(&page), (3, Phase::Asking));
+}

@@ -582,7 +582,7 @@ proptest! {
                 0 | 1 => page.frame_after(dice.below(6_000_000)),
                 2 => page.send(layout::Message::ShowLesson(dice.coin())),
                 3 => page.send(Learner::Step(dice.size(9))),
-                4 => page.send(dice.pick(&[Learner::Next, Learner::Back, Learner::Return])),
+                4 => page.send(dice.pick(&[Learner::Next, Learner::Skip, Learner::Back, Learner::Return])),
                 5 | 6 => page.send(Learner::Answer(dice.size(2))),
                 _ => page.update(dice.message(&page)),
             }

@@ -72,5 +72,5 @@ fn forward(page: &LessonPage, state: &State, returns: bool) -> Html {
     };
     let leads = page.forward != Leads::Skip && !page.is_exploring;
     let place = format!("{} {}", state.name().unwrap_or_default(), page.step.0);
-    html! { <Forward {name} {leads} {returns} {place} asks={page.phase == Phase::Asking} /> }
+    html! { <Forward {name} {leads} {returns} {place} phase={page.phase} /> }
 }

@@ -2,6 +2,7 @@
 //! the picture is above the text, they get the room that it can spare.
 
 use super::Message;
+use crate::lessons::Phase;
 use crate::ui::browser::{ScrollWatch, SizeWatch, find, reveal, scroll_to, window_size};
 use crate::ui::run::ask;
 use crate::words::say;
@@ -24,8 +25,14 @@ pub struct ForwardProps {
     pub returns: bool,
     /// The lesson and its step.
     pub place: String,
+    pub phase: Phase,
+}
+
+impl ForwardProps {
     /// Whether a question is open.
-    pub asks: bool,
+    fn asks(&self) -> bool {
+        self.phase == Phase::Asking
+    }
 }
 
 pub enum ForwardMessage {
@@ -61,13 +68,14 @@ impl Component for Forward {
         match event {
             ForwardMessage::Seen(is_seen) => self.is_below = !is_seen,
             ForwardMessage::Resized => {
-                if ctx.props().asks {
+                if ctx.props().asks() {
                     share_room(true);
                 }
                 settle("#lesson-next");
                 return false;
             }
-            ForwardMessage::Pressed if ctx.props().asks && self.is_below => scroll_to(LAST, TEXT),
+            ForwardMessage::Pressed if ctx.props().asks() && self.is_below => scroll_to(LAST, TEXT),
+            ForwardMessage::Pressed if ctx.props().phase.plays() => ask().emit(Message::Skip),
             ForwardMessage::Pressed => ask().emit(Message::Next),
         }
         true
@@ -87,20 +95,20 @@ impl Component for Forward {
         }
         if self.place != props.place {
             self.place.clone_from(&props.place);
-            share_room(props.asks);
+            share_room(props.asks());
             self.answers = None;
         }
-        if props.asks != self.answers.is_some() {
+        if props.asks() != self.answers.is_some() {
             let link = link.clone();
             let tell = move |is_seen| link.send_message(ForwardMessage::Seen(is_seen));
-            let answers = find(LAST).zip(find(TEXT)).filter(|_| props.asks);
+            let answers = find(LAST).zip(find(TEXT)).filter(|_| props.asks());
             self.answers = answers.map(|(last, text)| ScrollWatch::new(&last, &text, tell));
         }
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let props = ctx.props();
-        let (name, way) = match props.asks && self.is_below {
+        let (name, way) = match props.asks() && self.is_below {
             true => (say!("lesson.answers"), "M8 3v10M4 9l4 4 4-4"),
             false if props.returns => (&props.name[..], "M3 6h6.5a3.5 3.5 0 0 1 0 7H6M6 3L3 6l3 3"),
             false => (&props.name[..], "M3 8h10M9 4l4 4-4 4"),
@@ -108,7 +116,7 @@ impl Component for Forward {
         let onclick = ctx.link().callback(|_| ForwardMessage::Pressed);
         html! {
             <button type="button" class={classes!("btn", "big", "forward", props.leads.then_some("primary"))} id="lesson-next"
-                {onclick}><span>{name.to_owned()}</span>{arrow(way)}</button>
+                data-plays={props.phase.plays().to_string()} {onclick}><span>{name.to_owned()}</span>{arrow(way)}</button>
         }
     }
 }

@@ -61,6 +61,8 @@ pub enum Message {
     Loaded(String, Result<String, String>),
     /// Goes on to the next place.
     Next,
+    /// Skips what plays. Does nothing if that has ended since the button was drawn.
+    Skip,
     Back,
     /// Goes to a step, from 0.
     Step(usize),
@@ -223,9 +225,7 @@ impl Tool for State {
         let highlights = self.pace.points_at(guide).unwrap_or_else(of_text);
         let place = guide.place();
         let here = match guide.phase() {
-            Phase::Playing | Phase::GoingOn | Phase::Showing if !page.is_exploring => {
-                session.position()
-            }
+            phase if phase.plays() && !page.is_exploring => session.position(),
             Phase::Stopped | Phase::Done { by_learner: false } => place.stop,
             Phase::Finished => place.end,
             _ => place.from,
@@ -423,7 +423,8 @@ impl State {
                 }
                 return;
             }
-            Message::Next => guide.next(session),
+            Message::Skip if !guide.phase().plays() => return,
+            Message::Next | Message::Skip => guide.next(session),
             Message::Back => guide.back(session),
             Message::Step(step) => guide.open(*step, session),
             Message::Answer(choice) => guide.answer(*choice, session),
