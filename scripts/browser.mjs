@@ -87,7 +87,8 @@ export async function show(context, url, { width = 1440, height = 900, theme = '
   page.on('pageerror', (error) => page.problems.push(`not caught: ${error.message}`));
   page.on('requestfailed', (request) => page.problems.push(`request failed: ${request.url()}`));
   await page.goto(url);
-  await page.locator(`#poster, ${drawn}, html:not([data-opens]) #welcome-page, main.page`).first().waitFor();
+  // The welcome page shows its course once its buttons work.
+  await page.locator(`#poster, ${drawn}, html:not([data-opens]) .course:not([hidden]), main.page`).first().waitFor();
   return page;
 }
 

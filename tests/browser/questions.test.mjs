@@ -4,33 +4,33 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 
 import { isThere } from '../../scripts/browser.mjs';
+import { holdPlayer, pass } from './player.mjs';
 import { accessibleInBothThemes, pageTest } from './support.mjs';
 
 const groups = JSON.parse(await readFile('questions/questions.json', 'utf8'));
 const names = groups.flatMap(({ questions }) => questions.map(({ name }) => name));
 
-/** Lets the clock of a page run. Messages don't fly then, since their animations have another clock. */
+/** For tests that move the clock of the picture: messages don't fly, since their animations have another clock. */
 const calm = { reducedMotion: 'reduce' };
 
 /** Who leads in the picture, and who is down. */
 const picture = (page) => page.locator('.stage .one').evaluateAll((all) => all.map((one) => one.dataset.role));
 
-pageTest('a question shows its decisive moment, plays its scenes, and stands still when asked', { address: 'questions/two-of-three-down/', ...calm, alone: true }, async (page) => {
-  await page.clock.install();
-  await page.reload();
+pageTest('a question shows its decisive moment, plays its scenes, and stands still when asked', { address: 'questions/two-of-three-down/', ...calm }, async (page) => {
+  await holdPlayer(page);
   assert.deepEqual(await picture(page), ['candidate', 'crashed', 'crashed']);
   await page.getByText('context deadline exceeded').waitFor();
   const outcomes = await page.locator('.scenes a span:not(.said)').allTextContents();
   assert.deepEqual(outcomes, ['✓ web', '✓ web', 'no answer', '✓ web']);
   await page.getByRole('button', { name: 'Watch' }).click();
-  await page.clock.runFor(4_000);
+  await pass(page, 4_000);
   assert.deepEqual(await picture(page), ['leader', 'follower', 'follower']);
   await page.locator('.client').getByText('✓ web').waitFor();
   await page.getByRole('button', { name: 'Pause' }).click();
-  await page.clock.runFor(10_000);
+  await pass(page, 10_000);
   assert.deepEqual(await picture(page), ['leader', 'follower', 'follower']);
   await page.getByRole('button', { name: 'Go on' }).click();
-  await page.clock.runFor(30_000);
+  await pass(page, 30_000);
   assert.deepEqual(await picture(page), ['leader', 'follower', 'crashed']);
   assert.match(await page.locator('#says').textContent(), /infra2 comes back/);
   await page.getByRole('button', { name: 'Watch again' }).waitFor();
@@ -38,14 +38,21 @@ pageTest('a question shows its decisive moment, plays its scenes, and stands sti
   await page.getByRole('link', { name: /Two down/ }).click();
   assert.deepEqual(await picture(page), ['leader', 'follower', 'crashed'], 'it begins where the scene before it ends');
   await page.getByRole('link', { name: /One down/ }).click();
-  await page.clock.runFor(1_000);
+  await pass(page, 1_000);
   assert.deepEqual(await picture(page), ['leader', 'follower', 'crashed']);
 });
 
 pageTest('messages fly, and a cross stands where one is lost', { address: 'questions/two-of-three-down/' }, async (page) => {
+  // Each is there for less than a second, so the page itself looks.
+  await page.locator('.stage svg').evaluate((picture) => {
+    window.seen = {};
+    new MutationObserver(() => {
+      window.seen.heartbeat ||= [...picture.querySelectorAll('.flight')].some((one) => one.textContent === 'heartbeat' && one.checkVisibility());
+      window.seen.loss ||= picture.querySelector('.loss') !== null;
+    }).observe(picture, { childList: true });
+  });
   await page.getByRole('link', { name: /Two down/ }).click();
-  await page.locator('.flight', { hasText: 'heartbeat' }).first().waitFor();
-  await page.locator('.loss').first().waitFor({ state: 'attached' });
+  await page.waitForFunction(() => window.seen.heartbeat && window.seen.loss);
 });
 
 pageTest('on a phone, a scene brings its picture onto the screen', { address: 'questions/two-of-three-down/', width: 390, height: 664 }, async (page) => {
@@ -67,9 +74,9 @@ pageTest('each question fits on the smallest phones', { address: 'questions/', w
   }
 });
 
-pageTest('each question plays what it shows at first', { address: 'questions/', soak: true, ...calm, alone: true }, async (page) => {
+pageTest('each question plays what it shows at first', { address: 'questions/', soak: true, ...calm }, async (page) => {
   const list = page.url();
-  await page.clock.install();
+  await holdPlayer(page);
   for (const name of names) {
     await page.goto(`${list}${name}/`);
     const [moment, place] = [await picture(page), await scene(page)];
@@ -77,7 +84,7 @@ pageTest('each question plays what it shows at first', { address: 'questions/', 
     let last;
     while (await scene(page) === place && await page.locator('[data-offers=pause]').count()) {
       last = await picture(page);
-      await page.clock.runFor(400);
+      await pass(page, 400);
     }
     assert.deepEqual(last, moment, name);
   }

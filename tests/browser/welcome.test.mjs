@@ -5,6 +5,7 @@ import { readFile } from 'node:fs/promises';
 
 import { isThere } from '../../scripts/browser.mjs';
 import { course } from '../../scripts/course.mjs';
+import { holdPlayer, pass, passUntil } from './player.mjs';
 import { accessibleInBothThemes, pageTest } from './support.mjs';
 
 /** The address of the welcome page. */
@@ -40,7 +41,7 @@ pageTest('a click opens a lesson at once, and in a new tab its page opens, in th
   const home = page.url();
   const lesson = page.locator('[data-lesson=one-member]');
   const [tab] = await Promise.all([page.context().waitForEvent('page'), lesson.click({ modifiers: ['ControlOrMeta'] })]);
-  assert.equal(await tab.evaluate(() => location.href), `${home}lessons/one-member/pt.html`);
+  await tab.waitForURL(`${home}lessons/one-member/pt.html`);
   await tab.close();
   await page.locator('#welcome-language').click();
   const hrefs = await page.locator('[data-lesson=one-member], .begin a').evaluateAll((all) => all.map((one) => one.getAttribute('href')));
@@ -204,20 +205,11 @@ for (const address of ['?workbench', '?lesson=leader-crashes']) {
   });
 }
 
-/** Opens the welcome page again, with a first picture in which everything happens four times as fast. */
-async function hurry(page) {
-  await page.addInitScript(() => {
-    const usual = setInterval;
-    window.setInterval = (act, ms) => usual(act, ms / 4);
-  });
-  await page.reload();
-}
-
 const member = (page, number) => page.getByRole('button', { name: `infra${number}` });
-const says = (page, text) => page.locator('#welcome-says').filter({ hasText: text }).waitFor();
+const says = (page, text) => passUntil(page, '#welcome-says', text);
 
 pageTest('the leader of the first picture crashes, and another one is elected', { address: '?' }, async (page) => {
-  await hurry(page);
+  await holdPlayer(page);
   await says(page, 'infra3 has crashed');
   await says(page, 'infra4 has waited long enough');
   await says(page, 'infra4 leads');
@@ -226,7 +218,7 @@ pageTest('the leader of the first picture crashes, and another one is elected', 
 });
 
 pageTest('a click crashes any member of the first picture, without the program', { address: '?', alone: true }, async (page) => {
-  await hurry(page);
+  await holdPlayer(page);
   await page.context().route('**/*.wasm', (route) => route.abort());
   await member(page, 1).click();
   await says(page, 'The others are a majority');
@@ -241,9 +233,9 @@ pageTest('a click crashes any member of the first picture, without the program',
 });
 
 pageTest('nothing moves in the first picture where nothing shall, and a click crashes a member there, too', { address: '?', reducedMotion: 'reduce' }, async (page) => {
-  await hurry(page);
-  await page.waitForTimeout(2_000);
-  await says(page, 'infra3 leads');
+  await holdPlayer(page);
+  await pass(page, 8_000);
+  assert.match(await page.locator('#welcome-says').textContent(), /infra3 leads/);
   await member(page, 3).click();
   await says(page, 'infra4 leads');
   assert.equal(await page.locator('.flight').count(), 0);

@@ -1,0 +1,26 @@
+// The pictures that play without the program (start/player.js), with a clock that only the test moves.
+
+import { frames } from './quorum.mjs';
+
+/** Opens the page again. From then on a picture stands until the test lets time pass, however slow the machine is. */
+export async function holdPlayer(page) {
+  await page.addInitScript(() => {
+    window.setInterval = (tick, step) => {
+      window.later = (ms) => {
+        for (let passed = 0; passed < ms; passed += step) tick();
+      };
+    };
+  });
+  await page.reload();
+  await frames(page, 3); // The picture has begun, and has heard that it is in sight.
+}
+
+/** Lets so many milliseconds pass in the picture. */
+export const pass = (page, ms) => page.evaluate((ms) => window.later(ms), ms);
+
+/** Lets time pass until an element has this text, and no longer. */
+export const passUntil = (page, selector, text) => page.waitForFunction(([selector, text]) => {
+  const isThere = () => document.querySelector(selector).textContent.includes(text);
+  for (let ticks = 0; ticks < 100 && !isThere(); ticks++) window.later(1);
+  return isThere();
+}, [selector, text]);
