@@ -8,7 +8,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gunzipSync } from 'node:zlib';
 
-import { steps, until } from './quorum.mjs';
+import { pressAtOnce, steps, until } from './quorum.mjs';
 import { accessible, accessibleInBothThemes, pageTest } from './support.mjs';
 
 const address = '?incident';
@@ -142,10 +142,10 @@ pageTest('the picture shows a term only after a line has named it', { address },
 pageTest('long logs are read piece by piece, and that can be stopped', { address }, async (page) => {
   const file = path.join(await mkdtemp(path.join(os.tmpdir(), 'quorum-logs-')), 'long.log');
   await writeFile(file, gunzipSync(readFileSync(logs('leader-killed')[0])).toString().repeat(3_000));
+  await page.evaluate(pressAtOnce, ['[data-testid=incident-progress]', 'Stop']);
   await page.locator('#incident-files').setInputFiles(file);
-  const progress = page.getByTestId('incident-progress');
-  await progress.getByRole('button', { name: 'Stop' }).click();
-  assert.equal(await progress.count(), 0);
+  await until(page, () => window.hasPressed);
+  assert.equal(await page.getByTestId('incident-progress').count(), 0);
   assert.equal(await happened(page).count(), 0);
   // Otherwise the browser would not tell that the same file was chosen again.
   assert.equal(await page.locator('#incident-files').inputValue(), '');

@@ -77,6 +77,23 @@ async function turn(page, name, other) {
 /** Skips the story of a lesson, unless it has ended by itself. */
 export const skip = (page) => page.evaluate(() => document.querySelector('#lesson-next[data-plays=true]')?.click());
 
+/**
+ * Has a button pressed as soon as it is there and the page lets anybody act. That is for a button that goes away by itself: a
+ * slow machine would press it too late. This runs in the page, and sets `window.hasPressed`.
+ */
+export function pressAtOnce([around, name]) {
+  const watch = new MutationObserver(() => {
+    const button = [...document.querySelectorAll(`${around} button`)].find((one) => one.textContent === name);
+    if (!button) return;
+    watch.disconnect();
+    setTimeout(() => {
+      window.hasPressed = button.checkVisibility();
+      if (window.hasPressed) button.click();
+    });
+  });
+  watch.observe(document, { childList: true, subtree: true });
+}
+
 /** The number of events so far. */
 export async function steps(page) {
   return Number((await page.getByTestId('steps').textContent()).replace(/\D/g, ''));

@@ -60,12 +60,15 @@ pageTest('a longer election timeout is compared with the run, and the other run 
 pageTest('many seeds are tried while the page goes on, and can be stopped', {}, async (page) => {
   await crashed(page);
   await compare(page, '3000');
-  await page.getByRole('button', { name: 'Try 100 seeds' }).click();
   await play(page);
-  const start = await clock(page);
-  await page.locator('.what-if .spread').first().waitFor();
-  await page.waitForFunction((was) => Number.parseFloat(document.querySelector('[data-testid=clock]').textContent) > was, start);
-  await page.locator('.what-if').getByRole('button', { name: 'Stop' }).click();
+  // The page itself presses Stop, since the seeds may be done before a slow test does.
+  await page.getByRole('button', { name: 'Try 100 seeds' }).evaluate(async (tries) => {
+    const clock = () => document.querySelector('[data-testid=clock]').textContent;
+    const start = clock();
+    tries.click();
+    while (!document.querySelector('.what-if .spread') || clock() === start) await new Promise((done) => { setTimeout(done); });
+    [...document.querySelectorAll('.what-if button')].find((one) => one.textContent === 'Stop').click();
+  });
   await page.getByRole('button', { name: 'Try 100 seeds' }).waitFor();
   assert.match(await page.locator('.what-if caption').textContent(), /Medians of \d+ runs/);
 });

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 
 import { underWrites } from '../../scripts/browser.mjs';
-import { clock, member, newCluster, pause, setSpeed, speeds, steps, until, untilLeader } from './quorum.mjs';
+import { clock, member, newCluster, pause, pressAtOnce, setSpeed, speeds, steps, until, untilLeader } from './quorum.mjs';
 import { pageTest } from './support.mjs';
 import { console_, enter, excess } from './tabs.mjs';
 
@@ -157,15 +157,15 @@ pageTest('pages without a run leave the one of the last visit as it was', {}, as
 pageTest('whoever cancels the opening of a run finds it again, even after having done something else', {}, async (page) => {
   await longRun(page);
   const before = [await steps(page), await clock(page)];
-  const opening = page.getByRole('dialog', { name: 'Opening the run' });
+  const presses = await page.addInitScript(pressAtOnce, ['[aria-label="Opening the run"]', 'Cancel']);
   const cancel = async () => {
     await page.reload();
-    await opening.getByRole('button', { name: 'Cancel' }).click();
     await page.getByText('can reopen the run of your last visit').waitFor();
     assert.equal(await page.locator('.member').count(), 5);
   };
   await cancel();
   await cancel();
+  await presses.dispose();
   await untilLeader(page);
   await member(page, 2).click();
   await page.keyboard.press('c');
