@@ -1,7 +1,11 @@
 // Looks at a lesson as a person would, and says what they would miss. Runs in the page.
 
 /** What cannot be seen or read in the page as it is now: a sentence for each fault. `stands`: whether nothing moves. */
-export function look(stands) {
+export async function look(stands) {
+  // Messages that the words speak of fly a little before they rest. A busy browser lets them arrive, and the program puts them back.
+  const fly = () => [...document.querySelectorAll('.flight[data-spoken=itself] > :first-child')].some((one) => one.getAnimations().length > 0);
+  while (fly()) await new Promise((done) => { requestAnimationFrame(done); });
+
   const faults = new Set();
   const told = (one) => one.textContent.trim().replace(/\s+/g, ' ').slice(0, 50);
   const page = document.querySelector('.page');
