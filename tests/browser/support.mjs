@@ -6,6 +6,7 @@ import { readdirSync } from 'node:fs';
 import { axeSource, launch, open, show } from '../../scripts/browser.mjs';
 import { serve } from '../../scripts/static-server.mjs';
 import { root, tools } from '../../scripts/tools.mjs';
+import { delayFiles, delayPage, delayTest } from './late.mjs';
 
 /** The browser optimises a function of the program only when it has run for long: most tests end before that pays. */
 const optimisesLate = '--js-flags=--wasm-tiering-budget=1000000000';
@@ -36,7 +37,7 @@ class Profiles {
 
   async #make(options) {
     const context = await this.browser.newContext(options);
-    await context.addInitScript(drawsAtOnce);
+    await context.addInitScript(first);
     // The page neither rehearses its start (start/rehearsal.js), which saves nothing here, nor keeps itself for later tests.
     await context.addInitScript(() => {
       for (const name of ['userAgentData', 'serviceWorker']) Object.defineProperty(navigator, name, { value: undefined });
@@ -55,6 +56,7 @@ export const test = tools('@playwright/test').test.extend({
   parts: [[], { option: true }],
   profiles: [async ({}, use) => {
     const [site, browser] = [await serve(), await launch(optimisesLate, sharesProcess)];
+    delayFiles(site.server);
     await use(new Profiles(site, browser));
     await browser.close();
     site.server.close();
@@ -131,6 +133,9 @@ function drawsAtOnce() {
   };
 }
 
+/** What runs in each page before everything else. */
+const first = `(${drawsAtOnce})();${delayPage}`;
+
 /** Resolves when the whole page is drawn. */
 const drawn = (page) => page.evaluate(() => new Promise((done) => {
   setTimeout(() => setTimeout(() => setTimeout(done)));
@@ -177,8 +182,9 @@ export function pageTest(name, { paused = false, address = '?workbench', look = 
     const shown = { width, height, theme, firstVisit, parts };
     const url = profiles.site.url + address + (paused ? '&play=no' : '');
     const page = alone
-      ? await open(profiles.browser, url, { first: drawsAtOnce, ...shown, ...context })
+      ? await open(profiles.browser, url, { first, ...shown, ...context })
       : await show(await profiles.fresh(context), url, shown);
+    await delayTest(page);
     actsUntilDrawn(page);
     try {
       await body(page);
