@@ -170,6 +170,10 @@ pageTest('on a phone the menu of a lesson turns the theme', { address, width: 39
   await accessible(page);
 });
 
+pageTest('in a narrow window a long title leaves the switch to the workbench whole', { address: '?lesson=you-are-infra3', locale: 'pt-BR', width: 611, height: 651 }, async (page) => {
+  assert.equal(await page.locator('.faces').evaluate((one) => one.scrollWidth - one.clientWidth), 0);
+});
+
 pageTest('Why? answers beside the lesson, which goes on when the answer is closed', { address }, async (page) => {
   await heading(page, 'One member leads').waitFor();
   await page.getByRole('button', { name: 'Why?' }).click();
