@@ -66,6 +66,16 @@ pageTest('a press on Skip when the story has just ended does not skip what came 
   assert.equal(await page.locator('.consequence[data-harm=true]').count(), 1);
 });
 
+pageTest('the client of a leader that is cut off stands on its side of the cut', { address: `${address}&step=5`, width: 1377, height: 727 }, async (page) => {
+  await decide(page, 1);
+  const isCrossed = await page.locator('.wall-line').evaluate((line) => {
+    const card = document.querySelector('[data-client="client B"]').getBoundingClientRect();
+    const points = Array.from({ length: 200 }, (_, i) => line.getPointAtLength(line.getTotalLength() * i / 199).matrixTransform(line.getScreenCTM()));
+    return points.some(({ x, y }) => card.left < x && x < card.right && card.top < y && y < card.bottom);
+  });
+  assert.equal(isCrossed, false);
+});
+
 pageTest('in a frame on a phone the picture keeps the room that its words need', { address, locale: 'pt-BR', ...phone }, async (page) => {
   for (const [lesson, step, height] of [['majority-commit', 2, 520], ['you-are-infra3', 3, 430], ['two-writers', 2, 500]]) {
     const host = new URL(`${lesson}.html`, page.url()).href;

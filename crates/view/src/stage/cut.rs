@@ -163,6 +163,47 @@ pub fn cuts_beside(layout: &StageLayout, groups: &[Vec<NodeId>], cards: &[Point]
     runs.map(clearest).collect()
 }
 
+/// The cuts, and the cards of the clients that talk to these members. A card that is not on its member's side of a cut
+/// would seem to be cut off from it, so it moves if there is room elsewhere.
+pub fn cuts_and_cards(
+    layout: &StageLayout,
+    groups: &[Vec<NodeId>],
+    talks_to: &[NodeId],
+) -> (Vec<Cut>, Vec<Point>) {
+    /// For how many places of a card a detour is looked for. That takes too long if there are several cuts.
+    const TRIES: usize = 3;
+    let mut cards = layout.clients(talks_to);
+    let mut cuts = cuts_beside(layout, groups, &cards);
+    for (place, id) in talks_to.iter().enumerate() {
+        let member = layout.member(*id);
+        let Some(member) = member.filter(|member| !is_with(member, cards[place], &cuts)) else {
+            continue;
+        };
+        let others = [&cards[..place], &cards[place + 1..]].concat();
+        let mut free = layout.free_for_client(member, &others);
+        free.retain(|at| meets_cut(&cuts, member.at, *at).is_none());
+        let with_detour = |at: &Point| {
+            let around = cuts_beside(layout, groups, &[&others[..], &[*at]].concat());
+            is_with(member, *at, &around).then_some((around, *at))
+        };
+        if let Some(at) = free.iter().find(|at| is_with(member, **at, &cuts)) {
+            cards[place] = *at;
+        } else if cuts.len() == 1
+            && let Some(found) = free.iter().take(TRIES).find_map(with_detour)
+        {
+            (cuts, cards[place]) = found;
+        }
+    }
+    (cuts, cards)
+}
+
+/// Whether all of a card is on this member's side of the cuts.
+fn is_with(member: &MemberPlace, card: Point, cuts: &[Cut]) -> bool {
+    let area = Area::around(card, CLIENT_CARD.0, CLIENT_CARD.1);
+    let mut points = cuts.iter().flat_map(|cut| &cut.points);
+    !points.any(|point| area.has(*point)) && meets_cut(cuts, member.at, card).is_none()
+}
+
 /// A variant of a line.
 #[derive(Clone, Copy)]
 struct Detour {

@@ -49,14 +49,14 @@ impl Places {
             false => StageLayout::new(&props.frame.ids, size.0, size.1),
         };
         let cut_off = cut::cut_off(&props.frame.groups, &props.frame.links);
-        let clients = layout.clients(&members);
+        let (cuts, clients) = cut::cuts_and_cards(&layout, &cut_off, &members);
         Places {
             size,
             ids: props.frame.ids.clone(),
             groups: props.frame.groups.clone(),
             links: props.frame.links.clone(),
             talks_to,
-            cuts: cut::cuts_beside(&layout, &cut_off, &clients),
+            cuts,
             clients,
             cut_off,
             layout,

@@ -331,3 +331,29 @@ fn however_many_clients_there_are_no_line_runs_through_a_member() {
         }
     }
 }
+
+#[test]
+fn a_client_of_a_member_that_is_cut_off_stays_on_its_side() {
+    let ids: Vec<NodeId> = (1..=5).map(NodeId).collect();
+    let (alone, rest) = (ids[2], [&ids[..2], &ids[3..]].concat());
+    let talks_to = [ids[4], alone];
+    let mut moved = 0;
+    for width in (700..1_200).step_by(23) {
+        for height in (280..800).step_by(37) {
+            let layout = StageLayout::of_lesson(&ids, f64::from(width), f64::from(height));
+            let usual = layout.clients(&talks_to);
+            let (cuts, cards) = cuts_and_cards(&layout, &[rest.clone(), vec![alone]], &talks_to);
+            assert_eq!(cards[0], usual[0], "the other one has no reason to move");
+            let card = Area::around(cards[1], CLIENT_CARD.0, CLIENT_CARD.1);
+            let member = layout.member(alone).unwrap().at;
+            let is_parted = meets_cut(&cuts, member, cards[1]).is_some();
+            let is_crossed = cuts[0].points.iter().any(|point| card.has(*point));
+            assert!(!is_parted && !is_crossed, "{width}×{height}");
+            let covers =
+                |other: &MemberPlace| card.overlap(&Area::around(other.at, 40.0, 40.0)) > 0.0;
+            assert!(!layout.members.iter().any(covers), "{width}×{height}");
+            moved += usize::from(cards != usual);
+        }
+    }
+    assert!(moved > 0, "some would not, in their usual place");
+}

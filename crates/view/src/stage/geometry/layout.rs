@@ -376,6 +376,23 @@ impl StageLayout {
         cards
     }
 
+    /// The places for the card of a client of this member where it covers no member and none of the `others`, nearest first.
+    pub(in crate::stage) fn free_for_client(
+        &self,
+        member: &MemberPlace,
+        others: &[Point],
+    ) -> Vec<Point> {
+        let taken = [self.taken(others), self.ways()].concat();
+        let is_free = |(_, at): &(f64, Point)| {
+            let card = Area::around(*at, CLIENT_CARD.0, CLIENT_CARD.1);
+            taken.iter().map(|area| area.overlap(&card)).sum::<f64>() < MAX_OVERLAP
+        };
+        let places = self.places_beside((member.at, self.rim()), CLIENT_CARD);
+        let mut free: Vec<(f64, Point)> = places.filter(is_free).collect();
+        free.sort_by(|a, b| a.0.total_cmp(&b.0));
+        free.into_iter().map(|(_, at)| at).collect()
+    }
+
     /// The centre of a box of this size beside something: the actions for a member, a link or a
     /// message. It covers as little as possible of what is taken: members, their labels, and `cards`.
     pub fn box_beside(&self, what: (Point, f64), size: (f64, f64), cards: &[Point]) -> Point {
@@ -457,7 +474,27 @@ impl StageLayout {
 
     /// The cheapest place beside a point and its surroundings, on the outer side of the ring if
     /// possible, and what it costs.
-    fn beside(&self, (near, rim): (Point, f64), size: (f64, f64), taken: &[Area]) -> (f64, Point) {
+    fn beside(&self, what: (Point, f64), size: (f64, f64), taken: &[Area]) -> (f64, Point) {
+        let costs = self.places_beside(what, size).map(|(far, at)| {
+            let card = Area::around(at, size.0, size.1);
+            let covered: f64 = taken.iter().map(|area| area.overlap(&card)).sum();
+            (10.0 * covered + far, at)
+        });
+        let cheapest = costs.min_by(|a, b| a.0.total_cmp(&b.0));
+        cheapest.unwrap_or((f64::INFINITY, what.0))
+    }
+
+    /// The places on the stage for a box of this size beside a point and its surroundings, each with how far it is from
+    /// the best one.
+    fn places_beside(
+        &self,
+        (near, rim): (Point, f64),
+        size: (f64, f64),
+    ) -> impl Iterator<Item = (f64, Point)> {
+        const DISTANCES: [f64; 6] = [0.0, 14.0, 30.0, 50.0, 75.0, 105.0];
+        const TURNS: [f64; 14] = [
+            0.0, 0.3, -0.3, 0.6, -0.6, 0.9, -0.9, 1.3, -1.3, 1.8, -1.8, 2.4, -2.4, PI,
+        ];
         let half = (size.0 / 2.0 + 4.0, size.1 / 2.0 + 4.0);
         let far = self.centre.distance(near);
         let outwards = match far > 0.0 {
@@ -467,35 +504,26 @@ impl StageLayout {
             ),
             false => Point::new(1.0, 0.0),
         };
-        let mut best = (f64::INFINITY, near);
-        for distance in [0.0, 14.0, 30.0, 50.0, 75.0, 105.0] {
-            for turn in [
-                0.0, 0.3, -0.3, 0.6, -0.6, 0.9, -0.9, 1.3, -1.3, 1.8, -1.8, 2.4, -2.4, PI,
-            ] {
-                let turned = Point::at_angle(turn);
-                let (x, y) = (
-                    outwards.x * turned.x - outwards.y * turned.y,
-                    outwards.y * turned.x + outwards.x * turned.y,
-                );
-                let reach = (
-                    rim + 12.0 + half.0 + distance,
-                    rim + 10.0 + half.1 + distance,
-                );
-                let wanted = near.moved(reach.0 * x, reach.1 * y);
-                let at = Point::new(
-                    wanted.x.clamp(half.0, (self.width - half.0).max(half.0)),
-                    wanted.y.clamp(half.1, (self.height - half.1).max(half.1)),
-                );
-                let card = Area::around(at, size.0, size.1);
-                let covered: f64 = taken.iter().map(|area| area.overlap(&card)).sum();
-                let far = distance + 2.0 * wanted.distance(at) + 45.0 * f64::abs(turn);
-                let cost = 10.0 * covered + far;
-                if cost < best.0 {
-                    best = (cost, at);
-                }
-            }
-        }
-        best
+        let ways = DISTANCES.into_iter();
+        let ways = ways.flat_map(|distance| TURNS.map(|turn| (distance, turn)));
+        ways.map(move |(distance, turn)| {
+            let turned = Point::at_angle(turn);
+            let (x, y) = (
+                outwards.x * turned.x - outwards.y * turned.y,
+                outwards.y * turned.x + outwards.x * turned.y,
+            );
+            let reach = (
+                rim + 12.0 + half.0 + distance,
+                rim + 10.0 + half.1 + distance,
+            );
+            let wanted = near.moved(reach.0 * x, reach.1 * y);
+            let at = Point::new(
+                wanted.x.clamp(half.0, (self.width - half.0).max(half.0)),
+                wanted.y.clamp(half.1, (self.height - half.1).max(half.1)),
+            );
+            let far = distance + 2.0 * wanted.distance(at) + 45.0 * f64::abs(turn);
+            (far, at)
+        })
     }
 }
 
