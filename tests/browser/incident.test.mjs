@@ -142,6 +142,13 @@ pageTest('the picture shows a term only after a line has named it', { address },
 pageTest('long logs are read piece by piece, and that can be stopped', { address }, async (page) => {
   const file = path.join(await mkdtemp(path.join(os.tmpdir(), 'quorum-logs-')), 'long.log');
   await writeFile(file, gunzipSync(readFileSync(logs('leader-killed')[0])).toString().repeat(3_000));
+  await page.evaluate(() => {
+    const { slice } = Blob.prototype;
+    File.prototype.slice = function (...range) {
+      window.readsOn ||= window.hasPressed && this.name === 'long.log';
+      return slice.apply(this, range);
+    };
+  });
   await page.evaluate(pressAtOnce, ['[data-testid=incident-progress]', 'Stop']);
   await page.locator('#incident-files').setInputFiles(file);
   await until(page, () => window.hasPressed);
@@ -150,6 +157,7 @@ pageTest('long logs are read piece by piece, and that can be stopped', { address
   // Otherwise the browser would not tell that the same file was chosen again.
   assert.equal(await page.locator('#incident-files').inputValue(), '');
   await read(page);
+  assert.ok(!(await page.evaluate(() => window.readsOn)), 'no piece is read after Stop');
 });
 
 pageTest('it is played here by a simulated cluster', { address }, async (page) => {
