@@ -12,7 +12,8 @@ export async function holdPlayer(page) {
     };
   });
   await page.reload();
-  await frames(page, 3); // The picture has begun, and has heard that it is in sight.
+  await page.waitForFunction(() => window.later);
+  await frames(page, 2); // The picture has heard that it is in sight.
 }
 
 /** Lets so many milliseconds pass in the picture. */

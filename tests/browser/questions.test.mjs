@@ -74,8 +74,8 @@ pageTest('each question fits on the smallest phones', { address: 'questions/', w
   }
 });
 
-pageTest('each question plays what it shows at first', { address: 'questions/', soak: true, ...calm }, async (page) => {
-  const list = page.url();
+pageTest('each question plays what it shows at first', { address: `questions/${names[0]}/`, soak: true, ...calm }, async (page) => {
+  const list = new URL('../', page.url()).href;
   await holdPlayer(page);
   for (const name of names) {
     await page.goto(`${list}${name}/`);
