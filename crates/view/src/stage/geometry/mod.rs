@@ -4,12 +4,14 @@
 //! three o'clock and growing clockwise (y points down). Nothing here knows about the network or
 //! about Raft; cuts and strokes are in [`crate::stage::cut`].
 
+mod boxes;
 mod labels;
 mod layout;
 mod marks;
 
+pub use boxes::CLIENT_CARD;
 pub use labels::{Course, Shown};
-pub use layout::{CLIENT_CARD, LabelPlace, MemberPlace, StageLayout};
+pub use layout::{LabelPlace, MemberPlace, StageLayout};
 pub use marks::{Mark, NAME_OFF, Side};
 
 use std::f64::consts::{FRAC_PI_2, PI, TAU};
