@@ -272,6 +272,18 @@ pub enum Action {
         /// Whether the process stands still, goes on or ends.
         signal: Signal,
     },
+    /// Workers and controllers start, and open a [shop](crate::shop). A worker crashes when its client is killed.
+    OpenShop {
+        /// From 1 to [`MAX_WORKERS`](crate::shop::MAX_WORKERS).
+        workers: u8,
+        /// How many pods should run, at most [`MAX_PODS`](crate::shop::MAX_PODS).
+        pods: u8,
+    },
+    /// A worker that has crashed is switched on again. It knows nothing of its pods.
+    RestartWorker {
+        /// The kubelet of the worker.
+        client: ClientId,
+    },
 }
 
 /// A signal for the process of a client, which the cluster does not see.
@@ -343,6 +355,18 @@ impl Action {
         }
     }
 
+    /// The worker that this action crashes or restarts.
+    pub fn worker(&self) -> Option<ClientId> {
+        match self {
+            Action::RestartWorker { client }
+            | Action::Signal {
+                client,
+                signal: Signal::Kill,
+            } => client.worker_number().map(|_| *client),
+            _ => None,
+        }
+    }
+
     /// Whether the action can be done for a while ([`Action::During`]), which needs a clear way to undo it. A crash is
     /// undone by a restart, a pause by going on, a hold by a release, and a setting by its previous value.
     pub fn can_end(&self) -> bool {
@@ -353,6 +377,7 @@ impl Action {
                 signal: Signal::Stop,
                 ..
             } => true,
+            Action::Signal { .. } => self.worker().is_some(),
             _ => self.fault_row().is_some_and(|(_, can_end)| can_end),
         }
     }

@@ -5,6 +5,7 @@ use super::address::Address;
 use super::client::ClientId;
 use super::program::{ProgramRefusal, RunId};
 use super::sentences::{phrase, sentences};
+use super::shop::{MAX_PODS, MAX_WORKERS};
 use super::workload::WorkloadError;
 use quorum_base::Phrase;
 use quorum_kv::KvError;
@@ -176,6 +177,24 @@ sentences! {
         /// Too many actions are planned.
         TooManyPlans(n: usize) => phrase!("error.too-many-plans",
             "at most {n} actions can be planned at once", n);
+        /// A shop has too few or too many workers, or too many pods.
+        ShopSize => phrase!("error.shop-size",
+            "a shop has 1 to {workers} workers, and at most {pods} pods", workers = MAX_WORKERS, pods = MAX_PODS);
+        /// There is a shop already.
+        HasShop => phrase!("error.has-shop", "this cluster has a shop already");
+        /// There is no shop.
+        NoShop => phrase!("error.no-shop", "this cluster has no shop; open one first");
+        /// The shop has fewer workers.
+        NoSuchWorker(client: ClientId) => phrase!("error.no-such-worker", "this shop has no {client}", client);
+        /// Only workers crash and restart. The controllers run on every control-plane machine.
+        NoWorker(client: ClientId) => phrase!("error.no-worker",
+            "only a worker or a member can crash and restart, not {client}", client);
+        /// The worker is down already.
+        WorkerIsDown(client: ClientId) => phrase!("error.worker-is-down",
+            "{client} is down already; restart it first", client);
+        /// The worker runs already.
+        WorkerRuns(client: ClientId) => phrase!("error.worker-runs",
+            "{client} runs already; crash it first", client);
     }
 }
 
@@ -187,7 +206,8 @@ impl ActionError {
             NoSuchMember(..) | NoSuchClient(_) | InTwoGroups(_) | OneSided | Request(_)
             | Load(_) | Program(_) | ReadsNothing(_) | NoSuchLink(..) | NoLinks
             | TooProbable(_) | TooSlow(_) | CannotRestore(_) | ClockRate(_) | ClockJump
-            | CannotEnd | NoTime | PlanOfPlan | InThePast(..) => true,
+            | CannotEnd | NoTime | PlanOfPlan | InThePast(..) | ShopSize | HasShop
+            | NoSuchWorker(_) | NoWorker(_) => true,
             AlreadyCrashed(_) | NoSuchRun(_) | TooManyRuns(_) | HasStarted(_) | NotAdded(_)
             | TooManyMembers(_) | NoLoad(_) | NoProcess(_) | IsStopped(_) | NotStopped(_)
             | AlreadyRunning(_) | NotRunning(_) | IsLeader(_) | NothingToHeal | AlreadyCut
@@ -195,7 +215,7 @@ impl ActionError {
             | MessageHeld(_) | MessageNotHeld(_) | LinkIsCut(..) | IsPaused(_) | NotPaused(_)
             | DiskStalled(_) | DiskNotStalled(_) | NothingWritten(_) | DiskInUse(_)
             | DiskIsEmpty(_) | NoSuchDirectory(_) | NoCertificates(_) | SameCertificates(_)
-            | TooManyPlans(_) => false,
+            | TooManyPlans(_) | NoShop | WorkerIsDown(_) | WorkerRuns(_) => false,
             NoSuchRecord { .. } => false,
         }
     }

@@ -8,17 +8,25 @@ use quorum_sim::SimTime;
 use serde::Serialize;
 use std::sync::Arc;
 
-/// The id of a client, counted from 0 and shown as a letter.
+/// The id of a client, counted from 0 and shown as a letter. Those of a [shop](crate::shop) have names.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize)]
 pub struct ClientId(pub u8);
 
 impl ClientId {
-    /// The number of clients that a world can have.
+    /// The number of clients with letters.
     pub const COUNT: u8 = 26;
 }
 
 impl Say for ClientId {
     fn phrase(&self) -> Phrase {
+        if let Some(n) = self.worker_number() {
+            return phrase!("name.worker", "worker{n}", n = n);
+        }
+        match *self {
+            ClientId::KUBECTL => return phrase!("name.kubectl", "kubectl"),
+            ClientId::CONTROLLERS => return phrase!("name.controllers", "controllers"),
+            _ => {}
+        }
         let letter = char::from(b'A'.saturating_add(self.0));
         phrase!("name.client", "client {letter}", letter = letter)
     }

@@ -172,6 +172,7 @@ macro_rules! faults {
 faults! {
     none {
         Request Run Feed Interrupt SetLoad Signal Launch Data Partition Heal ResetNetwork During At
+        OpenShop RestartWorker
     }
     Member(member: NodeId = NodeId(0)) MemberFault {
         41: Join => Join, ends: false;

@@ -34,6 +34,7 @@ mod require;
 mod retry;
 mod running;
 mod sentences;
+pub mod shop;
 mod trace;
 mod violation;
 mod workload;

@@ -3,7 +3,7 @@
 use super::manifest::{self, manifest};
 use super::paths::{self, HOME, USUAL, absolute, is_within, split};
 use super::saved::SavedFile;
-use quorum_cluster::{Directory, Member, World};
+use quorum_cluster::{Directory, Member, World, WorldOptions};
 use quorum_raft::NodeId;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -148,6 +148,12 @@ impl Env {
         });
         // A member that has stopped keeps its last number, since its files do not change.
         self.for_members.extend(running);
+    }
+
+    /// The options of the cluster, if it has a shop.
+    pub(crate) fn of_shop(&self) -> Option<&WorldOptions> {
+        let world = self.world.as_ref().filter(|world| world.has_shop())?;
+        Some(world.options())
     }
 
     fn members(&self) -> impl Iterator<Item = &Member> {

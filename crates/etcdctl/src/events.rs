@@ -20,6 +20,9 @@ impl Printer {
             self.commands.append(&mut printer.commands);
             return result;
         }
+        if let Subcommand::Kubectl(line) = &self.subcommand {
+            return line.see(event, &mut self.out);
+        }
         match event {
             ProgramEvent::Ready => {}
             ProgramEvent::Answered { endpoint, answer } => {

@@ -1,4 +1,4 @@
-//! A shell with `etcdctl`, `etcdutl` and `etcd`: it turns typed lines into requests to the cluster,
+//! A shell with `etcdctl`, `etcdutl`, `etcd` and a little of `kubectl`: it turns typed lines into requests to the cluster,
 //! and the answers into text.
 //!
 //! Internal: what is new here may change at any time. The head of the package `quorum` says more.
@@ -20,6 +20,7 @@ mod go;
 mod help;
 mod inspection;
 mod json;
+mod kubectl;
 mod manifest;
 mod output;
 mod paths;
@@ -38,6 +39,7 @@ mod writer;
 pub use env::Env;
 pub use etcd::{Exit, read_flags};
 pub use inspection::{Inspection, inspect};
+pub use kubectl::read_kubectl;
 pub use output::{Output, Stream};
 pub use saved::SavedFile;
 /// The released name of [`LineResult`]. Rust has no warning for a second name whose variants can be imported.

@@ -89,9 +89,9 @@ fn tools(kind: &StatementKind) -> Option<(&'static str, &'static [Part])> {
             work: Maintenance::MoveLeader(_),
             ..
         } => None,
-        StatementKind::Membership { .. } | StatementKind::Maintenance { .. } => {
-            Some(("console", &[Part::Console]))
-        }
+        StatementKind::Membership { .. }
+        | StatementKind::Maintenance { .. }
+        | StatementKind::Kubectl(..) => Some(("console", &[Part::Console])),
         _ => None,
     }
 }

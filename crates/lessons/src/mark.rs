@@ -1,5 +1,6 @@
 //! What a text can refer to.
 
+use quorum_cluster::ClientId;
 use quorum_raft::Index;
 use quorum_script::{Members, Target};
 
@@ -20,6 +21,14 @@ pub enum Part {
     Console,
     /// `futures`: the line of certainty of the latest write.
     Futures,
+    /// `pods`: those of the shop. This and the next three are on the stage, and no task has to open them.
+    Pods,
+    /// `api-server`
+    ApiServer,
+    /// `controllers`
+    Controllers,
+    /// `worker3`
+    Worker(ClientId),
 }
 
 /// Something that a text refers to. Which member is the leader, say, is decided at the moment that the text describes.

@@ -3,6 +3,7 @@
 use super::members::{Members, Quantifier};
 use super::number::Quantity;
 use super::resolver::{MemberResolver, Names, name, names, role};
+use super::shop;
 use super::state::{MemberState, entry_words, request_words, word};
 use super::syntax::{Answer, Condition, EntryState, Equality, RoleWord, Test, Trait};
 use quorum_cluster::{self as cluster, ClientId, Command, Member, Operation, Outcome};
@@ -95,6 +96,7 @@ impl Judge<'_> {
             Test::LacksOwnWrite(client) => Ok(self.is_stale(*client, true)),
             Test::Awaited(request) => Ok(self.is_awaited(request)),
             Test::CanWrite => Ok(self.moment.world().takes_writes()),
+            Test::Shop(test) => shop::holds(self.moment.world(), *test),
         }
     }
 
@@ -156,6 +158,7 @@ impl Judge<'_> {
             Test::Awaited(_) => "no client waits for it".to_owned(),
             Test::CanWrite if self.test(test) == Ok(true) => "somebody can write".to_owned(),
             Test::CanWrite => "nobody can write".to_owned(),
+            Test::Shop(_) => shop::seen(self.moment.world()),
         }
     }
 

@@ -25,6 +25,7 @@
 //!   with its place, what was expected there and a guess at what was meant.
 //! - `resolver`: who `leader`, `follower:1` or `minority` is at a given moment.
 //! - `judge`: judges whether a condition holds, and says what is the case instead.
+//! - `shop`: carries out the statements about a shop, and judges its tests.
 //! - `runner`: plays a script in a [`Session`](quorum_timeline::Session), one small step at a time and never further
 //!   than the caller allows, so that the page can play it as slowly as it likes.
 //!
@@ -44,6 +45,7 @@ mod parser;
 mod resolver;
 mod runner;
 mod scenarios;
+mod shop;
 mod state;
 mod syntax;
 mod token;
@@ -62,6 +64,6 @@ pub use resolver::Names;
 pub use runner::{Failure, FailureKind, Progress, Runner, Verdict};
 pub use scenarios::{SCENARIOS, Scenario, Theme};
 pub use syntax::{
-    Answer, Condition, EntryState, Equality, Maintenance, RoleWord, Script, Start, Statement,
-    StatementKind, Test, Trait,
+    Answer, Condition, EntryState, Equality, Maintenance, RoleWord, Script, ShopTest, Start,
+    Statement, StatementKind, Test, Trait,
 };

@@ -3,6 +3,7 @@
 use super::judge::{Judge, violation};
 use super::members::{Group, Members, Target};
 use super::resolver::{MemberResolver, Names, Nobody};
+use super::shop;
 use super::state::MemberState;
 use super::syntax::{Maintenance, Membership, Script, Statement, StatementKind};
 use quorum_cluster::{
@@ -366,6 +367,12 @@ impl Runner {
             StatementKind::Crash(members) => resolver.each(members, MemberFault::Crash),
             StatementKind::Restart(members) => resolver.each(members, MemberFault::Restart),
             StatementKind::Cut(groups) => Ok(vec![cut(&resolver, groups)?]),
+            &StatementKind::Shop { workers, pods } => Ok(vec![Action::OpenShop { workers, pods }]),
+            StatementKind::CrashWorkers(workers) => Ok(shop::crash(workers)),
+            StatementKind::RestartWorkers(workers) => Ok(shop::restart(workers)),
+            StatementKind::Kubectl(command, typed) => {
+                Ok(vec![shop::kubectl(session.world(), command, typed)])
+            }
             StatementKind::Heal => Ok(vec![Action::Heal]),
             StatementKind::TimeOut(target) => {
                 Ok(vec![MemberFault::TimeOut.action(resolver.one(target)?)])

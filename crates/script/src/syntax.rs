@@ -5,6 +5,7 @@ use super::faults::{Fault, Timing};
 use super::members::{Members, Target, Who};
 use super::number::Number;
 use bytes::Bytes;
+use quorum_cluster::shop::Kubectl;
 use quorum_cluster::{ClientId, Signal, WorldOptions};
 use quorum_kv::Request;
 use quorum_raft::{Index, NodeId, Term};
@@ -118,6 +119,14 @@ pub enum StatementKind {
     Expect(Condition),
     /// `start` in a step of a lesson: another cluster takes the place of the session, and all names are forgotten.
     Start(Box<Start>),
+    /// `shop 3 workers 6 pods`
+    Shop { workers: u8, pods: u8 },
+    /// `crash worker3`
+    CrashWorkers(Vec<ClientId>),
+    /// `restart worker3`
+    RestartWorkers(Vec<ClientId>),
+    /// `kubectl get pods`, and the line as it was written.
+    Kubectl(Kubectl, String),
 }
 
 /// Maintenance that a client asks for.
@@ -191,6 +200,24 @@ pub enum Test {
     Awaited(Request),
     /// `somebody can write`: a write that is sent now would be confirmed, although no fault ended.
     CanWrite,
+    /// Whether something is true of the shop.
+    Shop(ShopTest),
+}
+
+/// Something that can be true of a shop. Numbers are exact.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum ShopTest {
+    /// `6 pods run`: they really do, whatever etcd says.
+    PodsRun(usize),
+    /// `6 customers are served`
+    CustomersAreServed(usize),
+    /// `2 customers wait`: they are sent to pods that do not run.
+    CustomersWait(usize),
+    /// `worker3 is running`
+    WorkerRuns(ClientId),
+    /// `controllers have given up`: they could not write their lease.
+    ControllersHaveGivenUp,
 }
 
 /// Something that can be true of a single member.

@@ -6,17 +6,18 @@ use quorum_cluster::{Address, Operation, OperationId, Outcome};
 use quorum_timeline::{Operations, Session};
 
 /// How long a client's latest operation stays in sight after it ended, in microseconds.
-const ANSWER_SHOWN_US: u64 = 400_000;
+pub(super) const ANSWER_SHOWN_US: u64 = 400_000;
 
 /// How many of the latest operations are looked at to find what each client waits for.
 const OPERATIONS_SEEN: usize = 400;
 
-/// Every client that has ever sent something, with its open requests and its last answer.
+/// Every client with a letter that has ever sent something, with its open requests and its last answer.
 pub fn client_views(session: &Session) -> Vec<ClientView> {
     let mut clients: Vec<ClientView> = Vec::new();
     let world = session.world();
     for ((from, to), _) in world.links() {
         if let (Address::Client(id), Address::Member(member)) = (from, to)
+            && !id.is_of_shop()
             && clients.last().is_none_or(|client| client.id != id)
         {
             clients.push(ClientView {
@@ -32,7 +33,12 @@ pub fn client_views(session: &Session) -> Vec<ClientView> {
             });
         }
     }
-    for operation in session.operations().iter().rev().take(OPERATIONS_SEEN) {
+    if clients.is_empty() {
+        return clients;
+    }
+    let latest = session.operations().iter().rev();
+    let latest = latest.filter(|operation| !operation.client.is_of_shop());
+    for operation in latest.take(OPERATIONS_SEEN) {
         let mut found = clients.iter_mut();
         let Some(client) = found.find(|client| client.id == operation.client) else {
             continue;

@@ -64,7 +64,7 @@ pub(crate) fn compose(session: &Session) -> Frame {
         faults: machine::faults(world, &names),
         flights: world
             .flights()
-            .map(|flight| under_way(flight, &names))
+            .map(|flight| under_way(flight, world, &names))
             .collect(),
         losses: losses(session, &names),
         clients: client_views(session),

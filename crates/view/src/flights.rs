@@ -3,9 +3,10 @@
 use super::frame::{FlightView, LossView};
 use super::member_names::Names;
 use super::packets::{ends_of, flight_of};
+use super::shop::is_quiet;
 use super::wording::describe::lost;
 use super::wording::labels::MessageLabel;
-use quorum_cluster::{Address, Fact, Packet, TraceEvent};
+use quorum_cluster::{Address, Fact, Packet, TraceEvent, World};
 use quorum_sim::{Flight, FlightId, SimTime};
 use quorum_timeline::Session;
 use quorum_words::tell;
@@ -16,21 +17,33 @@ const LOSS_SHOWN_US: u64 = 25_000;
 
 pub(super) fn under_way(
     (id, flight): (FlightId, &Flight<Address, Arc<Packet>>),
+    world: &World,
     names: &Names,
 ) -> FlightView {
     let times = (flight.departs, flight.arrives);
-    let label = names.packet_label(&flight.payload);
+    let label = label(world, (flight.from, flight.to), &flight.payload, names);
     FlightView {
         stopped: flight.held.map(|hold| hold.since),
         ..flight_view(id, (flight.from, flight.to), times, label)
     }
 }
 
+/// A message that only says "I am alive" has an empty label.
+fn label(world: &World, ends: (Address, Address), packet: &Packet, names: &Names) -> MessageLabel {
+    let mut label = names.packet_label(packet);
+    if is_quiet(world, ends, packet) {
+        label.label.clear();
+    }
+    label
+}
+
 pub(super) fn losses(session: &Session, names: &Names) -> Vec<LossView> {
     let since = session.now().0.saturating_sub(LOSS_SHOWN_US);
     let recent = session.trace().iter().rev();
     let recent = recent.take_while(|event| event.time.0 >= since);
-    let mut losses: Vec<LossView> = recent.filter_map(|event| loss(event, names)).collect();
+    let mut losses: Vec<LossView> = recent
+        .filter_map(|event| loss(event, session.world(), names))
+        .collect();
     losses.reverse();
     // If several were lost on the same link, only the latest has a label: labels on top of each other cannot be read.
     for place in 0..losses.len() {
@@ -43,14 +56,19 @@ pub(super) fn losses(session: &Session, names: &Names) -> Vec<LossView> {
     losses
 }
 
-fn loss(event: &TraceEvent, names: &Names) -> Option<LossView> {
+fn loss(event: &TraceEvent, world: &World, names: &Names) -> Option<LossView> {
     let Fact::Lost { sent, reason, .. } = &event.fact else {
         return None;
     };
     let (ends, (id, packet)) = (ends_of(&event.fact)?, flight_of(&event.fact)?);
     let (key, _) = lost(*reason);
     Some(LossView {
-        flight: flight_view(id, ends, (*sent, event.time), names.packet_label(packet)),
+        flight: flight_view(
+            id,
+            ends,
+            (*sent, event.time),
+            label(world, ends, packet, names),
+        ),
         at: event.time,
         reason: tell(key, &[("member", &names.address_name(ends.1))]),
     })

@@ -264,7 +264,8 @@ pub struct FlightView {
     pub shape: MessageShape,
     /// The term that it carries; its hue. `None` for client traffic.
     pub term: Option<Term>,
-    /// A label of at most two words: `append 8`, `vote?`, `✓ 8`.
+    /// A label of at most two words: `append 8`, `vote?`, `✓ 8`. Empty in a cluster with a shop, if it only says "I am
+    /// alive".
     pub label: String,
     /// The same for a screen reader: `append entries 8 to 11 of term 3`.
     pub description: String,

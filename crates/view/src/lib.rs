@@ -39,6 +39,7 @@ pub mod scenarios;
 pub mod search;
 pub mod sequence;
 pub mod settings;
+pub mod shop;
 pub mod stage;
 pub mod timeline;
 pub mod what_if;

@@ -4,6 +4,7 @@ use super::frame::{RecentEvent, Span};
 use super::inspector::checks::in_words;
 use super::member_names::Names;
 use super::members::{campaigner, entry, leader, leading, next_timeout, term_of, voters};
+use super::shop;
 use super::wording::describe::Fill::{Member as Name, Word};
 use super::wording::describe::{NEWS_US, Words};
 use quorum_cluster::{Address, ClientId, Fact, Member, OperationId, Packet, TraceEvent, World};
@@ -18,13 +19,38 @@ const RECENT: usize = 60;
 
 /// What just happened, or what the cluster is waiting for.
 pub(super) fn sentence(session: &Session, names: &Names) -> Vec<Span> {
+    if let Some(of_shop) = shop::sentence(session).filter(|_| !shop::others_ask(session)) {
+        return news(session, names, is_turn).unwrap_or_else(|| vec![Span::Text(of_shop)]);
+    }
     let outage = session.chronicle().outage_at(session.position());
     // That nobody can write matters more than the next of many requests.
     let has_load = |id| session.world().workload_of(ClientId(id)).is_some();
-    let rare_only = outage.is_some() && (0..ClientId::COUNT).any(has_load);
+    let is_told = match outage.is_some() && (0..ClientId::COUNT).any(has_load) {
+        true => is_rare,
+        false => is_of_interest,
+    };
     let told =
-        news(session, names, rare_only).or_else(|| outage.and_then(|_| no_writes(session, names)));
+        news(session, names, is_told).or_else(|| outage.and_then(|_| no_writes(session, names)));
     told.unwrap_or_else(|| waiting(session.world(), names))
+}
+
+/// Whether a fact is more than the routine of a shop.
+fn is_of_interest(fact: &Fact) -> bool {
+    !matches!(fact, Fact::Called { client, .. } | Fact::Returned { client, .. } if client.is_resident())
+}
+
+/// Whether a fact changes what a shop can expect.
+fn is_turn(fact: &Fact) -> bool {
+    match fact {
+        Fact::Learned { event, .. } => matches!(
+            event,
+            Event::RoleChanged {
+                role: Role::Leader,
+                ..
+            }
+        ),
+        _ => is_rare(fact) || matches!(fact, Fact::Crashed { .. }),
+    }
 }
 
 /// Whether a fact is rare, however many requests there are.
@@ -79,7 +105,7 @@ fn is_routine(fact: &Fact) -> bool {
 
 /// The first major fact of the latest step that has one, if it is fresh; a violation, or that a member refuses to
 /// start, before all others.
-fn news(session: &Session, names: &Names, rare_only: bool) -> Option<Vec<Span>> {
+fn news(session: &Session, names: &Names, is_told: fn(&Fact) -> bool) -> Option<Vec<Span>> {
     let since = session.now().0.saturating_sub(NEWS_US);
     let fresh = session
         .trace()
@@ -87,7 +113,7 @@ fn news(session: &Session, names: &Names, rare_only: bool) -> Option<Vec<Span>> 
         .rev()
         .take_while(|event| event.time.0 >= since);
     let mut news: Option<(u64, Vec<Span>)> = None;
-    for event in fresh.filter(|event| !rare_only || is_rare(&event.fact)) {
+    for event in fresh.filter(|event| is_told(&event.fact)) {
         if news.as_ref().is_some_and(|(step, _)| *step != event.step) {
             break;
         }

@@ -1,5 +1,6 @@
 //! The legend of the marks on the stage and in the logs. The browser opens it by itself, without the program.
 
+use super::pod::{customer, pod};
 use crate::ui::pace::{Memo, memo};
 use crate::words::{Key, key, say};
 use yew::prelude::*;
@@ -28,10 +29,16 @@ pub enum Mark {
     Answer,
     Committed,
     Stored,
+    /// A pod with its customer.
+    Pod,
+    /// A customer before a pod that does not run.
+    Unanswered,
+    /// A message that only says "I am alive".
+    Alive,
 }
 
 impl Mark {
-    /// All marks, in the order in which they are explained.
+    /// The marks of every cluster, in the order in which they are explained.
     pub const ALL: [Mark; 10] = [
         Mark::Leader,
         Mark::Follower,
@@ -44,6 +51,9 @@ impl Mark {
         Mark::Committed,
         Mark::Stored,
     ];
+
+    /// The marks that only a cluster with a shop has.
+    const OF_SHOP: [Mark; 3] = [Mark::Pod, Mark::Unanswered, Mark::Alive];
 
     /// What it looks like, and its meaning: a name, a full stop, and more about it.
     fn explained(self) -> (Html, Key) {
@@ -61,7 +71,16 @@ impl Mark {
         let message = |class: &'static str, text: &'static str| {
             html! { <i class={classes!("message", class)} style="--term:var(--t1)">{text}</i> }
         };
+        let shop = |runs: bool| {
+            html! { <svg viewBox="-26 -64 120 66" width="72" height="40" aria-hidden="true">{pod(runs)}{customer(runs)}</svg> }
+        };
         match self {
+            Mark::Pod => (shop(true), key!("marks.pod")),
+            Mark::Unanswered => (shop(false), key!("marks.unanswered")),
+            Mark::Alive => {
+                let line = html! { <path class="quiet-line" d="M-14 4L14 -8" /> };
+                (member("follower", line), key!("marks.alive"))
+            }
             Mark::Leader => {
                 let crown =
                     html! { <>{disc()}<path class="crown" d="M-6 -15l2 -6l4 4l4 -4l2 6z" /></> };
@@ -104,12 +123,25 @@ impl Mark {
 }
 
 /// A button that opens the legend.
-pub fn marks_button() -> Html {
+pub fn marks_button(has_shop: bool) -> Html {
     html! {
         <details class="marks">
             <summary class="btn">{say!("marks.title")}</summary>
-            {marks(&Mark::ALL)}
+            <div class="marks-sheet" tabindex="0">{legend(has_shop)}</div>
         </details>
+    }
+}
+
+/// The legend of all marks. With a shop, it also says what that leaves out.
+pub fn legend(has_shop: bool) -> Html {
+    html! {
+        <>
+            if has_shop {
+                {marks(&Mark::OF_SHOP)}
+                <p class="marks-note">{say!("marks.shop-leaves-out")}</p>
+            }
+            {marks(&Mark::ALL)}
+        </>
     }
 }
 

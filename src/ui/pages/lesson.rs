@@ -48,6 +48,7 @@ impl Kind for Lesson {
             (tables > 0).then_some("with-table"),
             (tables > 1).then_some("with-tables"),
             has_futures.then_some("with-futures"),
+            page.run.shop.is_some().then_some("with-shop"),
             page.layout.is_open(ViewId::Cut).then_some("with-cut"),
             state.sums_up().then_some("with-morals"),
         )
@@ -161,7 +162,7 @@ impl Page {
                     {self.lesson_table(Part::Log, || lesson_log(state, run))}
                     {self.lesson_table(Part::Futures, || inspector::why::futures(&self.tools.inspector.why))}
                 </div>
-                <div class="lesson-tools" data-used={tools.is_some().to_string()}>{marks_button()}{tools.unwrap_or_default()}</div>
+                <div class="lesson-tools" data-used={tools.is_some().to_string()}>{marks_button(run.shop.is_some())}{tools.unwrap_or_default()}</div>
                 <div class="lesson-say" data-plays={plays.to_string()}>
                     // While a question is open, the sentence would give away the answer.
                     if state.asks_now(run) {
@@ -189,7 +190,7 @@ impl Page {
                     {knowledge::picture(known)}
                     <div class="lesson-table" data-named="true">{knowledge::table(known, false)}</div>
                 </div>
-                <div class="lesson-tools" data-used="false">{marks_button()}</div>
+                <div class="lesson-tools" data-used="false">{marks_button(false)}</div>
                 <div class="lesson-say" data-plays="false">{lesson::waits()}</div>
                 <footer class="transport" aria-label={say!("play.title")}>{lesson::line(state)}</footer>
             </>

@@ -44,7 +44,7 @@ impl Page {
                     Some(ViewId::Branches) => timeline::branches(&tools.timeline, &page.run),
                     Some(ViewId::Share) => share::panel(&tools.share),
                     Some(ViewId::Embed) => embed::dialog(&tools.embed),
-                    Some(ViewId::Help) => help(page.run.incident.is_none()),
+                    Some(ViewId::Help) => help(page.run.incident.is_none(), page.run.shop.is_some()),
                     _ => Html::default(),
                 }}
                 if !page.mistakes.is_empty() { {mistakes(&page.mistakes)} }
@@ -57,8 +57,8 @@ impl Page {
 }
 
 /// The dialog with the keys. `can_act`: whether a person can do anything to the members.
-fn help(can_act: bool) -> Html {
-    help::dialog(&keys(can_act), can_act)
+fn help(can_act: bool, has_shop: bool) -> Html {
+    help::dialog(&keys(can_act), can_act, has_shop)
 }
 
 /// The hints of the first visit.

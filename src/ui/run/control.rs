@@ -8,7 +8,8 @@ use crate::view::commands::{self, Command, Target, Way};
 pub enum Control {
     /// Carries out a command on what is selected, with the typed values. If that is impossible, this view says why.
     Do(Command, ViewId),
-    /// Carries out a command on a member, or its opposite if the command has already been carried out.
+    /// Carries out a command on a member, or its opposite if the command has already been carried out. If a worker is
+    /// selected, that crashes instead.
     Switch(Command, NodeId),
     /// Selects one or both directions of a link.
     Direction(Way),
@@ -36,7 +37,11 @@ impl Run {
     }
 
     fn switch(&mut self, command: Command, member: NodeId) {
-        let (world, target) = (self.session.world(), Target::Member(member));
+        let world = self.session.world();
+        let target = match self.selection.target {
+            worker @ Target::Client(id) if command == Command::Crash && id.is_of_shop() => worker,
+            _ => Target::Member(member),
+        };
         let offered = commands::commands(world, target, Way::Both);
         let mut offered = offered.iter().map(|view| view.command);
         let opposite = offered.find(|offered| offered.undoes() == Some(command));

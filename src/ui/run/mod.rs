@@ -35,6 +35,7 @@ use crate::timeline::{BranchId, Position, Session};
 use crate::view::commands::{self, Target, Way};
 use crate::view::incident::IncidentScene;
 use crate::view::inspector::why::Topic;
+use crate::view::shop::{ShopView, shop_view};
 use crate::view::stage::{LookAhead, look_ahead};
 use crate::view::{MessageView, Scene, Wording, WritesView, message_view};
 use crate::words::{key, language, say, tell};
@@ -76,6 +77,8 @@ pub struct Run {
     pub frame: SharedFrame,
     /// What the tools beside the stage show: the same, but under a steady load a little older.
     pub side_frame: SharedFrame,
+    /// The shop above the ring, at the same moment as [`Run::frame`].
+    pub shop: Option<Shared<ShopView>>,
     /// What will happen until [`Run::ahead_us`] is over. Its messages are in the frame.
     ahead: LookAhead,
     /// The end of a quiet time, if it is a long one. Until then time passes faster.
@@ -111,6 +114,7 @@ impl Run {
             effects: Vec::new(),
             side_frame: frame.clone(),
             frame,
+            shop: shop_view(&session).map(Shared::new),
             ahead: LookAhead::default(),
             wakes: None,
             stops_at: None,
@@ -204,6 +208,7 @@ impl Run {
         self.versions[Priority::Stage as usize] += 1;
         if let Some(incident) = &self.incident {
             self.frame.refresh(incident.frame());
+            self.shop = None;
             return self.refresh_selection();
         }
         self.hurry();
@@ -214,6 +219,10 @@ impl Run {
         };
         frame.flights.append(&mut self.ahead.flights);
         self.frame.refresh(frame);
+        match (&mut self.shop, shop_view(&self.session)) {
+            (Some(shown), Some(shop)) => _ = shown.refresh(shop),
+            (_, shop) => self.shop = shop.map(Shared::new),
+        }
         self.talk_to_majority();
         self.refresh_selection();
     }

@@ -216,7 +216,19 @@ impl Playback {
     /// Makes a quiet time of `quiet_us` microseconds pass faster, but no faster than real time.
     pub fn hurry(&mut self, quiet_us: u64) {
         let found = WHILES.iter().find(|(from, _)| quiet_us >= *from);
-        let quicker = found.map_or(0, |(_, steps)| *steps);
+        self.quicken(found.map_or(0, |(_, steps)| *steps));
+    }
+
+    /// Makes a wait of `length_us` microseconds pass faster, but leaves the time to read what is waited for.
+    pub fn hurry_through(&mut self, length_us: u64) {
+        const READING_MS: f64 = 4_000.0;
+        let leaves_time = |steps: &usize| {
+            length_us as f64 / Speed::at(self.speed.0 + steps).us_per_ms() >= READING_MS
+        };
+        self.quicken((0..=WHILES[0].1).rfind(leaves_time).unwrap_or(0));
+    }
+
+    fn quicken(&mut self, quicker: usize) {
         if quicker != self.quicker {
             (self.quicker, self.carry) = (quicker, 0);
         }

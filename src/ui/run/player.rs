@@ -5,7 +5,7 @@ use crate::cluster::ClientId;
 use crate::sim::SimTime;
 use crate::timeline::Position;
 use crate::ui::pace::Coming;
-use crate::view::Scene;
+use crate::view::{Scene, shop};
 use crate::words::tell;
 
 /// How many steps happen before the run asks whether there is enough: about a millisecond of 25 members.
@@ -106,13 +106,17 @@ impl Run {
         }
     }
 
-    /// Makes time pass faster while no message is on its way and nothing happens.
+    /// Makes time pass faster while no message is on its way and nothing happens, or while the controllers of a shop only wait.
     pub(super) fn hurry(&mut self) {
         let world = self.session.world();
         // Clients that write by themselves are there to be watched, so time does not pass faster.
         let mut clients = (0..ClientId::COUNT).map(ClientId);
-        let is_busy =
-            world.flights().next().is_some() || clients.any(|id| world.workload_of(id).is_some());
+        let has_load = clients.any(|id| world.workload_of(id).is_some());
+        if let Some(idle_us) = shop::idle_us(world).filter(|_| !has_load) {
+            self.wakes = None;
+            return self.playback.hurry_through(idle_us);
+        }
+        let is_busy = has_load || world.flights().next().is_some();
         let quiet = world.next_time().filter(|_| !is_busy);
         let quiet_us = quiet.map_or(0, |next| next.since(self.session.now()));
         self.playback.hurry(quiet_us);

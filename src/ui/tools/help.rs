@@ -1,6 +1,6 @@
 //! The dialog with all keyboard shortcuts, and with what the marks mean.
 
-use crate::ui::elements::{Dialog, Mark, close_button, marks};
+use crate::ui::elements::{Dialog, close_button, legend};
 use crate::ui::run::{Navigation, ViewId, ask};
 use crate::words::{Key, say};
 use yew::prelude::*;
@@ -9,7 +9,7 @@ use yew::prelude::*;
 pub type Keys = (Vec<&'static str>, Key);
 
 /// The dialog with these keys, and with what the marks mean. `can_act`: whether a person can do anything to the members.
-pub fn dialog(keys: &[Keys], can_act: bool) -> Html {
+pub fn dialog(keys: &[Keys], can_act: bool, has_shop: bool) -> Html {
     let (title, close) = (say!("top.keys"), Navigation::Close(ViewId::Help));
     let rows = keys.iter().map(|(keys, what)| {
         let keys = keys.iter().map(|key| html! { <kbd>{*key}</kbd> });
@@ -24,7 +24,7 @@ pub fn dialog(keys: &[Keys], can_act: bool) -> Html {
             <dl>{for rows}</dl>
             if can_act { <p class="dim">{say!("key.pointer")}</p> }
             <h2>{say!("marks.title")}</h2>
-            {marks(&Mark::ALL)}
+            {legend(has_shop)}
         </Dialog>
     }
 }

@@ -84,4 +84,6 @@ pub(crate) enum RunTimer {
     Redial(usize),
     /// A lease is to be renewed.
     KeepAlive,
+    /// A program of a shop is to say that it is alive.
+    Tick,
 }

@@ -175,7 +175,8 @@ impl ClientProgram {
     /// reads, or it was certainly not carried out.
     fn may_retry(&self, behaviour: Behaviour, place: usize, error: ClientError) -> bool {
         let ask = &self.asks[place];
-        if self.is_v2() || !ask.attempts.may_go_on() {
+        // The API server passes errors on. The programs of a shop begin anew by themselves.
+        if self.is_v2() || self.client.is_of_shop() || !ask.attempts.may_go_on() {
             return false;
         }
         let again = matches!(ask.step, Step::LogIn { again: true });

@@ -49,6 +49,11 @@ impl ClientProgram {
         let connection = &mut self.connections[place];
         connection.member = (out.listener)(&connection.endpoint);
         match connection.member {
+            // The API server is connected to its member already.
+            Some(_) if self.client.is_of_shop() => {
+                connection.state = Link::Ready;
+                self.send_waiting(out);
+            }
             Some(member) => {
                 connection.state = Link::Dialing;
                 out.send(member, Packet::Dial { run: out.run });

@@ -2,14 +2,17 @@
 //!
 //! A [`ClientProgram`] connects to its endpoints, asks over any connection that is ready, asks again where that does no
 //! harm, and gives up when its time is over. Of the world it sees only its [`Outside`]. What a command does with
-//! the answers is in `jobs`, with one file for each kind of command.
+//! the answers is in `jobs`, with one file for each kind of command. `kube` has the programs of a shop.
 //!
 //! Every call is an operation of its own. `Fact::Called` names its question, so a watch that begins again is recognised.
 
 mod ask;
 mod connections;
 mod jobs;
+mod kube;
 mod stream;
+
+pub(super) use kube::{ControllerManager, Kubelet, Resident, Role};
 
 use super::call::Answer;
 use super::client::{ClientError, ClientId, OperationId};
@@ -49,6 +52,8 @@ pub(super) struct ClientProgram {
     /// The program was interrupted, and is cleaning up.
     interrupted: bool,
     pub ended: bool,
+    /// If this is a kubelet or the controllers, they take the place of the job.
+    pub resident: Option<Box<Resident>>,
 }
 
 impl ClientProgram {
@@ -135,6 +140,7 @@ impl ClientProgram {
             RunTimer::Ping(number) => self.ping(out, number),
             RunTimer::Redial(place) => self.redial(out, place),
             RunTimer::KeepAlive => self.keep_alive(out),
+            RunTimer::Tick => self.tick(out),
         }
     }
 }

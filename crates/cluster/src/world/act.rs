@@ -53,6 +53,8 @@ impl World {
             Action::Launch { machine, launch } => self.launch(machine, *launch),
             Action::Data { change } => self.change_data(*change),
             Action::Signal { client, signal } => self.signal(client, signal, fault),
+            Action::OpenShop { workers, pods } => self.open_shop(workers, pods),
+            Action::RestartWorker { client } => self.restart_worker(client),
             Action::During { action, for_us } => self.begin(*action, for_us),
             Action::At { action, time } => self.plan(*action, time),
             Action::Partition { groups } => self.partition(&groups, fault),

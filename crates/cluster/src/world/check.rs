@@ -38,7 +38,10 @@ impl World {
             Action::Run {
                 client, program, ..
             } => {
-                existing_client(*client)?;
+                match *client {
+                    ClientId::KUBECTL => self.check_of_shop(*client)?,
+                    client => existing_client(client)?,
+                }
                 self.check_awake(*client)?;
                 program.validate()?;
                 let room = self.programs().count() < MAX_RUNS;
@@ -76,9 +79,14 @@ impl World {
             Action::Launch { machine, .. } => self.check_launch(*machine),
             Action::Data { change } => self.check_data(change),
             Action::Signal { client, signal } => {
-                existing_client(*client)?;
+                match client.is_of_shop() {
+                    true => self.check_of_shop(*client)?,
+                    false => existing_client(*client)?,
+                }
                 self.check_signal(*client, *signal)
             }
+            Action::OpenShop { workers, pods } => self.check_opening(*workers, *pods),
+            Action::RestartWorker { client } => self.check_worker(*client, false),
             Action::During { action, for_us } => {
                 require(action.can_end(), ActionError::CannotEnd)?;
                 require(*for_us > 0, ActionError::NoTime)?;

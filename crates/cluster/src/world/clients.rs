@@ -34,12 +34,15 @@ impl World {
     /// Returns whether a client has a process: a program, a workload, or a request that has no
     /// answer yet.
     pub fn has_process(&self, client: ClientId) -> bool {
-        self.programs().any(|running| running.client == client)
+        self.runs.values().any(|run| run.client == client)
             || self.workload_of(client).is_some()
             || self.waiting().any(|operation| operation.client == client)
     }
 
     pub(super) fn check_signal(&self, client: ClientId, signal: Signal) -> Result<(), ActionError> {
+        if client.is_resident() && signal == Signal::Kill {
+            return self.check_worker(client, true);
+        }
         require(self.has_process(client), ActionError::NoProcess(client))?;
         match signal {
             Signal::Stop => self.check_awake(client),
@@ -68,7 +71,10 @@ impl World {
                     }
                 }
             }
-            Signal::Kill => self.kill(client),
+            Signal::Kill => {
+                self.note_crash(client, fault);
+                self.kill(client);
+            }
         }
     }
 
@@ -77,8 +83,8 @@ impl World {
     fn kill(&mut self, client: ClientId) {
         self.stopped.remove(&client);
         self.set_workload(client, None, None);
-        let programs = self.programs().filter(|running| running.client == client);
-        let programs: Vec<RunId> = programs.map(|running| running.run).collect();
+        let programs = self.runs.iter().filter(|(_, run)| run.client == client);
+        let programs: Vec<RunId> = programs.map(|(id, _)| *id).collect();
         for run in programs {
             self.with_run(run, |run, out| run.feed(out, Input::Exit));
         }

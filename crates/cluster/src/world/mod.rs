@@ -14,6 +14,7 @@ mod membership;
 mod messages;
 mod retry;
 mod runs;
+mod shop;
 mod timed;
 mod workloads;
 mod writes;
@@ -36,6 +37,7 @@ use quorum_kv::Caller;
 use quorum_raft::{NodeId, Role};
 use quorum_sim::{EventKey, FaultId, Flight, FlightId, Link, SimTime, SmallMap, stream};
 use retry::Retry;
+use shop::Opened;
 use std::sync::Arc;
 use timed::Timed;
 use workloads::Working;
@@ -68,6 +70,7 @@ pub struct World {
     ended: SmallMap<NodeId, FlightId>,
     /// The names with which `etcdctl` has added members, by their first peer URL.
     added_names: SmallMap<String, String>,
+    shop: Option<Box<Opened>>,
 }
 
 impl World {
@@ -94,6 +97,7 @@ impl World {
             expired: SmallMap::default(),
             ended: SmallMap::default(),
             added_names: SmallMap::default(),
+            shop: None,
             options,
         };
         let ids: Vec<NodeId> = world.options.member_ids().collect();

@@ -29,9 +29,10 @@ pub struct RunningProgram<'a> {
 }
 
 impl World {
-    /// The running programs, oldest first.
+    /// The running programs, oldest first. The kubelets and the controllers of a shop are not among them.
     pub fn programs(&self) -> impl Iterator<Item = RunningProgram<'_>> {
-        self.runs.iter().map(|(run, running)| RunningProgram {
+        let commands = self.runs.iter().filter(|(_, run)| run.resident.is_none());
+        commands.map(|(run, running)| RunningProgram {
             run: *run,
             client: running.client,
             program: &running.program,
@@ -56,11 +57,16 @@ impl World {
 
     /// Starts a program.
     pub(super) fn begin_program(&mut self, client: ClientId, program: Program) {
+        let id = self.add_run(client, program);
+        self.with_run(id, |run, out| run.start(out));
+    }
+
+    pub(super) fn add_run(&mut self, client: ClientId, program: Program) -> RunId {
         self.run_count += 1;
         let id = RunId(self.run_count);
         let run = ClientProgram::new(client, program, self.environment.now);
         self.runs.insert(id, run);
-        self.with_run(id, |run, out| run.start(out));
+        id
     }
 
     /// Passes a packet on to the program that it is meant for.
@@ -107,6 +113,7 @@ impl World {
         let Some(mut run) = self.runs.remove(&id) else {
             return;
         };
+        let api_server = run.client.is_of_shop().then(|| self.api_server(run.client));
         let (members, expired) = (&self.members, &self.expired);
         let behaviour = self.options.behaviour();
         let mut out = Outside {
@@ -115,7 +122,9 @@ impl World {
             run: id,
             client: run.client,
             environment: &mut self.environment,
-            listener: &|endpoint| listener(members, expired, behaviour, endpoint),
+            listener: &|endpoint| {
+                api_server.unwrap_or_else(|| listener(members, expired, behaviour, endpoint))
+            },
         };
         act(&mut run, &mut out);
         if !run.ended {

@@ -143,6 +143,9 @@ impl World {
                 let working = self.workloads.get(client);
                 working.is_some_and(|working| working.fault == Some(id))
             }
+            Action::Signal { client, .. } if action.worker().is_some() => {
+                self.is_down_by(*client, id)
+            }
             Action::Signal { client, .. } => {
                 let stopped = self.stopped.get(client);
                 stopped.is_some_and(|stopped| stopped.fault == Some(id))
@@ -159,6 +162,9 @@ impl World {
             Action::Crash { member } | Action::TearWrite { member } => self.restart(*member),
             Action::HoldMessage { flight } => self.release_message(*flight),
             Action::SetLoad { client, .. } => self.set_workload(*client, None, None),
+            Action::Signal { client, .. } if action.worker().is_some() => {
+                self.restart_worker(*client)
+            }
             Action::Signal { client, .. } => self.signal(*client, Signal::Continue, None),
             _ => {
                 if self.environment.network.lift(id) {

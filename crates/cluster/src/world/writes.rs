@@ -30,6 +30,19 @@ impl World {
             || servers.any(|server| server.holds(write))
     }
 
+    /// Returns whether a member could answer a linearizable read: it follows a leader that has a majority.
+    pub(super) fn answers(&self, member: &Member) -> bool {
+        let known = member.server().and_then(|server| server.node().leader());
+        let leader = known.and_then(|id| self.members.get(id));
+        let leader = leader.filter(|leader| is_awake(leader) && self.counts(leader));
+        let node = leader.and_then(Member::server).map(|server| server.node());
+        node.is_some_and(|node| {
+            node.role() == Role::Leader
+                && self.has_majority(node)
+                && self.exchange(member.id().into(), node.id().into())
+        })
+    }
+
     fn leads_on(&self, leader: &Member) -> bool {
         let Some(server) = leader.server().filter(|_| is_awake(leader)) else {
             return false;

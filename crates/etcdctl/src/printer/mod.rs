@@ -2,6 +2,7 @@
 
 pub(super) mod v2;
 
+use super::kubectl::Line;
 use super::output::{Format, Output};
 use bytes::Bytes;
 use quorum_cluster::{Header, Input, Status};
@@ -113,6 +114,8 @@ pub(crate) enum Subcommand {
     RoleList,
     /// A command of the version 2 API
     V2(V2Printer),
+    /// `kubectl`
+    Kubectl(Line),
 }
 
 /// A row of `endpoint health`.

@@ -160,7 +160,7 @@ impl Shell {
         }
         let mut out = Output::default();
         match program.as_str() {
-            "etcdctl" | "etcdutl" => {
+            "etcdctl" | "etcdutl" | "kubectl" => {
                 let env = self.inherited(alone, assigned);
                 let (process, reaction) = Process::start(words.to_vec(), env, input, open);
                 return Ok(match reaction.exit {

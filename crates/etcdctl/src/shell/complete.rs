@@ -3,6 +3,7 @@
 use super::programs::PROGRAMS;
 use crate::cobra::find;
 use crate::command::flags_of;
+use crate::kubectl;
 use crate::v3;
 
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
@@ -51,6 +52,8 @@ pub(super) fn complete(line: &str, keys: &[String]) -> Completion {
         } else {
             words.extend_from_slice(keys);
         }
+    } else if before[0] == "kubectl" {
+        words.extend(kubectl::next_words(&before[1..], keys));
     }
     words.retain(|word| word.starts_with(last));
     words.sort_unstable();
@@ -64,7 +67,7 @@ mod tests {
 
     #[test]
     fn commands_flags_and_keys_are_completed() {
-        let keys = ["foo".to_owned(), "foobar".to_owned(), "x".to_owned()];
+        let keys = ["foo", "foobar", "x", "/registry/pods/default/shop-7"].map(str::to_owned);
         for (line, from, words) in [
             ("etcdc", 0, &["etcdctl"][..]),
             ("etcdctl e", 8, &["elect", "endpoint"]),
@@ -74,6 +77,9 @@ mod tests {
             ("etcdctl get fo", 12, &["foo", "foobar"]),
             ("etcdctl get foo --consistency s fooba", 32, &["foobar"]),
             ("echo f", 5, &[]),
+            ("kubectl g", 8, &["get"]),
+            ("kubectl get p", 12, &["pods"]),
+            ("kubectl delete pod s", 19, &["shop-7"]),
         ] {
             let found = complete(line, &keys);
             assert_eq!(found.from, from, "{line}");

@@ -9,6 +9,7 @@ use crate::cobra;
 use crate::command::{Input, Step};
 use crate::env::Env;
 use crate::go::quote;
+use crate::kubectl;
 use crate::output::{Output, Stop, Stream, exit};
 use crate::printer::{Printer, Spawn, Subcommand};
 use crate::saved::SavedFile;
@@ -62,7 +63,7 @@ pub struct Process {
 const MAX_DEPTH: usize = 8;
 
 impl Process {
-    /// Starts a command. `words` begin with the name of the program, `etcdctl` or `etcdutl`.
+    /// Starts a command. `words` begin with the name of the program, `etcdctl`, `etcdutl` or `kubectl`.
     /// `input` is what standard input has so far; `open`: more may come.
     pub(crate) fn start(
         words: Vec<String>,
@@ -134,6 +135,7 @@ impl Process {
         };
         let (output, result) = match version.as_str() {
             _ if self.words[0] == "etcdutl" => cobra::call(&utl::ROOT, &self.words, &env, input),
+            _ if self.words[0] == "kubectl" => kubectl::call(&self.words[1..], &env),
             "3" => cobra::call(&v3::ROOT, &self.words, &env, input),
             "2" => v2::call(&self.words, &env, input),
             other => {

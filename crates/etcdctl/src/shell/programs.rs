@@ -5,10 +5,10 @@ use crate::output::{Output, Stream};
 use std::collections::VecDeque;
 
 /// The programs that Tab completes, and that are listed when a command is not found.
-pub(super) const PROGRAMS: [&str; 25] = [
-    "etcdctl", "etcdutl", "etcd", "ls", "mkdir", "cp", "mv", "rm", "cat", "tee", "xargs", "echo",
-    "printf", "seq", "sleep", "export", "unset", "env", "jobs", "fg", "bg", "kill", "history",
-    "clear", "help",
+pub(super) const PROGRAMS: [&str; 26] = [
+    "etcdctl", "etcdutl", "etcd", "kubectl", "ls", "mkdir", "cp", "mv", "rm", "cat", "tee",
+    "xargs", "echo", "printf", "seq", "sleep", "export", "unset", "env", "jobs", "fg", "bg",
+    "kill", "history", "clear", "help",
 ];
 
 pub(super) const HELP: &str = "\
@@ -16,6 +16,7 @@ etcdctl              the client of etcd; `etcdctl help` lists its commands
 etcdctl help get     what a command does; `etcdctl get --help` says the same
 etcd --name infra1 … starts a member with flags; the page of a member that is down fills them in
 etcdutl              for snapshots, and for the files of a member that does not run
+kubectl get pods     in a cluster with a shop; `kubectl help` lists what else it knows
 ls, cp, mv, rm       data directories (infra1.etcd), snapshots and texts; mkdir, cat, tee and > FILE make more
 … | grep, head, tail, wc, sort, uniq, cut, awk, sed, tr, base64, hexdump, jq, xargs
 a; b, a && b, a || b; $(a); for i in 1 2 3; do etcdctl put k$i x; done

@@ -42,10 +42,7 @@ pub(super) fn within(mut words: Vec<String>, env: &Env) -> Result<CommandKind, S
                 };
                 return Ok(CommandKind::Subshell(list, Some(known)));
             }
-            "kubectl" if env.is_control_plane() => {
-                if !rest.iter().any(|word| word == "exec") {
-                    return Err("kubectl: Kubernetes itself is not simulated; here it runs commands in etcd's container: kubectl exec etcd-controlplane -- etcdctl …".to_owned());
-                }
+            "kubectl" if env.is_control_plane() && rest.iter().any(|word| word == "exec") => {
                 let dashes = rest.iter().position(|word| word == "--");
                 let dashes = dashes.ok_or("kubectl exec: say what to run behind --, as in kubectl exec etcd-controlplane -- etcdctl …")?;
                 (dashes + 1, false)

@@ -21,6 +21,13 @@ const PARTS: [(&str, Part); 6] = [
     ("futures", Part::Futures),
 ];
 
+/// What a text can refer to if there is a shop, besides its workers.
+const OF_SHOP: [(&str, Part); 3] = [
+    ("pods", Part::Pods),
+    ("api-server", Part::ApiServer),
+    ("controllers", Part::Controllers),
+];
+
 type Rule = fn(&mut Words<'_>) -> Result<Mark, ScriptError>;
 
 /// The words for things other than members and parts of the page, with what reads the rest.
@@ -36,10 +43,18 @@ const THINGS: [(&str, Rule); 3] = [
     }),
 ];
 
-/// `PART`, `messages`, `entry NUMBER`, `link MEMBER MEMBER` or `MEMBERS`
+/// `PART`, `WORKER`, `messages`, `entry NUMBER`, `link MEMBER MEMBER` or `MEMBERS`
 fn mark(words: &mut Words<'_>) -> Result<Mark, ScriptError> {
     if let Some(part) = words.one_of(&PARTS) {
         return Ok(Mark::Part(part));
+    }
+    if words.has_shop()
+        && let Some(part) = words.one_of(&OF_SHOP)
+    {
+        return Ok(Mark::Part(part));
+    }
+    if let Some(worker) = words.worker()? {
+        return Ok(Mark::Part(Part::Worker(worker)));
     }
     if let Some(rest) = words.one_of(&THINGS) {
         return rest(words);

@@ -5,7 +5,7 @@ use super::super::number::{Comparison, Number, Quantity};
 use super::super::syntax::{Answer, Condition, EntryState, Equality, RoleWord, Test, Trait};
 use super::cursor::{Cursor, Parsed};
 use super::members::{begins_who, members, target, who};
-use super::{Context, bytes, checked, client};
+use super::{Context, bytes, checked, client, shop};
 use quorum_cluster::ClientId;
 use quorum_kv::Request;
 use quorum_raft::{Index, Term};
@@ -49,6 +49,9 @@ fn test(cursor: &mut Cursor<'_>, known: &Context) -> Parsed<(bool, Test)> {
     if cursor.keyword("no") {
         return no(cursor, known);
     }
+    if let Some(test) = shop::test(cursor, known)? {
+        return Ok(test);
+    }
     if cursor.peek_second_word() == Some("can")
         && let Some(nobody) = cursor.one_of(&[("somebody", false), ("nobody", true)])
     {
@@ -67,7 +70,7 @@ fn test(cursor: &mut Cursor<'_>, known: &Context) -> Parsed<(bool, Test)> {
         Some("log") => log(cursor, known)?,
         Some("logs") => equal(cursor, known, Equality::Logs)?,
         Some("stores") => equal(cursor, known, Equality::Stores)?,
-        Some(_) => answer(cursor)?,
+        Some(_) => answer(cursor, known)?,
         None => about_members(cursor, known)?,
     };
     Ok((false, test))
@@ -168,10 +171,10 @@ fn equal(cursor: &mut Cursor<'_>, known: &Context, what: Equality) -> Parsed<Tes
     Ok(Test::Equal(what, members.unwrap_or_else(Members::all)))
 }
 
-/// `answer [of CLIENT | of any]`, and then nothing, `is OK`, `is pending`, `is nothing`, `is TEXT`, `fails [with TEXT]`,
+/// `answer [of CLIENT | of kubectl | of any]`, and then nothing, `is OK`, `is pending`, `is nothing`, `is TEXT`, `fails [with TEXT]`,
 /// `was stale` or `lacks own write`;
 /// `answer to put KEY VALUE is pending`
-fn answer(cursor: &mut Cursor<'_>) -> Parsed<Test> {
+fn answer(cursor: &mut Cursor<'_>, known: &Context) -> Parsed<Test> {
     if cursor.keyword("to") {
         let request = write(cursor)?;
         cursor.need("is")?;
@@ -184,9 +187,12 @@ fn answer(cursor: &mut Cursor<'_>) -> Parsed<Test> {
         cursor.advance();
         None
     } else if cursor.keyword("of") {
-        Some(client(cursor)?)
+        match known.workers.is_some() && cursor.keyword("kubectl") {
+            true => Some(ClientId::KUBECTL),
+            false => Some(client(cursor)?),
+        }
     } else {
-        Some(ClientId(0))
+        Some(known.asker)
     };
     if cursor.keyword("lacks") {
         cursor.need("own")?;

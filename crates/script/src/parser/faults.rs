@@ -215,7 +215,7 @@ pub(super) fn timed(
 /// Whether a fault can end by itself after a duration.
 fn can_end(kind: &StatementKind) -> bool {
     match kind {
-        StatementKind::Crash(_) | StatementKind::Cut(_) => true,
+        StatementKind::Crash(_) | StatementKind::CrashWorkers(_) | StatementKind::Cut(_) => true,
         StatementKind::Fault(Fault::Members(fault, _)) => fault.action(NodeId(1)).can_end(),
         StatementKind::Fault(Fault::Links(fault, _)) => {
             fault.action(Links::BetweenMembers).can_end()

@@ -2,8 +2,8 @@
 
 use super::super::error::{ScriptError, nearest};
 use super::super::members::{Group, Members, MembersItem, Quantifier, Target, Who};
-use super::Context;
 use super::cursor::{Cursor, Parsed};
+use super::{Context, shop};
 use quorum_raft::{NodeId, Term};
 
 /// The groups, each with the word that stands for one of its members before a colon.
@@ -32,7 +32,7 @@ pub(super) fn is_reserved(word: &str) -> bool {
 }
 
 /// The next word without the comma that may stand behind a member.
-fn next_word<'a>(cursor: &Cursor<'a>) -> Option<&'a str> {
+pub(super) fn next_word<'a>(cursor: &Cursor<'a>) -> Option<&'a str> {
     let word = cursor.peek_word()?;
     Some(word.strip_suffix(',').unwrap_or(word))
 }
@@ -106,12 +106,15 @@ fn named(cursor: &Cursor<'_>, word: &str, known: &Context) -> Parsed<Target> {
 }
 
 /// A number without sign and leading zeros.
-fn plain_number(digits: &str) -> Option<u64> {
+pub(super) fn plain_number(digits: &str) -> Option<u64> {
     let plain = digits.bytes().all(|b| b.is_ascii_digit()) && !digits.starts_with('0');
     if plain { digits.parse().ok() } else { None }
 }
 
 fn unknown(cursor: &Cursor<'_>, word: &str, known: &Context) -> ScriptError {
+    if let Some(error) = shop::no_member(cursor, word, known) {
+        return error;
+    }
     let numbered = (1..=known.members).map(|n| format!("infra{n}"));
     let described = GROUPS.iter().map(|(_, one, _)| format!("{one}:1"));
     let words = RESERVED.iter().map(|word| (*word).to_owned());

@@ -11,6 +11,7 @@ mod maintenance;
 mod members;
 mod membership;
 mod reader;
+mod shop;
 mod start;
 
 use super::error::{ScriptError, ScriptErrors};
@@ -45,9 +46,9 @@ const MAX_EVENTS: u64 = 1_000_000;
 const DEFAULT_WITHIN_US: u64 = 5_000_000;
 
 /// The words that begin a statement, besides `start` and those below.
-const VERBS: [&str; 18] = [
+const VERBS: [&str; 20] = [
     "put", "get", "delete", "crash", "restart", "cut", "heal", "time-out", "let", "wait", "step",
-    "expect", "network", "deliver", "add", "remove", "promote", "join",
+    "expect", "network", "deliver", "add", "remove", "promote", "join", "shop", "kubectl",
 ];
 
 /// The words that begin a statement about maintenance.
@@ -70,6 +71,10 @@ struct Context {
     names: BTreeSet<String>,
     /// Whether there was a `start`, good or bad.
     started: bool,
+    /// How many workers the shop has; `None` without a shop.
+    workers: Option<u8>,
+    /// The client that `answer` is about: client A, or kubectl if it has asked since client A did.
+    asker: ClientId,
 }
 
 impl Script {
@@ -134,6 +139,17 @@ fn statement(cursor: &mut Cursor<'_>, known: &mut Context) -> Parsed<StatementKi
         let place = cursor.place_of(start);
         return Err(cursor.error_at(place, "this is no action that could be done later"));
     }
+    known.asker = match &kind {
+        StatementKind::Kubectl(..) => ClientId::KUBECTL,
+        StatementKind::Request { client, .. }
+        | StatementKind::Membership { client, .. }
+        | StatementKind::Maintenance { client, .. }
+            if *client == ClientId(0) =>
+        {
+            *client
+        }
+        _ => known.asker,
+    };
     faults::timed(cursor, kind, when)
 }
 
@@ -149,6 +165,14 @@ fn plain_statement(cursor: &mut Cursor<'_>, known: &mut Context) -> Parsed<State
     };
     Ok(match verb {
         "put" | "get" | "delete" => request(cursor, known, verb)?,
+        "shop" => shop::shop(cursor, known)?,
+        "kubectl" => shop::kubectl(cursor, known)?,
+        "crash" if shop::is_worker_next(cursor, known) => {
+            StatementKind::CrashWorkers(shop::workers(cursor, known)?)
+        }
+        "restart" if shop::is_worker_next(cursor, known) => {
+            StatementKind::RestartWorkers(shop::workers(cursor, known)?)
+        }
         "crash" => StatementKind::Crash(members::members(cursor, known)?),
         "restart" => StatementKind::Restart(members::members(cursor, known)?),
         "cut" => cut(cursor, known)?,

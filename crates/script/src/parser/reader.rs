@@ -5,8 +5,8 @@ use super::super::members::{Members, Target};
 use super::super::syntax::{Condition, Script, Start, Statement, StatementKind};
 use super::super::token::tokens;
 use super::cursor::{Cursor, Parsed};
-use super::{Context, conditions, members, start, statement};
-use quorum_cluster::MAX_MEMBERS;
+use super::{Context, conditions, members, shop, start, statement};
+use quorum_cluster::{ClientId, MAX_MEMBERS};
 use quorum_raft::rules::Rule;
 use std::collections::BTreeSet;
 
@@ -28,6 +28,8 @@ impl Reader {
                 members: MAX_MEMBERS as u64,
                 names: BTreeSet::new(),
                 started: false,
+                workers: None,
+                asker: ClientId(0),
             },
             start: None,
             statements: Vec::new(),
@@ -78,6 +80,7 @@ impl Reader {
     pub fn start_anew(&mut self) {
         self.known.started = false;
         self.known.names.clear();
+        (self.known.workers, self.known.asker) = (None, ClientId(0));
     }
 
     /// Whether there was a `start`, good or bad.
@@ -160,6 +163,22 @@ impl Words<'_> {
     /// One member.
     pub fn target(&mut self) -> Parsed<Target> {
         members::target(&mut self.cursor, self.known)
+    }
+
+    /// Whether there is a shop.
+    pub fn has_shop(&self) -> bool {
+        self.known.workers.is_some()
+    }
+
+    /// Takes the next word if it is the name of a worker, and says which.
+    ///
+    /// # Errors
+    /// The shop has no such worker.
+    pub fn worker(&mut self) -> Parsed<Option<ClientId>> {
+        let is_next = shop::is_worker_next(&self.cursor, self.known);
+        is_next
+            .then(|| shop::worker(&mut self.cursor, self.known))
+            .transpose()
     }
 
     /// The name of a rule of Raft.

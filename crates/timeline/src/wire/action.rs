@@ -63,6 +63,8 @@ numbered! {
     44 => Launch { machine: NodeId(0), launch: Box::default() },
     45 => Data { change: Box::default() },
     46 => Signal { client: ClientId(0), signal: Signal::Stop },
+    47 => OpenShop { workers: 0, pods: 0 },
+    48 => RestartWorker { client: ClientId(0) },
 }
 
 /// Reads or writes an action. Reading fails before actions are nested so deep that it does harm. How deep makes sense
@@ -179,6 +181,14 @@ fn fields(coder: &mut Coder<'_>, number: u32, shown: &mut Action) {
                 None => coder.fail(OpenError::Unknown),
             }
         }
+        Action::OpenShop { workers, pods } => {
+            for (field, count) in [(1, workers), (2, pods)] {
+                let mut number = u64::from(*count);
+                coder.number(field, &mut number);
+                *count = u8::try_from(number).unwrap_or(u8::MAX);
+            }
+        }
+        Action::RestartWorker { client: worker } => client(coder, worker),
         Action::Feed { run, input } => {
             coder.number(1, &mut run.0);
             inside(coder, input);

@@ -21,8 +21,8 @@ table! {
     ///
     /// Later versions may add variants, so match it with a `_` arm.
     enum Command, row: Row {
-        Crash: (key!("command.crash"), Main, &[], |it| it.member(MemberFault::Crash));
-        Restart: (key!("command.restart"), Main, &[], |it| it.member(MemberFault::Restart));
+        Crash: (key!("command.crash"), Main, &[], |it| it.crash());
+        Restart: (key!("command.restart"), Main, &[], |it| it.restart());
         Stop: (key!("command.stop"), Process, &[], |it| it.member(MemberFault::Stop));
         Alone: (key!("command.alone"), Process, &[], |it| it.start_alone());
         Pause: (key!("command.pause"), Main, &[], |it| it.process(MemberFault::Pause, Signal::Stop));
@@ -140,6 +140,13 @@ fn sensible<const N: usize>(commands: [(Command, bool); N]) -> Vec<Command> {
 
 fn of_client(world: &World, id: ClientId) -> Vec<Command> {
     let (runs, is_stopped) = (world.has_process(id), world.is_stopped(id));
+    if id.is_of_shop() {
+        let is_worker = id.worker_number().is_some();
+        return sensible([
+            (Command::Crash, is_worker && runs),
+            (Command::Restart, is_worker && !runs),
+        ]);
+    }
     sensible([
         (Command::StopLoad, world.workload_of(id).is_some()),
         (Command::Resume, runs && is_stopped),

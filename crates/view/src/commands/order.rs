@@ -64,7 +64,20 @@ impl Order<'_> {
         Action::Signal { client, signal }
     }
 
-    /// Stops or continues a process: that of a member, or that of a client.
+    /// Crashes a member, or a worker.
+    pub fn crash(&self) -> Action {
+        self.process(MemberFault::Crash, Signal::Kill)
+    }
+
+    /// Restarts a member, or a worker.
+    pub fn restart(&self) -> Action {
+        match self.target {
+            Target::Client(client) => Action::RestartWorker { client },
+            _ => self.member(MemberFault::Restart),
+        }
+    }
+
+    /// Stops, continues or ends a process: that of a member, or that of a client.
     pub fn process(&self, fault: MemberFault, signal: Signal) -> Action {
         match self.target {
             Target::Client(_) => self.signal(signal),

@@ -136,7 +136,11 @@ fn client_command(action: &Action, world: &World, servers: &[Server]) -> Option<
             }))
         }
         Action::Run { program, typed, .. } => Some(typed_command(program, typed, servers)),
-        Action::Feed { .. } | Action::Interrupt { .. } | Action::SetLoad { .. } => Some(None),
+        Action::Feed { .. }
+        | Action::Interrupt { .. }
+        | Action::SetLoad { .. }
+        | Action::OpenShop { .. }
+        | Action::RestartWorker { .. } => Some(None),
         _ => None,
     }
 }

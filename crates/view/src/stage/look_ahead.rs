@@ -34,7 +34,7 @@ pub fn look_ahead(session: &Session, us: u64) -> LookAhead {
         for flight in world.flights() {
             if flight.0.0 >= next {
                 next = flight.0.0 + 1;
-                look_ahead.flights.push(under_way(flight, &names));
+                look_ahead.flights.push(under_way(flight, world, &names));
             }
         }
         if look_ahead.turn.is_none() && members(world) != now {

@@ -1,4 +1,4 @@
-//! The latest operations of all clients, with their answers.
+//! The latest operations of all clients, with their answers. The workers and controllers of a shop would crowd out the others.
 
 use crate::client::operation_view;
 use crate::frame::OperationView;
@@ -41,8 +41,8 @@ impl Answers {
             let returned = operation.returned.as_ref().map(|(at, _)| *at);
             answer.operation.id == operation.id && answer.operation.returned == returned
         };
-        let count = operations.len().min(SHOWN);
-        self.0.len() == count && self.0.iter().zip(shown(operations)).all(same)
+        let shown = shown(operations);
+        self.0.len() == shown.len() && self.0.iter().zip(shown).all(same)
     }
 
     /// The operations, oldest first.
@@ -51,9 +51,13 @@ impl Answers {
     }
 }
 
-fn shown(operations: &Operations) -> impl Iterator<Item = &Operation> {
-    let first = operations.len().saturating_sub(SHOWN);
-    (first..operations.len()).filter_map(|i| operations.get(i))
+fn shown(operations: &Operations) -> impl ExactSizeIterator<Item = &Operation> {
+    let latest = operations
+        .iter()
+        .rev()
+        .filter(|it| !it.client.is_resident());
+    let latest: Vec<&Operation> = latest.take(SHOWN).collect();
+    latest.into_iter().rev()
 }
 
 #[cfg(test)]

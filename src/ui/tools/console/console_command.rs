@@ -1,8 +1,14 @@
 //! A command of the console while it runs.
 
+use crate::cluster::shop::Kubectl;
 use crate::cluster::{Action, ClientId, Program, ProgramEvent, RunId, Signal};
 use crate::etcdctl::{JobSignal, JobState, Process, Reaction, job_line};
 use crate::sim::SimTime;
+
+/// The client that has to run a program, if not any will do.
+pub fn client_for(program: &Program) -> Option<ClientId> {
+    Kubectl::has_made(program).then_some(ClientId::KUBECTL)
+}
 
 pub struct ConsoleCommand {
     pub process: Box<Process>,
@@ -49,7 +55,8 @@ impl ConsoleCommand {
     /// The action that starts one of its programs.
     pub fn action(&self, program: Program) -> Action {
         Action::Run {
-            client: self.client,
+            // Another command may have started kubectl.
+            client: client_for(&program).unwrap_or(self.client),
             program: Box::new(program),
             typed: self.typed.clone(),
         }

@@ -23,7 +23,7 @@ use crate::timeline::BranchId;
 use crate::ui::run::{Permission, Run, Tool};
 use crate::view::{client_views, text, write::choose_client};
 use crate::words::say;
-use console_command::ConsoleCommand;
+use console_command::{ConsoleCommand, client_for};
 use search::Search;
 use std::collections::VecDeque;
 
@@ -193,7 +193,12 @@ impl State {
             LineResult::Job(job) => self.job(job, run),
             LineResult::Begun(process, reaction) => {
                 // The present clients: the frame may be older than the last command.
-                let client = choose_client(&client_views(&run.session), run.through);
+                let any = || choose_client(&client_views(&run.session), run.through);
+                let client = reaction
+                    .start
+                    .first()
+                    .and_then(client_for)
+                    .unwrap_or_else(any);
                 let acts = will_act(&reaction, run.session.world());
                 if acts && !run.session.is_live() {
                     run.session.fork();

@@ -1,17 +1,29 @@
 //! The page of a client: the member that it talks to, what it waits for, the last answer, and the requests that it
-//! sends by itself.
+//! sends by itself. A worker of a shop has only its pods.
 
 use super::form::form;
 use crate::cluster::{Address, ClientId};
 use crate::ui::elements::{button, command_bar, error, pair, target_name};
 use crate::ui::run::{Navigation, Run, ViewId};
 use crate::view::commands::Target;
-use crate::view::{ClientView, Names, OutcomeView};
+use crate::view::shop::worker_words;
+use crate::view::{ClientView, Names, OutcomeView, client_name};
 use crate::words::say;
 use yew::prelude::*;
 
 pub fn view(id: ClientId, run: &Run) -> Html {
     let notice = error("client-error", run.notice_at(ViewId::Selected));
+    let mut workers = run.shop.iter().flat_map(|shop| &shop.workers);
+    if let Some(worker) = workers.find(|worker| worker.client == id) {
+        return html! {
+            <div class="sect" data-testid="client">
+                <b class="title">{client_name(id)}</b>
+                {command_bar(&run.selection, &run.side_frame.names, ViewId::Selected)}
+                {notice}
+                <p>{worker_words(worker)}</p>
+            </div>
+        };
+    }
     let mut clients = run.side_frame.clients.iter();
     let Some(client) = clients.find(|client| client.id == id) else {
         // It has not sent anything yet.

@@ -63,6 +63,8 @@ fn is_seen(mark: Mark, session: &Session, parts: &[Part]) -> bool {
         }
         Mark::Crashed => nodes.any(|node| node.is_none()),
         Mark::Request | Mark::Answer => world.flights().next().is_some(),
+        // The words of a lesson tell what a shop is.
+        Mark::Pod | Mark::Unanswered | Mark::Alive => false,
         Mark::Committed | Mark::Stored => {
             logs && nodes.flatten().any(|node| node.commit_index().0 > 0)
         }

@@ -173,6 +173,8 @@ impl Pace {
         let long_before = LONG_BEFORE.iter().find(|(from, _)| left >= *from);
         let usual = match long_before {
             Some((_, step)) => *step,
+            // What a shop is about takes seconds, and no single message decides it.
+            None if run.shop.is_some() => SPEED + 1,
             None if left > 0 && left < BEFORE_MOMENT.0 => BEFORE_MOMENT.1,
             None => SPEED,
         };
@@ -204,6 +206,6 @@ fn control(action: &Action) -> Option<Halo> {
         Action::Partition { groups } => {
             Halo::Members(groups.iter().min_by_key(|group| group.len())?.clone())
         }
-        _ => return None,
+        _ => Halo::Part(Part::Worker(action.worker()?)),
     })
 }

@@ -1,7 +1,7 @@
 //! Renders the text of a lesson. Words that refer to something with a halo are marked, and select it.
 
 use crate::cluster::Address;
-use crate::lessons::{Block, Halo, Link, Phase, Span, Text};
+use crate::lessons::{Block, Halo, Link, Part, Phase, Span, Text};
 use crate::ui::elements::{CommandText, click};
 use crate::ui::run::Navigation;
 use crate::view::commands::Target;
@@ -92,6 +92,7 @@ fn linked(text: Html, link: &Link, words: &Words, from: &str) -> Html {
                 }
                 Halo::Messages => ("messages", None),
                 Halo::Entry(_) => ("entry", None),
+                Halo::Part(Part::Worker(worker)) => ("part", Some(Target::Client(*worker))),
                 Halo::Part(_) => ("part", None),
             };
             match target.map(|target| Navigation::Select(target, false)) {

@@ -7,7 +7,7 @@ mod places;
 #[cfg(test)]
 mod tests;
 
-use crate::cluster::WorldOptions;
+use crate::cluster::{Action, WorldOptions};
 use crate::raft::rules::{Rule, Rules};
 use crate::sim::LinkOptions;
 use crate::timeline::Session;
@@ -45,6 +45,8 @@ pub enum Message {
     AllRules,
     /// Have the cluster set up by kubeadm, or not.
     Kubeadm,
+    /// Open a shop above the cluster, or not.
+    Shop,
     /// Spread the members over regions and zones; `None` for no regions.
     Arrange(Option<Arrangement>),
     /// Move a member to another region or zone, or change the distance between two regions.
@@ -68,6 +70,8 @@ pub struct State {
     rules: Rules,
     /// Whether kubeadm sets up the cluster.
     kubeadm: bool,
+    /// Whether the cluster has a shop. One that kubeadm sets up has other objects instead.
+    shop: bool,
     /// The regions and zones of the members, if they have any.
     plan: Option<Plan>,
 }
@@ -106,6 +110,12 @@ const OF_PLACES: [Field; 9] = [
     Field::ClientTimeout,
     Field::RequestTimeout,
 ];
+
+/// The shop of a new cluster.
+const SHOP: Action = Action::OpenShop {
+    workers: 3,
+    pods: 6,
+};
 
 /// Options that are invalid, each with a sentence that says why.
 type Wrong = BTreeMap<Field, String>;
@@ -152,7 +162,8 @@ impl Tool for State {
                 .retain(|field, _| !section.fields().contains(field)),
             Message::Rule(rule) => self.rules = switched(self.rules, rule),
             Message::AllRules => self.rules = Rules::all(),
-            Message::Kubeadm => self.kubeadm = !self.kubeadm,
+            Message::Kubeadm => (self.kubeadm, self.shop) = (!self.kubeadm, false),
+            Message::Shop => (self.kubeadm, self.shop) = (false, !self.shop),
             Message::Arrange(arrangement) => self.arrange(arrangement),
             Message::Place(change) => {
                 if let Some(plan) = &mut self.plan {
@@ -194,6 +205,7 @@ impl State {
             typed,
             rules: options.raft.rules,
             plan: Plan::of(&run.session),
+            shop: run.shop.is_some(),
             ..State::default()
         };
     }
@@ -245,6 +257,9 @@ impl State {
                 PlanError::RoundTrip(_, sentence) => sentence,
                 PlanError::Action(error) => error.wording(),
             })?;
+        }
+        if self.shop {
+            session.act(SHOP).map_err(|error| error.wording())?;
         }
         Ok(session)
     }

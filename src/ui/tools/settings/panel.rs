@@ -13,7 +13,7 @@ use yew::prelude::*;
 pub fn view(state: &State, run: &Run) -> Html {
     memo(Panel {
         state: state.clone(),
-        stands: state.plan == Plan::of(&run.session),
+        stands: state.plan == Plan::of(&run.session) && state.shop == run.shop.is_some(),
         notice: run.notice_at(ViewId::Settings),
     })
 }
@@ -21,7 +21,7 @@ pub fn view(state: &State, run: &Run) -> Html {
 #[derive(PartialEq)]
 struct Panel {
     state: State,
-    /// Whether the members have the same regions and zones in the present run.
+    /// Whether the members have the same regions and zones in the present run, and the same shop.
     stands: bool,
     /// Why the last attempt to start failed.
     notice: Option<String>,
@@ -60,6 +60,10 @@ impl Memo for Panel {
                     <span id="preset">{say!("set.preset")}</span>
                     {self.presets()}
                 </div>
+                <label class="switch">
+                    <input type="checkbox" checked={state.shop} onclick={click(Message::Shop)} />
+                    {say!("set.shop")}
+                </label>
                 <label class="switch">
                     <input type="checkbox" checked={state.kubeadm} onclick={click(Message::Kubeadm)} />
                     {say!("set.kubeadm")}

@@ -109,7 +109,11 @@ pub fn action_bar(props: &RingProps, places: &Places, grown: f64) -> Html {
     let can_be = props.can_be && matches!(selection.target, Target::Member(_));
     let size = size(selection.target, buttons, can_be);
     let at = places.layout.box_beside(what, size, &places.clients);
-    let (left, top, width) = (tenths(at.x * grown), tenths(at.y * grown), tenths(size.0));
+    let (left, top, width) = (
+        tenths(at.x * grown),
+        tenths((at.y + places.top()) * grown),
+        tenths(size.0),
+    );
     html! {
         <div class="action-bar" style={format!("left:{left}px;top:{top}px;max-width:{width}px")}>
             {command_bar(selection, &props.frame.names, ViewId::Stage)}

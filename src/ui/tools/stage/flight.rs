@@ -11,7 +11,7 @@ use crate::view::stage::wording::loss_label;
 use crate::view::{FlightView, LossView, MessageShape};
 use yew::prelude::*;
 
-/// A message: a solid card for a request, a hollow pill for a reply.
+/// A message: a solid card for a request, a hollow pill for a reply, and a thin line if it has no label.
 #[derive(PartialEq)]
 pub struct Flight {
     pub flight: Shared<FlightView>,
@@ -45,6 +45,12 @@ fn hue(flight: &FlightView) -> &'static str {
 impl Memo for Flight {
     fn view(&self) -> Html {
         let flight = &self.flight;
+        if flight.label.is_empty() && flight.stopped.is_none() && !self.selected {
+            let line = html! { <path class="quiet-line" d={self.way.trail()} /> };
+            return html! {
+                <div class="flight quiet" style={hue(flight)} aria-hidden="true">{mover("svg", "", Moving::Flight(self.way), line)}</div>
+            };
+        }
         let bare = (BARE.0 * self.scale, BARE.1 * self.scale);
         let (shape, corner) = match flight.shape {
             MessageShape::Request => ("request", "3"),

@@ -40,7 +40,8 @@ impl Labels {
                 .find(|(id, old, _)| *id == flight.id && *old == course);
             Some((flight.id, course, known.map(|(.., shown)| *shown)))
         };
-        let courses: Vec<_> = flights.iter().filter_map(course).collect();
+        let labelled = flights.iter().filter(|flight| !flight.label.is_empty());
+        let courses: Vec<_> = labelled.filter_map(course).collect();
         let mut decided: Vec<Option<Option<Shown>>> = courses.iter().map(|it| it.2).collect();
         for (place, (_, course, _)) in courses.iter().enumerate() {
             if decided[place].is_some() {

@@ -1,7 +1,7 @@
 //! The stage: the members on a ring, the clients outside it, and everything that flies between.
 //!
 //! Positions come from [`crate::view::stage`], facts from the frame of the run. `ring` puts the picture together from
-//! members, links, clients and messages, each of which renders itself. `pointer` interprets strokes and clicks, and
+//! members, links, clients, messages and perhaps a shop, each of which renders itself. `pointer` interprets strokes and clicks, and
 //! `cuts` cuts the network accordingly. Units are CSS pixels: the picture has the size of its element.
 
 mod client;
@@ -17,6 +17,7 @@ mod network;
 mod places;
 mod pointer;
 mod ring;
+mod shop;
 #[cfg(test)]
 mod tests;
 
@@ -27,6 +28,7 @@ use crate::ui::run::{
     Highlights, Navigation, Permission, Priority, Run, Selection, SharedFrame, Tool, ViewId,
 };
 use crate::view::commands::{Target, Way};
+use crate::view::shop::ShopView;
 use crate::view::stage::CutDraft;
 pub use controls::{notice, tools};
 pub use cut_panel::cut_panel;
@@ -158,6 +160,7 @@ impl State {
 #[derive(Properties, PartialEq)]
 pub struct RingProps {
     pub frame: SharedFrame,
+    pub shop: Option<Shared<ShopView>>,
     /// The member that was selected last, even if something else is selected now.
     pub member: NodeId,
     pub selection: Shared<Selection>,
@@ -199,6 +202,7 @@ pub fn picture(state: &State, run: &Run) -> Html {
 fn live(state: &State, run: &Run) -> RingProps {
     RingProps {
         frame: run.frame.clone(),
+        shop: run.shop.clone(),
         member: run.member,
         selection: run.selection.clone(),
         highlights: run.highlights.clone(),

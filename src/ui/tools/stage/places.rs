@@ -7,7 +7,7 @@ use crate::raft::NodeId;
 use crate::ui::pace::{FlightPath, Shared};
 use crate::view::commands::Target;
 use crate::view::stage::cut::{self, Cut};
-use crate::view::stage::geometry::{Point, StageLayout, lane, off_the_way};
+use crate::view::stage::geometry::{Point, ShopLayout, StageLayout, lane, off_the_way};
 use crate::view::{FlightView, LinkView};
 
 /// How far a message gets on a cut link that no drawn cut crosses, as a fraction of its path.
@@ -25,6 +25,8 @@ pub struct Places {
     pub links: Shared<Vec<LinkView>>,
     /// The member that each client talks to.
     talks_to: Vec<(Address, NodeId)>,
+    /// The positions in the shop, if there is one. The origin is below it.
+    pub shop: Option<ShopLayout>,
     /// The positions of the members.
     pub layout: StageLayout,
     /// The groups that are cut off. Groups that are not cut off are empty, so that the others keep their indexes.
@@ -39,14 +41,20 @@ fn talks_to(props: &RingProps) -> impl Iterator<Item = (Address, NodeId)> {
     clients.map(|client| (Address::Client(client.id), client.member))
 }
 
+fn workers(props: &RingProps) -> Option<usize> {
+    props.shop.as_ref().map(|shop| shop.workers.len())
+}
+
 impl Places {
     /// Computes all positions.
     pub fn new(size: (f64, f64), props: &RingProps) -> Places {
         let talks_to: Vec<_> = talks_to(props).collect();
         let members: Vec<NodeId> = talks_to.iter().map(|(_, member)| *member).collect();
-        let layout = match props.in_lesson {
-            true => StageLayout::of_lesson(&props.frame.ids, size.0, size.1),
-            false => StageLayout::new(&props.frame.ids, size.0, size.1),
+        let shop = workers(props).map(|workers| ShopLayout::new(workers, size, props.in_lesson));
+        let layout = match &shop {
+            Some(shop) => StageLayout::below_shop(&props.frame.ids, shop, size),
+            None if props.in_lesson => StageLayout::of_lesson(&props.frame.ids, size.0, size.1),
+            None => StageLayout::new(&props.frame.ids, size.0, size.1),
         };
         let cut_off = cut::cut_off(&props.frame.groups, &props.frame.links);
         let (cuts, clients) = cut::cuts_and_cards(&layout, &cut_off, &members);
@@ -59,6 +67,7 @@ impl Places {
             cuts,
             clients,
             cut_off,
+            shop,
             layout,
         }
     }
@@ -66,6 +75,7 @@ impl Places {
     /// Whether these positions are still right.
     pub fn are_for(&self, size: (f64, f64), props: &RingProps) -> bool {
         self.size == size
+            && self.shop.as_ref().map(|shop| shop.slabs.len()) == workers(props)
             && self.ids == props.frame.ids
             && self.groups == props.frame.groups
             && self.links == props.frame.links
@@ -85,7 +95,19 @@ impl Places {
 
     /// The path of messages from one actor to another, for cards of this size.
     pub fn lane(&self, from: Address, to: Address, card: (f64, f64)) -> Option<(Point, Point)> {
-        Some(lane(self.actor(from)?, self.actor(to)?, card))
+        // Only the API server talks to etcd: what a shop sends leaves the border above the member.
+        let end = |own: Address, other: Address| match own {
+            Address::Client(id) if id.is_of_shop() => {
+                Some((Point::new(self.actor(other)?.0.x, 0.0), 0.0))
+            }
+            _ => self.actor(own),
+        };
+        Some(lane(end(from, to)?, end(to, from)?, card))
+    }
+
+    /// How far below the upper edge of the stage the origin is.
+    pub fn top(&self) -> f64 {
+        self.shop.as_ref().map_or(0.0, |shop| shop.height)
     }
 
     /// How large the stage is, in square pixels.
@@ -147,7 +169,13 @@ impl Places {
     pub fn target(&self, target: Target, flights: &[Shared<FlightView>]) -> Option<(Point, f64)> {
         match target {
             Target::Network => None,
-            Target::Client(id) => self.actor(Address::Client(id)),
+            Target::Client(id) => match id.worker_number() {
+                Some(number) => {
+                    let slab = self.shop.as_ref()?.slabs.get(usize::from(number) - 1)?;
+                    Some((Point::new((slab.left + slab.right) / 2.0, 0.0), 0.0))
+                }
+                None => self.actor(Address::Client(id)),
+            },
             Target::Member(id) => self.actor(Address::Member(id)),
             Target::Link(from, to) => {
                 let (from, _) = self.actor(from)?;

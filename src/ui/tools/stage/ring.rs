@@ -8,7 +8,7 @@ use super::member::MemberMark;
 use super::network::{Links, cuts, side_of};
 use super::places::Places;
 use super::pointer::{Gesture, reach};
-use super::{client::ClientCard, machine};
+use super::{client::ClientCard, machine, shop};
 use crate::ui::browser::{SizeWatch, first_size, media_matches};
 use crate::ui::elements::error;
 use crate::ui::pace::{Shared, keyed_memo, memo};
@@ -113,11 +113,17 @@ impl Component for Ring {
         // In pixels: with percentages every moving part would have the browser lay out the whole picture again.
         let (width, height) = (tenths(self.size.0), tenths(self.size.1));
         let grown = self.grown();
-        let (view_box, scaled) = match grown > 1.0 {
+        let top = self.places.as_ref().map_or(0.0, |places| places.top());
+        let (view_box, scaled) = match grown > 1.0 || top > 0.0 {
             true => {
                 let size = (tenths(self.size.0 / grown), tenths(self.size.1 / grown));
-                let scaled = format!("transform:scale({grown:.4});transform-origin:0 0");
-                (Some(format!("0 0 {} {}", size.0, size.1)), Some(scaled))
+                let scaled = format!(
+                    "transform:scale({grown:.4}) translateY({top:.1}px);transform-origin:0 0"
+                );
+                (
+                    Some(format!("0 {} {} {}", tenths(-top), size.0, size.1)),
+                    Some(scaled),
+                )
             }
             false => (None, None),
         };
@@ -228,6 +234,7 @@ impl Ring {
             <>
                 {machine::patterns()}
                 {self.ground(ctx)}
+                {shop::view(props, places)}
                 {memo(links)}
                 // A card may have no other place than where a cut is, and must not hide it.
                 <g>{clients(props, places)}</g>

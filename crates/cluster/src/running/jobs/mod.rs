@@ -18,6 +18,7 @@ mod watch;
 pub(super) use candidate::OwnKey;
 pub(super) use lease::Lease;
 
+use super::kube::Kube;
 use super::{Ask, ClientProgram, Progress, Reply, To};
 use crate::call::{Answer, AnswerBody, Call};
 use crate::environment::Outside;
@@ -63,6 +64,7 @@ pub(super) enum Step {
     UserDetail(UserDetail),
     AuthEnable(AuthEnable),
     V2(V2),
+    Kube(Kube),
 }
 
 impl ClientProgram {
@@ -128,6 +130,7 @@ impl ClientProgram {
             Step::UserDetail(step) => self.user_detail(out, step, result?),
             Step::AuthEnable(step) => self.auth_enable(out, step, result)?,
             Step::V2(step) => self.v2(out, step, ask.call, result)?,
+            Step::Kube(step) => self.kube(out, step, result),
         }
         Ok(())
     }
@@ -141,6 +144,7 @@ impl ClientProgram {
             Step::Watch(number) => self.watched(out, number, answer),
             Step::Candidate(_) => self.before_changed(out, place, &answer),
             Step::Observer(step) => self.observed(out, place, step, &answer),
+            Step::Kube(_) => self.objects_changed(out, &answer),
             _ => {}
         }
     }

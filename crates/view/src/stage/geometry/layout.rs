@@ -1,6 +1,6 @@
 //! The places of members and their names.
 
-use super::{Area, Point, ring_angle};
+use super::{Area, Point, ShopLayout, ring_angle};
 use quorum_raft::NodeId;
 use std::f64::consts::TAU;
 
@@ -71,18 +71,31 @@ impl StageLayout {
     /// stage allows. The circles shrink and the labels move aside, then vanish, rather than
     /// overlap.
     pub fn new(ids: &[NodeId], width: f64, height: f64) -> StageLayout {
-        StageLayout::below(CORNER.0, ids, (width, height))
+        StageLayout::below((CORNER.0, 0.0), ids, (width, height))
     }
 
     /// Places the members as [`StageLayout::new`] does, but for a lesson, which shows no controls over the stage.
     pub fn of_lesson(ids: &[NodeId], width: f64, height: f64) -> StageLayout {
-        StageLayout::below(0.0, ids, (width, height))
+        StageLayout::below((0.0, 0.0), ids, (width, height))
     }
 
-    fn below(controls: f64, ids: &[NodeId], size: (f64, f64)) -> StageLayout {
+    /// Places the members below a shop, whose cards take the upper corners. Their wires go straight up to the border, so they
+    /// stand between the cards, unless that makes them smaller.
+    pub fn below_shop(ids: &[NodeId], shop: &ShopLayout, (width, height): (f64, f64)) -> StageLayout {
+        let (cards, size) = (shop.cards[0].right + 2.0, (width, height - shop.height));
+        let [between, wide] = [cards + 16.0, 0.0].map(|side| StageLayout::below((cards, side), ids, size));
+        let is_named = |layout: &StageLayout| layout.members.iter().all(|it| it.label != LabelPlace::Hidden);
+        match between.radius >= wide.radius.min(24.0) && is_named(&between) >= is_named(&wide) {
+            true => between,
+            false => wide,
+        }
+    }
+
+    /// `least_side`: how far the centres of members stay from the left and the right edge.
+    fn below((controls, least_side): (f64, f64), ids: &[NodeId], size: (f64, f64)) -> StageLayout {
         let arrange = |(radius, labels): (f64, Labels)| {
             let arranged =
-                |below| StageLayout::arrange((controls, below), ids, size, radius, labels);
+                |below| StageLayout::arrange((controls, least_side, below), ids, size, radius, labels);
             let layout = arranged(false);
             match layout.is_covered() {
                 true => arranged(true),
@@ -141,7 +154,7 @@ impl StageLayout {
 
     /// Places the members, below the controls if `below_controls`.
     fn arrange(
-        (controls, below_controls): (f64, bool),
+        (controls, least_side, below_controls): (f64, f64, bool),
         ids: &[NodeId],
         (width, height): (f64, f64),
         radius: f64,
@@ -188,7 +201,7 @@ impl StageLayout {
             members: Vec::new(),
             controls,
         };
-        layout.fit(&angles, side, above, under);
+        layout.fit(&angles, side.max(least_side), above, under);
         let angles = match ids.len() {
             0..=9 => angles,
             count => layout.even_angles(count),

@@ -8,11 +8,13 @@ mod boxes;
 mod labels;
 mod layout;
 mod marks;
+mod shop;
 
 pub use boxes::CLIENT_CARD;
 pub use labels::{Course, Shown};
 pub use layout::{LabelPlace, MemberPlace, StageLayout};
 pub use marks::{Mark, NAME_OFF, Side};
+pub use shop::{POD, ShopLayout};
 
 use std::f64::consts::{FRAC_PI_2, PI, TAU};
 

@@ -4,8 +4,8 @@ use super::super::names::decimal;
 use super::{Fill, Words};
 use Fill::{Actor, Code, Member, Word};
 use quorum_cluster::{
-    Action, Address, DataChange, Fact, Fault, LinkFault, Links, MemberFault, MessageFault, Signal,
-    WaitReason,
+    Action, Address, ClientId, DataChange, Fact, Fault, LinkFault, Links, MemberFault,
+    MessageFault, Signal, WaitReason,
 };
 use quorum_raft::NodeId;
 use quorum_words::{Key, key, tell};
@@ -87,7 +87,10 @@ impl Words<'_> {
                     ("client", Actor(Address::Client(*client))),
                     ("line", Code(typed.lines().next().unwrap_or_default())),
                 ];
-                self.say(key!("said.runs"), &fills);
+                match *client {
+                    ClientId::KUBECTL => self.say(key!("said.kubectl"), &fills),
+                    _ => self.say(key!("said.runs"), &fills),
+                }
             }
             Action::Feed { .. } => self.say(key!("said.fed"), &[]),
             Action::Interrupt { .. } => self.say(key!("said.interrupted"), &[]),
@@ -112,9 +115,17 @@ impl Words<'_> {
                 let key = match signal {
                     Signal::Stop => key!("said.client-paused"),
                     Signal::Continue => key!("said.client-resumed"),
+                    Signal::Kill if action.worker().is_some() => key!("said.worker-crashed"),
                     Signal::Kill => key!("said.client-killed"),
                 };
                 self.say(key, &[("client", Actor(Address::Client(*client)))]);
+            }
+            Action::OpenShop { .. } => self.say(key!("said.shop-opened"), &[]),
+            Action::RestartWorker { client } => {
+                self.say(
+                    key!("said.worker-restarted"),
+                    &[("client", Actor(Address::Client(*client)))],
+                );
             }
             Action::Partition { groups } => self.partition(groups),
             Action::Heal => self.say(key!("said.healed"), &[]),

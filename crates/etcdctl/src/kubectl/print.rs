@@ -1,0 +1,130 @@
+//! Prints what the API server answers. A column that a shop has nothing for, such as `AGE`, is left out.
+
+use super::Line;
+use crate::output::{Output, Stop, exit};
+use quorum_cluster::shop::{Kubectl, Objects, Resource, pod_name};
+use quorum_cluster::{Answer, ClientError, ClientId, End, ProgramError, ProgramEvent};
+use quorum_kv::ResponseBody;
+
+type Row = Vec<String>;
+
+impl Line {
+    /// Prints what an event means for the command.
+    ///
+    /// # Errors
+    /// The end of the command with its exit code, also if it was successful.
+    pub fn see(&self, event: &ProgramEvent, out: &mut Output) -> Result<(), Stop> {
+        let error = match event {
+            ProgramEvent::Answered { answer, .. } => match self.answered(answer, out) {
+                Ok(()) => return Ok(()),
+                Err(error) => error,
+            },
+            ProgramEvent::Ended(End::Done) => return Err(Stop::Exit(0)),
+            ProgramEvent::Ended(End::Interrupted) => return Err(Stop::Exit(exit::KILLED)),
+            ProgramEvent::Ended(End::Failed(ProgramError::Call(error))) => failure(*error),
+            ProgramEvent::Ended(End::Failed(_)) => failure(ClientError::ConnectionLost),
+            _ => return Ok(()),
+        };
+        out.error(&error);
+        Err(Stop::Exit(exit::ERROR))
+    }
+
+    fn answered(&self, answer: &Answer, out: &mut Output) -> Result<(), String> {
+        match (&self.command, answer.response().map(|it| &it.body)) {
+            (Kubectl::Get(resource), Some(ResponseBody::Range(range))) => {
+                return self.list(*resource, &Objects::of(&range.kvs, answer.revision()), out);
+            }
+            (Kubectl::DeletePod(name), Some(ResponseBody::DeleteRange(done))) => match done.deleted
+            {
+                0 => return Err(not_found("pods", name)),
+                _ => out.line(&format!("pod \"{name}\" deleted")),
+            },
+            (_, Some(ResponseBody::Txn(txn))) if txn.succeeded => {
+                out.line("deployment.apps/shop scaled");
+            }
+            _ => return Err(not_found("deployments.apps", "shop")),
+        }
+        Ok(())
+    }
+
+    fn list(&self, resource: Resource, objects: &Objects, out: &mut Output) -> Result<(), String> {
+        let (kind, heading, mut rows): (&str, &[&str], Vec<Row>) = match resource {
+            Resource::Nodes => ("nodes", &["NAME", "STATUS"], nodes(objects)),
+            Resource::Deployments => {
+                let heading = &["NAME", "READY", "UP-TO-DATE", "AVAILABLE"];
+                ("deployments.apps", heading, deployments(objects))
+            }
+            _ if self.wide => ("pods", &["NAME", "READY", "STATUS", "NODE"], pods(objects)),
+            _ => ("pods", &["NAME", "READY", "STATUS"], pods(objects)),
+        };
+        rows.retain(|row| self.name.as_ref().is_none_or(|name| row[0] == *name));
+        match &self.name {
+            _ if !rows.is_empty() => table(heading, &rows, out),
+            Some(name) => return Err(not_found(kind, name)),
+            None if resource == Resource::Nodes => out.error("No resources found"),
+            None => out.error("No resources found in default namespace."),
+        }
+        Ok(())
+    }
+}
+
+/// What Kubernetes prints up to 1.33. It names etcd, which the error of later versions does not.
+fn failure(error: ClientError) -> String {
+    match error {
+        // The load balancer has no API server, or has lost it.
+        ClientError::ConnectionLost => "Unable to connect to the server: EOF".to_owned(),
+        ClientError::DeadlineExceeded => failure(ClientError::RequestTimedOut),
+        error => format!("Error from server: {error}"),
+    }
+}
+
+fn not_found(kind: &str, name: &str) -> String {
+    format!("Error from server (NotFound): {kind} \"{name}\" not found")
+}
+
+/// A pod on a worker that has crashed is still `Running`: only its kubelet would say otherwise.
+fn pods(objects: &Objects) -> Vec<Row> {
+    let rows = objects.pods.iter().map(|(number, pod)| {
+        let (ready, status) = match objects.has_started(pod) {
+            true => ("1/1", "Running"),
+            false => ("0/1", "Pending"),
+        };
+        let worker = pod.worker.map(|it| ClientId::worker(it).to_string());
+        let worker = worker.unwrap_or_else(|| "<none>".to_owned());
+        vec![pod_name(*number), ready.into(), status.into(), worker]
+    });
+    rows.collect()
+}
+
+fn nodes(objects: &Objects) -> Vec<Row> {
+    let rows = objects.nodes.iter().filter_map(|(number, node)| {
+        let status = if node.ready? { "Ready" } else { "NotReady" };
+        Some(vec![ClientId::worker(*number).to_string(), status.into()])
+    });
+    rows.collect()
+}
+
+fn deployments(objects: &Objects) -> Vec<Row> {
+    let (pods, available) = (objects.pods.len(), objects.available().len());
+    let row = |wanted: u64| {
+        let ready = format!("{available}/{wanted}");
+        vec![
+            "shop".into(),
+            ready,
+            pods.to_string(),
+            available.to_string(),
+        ]
+    };
+    objects.wanted.map(row).into_iter().collect()
+}
+
+/// Prints as many columns as there are headings, three spaces apart.
+fn table(heading: &[&str], rows: &[Row], out: &mut Output) {
+    let heading: Row = heading.iter().map(|name| (*name).to_owned()).collect();
+    let all = || [&heading].into_iter().chain(rows);
+    let width = |column: usize| all().map(|row| row[column].len()).max().unwrap_or(0);
+    for row in all() {
+        let cell = |column: usize| format!("{:1$}   ", row[column], width(column));
+        out.line((0..heading.len()).map(cell).collect::<String>().trim_end());
+    }
+}

@@ -1,0 +1,71 @@
+//! Carries out the statements about a shop, and judges its tests.
+
+use super::error::list;
+use super::syntax::ShopTest;
+use quorum_cluster::shop::{Controllers, Kubectl, Shop};
+use quorum_cluster::{Action, ClientId, Signal, World};
+
+/// A `shop` that is planned for later has not opened yet.
+const NO_SHOP: &str = "there is no shop yet";
+
+pub(super) fn crash(workers: &[ClientId]) -> Vec<Action> {
+    let signal = Signal::Kill;
+    let kill = |&client| Action::Signal { client, signal };
+    workers.iter().map(kill).collect()
+}
+
+pub(super) fn restart(workers: &[ClientId]) -> Vec<Action> {
+    let restart = |&client| Action::RestartWorker { client };
+    workers.iter().map(restart).collect()
+}
+
+pub(super) fn kubectl(world: &World, command: &Kubectl, typed: &str) -> Action {
+    Action::Run {
+        client: ClientId::KUBECTL,
+        program: Box::new(command.program(world.options())),
+        typed: typed.to_owned(),
+    }
+}
+
+/// Whether a test holds, or why it cannot be judged.
+pub(super) fn holds(world: &World, test: ShopTest) -> Result<bool, String> {
+    let shop = world.shop().ok_or(NO_SHOP)?;
+    Ok(match test {
+        ShopTest::PodsRun(pods) => shop.running() == pods,
+        ShopTest::CustomersAreServed(customers) => shop.served() == customers,
+        ShopTest::CustomersWait(customers) => shop.waiting() == customers,
+        ShopTest::WorkerRuns(client) => {
+            let mut workers = shop.workers.iter();
+            workers.any(|worker| worker.client == client && worker.runs)
+        }
+        ShopTest::ControllersHaveGivenUp => have_given_up(&shop),
+    })
+}
+
+/// How the shop is, in words.
+pub(super) fn seen(world: &World) -> String {
+    let Some(shop) = world.shop() else {
+        return NO_SHOP.to_owned();
+    };
+    let crashed = shop.workers.iter().filter(|worker| !worker.runs);
+    let crashed: Vec<String> = crashed.map(|worker| worker.client.to_string()).collect();
+    format!(
+        "pods that run: {}, customers who are served: {}, who wait: {}, crashed: {}; the controllers {}",
+        shop.running(),
+        shop.served(),
+        shop.waiting(),
+        list(&crashed, "and", "no worker"),
+        if have_given_up(&shop) {
+            "have given up"
+        } else {
+            "are at work"
+        },
+    )
+}
+
+fn have_given_up(shop: &Shop) -> bool {
+    matches!(
+        shop.controllers,
+        Controllers::HearNothing | Controllers::AreRefused
+    )
+}

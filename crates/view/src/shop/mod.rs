@@ -1,0 +1,155 @@
+//! The shop above the ring: its workers, the API server as a border, and the two that ask from below.
+
+mod quiet;
+mod sentence;
+
+pub(crate) use quiet::is_quiet;
+pub(crate) use sentence::sentence;
+
+use crate::client::ANSWER_SHOWN_US;
+use quorum_cluster::shop::{Controllers, Shop, Worker};
+use quorum_cluster::{ClientError, ClientId, Operation, Outcome, World};
+use quorum_sim::SimTime;
+use quorum_timeline::Session;
+use quorum_words::{Key, key, say, tell};
+
+/// Everything that is drawn of a shop.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct ShopView {
+    pub workers: Vec<Worker>,
+    /// What stands on the border.
+    pub api_server: Status,
+    /// What stands on the two cards, below their names.
+    pub kubectl: Status,
+    pub controllers: Status,
+}
+
+/// How something is, in a few words.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Status {
+    pub text: String,
+    pub tone: Tone,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Tone {
+    Well,
+    /// It waits for etcd.
+    Waits,
+    Failed,
+}
+
+impl Tone {
+    /// Its name in the style sheet.
+    pub fn name(self) -> &'static str {
+        match self {
+            Tone::Well => "well",
+            Tone::Waits => "waits",
+            Tone::Failed => "failed",
+        }
+    }
+
+    fn say(self, key: Key) -> Status {
+        Status {
+            text: say(key).to_owned(),
+            tone: self,
+        }
+    }
+}
+
+/// The shop at the playhead, if there is one.
+pub fn shop_view(session: &Session) -> Option<ShopView> {
+    let shop = session.world().shop()?;
+    Some(ShopView {
+        api_server: api_server(session.world(), &shop),
+        kubectl: kubectl(session),
+        controllers: controllers(&shop),
+        workers: shop.workers,
+    })
+}
+
+fn api_server(world: &World, shop: &Shop) -> Status {
+    if world.present().all(|member| member.server().is_none()) {
+        // Each control-plane machine has one.
+        Tone::Waits.say(key!("shop.api-server-down"))
+    } else if shop.controllers == Controllers::AreRefused {
+        Tone::Waits.say(key!("shop.api-server-refused"))
+    } else if world.takes_writes() {
+        Tone::Well.say(key!("shop.api-server"))
+    } else {
+        Tone::Waits.say(key!("shop.api-server-waits"))
+    }
+}
+
+fn controllers(shop: &Shop) -> Status {
+    match (shop.controllers, shop.wanted) {
+        (Controllers::HearNothing, _) => Tone::Waits.say(key!("shop.hear-nothing")),
+        (Controllers::AreRefused, _) => Tone::Waits.say(key!("shop.cannot-write")),
+        (Controllers::Open, _) => Tone::Well.say(key!("shop.controllers-open")),
+        (_, wanted) => Status {
+            text: tell!("shop.see", n = shop.seen, wanted = wanted.unwrap_or(0)),
+            tone: Tone::Well,
+        },
+    }
+}
+
+fn kubectl(session: &Session) -> Status {
+    match kubectl_command(session).map(|command| &command.returned) {
+        None => Tone::Well.say(key!("shop.kubectl-idle")),
+        Some(None) => Tone::Waits.say(key!("shop.kubectl-waits")),
+        Some(Some((_, Outcome::Answered(_)))) => Tone::Well.say(key!("shop.kubectl-answered")),
+        Some(Some((_, Outcome::Failed(error)))) => Tone::Failed.say(match error {
+            ClientError::RequestTimedOut | ClientError::DeadlineExceeded => {
+                key!("shop.kubectl-timed-out")
+            }
+            _ => key!("shop.kubectl-failed"),
+        }),
+    }
+}
+
+/// The request of kubectl, while it waits and shortly after it has ended.
+fn kubectl_command(session: &Session) -> Option<&Operation> {
+    in_sight(session).find(|operation| operation.client == ClientId::KUBECTL)
+}
+
+/// The requests that wait or have just ended, latest first.
+fn in_sight(session: &Session) -> impl Iterator<Item = &Operation> {
+    let (now, options) = (session.now(), session.options());
+    let longest_us = options.request_timeout_us + options.client_timeout_us + ANSWER_SHOWN_US;
+    let is_fresh = move |(at, _): &(SimTime, Outcome)| now.since(*at) <= ANSWER_SHOWN_US;
+    let latest = session.operations().iter().rev();
+    let latest = latest.take_while(move |operation| now.since(operation.called) <= longest_us);
+    latest.filter(move |operation| operation.returned.as_ref().is_none_or(is_fresh))
+}
+
+/// Whether a client with a letter waits for an answer, or has just got one. Then the sentence is about that.
+pub(crate) fn others_ask(session: &Session) -> bool {
+    in_sight(session).any(|operation| !operation.client.is_of_shop())
+}
+
+/// How long the controllers wait for a worker in all, in microseconds, if nothing else is going on.
+pub fn idle_us(world: &World) -> Option<u64> {
+    let Controllers::Wait(wait) = world.shop()?.controllers else {
+        return None;
+    };
+    let is_asked = world.waiting().next().is_some() || world.programs().next().is_some();
+    (world.takes_writes() && !is_asked).then_some(wait.length_us)
+}
+
+/// How a worker is, for a screen reader and the inspector.
+pub fn worker_words(worker: &Worker) -> String {
+    let running = worker.pods.iter().filter(|pod| pod.runs).count();
+    let waiting = worker.pods.iter().filter(|pod| pod.keeps_waiting()).count();
+    let name = worker.client;
+    let state = match worker.runs {
+        true => tell!("shop.worker-runs", worker = name, n = running),
+        false => tell!("shop.worker-crashed", worker = name),
+    };
+    match waiting {
+        0 => state,
+        n => format!("{state} {}", tell!("shop.worker-waiting", n = n)),
+    }
+}
+
+#[cfg(test)]
+mod tests;

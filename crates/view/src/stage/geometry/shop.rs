@@ -1,0 +1,131 @@
+//! The places of a shop. It stands above the ring, whose stage begins at the lower edge of the border: so all of the shop has a
+//! negative `y`, and the ring needs to know nothing of it.
+
+use super::{Area, Point};
+
+/// The size of a pod as it is drawn, before it is scaled.
+pub const POD: (f64, f64) = (68.0, 62.0);
+/// The room that the controls of the workbench take above the shop.
+const CONTROLS: f64 = 40.0;
+/// So many pods fit on a worker at their full size.
+const USUAL_PODS: f64 = 3.0;
+/// From the left edge of a pod to that of the next, as a multiple of its width.
+const POD_PITCH: f64 = 1.12;
+
+#[derive(Clone, PartialEq, Debug)]
+pub struct ShopLayout {
+    /// How high the shop is, with the border.
+    pub height: f64,
+    /// How high the border is.
+    pub border: f64,
+    /// The size of the letters of a name. Notes are smaller.
+    pub letters: f64,
+    /// The slabs that stand for the workers.
+    pub slabs: Vec<Area>,
+    /// The cards of kubectl and of the controllers, in the upper corners of the ring's stage.
+    pub cards: [Area; 2],
+    /// The full width of a pod.
+    pod: f64,
+}
+
+impl ShopLayout {
+    /// A shop on a stage of this size. In a lesson, there are no controls over the stage.
+    pub fn new(workers: usize, (width, height): (f64, f64), in_lesson: bool) -> ShopLayout {
+        let controls = if in_lesson { 0.0 } else { CONTROLS };
+        let room = height - controls;
+        let pitch = (width / workers.max(1) as f64).min(300.0);
+        let slab = pitch * 0.92;
+        let pod = { room * 0.21 - 26.0 }.clamp(24.0, 74.0);
+        let pod = pod.min(slab / (USUAL_PODS * POD_PITCH));
+        let letters = { 10.5 + pod / 16.0 }.clamp(12.0, 15.0);
+        let (border, thickness) = (letters * 2.0 - 2.0, (pod / 9.0).max(4.0));
+        let ground = -border - letters * 1.6 - pod * 0.16 - thickness;
+        let left = (width - pitch * workers as f64 + pitch - slab) / 2.0;
+        let slab = |place: usize| Area {
+            left: left + pitch * place as f64,
+            right: left + pitch * place as f64 + slab,
+            top: ground,
+            bottom: ground + thickness,
+        };
+        let (card, margin) = (
+            { width * 0.2 }.clamp(112.0, 176.0),
+            { width * 0.08 - 26.0 }.clamp(4.0, 56.0),
+        );
+        let card = |left: f64| Area {
+            left,
+            right: left + card,
+            top: 9.0,
+            bottom: 50.0,
+        };
+        let first = card(margin);
+        ShopLayout {
+            // Above the pods stands a word about them.
+            height: controls + letters * 1.9 + pod * (POD.1 / POD.0 + 0.06) - ground,
+            border,
+            letters,
+            slabs: (0..workers).map(slab).collect(),
+            cards: [first, card(width - first.right)],
+            pod,
+        }
+    }
+
+    /// The lower left corners of so many pods on a worker, and how wide each is.
+    pub fn pods(&self, slab: &Area, count: usize) -> (Vec<Point>, f64) {
+        let (room, count) = (slab.right - slab.left, count as u32);
+        let width = self.pod.min(room / (f64::from(count) * POD_PITCH));
+        let all = width * (f64::from(count) * POD_PITCH - (POD_PITCH - 1.0));
+        let left = slab.left + (room - all) / 2.0;
+        let at = |place: u32| Point::new(left + width * POD_PITCH * f64::from(place), slab.top);
+        ((0..count).map(at).collect(), width)
+    }
+
+    /// The middle of the baseline of a worker's name.
+    pub fn name(&self, slab: &Area) -> Point {
+        let middle = (slab.bottom - self.border) / 2.0;
+        Point::new((slab.left + slab.right) / 2.0, middle + self.letters * 0.33)
+    }
+
+    /// All of a worker: its pods, the word above them, and its name.
+    pub fn worker(&self, slab: &Area) -> Area {
+        Area {
+            top: slab.top - self.pod * POD.1 / POD.0 - self.letters * 1.5,
+            bottom: -self.border - 2.0,
+            ..*slab
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn everything_is_on_the_stage_and_apart_and_the_ring_keeps_half() {
+        let sizes = [
+            (320.0, 250.0),
+            (390.0, 292.0),
+            (918.0, 477.0),
+            (1400.0, 620.0),
+        ];
+        for (size, workers) in sizes.into_iter().flat_map(|it| [1, 3, 5].map(|n| (it, n))) {
+            let shop = ShopLayout::new(workers, size, true);
+            assert!(shop.height <= size.1 / 2.0, "{size:?}: {}", shop.height);
+            let mut right = 0.0;
+            for slab in &shop.slabs {
+                assert!(
+                    right < slab.left && slab.right < size.0,
+                    "{size:?} {slab:?}"
+                );
+                assert!(shop.worker(slab).top >= -shop.height);
+                right = slab.right;
+                for count in 1..=12 {
+                    let (pods, width) = shop.pods(slab, count);
+                    assert!(pods[0].x >= slab.left && pods[count - 1].x + width <= slab.right);
+                    assert!(pods.windows(2).all(|two| two[0].x + width < two[1].x));
+                }
+            }
+            let [left, right] = shop.cards;
+            assert!(0.0 < left.left && left.right < right.left && right.right < size.0);
+        }
+    }
+}

@@ -1,0 +1,234 @@
+//! The shop above the ring: pods stand on workers, and customers before the pods. The API server is the border to etcd.
+
+use super::RingProps;
+use super::places::Places;
+use crate::cluster::ClientId;
+use crate::cluster::shop::{Pod, Worker};
+use crate::lessons::Part;
+use crate::ui::elements::{click, customer, pod};
+use crate::ui::pace::{Memo, Shared, keyed_memo, memo};
+use crate::ui::run::{Highlights, Navigation, ask};
+use crate::view::commands::Target;
+use crate::view::shop::{ShopView, Status, Tone, worker_words};
+use crate::view::stage::geometry::{Area, POD, Point, ShopLayout, tenths, translate};
+use crate::view::{RoleView, client_name};
+use crate::words::say;
+use yew::prelude::*;
+
+/// Renders the shop, if there is one.
+pub fn view(props: &RingProps, places: &Shared<Places>) -> Html {
+    let (Some(shop), Some(layout)) = (&props.shop, &places.shop) else {
+        return Html::default();
+    };
+    let highlights: &Highlights = &props.highlights;
+    let first_pod = shop.workers.iter().position(|it| !it.pods.is_empty());
+    let workers = shop.workers.iter().enumerate().map(|(place, worker)| {
+        let mark = WorkerMark {
+            worker: worker.clone(),
+            place,
+            places: places.clone(),
+            selected: props.bar && props.selection.target == Target::Client(worker.client),
+            highlighted: highlights.part(Part::Worker(worker.client)),
+            names_pod: highlights.part(Part::Pods) && first_pod == Some(place),
+        };
+        keyed_memo(worker.client.0.into(), mark)
+    });
+    let runs = props
+        .frame
+        .members
+        .iter()
+        .map(|it| it.role != RoleView::Crashed);
+    let border = Border {
+        shop: shop.clone(),
+        places: places.clone(),
+        runs: runs.collect(),
+        highlighted: [Part::ApiServer, Part::Controllers].map(|part| highlights.part(part)),
+    };
+    let letters = format!("font-size:{}px", tenths(layout.letters));
+    html! {
+        <g class="shop" style={letters} data-testid="shop">
+            {memo(border)}
+            <g>{for workers}</g>
+        </g>
+    }
+}
+
+/// The border, the wires that cross it, and the two cards below it.
+#[derive(PartialEq)]
+struct Border {
+    shop: Shared<ShopView>,
+    places: Shared<Places>,
+    /// Whether each member runs.
+    runs: Vec<bool>,
+    /// Whether the text of a lesson refers to the API server, and to the controllers.
+    highlighted: [bool; 2],
+}
+
+impl Memo for Border {
+    fn view(&self) -> Html {
+        let (shop, ring) = (&self.shop, &self.places.layout);
+        let Some(layout) = &self.places.shop else {
+            return Html::default();
+        };
+        let answers = shop.api_server.tone == Tone::Well;
+        let wire = |x: f64, (from, to): (f64, f64), runs: bool| {
+            let d = format!("M{} {}V{}", tenths(x), tenths(from), tenths(to));
+            html! { <path class="shop-wire" data-idle={(!runs || !answers).to_string()} {d} /> }
+        };
+        let middle = |area: &Area| (area.left + area.right) / 2.0;
+        let workers = layout.slabs.iter().zip(&shop.workers);
+        let workers =
+            workers.map(|(slab, it)| wire(middle(slab), (slab.bottom, -layout.border), it.runs));
+        let members = ring.members.iter().zip(&self.runs);
+        let members = members.map(|(it, runs)| wire(it.at.x, (0.0, it.at.y - ring.rim()), *runs));
+        let cards = layout
+            .cards
+            .map(|card| wire(middle(&card), (0.0, card.top), true));
+        let whole = |top: f64, bottom: f64| Area {
+            left: -2.0,
+            right: ring.width + 2.0,
+            top,
+            bottom,
+        };
+        let at = Point::new(
+            ring.width / 2.0,
+            layout.letters * 0.35 - layout.border / 2.0,
+        );
+        html! {
+            <>
+                {rect("shop-sky", &whole(-layout.height, 0.0), 0.0)}
+                <g>{for workers}{for members}{for cards}</g>
+                <g class="api-server" data-tone={shop.api_server.tone.name()} data-spoken={self.highlighted[0].to_string()}>
+                    {rect("shop-border", &whole(-layout.border, 0.0), 0.0)}
+                    {name(&shop.api_server.text, at, layout, self.highlighted[0])}
+                </g>
+                {card(ClientId::KUBECTL, &shop.kubectl, &layout.cards[0], false)}
+                {card(ClientId::CONTROLLERS, &shop.controllers, &layout.cards[1], self.highlighted[1])}
+            </>
+        }
+    }
+}
+
+fn card(client: ClientId, status: &Status, area: &Area, highlighted: bool) -> Html {
+    let x = tenths((area.left + area.right) / 2.0);
+    html! {
+        <g class="shop-card" data-of={client.to_string()} data-tone={status.tone.name()} data-spoken={highlighted.to_string()}>
+            {rect("", area, 8.0)}
+            <text class="shop-name" x={x.clone()} y={tenths(area.top + 17.5)}>{client_name(client)}</text>
+            <text class="shop-note" {x} y={tenths(area.bottom - 7.5)}>{status.text.clone()}</text>
+        </g>
+    }
+}
+
+#[derive(PartialEq)]
+struct WorkerMark {
+    worker: Worker,
+    /// Its place among the workers.
+    place: usize,
+    places: Shared<Places>,
+    selected: bool,
+    /// Whether the text of a lesson refers to it.
+    highlighted: bool,
+    /// Whether its first pod has a tag, since the text refers to pods.
+    names_pod: bool,
+}
+
+impl Memo for WorkerMark {
+    fn view(&self) -> Html {
+        let (worker, layout) = (&self.worker, self.places.shop.as_ref());
+        let Some((layout, slab)) = layout.and_then(|it| Some((it, it.slabs.get(self.place)?)))
+        else {
+            return Html::default();
+        };
+        let select = Navigation::Select(Target::Client(worker.client), false);
+        let onkeydown = move |event: KeyboardEvent| {
+            if event.key() == "Enter" {
+                event.prevent_default();
+                ask().emit(select);
+            }
+        };
+        let (corners, width) = layout.pods(slab, worker.pods.len());
+        let scale = width / POD.0;
+        let pods = worker.pods.iter().zip(&corners).map(|(one, at)| {
+            let transform = format!("{} scale({scale:.3})", translate(*at));
+            html! {
+                <g class="pod" {transform} data-pod={one.number.to_string()} data-runs={one.runs.to_string()}>
+                    {pod(one.runs)}
+                    if one.has_address { {customer(one.runs)} }
+                </g>
+            }
+        });
+        // One word stands above the pods that it is about.
+        let above = |is_meant: &dyn Fn(&Pod) -> bool| {
+            let meant = worker
+                .pods
+                .iter()
+                .zip(&corners)
+                .filter(|(it, _)| is_meant(it));
+            let lefts: Vec<f64> = meant.map(|(_, at)| at.x).collect();
+            let x = (lefts.first()? + lefts.last()? + width) / 2.0;
+            Some(Point::new(
+                x,
+                slab.top - POD.1 * scale - layout.letters * 0.7,
+            ))
+        };
+        let note = |class: &'static str, text: &'static str, at: Point| {
+            html! { <text {class} x={tenths(at.x)} y={tenths(at.y)}>{text}</text> }
+        };
+        let first = |one: &Pod| self.names_pod && Some(one) == worker.pods.first();
+        let word = None
+            .or_else(|| Some(name(say!("shop.pod"), above(&first)?, layout, true)))
+            .or_else(|| {
+                Some(note(
+                    "shop-note lost",
+                    say!("shop.no-answer"),
+                    above(&Pod::keeps_waiting)?,
+                ))
+            })
+            .or_else(|| {
+                Some(note(
+                    "shop-note fresh",
+                    say!("shop.new"),
+                    above(&|it| it.is_new)?,
+                ))
+            });
+        let mut title = client_name(worker.client);
+        if !worker.runs && layout.slabs.len() * 150 <= self.places.layout.width as usize {
+            title = format!("{title} · {}", say!("state.crashed"));
+        }
+        // The texts are outside the button, whose accessible name has them in words.
+        html! {
+            <g class="worker" data-worker={worker.client.to_string()} data-runs={worker.runs.to_string()}
+                data-spoken={self.highlighted.to_string()}>
+                <g role="button" tabindex="0" aria-label={worker_words(worker)} aria-pressed={self.selected.to_string()}
+                    onclick={click(select)} {onkeydown}>
+                    {rect("worker-frame", &layout.worker(slab), 8.0)}
+                    {for pods}
+                    {rect("slab", slab, (slab.bottom - slab.top) / 2.0)}
+                </g>
+                <g class="card-text" aria-hidden="true">
+                    {word}
+                    {name(&title, layout.name(slab), layout, self.highlighted)}
+                </g>
+            </g>
+        }
+    }
+}
+
+/// A name. If the text of a lesson refers to it, it stands in a tag.
+fn name(text: &str, at: Point, layout: &ShopLayout, highlighted: bool) -> Html {
+    let letters = layout.letters;
+    let width = (text.chars().count() as f64 * 0.6 + 1.4) * letters;
+    let tag = Area::around(at.moved(0.0, -0.35 * letters), width, 1.5 * letters);
+    html! {
+        <>
+            if highlighted { {rect("tag", &tag, 0.75 * letters)} }
+            <text class="shop-name" x={tenths(at.x)} y={tenths(at.y)}>{text.to_owned()}</text>
+        </>
+    }
+}
+
+fn rect(class: &'static str, area: &Area, corner: f64) -> Html {
+    let (width, height) = (area.right - area.left, area.bottom - area.top);
+    html! { <rect {class} x={tenths(area.left)} y={tenths(area.top)} width={tenths(width)} height={tenths(height)} rx={tenths(corner)} /> }
+}
