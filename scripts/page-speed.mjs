@@ -8,7 +8,7 @@
 // for a cluster of five that plays under continuous writes, one at a time, with the processor throttled to a quarter
 // and not. Both are measured three times in turn, since the speed of a machine changes; the line has the median. `main`
 // is the time that the tasks of that thread took, `cpu` the same without the time of other programs: they are equal on
-// a quiet machine. Then it measures a lesson while somebody reads it, and while it plays; a paused page, one in a
+// a quiet machine. Then it measures five members with a shop and without; a lesson while somebody reads it, and while it plays; a paused page, one in a
 // hidden tab, one in a frame out of sight, and an empty one; the time until the cluster is visible and can be used; and
 // the memory that playing adds. SECONDS is how long each measurement takes (10); with 0 only the start is measured.
 
@@ -196,6 +196,37 @@ try {
     print(`five members under writes, ${how}`, { ...own, ratios: turns.map(([, { ratio }]) => ratio) });
   }
   await hide(page);
+  // The timers of the lessons, with which a shop writes most often.
+  const clusters = [];
+  for (const hasShop of [false, true]) {
+    const one = await open(browser, `${url}?workbench`, size);
+    await one.getByRole('button', { name: 'New cluster' }).click();
+    await one.getByRole('button', { name: 'timers of the Raft paper' }).click();
+    await one.getByLabel('With a shop').setChecked(hasShop);
+    await one.getByRole('button', { name: 'Start', exact: true }).click();
+    await one.locator('.vitals[data-leader]').waitFor();
+    await one.getByLabel('Speed', { exact: true }).fill('5');
+    await hide(one);
+    clusters.push([one, await session(one)]);
+  }
+  for (const asks of [false, true]) {
+    const turns = [];
+    for (let turn = 0; turn < 3; turn++) {
+      const both = [];
+      for (const [one, own] of clusters) {
+        await one.bringToFront();
+        await hide(one, false);
+        both.push(await watch(one, own, 4, asks));
+        await hide(one);
+      }
+      turns.push([both[0], { ...both[1], ratio: Math.round((both[1].main / both[0].main) * 100) / 100 }]);
+    }
+    const [without, shop] = turns.sort(([, a], [, b]) => a.ratio - b.ratio)[1];
+    const how = `4× throttled${asks ? ', asked for animation frames' : ''}`;
+    print(`five members without a shop, ${how}`, without);
+    print(`five members with a shop, ${how}`, { ...shop, ratios: turns.map(([, { ratio }]) => ratio) });
+  }
+  for (const [one] of clusters) await one.context().close();
   const lesson = await open(browser, `${url}?lesson=leader-crashes`, size);
   print('a lesson while it is read, 4× throttled', await watch(lesson, await session(lesson), 4));
   await lesson.locator('#lesson-next').click();

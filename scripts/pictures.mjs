@@ -198,6 +198,14 @@ const pictures = [
     go: (page) => page.getByTestId('mail').waitFor(),
   },
   {
+    // A shop whose third worker nobody replaces.
+    file: 'pictures/shop.png', width: 1280, height: 720, address: '?lesson=pods&step=4',
+    async go(page) {
+      await page.locator('button.choice').nth(2).click();
+      await page.locator('.stopped').waitFor();
+    },
+  },
+  {
     // What a write costs from Tokyo, while one is on its way from there.
     file: 'pictures/places.png', width: 1440, height: 1000, of: ['.stagewrap', '.inspector'],
     async go(page) {

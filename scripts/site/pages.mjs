@@ -47,7 +47,7 @@ async function all(language, course, site) {
       picture: still(one, language),
       body: questionBody(one, { language, titles, lessonTitles, group: group.title, up: '../../', print }),
       styles: ['page', 'world', 'moment', 'print'],
-      runs: 'question',
+      runs: one.shop ? 'bar' : 'question',
     };
   }));
   const order = course.flatMap((group) => group.lessons.map((entry) => ({ ...entry, group: group.title[language.code] ?? group.title.en })));

@@ -5,6 +5,7 @@ import { draw, height, hue, layout, ring, width } from '../../start/picture.js';
 import { after, brief, length, nothing } from '../../start/scenes.js';
 import { picture } from '../../start/poster.js';
 import { end, program } from './document.mjs';
+import { shop } from './shop.mjs';
 import { inline, sentences, whole } from './texts.mjs';
 
 /** How a member can look, with the keys of the words for it. */
@@ -82,8 +83,11 @@ const words = (language) => Object.fromEntries(Object.entries(looks).map(([look,
 const framed = (inside) => `<svg viewBox="0 0 ${width} ${height}" role="img" aria-labelledby="says"><g>${inside}</g></svg>`;
 
 /** The picture of the decisive moment. */
-export const still = ({ moment, scenes: all, states, ports }, language) => (
-  framed(draw(states[moment - 1], { ...layout(all), ports }, words(language))));
+export function still({ moment, scenes: all, states, ports, shop: hasShop }, language) {
+  const state = states[moment - 1];
+  if (hasShop) return framed(shop(state, words(language), (key) => language.texts.get(key)));
+  return framed(draw(state, { ...layout(all), ports }, words(language)));
+}
 
 /** The picture of so many members, of whom nothing is known yet. */
 export function members(count) {
@@ -92,6 +96,12 @@ export function members(count) {
   const { radius, places } = ring(count);
   return framed(draw({ members: each, sides: [ids], clients: {} }, { radius, places: ['', ...places] }, { follower: '' }));
 }
+
+/** The decisive moment alone. Only the program can play a shop. */
+const stillWorld = (one, language) => `<figure class="world">
+<div class="stage"><div>${still(one, language)}</div></div>
+<figcaption class="says alone" id="says">${one.played[one.moment - 1].first}</figcaption>
+</figure>`;
 
 /** The decisive moment, and the scenes around it. */
 function world(one, language, up) {
@@ -139,7 +149,8 @@ export function body(one, { language, titles, lessonTitles, group, up, print }) 
   const [known, step] = one.lesson?.split('&') ?? [];
   const address = program(up, `lesson=${known}${step ? `&amp;${step}` : ''}`, language);
   const lesson = `<a href="${address}">${escaped(lessonTitles[known] ?? '')}</a>`;
-  const hint = known ? say('question.lesson').replace('{lesson}', lesson) : say('question.try-how');
+  const hint = known && !one.shop ? say('question.lesson').replace('{lesson}', lesson) : say('question.try-how');
+  const tries = known && one.shop ? address : program(up, 'play=yes', language) + one.run;
   const related = one.related.map((name) => `<li><a href="../${name}/${end(language)}">${escaped(titles[name])}</a></li>`);
   return `<main class="page"${one.lang}>
 <section class="intro">${print}
@@ -148,9 +159,9 @@ export function body(one, { language, titles, lessonTitles, group, up, print }) 
 <p class="answer"><b>${inline(answer)}</b> ${rest ? inline(rest) : ''}</p>
 ${one.read.length ? `<p class="down"><a href="#read">${one.read[0].heading}</a></p>` : ''}
 </section>
-${world(one, language, up)}
+${one.shop ? stillWorld(one, language) : world(one, language, up)}
 <section class="more">
-<p class="try"><a class="btn" href="${program(up, 'play=yes', language)}${one.run}">${say('question.try')}</a> <span>${hint}</span></p>
+<p class="try"><a class="btn" href="${tries}">${say('question.try')}</a> <span>${hint}</span></p>
 ${one.read.map(({ heading, first }, i) => `<h2${i ? '' : ' id="read"'}>${heading}</h2>${first}`).join('')}
 ${related.length ? `<nav class="related" aria-labelledby="related"><h2 id="related">${say('question.related')}</h2><ul>${related.join('')}</ul></nav>` : ''}
 </section>

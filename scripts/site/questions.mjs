@@ -19,6 +19,7 @@ const fields = {
   lesson: (value) => typeof (value ?? '') === 'string',
   client: (value) => typeof (value ?? {}) === 'object',
   ports: (value) => typeof (value ?? true) === 'boolean',
+  shop: (value) => typeof (value ?? true) === 'boolean',
 };
 
 /** The groups of questions.json, whose names all have to lead somewhere. `lessons` has the names of the course. */

@@ -27,7 +27,7 @@ export async function look(stands) {
     const there = document.elementFromPoint(x, y);
     if (!there) return 'outside of the window';
     // Parts of the same thing may cover each other.
-    const thing = one.closest('.member') ?? one;
+    const thing = one.closest('.member, .worker, .api-server, .shop-card') ?? one;
     return thing.contains(there) || there.contains(one) ? null : `below ${there.className?.baseVal ?? there.className} “${told(there)}”`;
   }
 
@@ -74,7 +74,7 @@ export async function look(stands) {
     link: '.link.spoken',
     messages: '.flight[data-spoken=itself] .frame',
     entry: '.cell.asked',
-    part: 'tr[data-spoken=true], .write[data-spoken=true], .lesson-table[data-spoken=true] :is(.matrix, .futures)',
+    part: 'tr[data-spoken=true], .write[data-spoken=true], .lesson-table[data-spoken=true] :is(.matrix, .futures), .shop .tag, .shop-card[data-spoken=true] rect',
   };
   for (const word of document.querySelectorAll('.lesson-text .spoken')) {
     const means = [...document.querySelectorAll(shown[word.dataset.of])].filter(isDrawn);

@@ -77,7 +77,7 @@ pageTest('each question fits on the smallest phones', { address: 'questions/', w
 pageTest('each question plays what it shows at first', { address: `questions/${names[0]}/`, soak: true, ...calm }, async (page) => {
   const list = new URL('../', page.url()).href;
   await holdPlayer(page);
-  for (const name of names) {
+  for (const { name } of groups.flatMap(({ questions }) => questions).filter(({ shop }) => !shop)) {
     await page.goto(`${list}${name}/`);
     const [moment, place] = [await picture(page), await scene(page)];
     await page.locator('.scenes a').nth(place).click();
@@ -115,6 +115,15 @@ pageTest('the real cluster opens at the moment of the question, in its language'
   const roles = await page.locator('.member').evaluateAll((all) => all.map((one) => one.dataset.role.replace('pre-', '')));
   assert.deepEqual(roles, shown);
   assert.equal(await page.evaluate(() => document.documentElement.lang), 'pt-BR');
+});
+
+pageTest('the question about pods shows the shop, and leads to its lesson', { address: 'questions/do-pods-keep-running/pt.html' }, async (page) => {
+  assert.deepEqual(await picture(page), ['candidate', 'crashed', 'crashed']);
+  await page.locator('.stage').getByText('Servidor da API: o etcd não responde').waitFor();
+  const widths = await page.locator('.shop :is(.wall, .dark, .customer)').evaluateAll((all) => all.map((one) => one.getBBox().width));
+  assert.equal(widths.filter((wide) => wide > 0).length, 6 * 4, 'each pod has its shapes');
+  await page.getByRole('link', { name: 'Experimente você mesmo' }).click();
+  await page.getByRole('heading', { name: 'Uma loja em três máquinas' }).waitFor();
 });
 
 pageTest('a scene opens as a lesson', { address: 'questions/two-of-three-down/' }, async (page) => {

@@ -9,11 +9,14 @@ use std::collections::BTreeSet;
 
 /// The lesson, what somebody does instead of its story, and the beginning of what they are told.
 #[rustfmt::skip]
-const ATTEMPTS: [(&str, &str, &str); 18] = [
+const ATTEMPTS: [(&str, &str, &str); 21] = [
     ("stop-four", "cut infra1 | others\nwait 1s", "More than half of the members still reach"),
     ("stop-four", "crash follower:1\nwait 1s", "More than half of the members still run"),
     ("stop-five", "cut infra1 infra2 | others\nwait 1s", "More than half of the members still reach"),
     ("stop-five", "crash follower:1\nwait 1s", "More than half of the members still run"),
+    ("nobody-helps", "crash worker1\nwait 1s", "Two customers wait, but"),
+    ("nobody-helps", "crash infra1 infra2\nwait 2s", "Nothing can change, but"),
+    ("nobody-helps", "crash worker1 worker2\ncrash infra1 infra2\nwait 2s", "Four customers wait"),
     ("two-leaders", "crash old\nwait 1s", "Whoever is down believes nothing"),
     ("back-to-power", "crash old\nwait 1s", "Whoever is down asks for no votes"),
     ("old-answer", "put name ann via leader\nget name via follower:2 local as B\nwait 1s", "You asked before the OK"),

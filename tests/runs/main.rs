@@ -9,6 +9,7 @@ mod farewells;
 mod histories;
 mod script_language;
 mod scripts;
+mod shop;
 
 #[path = "../support"]
 #[allow(dead_code, reason = "each program needs some of it")]

@@ -81,15 +81,16 @@ fn a_missing_file_is_named() {
     );
 }
 
-/// The manual begins with a story, which has to pass like any other.
+/// Pages of the manual have a story, which has to pass like any other.
 #[test]
-fn the_story_of_the_manual_passes() {
-    let manual = include_str!("../../docs/script.md");
-    let story = manual
-        .split("```\n")
-        .nth(1)
-        .expect("the manual has a story");
-    play(story).unwrap();
+fn the_stories_of_the_manual_pass() {
+    for page in [
+        include_str!("../../docs/script.md"),
+        include_str!("../../docs/shop.md"),
+    ] {
+        let story = page.split("```\n").nth(1).expect("it has a story");
+        play(story).unwrap();
+    }
 }
 
 fn play(script: &str) -> Result<(), String> {

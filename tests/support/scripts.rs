@@ -40,6 +40,8 @@ pub fn scripts() -> impl IntoIterator<Item = StoredScript> {
         "partition-3-2"
         "read-from-any-member"
         "restart-from-disk"
+        "shop-with-a-majority"
+        "shop-without-a-majority"
         "single-member"
         "slow-network"
         "snapshot-lost"

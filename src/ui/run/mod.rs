@@ -220,7 +220,7 @@ impl Run {
         frame.flights.append(&mut self.ahead.flights);
         self.frame.refresh(frame);
         match (&mut self.shop, shop_view(&self.session)) {
-            (Some(shown), Some(shop)) => _ = shown.refresh(shop),
+            (Some(shown), Some(shop)) => shown.refresh(shop),
             (_, shop) => self.shop = shop.map(Shared::new),
         }
         self.talk_to_majority();

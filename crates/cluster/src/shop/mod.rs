@@ -105,24 +105,12 @@ pub enum Controllers {
     Open,
     /// They compare what runs with what is written, and change it.
     Act,
-    /// They wait for a worker that has crashed.
-    Wait(Wait),
+    /// They wait in case a worker that has crashed comes back: for so many microseconds in all.
+    Wait(u64),
     /// They have given up their lease, since etcd does not answer. When it does, they count all times anew.
     HearNothing,
     /// The same, since etcd refuses their writes.
     AreRefused,
-}
-
-/// A time for which the controllers wait, in case a worker comes back.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[non_exhaustive]
-pub struct Wait {
-    /// The worker.
-    pub worker: ClientId,
-    /// Whether its pods are replaced then. Otherwise they lose their addresses.
-    pub replaces: bool,
-    /// How long the whole wait is, in microseconds.
-    pub length_us: u64,
 }
 
 impl Shop {

@@ -9,6 +9,7 @@ mod files;
 mod grammar;
 mod history;
 mod job;
+mod kubectl;
 mod pipe;
 mod process;
 mod programs;

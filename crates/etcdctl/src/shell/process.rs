@@ -1,5 +1,6 @@
 //! A running command: what it receives and what it prints.
 
+use super::kubectl;
 use super::pipe::Pipe;
 use super::programs::{echo, is_program};
 use super::reaction::Reaction;
@@ -9,7 +10,6 @@ use crate::cobra;
 use crate::command::{Input, Step};
 use crate::env::Env;
 use crate::go::quote;
-use crate::kubectl;
 use crate::output::{Output, Stop, Stream, exit};
 use crate::printer::{Printer, Spawn, Subcommand};
 use crate::saved::SavedFile;

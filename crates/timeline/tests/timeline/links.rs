@@ -280,6 +280,13 @@ fn every_action() -> Vec<Action> {
             client,
             signal: Signal::Kill,
         },
+        Action::OpenShop {
+            workers: 3,
+            pods: 6,
+        },
+        Action::RestartWorker {
+            client: ClientId::worker(2),
+        },
     ];
     of_table.chain(others).collect()
 }

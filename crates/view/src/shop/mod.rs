@@ -7,8 +7,8 @@ pub(crate) use quiet::is_quiet;
 pub(crate) use sentence::sentence;
 
 use crate::client::ANSWER_SHOWN_US;
-use quorum_cluster::shop::{Controllers, Shop, Worker};
-use quorum_cluster::{ClientError, ClientId, Operation, Outcome, World};
+use quorum_cluster::shop::{Controllers, Shop, Times, Worker};
+use quorum_cluster::{Action, ActionError, ClientError, ClientId, Operation, Outcome, World};
 use quorum_sim::SimTime;
 use quorum_timeline::Session;
 use quorum_words::{Key, key, say, tell};
@@ -57,13 +57,34 @@ impl Tone {
     }
 }
 
+/// Opens a shop in a session that has just begun, and goes on until its customers are served. Nobody has to wait for that
+/// then, and whoever wants to see it can go back.
+///
+/// # Errors
+/// The session has a shop already.
+pub fn open(session: &mut Session) -> Result<(), ActionError> {
+    const PODS: u8 = 6;
+    session.act(Action::OpenShop {
+        workers: 3,
+        pods: PODS,
+    })?;
+    let times = Times::of(session.options());
+    // With some options nobody ever leads.
+    let latest = session.now().after(times.replaced_us);
+    let is_open = |shop: Shop| shop.served() == usize::from(PODS);
+    while session.now() < latest && !session.world().shop().is_some_and(is_open) {
+        session.advance(times.controllers_renew_us / 4);
+    }
+    Ok(())
+}
+
 /// The shop at the playhead, if there is one.
 pub fn shop_view(session: &Session) -> Option<ShopView> {
     let shop = session.world().shop()?;
     Some(ShopView {
         api_server: api_server(session.world(), &shop),
         kubectl: kubectl(session),
-        controllers: controllers(&shop),
+        controllers: controllers(session.world(), &shop),
         workers: shop.workers,
     })
 }
@@ -81,13 +102,16 @@ fn api_server(world: &World, shop: &Shop) -> Status {
     }
 }
 
-fn controllers(shop: &Shop) -> Status {
-    match (shop.controllers, shop.wanted) {
-        (Controllers::HearNothing, _) => Tone::Waits.say(key!("shop.hear-nothing")),
-        (Controllers::AreRefused, _) => Tone::Waits.say(key!("shop.cannot-write")),
-        (Controllers::Open, _) => Tone::Well.say(key!("shop.controllers-open")),
-        (_, wanted) => Status {
-            text: tell!("shop.see", n = shop.seen, wanted = wanted.unwrap_or(0)),
+fn controllers(world: &World, shop: &Shop) -> Status {
+    match shop.controllers {
+        Controllers::AreRefused => Tone::Waits.say(key!("shop.cannot-write")),
+        state if state == Controllers::HearNothing || !world.takes_writes() => {
+            Tone::Waits.say(key!("shop.hear-nothing"))
+        }
+        Controllers::Wait(_) => Tone::Well.say(key!("shop.controllers-wait")),
+        Controllers::Open => Tone::Well.say(key!("shop.controllers-open")),
+        _ => Status {
+            text: tell!("shop.see", n = shop.seen, wanted = shop.wanted.unwrap_or(0)),
             tone: Tone::Well,
         },
     }
@@ -129,11 +153,11 @@ pub(crate) fn others_ask(session: &Session) -> bool {
 
 /// How long the controllers wait for a worker in all, in microseconds, if nothing else is going on.
 pub fn idle_us(world: &World) -> Option<u64> {
-    let Controllers::Wait(wait) = world.shop()?.controllers else {
+    let Controllers::Wait(length_us) = world.shop()?.controllers else {
         return None;
     };
     let is_asked = world.waiting().next().is_some() || world.programs().next().is_some();
-    (world.takes_writes() && !is_asked).then_some(wait.length_us)
+    (world.takes_writes() && !is_asked).then_some(length_us)
 }
 
 /// How a worker is, for a screen reader and the inspector.

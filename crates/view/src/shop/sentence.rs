@@ -1,7 +1,8 @@
 //! The sentence under the stage of a shop: what the customers get, and whether anybody can change that.
 
 use super::{Tone, kubectl};
-use quorum_cluster::shop::{Controllers, Shop, Worker};
+use quorum_cluster::ClientId;
+use quorum_cluster::shop::{Controllers, Pod, Shop, Worker};
 use quorum_timeline::Session;
 use quorum_words::{key, say, tell};
 
@@ -18,18 +19,24 @@ pub(crate) fn sentence(session: &Session) -> Option<String> {
     })
 }
 
-/// The names of the workers that lack pods which the others believe to be there, and that run or not.
-fn lacking(shop: &Shop, runs: bool) -> Option<String> {
-    let lacks = |worker: &&Worker| worker.runs == runs && worker.pods.iter().any(|pod| !pod.runs);
-    let workers = shop.workers.iter().filter(lacks);
-    let names: Vec<String> = workers.map(|worker| worker.client.to_string()).collect();
-    (!names.is_empty()).then(|| names.join(", "))
+/// The first worker with a pod like this, which does not run although the others believe so.
+fn lacking(shop: &Shop, is_meant: impl Fn(&Worker, &Pod) -> bool) -> Option<ClientId> {
+    let lacks = |worker: &&Worker| {
+        worker
+            .pods
+            .iter()
+            .any(|pod| !pod.runs && is_meant(worker, pod))
+    };
+    shop.workers.iter().find(lacks).map(|worker| worker.client)
 }
 
 fn without_etcd(shop: &Shop, kubectl_has_failed: bool) -> String {
-    let key = match (lacking(shop, false), lacking(shop, true)) {
-        (Some(workers), _) => return tell!("shop.nobody-replaces", workers = workers),
-        (_, Some(workers)) => return tell!("shop.nobody-tells", workers = workers),
+    let key = match (
+        lacking(shop, |it, _| !it.runs),
+        lacking(shop, |it, _| it.runs),
+    ) {
+        (_, Some(worker)) => return tell!("shop.nobody-tells", worker = worker),
+        (Some(worker), _) => return tell!("shop.nobody-replaces", worker = worker),
         _ if shop.served() == 0 => key!("shop.closed"),
         _ if kubectl_has_failed => key!("shop.kubectl-gives-up"),
         _ => key!("shop.still-sells"),
@@ -39,12 +46,11 @@ fn without_etcd(shop: &Shop, kubectl_has_failed: bool) -> String {
 
 fn with_etcd(shop: &Shop) -> String {
     let (running, wanted) = (shop.running(), shop.wanted.unwrap_or(0));
-    let key = match shop.controllers {
-        Controllers::HearNothing => key!("shop.etcd-is-back"),
-        Controllers::Wait(wait) if wait.replaces => {
-            return tell!("shop.waits-to-replace", worker = wait.worker);
-        }
-        Controllers::Wait(wait) => return tell!("shop.waits-for-worker", worker = wait.worker),
+    let unnoticed = lacking(shop, |it, pod| !it.runs && pod.has_address);
+    let key = match (unnoticed, lacking(shop, |it, _| !it.runs)) {
+        _ if shop.controllers == Controllers::HearNothing => key!("shop.etcd-is-back"),
+        (Some(worker), _) => return tell!("shop.waits-for-worker", worker = worker),
+        (_, Some(worker)) => return tell!("shop.waits-to-replace", worker = worker),
         _ if running as u64 != wanted || shop.waiting() > 0 => {
             return tell!("shop.changes", n = running, wanted = wanted);
         }

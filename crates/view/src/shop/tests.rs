@@ -1,1 +1,216 @@
+//! What is shown of a shop.
 
+use super::*;
+use crate::client::client_views;
+use crate::commands::{Command, Target, Way, action, commands};
+use crate::scene::Scene;
+use crate::settings::Preset;
+use crate::timeline::{Window, timeline};
+use crate::trial::ask;
+use crate::write::Answers;
+use quorum_cluster::WorldOptions;
+use quorum_cluster::shop::{Kubectl, Resource};
+use quorum_kv::Request;
+use quorum_raft::NodeId;
+use std::collections::BTreeSet;
+
+fn opened(options: WorldOptions) -> Session {
+    let mut session = Session::new(options, 4).unwrap();
+    open(&mut session).unwrap();
+    session
+}
+
+fn three() -> Session {
+    opened(WorldOptions::with_members(3))
+}
+
+/// Presses the first button of a member or a worker, which has to be this one.
+fn press(session: &mut Session, target: Target, command: Command) {
+    let world = session.world();
+    assert_eq!(commands(world, target, Way::Both)[0].command, command);
+    let action = action(world, target, Way::Both, command, &[]);
+    session.act(action).unwrap();
+}
+
+fn run(session: &mut Session, command: Kubectl) {
+    let action = Action::Run {
+        client: ClientId::KUBECTL,
+        program: Box::new(command.program(session.options())),
+        typed: "kubectl".to_owned(),
+    };
+    session.act(action).unwrap();
+}
+
+/// The sentence, the border and the two cards after a while.
+fn read(session: &mut Session, after_ms: u64) -> [String; 4] {
+    session.advance(after_ms * 1_000);
+    let (frame, shop) = (session.frame(), shop_view(session).unwrap());
+    let sentence = frame.names.plain(&frame.sentence);
+    [
+        sentence,
+        shop.api_server.text,
+        shop.kubectl.text,
+        shop.controllers.text,
+    ]
+}
+
+const WORKER3: Target = Target::Client(ClientId::worker(3));
+
+#[test]
+fn a_shop_opens_with_every_preset_and_an_election_does_not_disturb_it() {
+    for preset in Preset::ALL {
+        let mut session = opened(preset.with_members(5));
+        assert_eq!(session.world().shop().unwrap().served(), 6, "{preset:?}");
+        let member = session.world().leader().unwrap().id();
+        session.act(Action::Crash { member }).unwrap();
+        for _ in 0..100 {
+            session.advance(Times::of(session.options()).silent_us / 50);
+            let shop = session.world().shop().unwrap();
+            assert_eq!(
+                (shop.served(), shop.controllers),
+                (6, Controllers::Act),
+                "{preset:?}"
+            );
+        }
+    }
+}
+
+#[test]
+fn the_words_follow_the_shop_through_the_loss_of_the_majority() {
+    let mut session = three();
+    let session = &mut session;
+    let well = [
+        "6 pods serve the customers.",
+        "API server",
+        "your commands",
+        "see 6 of 6 pods",
+    ];
+    assert_eq!(read(session, 100), well);
+    for id in [2, 3] {
+        press(session, Target::Member(NodeId(id)), Command::Crash);
+    }
+    let (sells, waits) = (
+        "The shop still sells. Nothing can change.",
+        "API server: no answer from etcd",
+    );
+    for _ in 0..200 {
+        assert_eq!(
+            read(session, 13),
+            [sells, waits, "your commands", "hear nothing"]
+        );
+    }
+    run(session, Kubectl::Get(Resource::Pods));
+    assert_eq!(read(session, 2_000)[2], "waits …");
+    let gives_up = "kubectl gives up. The pods are well.";
+    assert_eq!(
+        read(session, 200),
+        [gives_up, waits, "timed out", "hear nothing"]
+    );
+    press(session, WORKER3, Command::Crash);
+    assert_eq!(read(session, 0)[0], "worker3 crashes");
+    assert_eq!(
+        read(session, 500)[..3],
+        [
+            "Nobody replaces the pods of worker3.",
+            waits,
+            "your commands"
+        ]
+    );
+    press(session, WORKER3, Command::Restart);
+    assert_eq!(
+        read(session, 100)[0],
+        "Nobody can tell worker3 which pods to run."
+    );
+    press(session, WORKER3, Command::Crash);
+    press(session, Target::Member(NodeId(1)), Command::Crash);
+    assert_eq!(read(session, 100)[1], "No API server runs");
+    assert_eq!(idle_us(session.world()), None);
+    for id in [1, 2] {
+        press(session, Target::Member(NodeId(id)), Command::Restart);
+    }
+    let [sentence, .., controllers] = read(session, 1_500);
+    assert!(
+        sentence.starts_with("worker3 is silent, but still"),
+        "{sentence}"
+    );
+    assert_eq!(
+        (&*controllers, idle_us(session.world())),
+        ("wait a while", Some(2_000_000))
+    );
+    assert!(read(session, 2_000)[0].starts_with("worker3 gets no more customers"));
+    assert_eq!(idle_us(session.world()), Some(3_000_000));
+    while session.world().shop().unwrap().served() < 6 && session.step() {}
+    assert_eq!(
+        read(session, 20)[0],
+        "The controllers have added 2 new pods."
+    );
+    assert_eq!(read(session, 1_000), well);
+}
+
+#[test]
+fn a_full_database_is_no_lost_majority() {
+    let mut session = opened(WorldOptions {
+        quota_bytes: 200_000,
+        ..WorldOptions::with_members(3)
+    });
+    ask(
+        &mut session,
+        0,
+        NodeId(1),
+        Request::put("big", vec![b'.'; 300_000]),
+    );
+    let [sentence, border, _, controllers] = read(&mut session, 3_000);
+    assert_eq!(sentence, "The shop still sells. Nothing can change.");
+    assert_eq!(
+        [border, controllers],
+        ["API server: etcd refuses writes", "can't write"]
+    );
+}
+
+#[test]
+fn only_the_write_that_matters_has_labels() {
+    let mut session = three();
+    let labels = |session: &mut Session| {
+        let mut seen = BTreeSet::new();
+        for _ in 0..300 {
+            session.advance(2_000);
+            seen.extend(
+                session
+                    .frame()
+                    .flights
+                    .into_iter()
+                    .map(|flight| flight.label),
+            );
+        }
+        seen
+    };
+    session.advance(200_000);
+    assert_eq!(labels(&mut session), BTreeSet::from([String::new()]));
+    run(&mut session, Kubectl::Scale(7));
+    let seen = labels(&mut session);
+    for begins in ["txn", "put /regist", "append", "✓", "events"] {
+        assert!(
+            seen.iter().any(|label| label.starts_with(begins)),
+            "{begins}: {seen:?}"
+        );
+    }
+}
+
+#[test]
+fn a_client_with_a_letter_is_not_crowded_out() {
+    let mut session = three();
+    ask(&mut session, 0, NodeId(1), Request::put("name", "joe"));
+    assert!(read(&mut session, 1)[0].contains("put name joe"));
+    session.advance(60_000_000);
+    let clients = client_views(&session);
+    assert_eq!(clients.len(), 1);
+    assert_eq!(clients[0].last.as_ref().unwrap().command, "put name joe");
+    assert_eq!(Answers::latest(session.operations()).iter().len(), 1);
+    let has_marks =
+        |session: &Session| timeline(session, Window::whole(session.now()), 800).has_marks;
+    assert!(!has_marks(&session));
+    for _ in 0..10 {
+        ask(&mut session, 0, NodeId(1), Request::put("name", "ann"));
+    }
+    assert!(has_marks(&session));
+}

@@ -143,10 +143,14 @@ pub struct BranchView {
 pub fn timeline(session: &Session, window: Window, width: u32) -> TimelineView {
     let end = session.end().time;
     let names = |outage: &Outage| outage_names(outage, end);
-    TimelineView {
+    let mut view = TimelineView {
         branches: branches(session, window, width),
         ..picture(session.chronicle(), window, width, end, &names)
+    };
+    if view.has_marks && requests::are_of_shop(session) {
+        (view.has_marks, view.requests) = (false, Vec::new());
     }
+    view
 }
 
 /// The same of an outline, whoever has written it. `end`: how far it goes. `names`: what an outage is called.

@@ -59,6 +59,13 @@ pub(super) fn are_many(chronicle: &Chronicle) -> bool {
     marked.take(MANY).count() == MANY
 }
 
+/// Whether the requests are only many because a shop says "I am alive". Its picture needs the room more than they do.
+pub(super) fn are_of_shop(session: &Session) -> bool {
+    let all = session.whole_operations().iter();
+    let others = all.filter(|operation| !operation.client.is_resident());
+    others.take(MANY).count() < MANY
+}
+
 /// The marks of the requests in the window. `end`: until when those without an answer have waited.
 pub(super) fn requests(
     chronicle: &Chronicle,

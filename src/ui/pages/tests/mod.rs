@@ -12,6 +12,7 @@ mod member;
 mod pace;
 mod puzzle;
 mod random;
+mod shop;
 mod shown;
 mod site;
 mod visits;

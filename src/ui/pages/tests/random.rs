@@ -20,7 +20,7 @@ use crate::words::speak;
 use proptest::prelude::*;
 
 /// What may be typed anywhere.
-const TEXTS: [&str; 24] = [
+const TEXTS: [&str; 26] = [
     "",
     "3",
     "25",
@@ -44,6 +44,8 @@ const TEXTS: [&str; 24] = [
     "etcdctl snapshot save f",
     "etcdctl txn <<EOF",
     "etcdctl compaction 3",
+    "kubectl get pods -o wide",
+    "kubectl scale deployment shop --replicas=12",
     "kill infra1 'open",
 ];
 /// All commands but those that wipe or damage a disk: these break the promise that synced data stays, and may lose
@@ -133,7 +135,8 @@ impl Dice {
     }
 
     fn client(&mut self) -> ClientId {
-        ClientId(self.below(26) as u8)
+        // Those of a shop come after a gap.
+        ClientId(self.below(40) as u8)
     }
 
     fn address(&mut self) -> Address {
@@ -442,7 +445,7 @@ impl Dice {
 
     fn settings(&mut self) -> settings::Message {
         let setting = self.pick(Field::ALL);
-        match self.below(16) {
+        match self.below(17) {
             0 => settings::Message::Members(self.text()),
             1 => settings::Message::Seed(self.text()),
             2 => settings::Message::FreshSeed(Some(self.below(99)).filter(|_| self.coin())),
@@ -467,6 +470,7 @@ impl Dice {
                 settings::Message::Place(self.pick(&changes))
             }
             15 => settings::Message::FitTimers,
+            16 => settings::Message::Shop,
             _ => match setting.input() {
                 Input::Switch(_) => settings::Message::Switch(setting),
                 _ => settings::Message::Type(setting, self.text()),
@@ -546,9 +550,13 @@ proptest! {
     #[test]
     fn whatever_a_person_does_the_page_goes_on_and_raft_is_safe(
         members in 1_usize..=5,
+        has_shop in prop::bool::weighted(0.2),
         choices in prop::collection::vec(any::<u64>(), 1..150),
     ) {
         let mut page = page(members);
+        if has_shop {
+            crate::view::shop::open(&mut page.run.session).unwrap();
+        }
         page.schedule = Schedule::watched(false);
         for choice in choices {
             let mut dice = Dice(choice);

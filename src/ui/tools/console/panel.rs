@@ -34,6 +34,7 @@ pub fn view(state: &State, run: &Run) -> Html {
         ids: run.side_frame.ids.clone(),
         names: run.side_frame.names.clone(),
         through: run.through,
+        has_shop: run.shop.is_some(),
     });
     // The dock shows its errors here, whether the form or the console is open.
     html! { <>{console}{error("write-error", run.notice_at(ViewId::Write))}</> }
@@ -42,6 +43,7 @@ pub fn view(state: &State, run: &Run) -> Html {
 #[derive(PartialEq)]
 struct Console {
     shown: Shared<Vec<Printed>>,
+    has_shop: bool,
     prompt: String,
     /// What a search in the history has found, or how it works.
     sought: Option<String>,
@@ -118,9 +120,13 @@ impl Memo for Console {
         let oninput = typing(Message::Type);
         let texts = joined(&self.shown).into_iter().enumerate();
         let texts = texts.map(|(at, printed)| keyed_memo(at as u64, printed));
+        let examples = match self.has_shop {
+            true => say!("console.empty-shop"),
+            false => say!("console.empty"),
+        };
         let output = html! {
             <>
-                if self.shown.is_empty() { <p class="faint">{say!("console.empty")}</p> }
+                if self.shown.is_empty() { <p class="faint">{examples}</p> }
                 {for texts}
                 if self.stands {
                     <p class="waits" data-testid="stands">

@@ -62,7 +62,7 @@ fn is_seen(mark: Mark, session: &Session, parts: &[Part]) -> bool {
             nodes.flatten().any(|node| asks(node.role()))
         }
         Mark::Crashed => nodes.any(|node| node.is_none()),
-        Mark::Request | Mark::Answer => world.flights().next().is_some(),
+        Mark::Request | Mark::Answer => world.flights().next().is_some() && !world.has_shop(),
         // The words of a lesson tell what a shop is.
         Mark::Pod | Mark::Unanswered | Mark::Alive => false,
         Mark::Committed | Mark::Stored => {

@@ -7,7 +7,7 @@ mod places;
 #[cfg(test)]
 mod tests;
 
-use crate::cluster::{Action, WorldOptions};
+use crate::cluster::WorldOptions;
 use crate::raft::rules::{Rule, Rules};
 use crate::sim::LinkOptions;
 use crate::timeline::Session;
@@ -20,6 +20,7 @@ use crate::view::places::{
 use crate::view::settings::{
     Distances, Field, Preset, Section, parse_members, parse_seed, set_up_by_kubeadm, warnings_at,
 };
+use crate::view::shop;
 use crate::words::say;
 pub use panel::view;
 use std::collections::BTreeMap;
@@ -110,12 +111,6 @@ const OF_PLACES: [Field; 9] = [
     Field::ClientTimeout,
     Field::RequestTimeout,
 ];
-
-/// The shop of a new cluster.
-const SHOP: Action = Action::OpenShop {
-    workers: 3,
-    pods: 6,
-};
 
 /// Options that are invalid, each with a sentence that says why.
 type Wrong = BTreeMap<Field, String>;
@@ -259,7 +254,7 @@ impl State {
             })?;
         }
         if self.shop {
-            session.act(SHOP).map_err(|error| error.wording())?;
+            shop::open(&mut session).map_err(|error| error.wording())?;
         }
         Ok(session)
     }

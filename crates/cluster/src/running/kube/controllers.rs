@@ -1,7 +1,7 @@
 //! The controllers compare what runs with what is written, and make one change after the other.
 
 use crate::client::ClientId;
-use crate::shop::{Controllers, NodeObject, Objects, PodObject, Times, Wait, keys, pod_name};
+use crate::shop::{Controllers, NodeObject, Objects, PodObject, Times, keys, pod_name};
 use quorum_kv::{Request, Revision};
 use quorum_sim::SimTime;
 use std::collections::BTreeMap;
@@ -113,22 +113,14 @@ impl ControllerManager {
             Some(process) => process,
         };
         let wait = |worker: u8| {
-            let (since, replaces, length_us) = match objects.nodes.get(&worker)?.is_ready() {
-                true => (process.heard.get(&worker)?.1, false, times.silent_us),
-                false => (*process.unready.get(&worker)?, true, times.replaced_us),
-            };
-            let wait = Wait {
-                worker: ClientId::worker(worker),
-                replaces,
-                length_us,
-            };
-            objects
-                .pods_of(worker)
-                .next()
-                .map(|_| (since.after(length_us), wait))
+            objects.pods_of(worker).next()?;
+            match objects.nodes.get(&worker)?.is_ready() {
+                true => Some(times.silent_us),
+                false => process.unready.get(&worker).map(|_| times.replaced_us),
+            }
         };
-        let first = crashed.filter_map(wait).min_by_key(|(until, _)| *until);
-        first.map_or(Controllers::Act, |(_, wait)| Controllers::Wait(wait))
+        let shortest = crashed.filter_map(wait).min();
+        shortest.map_or(Controllers::Act, Controllers::Wait)
     }
 }
 

@@ -81,10 +81,20 @@ impl StageLayout {
 
     /// Places the members below a shop, whose cards take the upper corners. Their wires go straight up to the border, so they
     /// stand between the cards, unless that makes them smaller.
-    pub fn below_shop(ids: &[NodeId], shop: &ShopLayout, (width, height): (f64, f64)) -> StageLayout {
+    pub fn below_shop(
+        ids: &[NodeId],
+        shop: &ShopLayout,
+        (width, height): (f64, f64),
+    ) -> StageLayout {
         let (cards, size) = (shop.cards[0].right + 2.0, (width, height - shop.height));
-        let [between, wide] = [cards + 16.0, 0.0].map(|side| StageLayout::below((cards, side), ids, size));
-        let is_named = |layout: &StageLayout| layout.members.iter().all(|it| it.label != LabelPlace::Hidden);
+        let [between, wide] =
+            [cards + 16.0, 0.0].map(|side| StageLayout::below((cards, side), ids, size));
+        let is_named = |layout: &StageLayout| {
+            layout
+                .members
+                .iter()
+                .all(|it| it.label != LabelPlace::Hidden)
+        };
         match between.radius >= wide.radius.min(24.0) && is_named(&between) >= is_named(&wide) {
             true => between,
             false => wide,
@@ -94,8 +104,9 @@ impl StageLayout {
     /// `least_side`: how far the centres of members stay from the left and the right edge.
     fn below((controls, least_side): (f64, f64), ids: &[NodeId], size: (f64, f64)) -> StageLayout {
         let arrange = |(radius, labels): (f64, Labels)| {
-            let arranged =
-                |below| StageLayout::arrange((controls, least_side, below), ids, size, radius, labels);
+            let arranged = |below| {
+                StageLayout::arrange((controls, least_side, below), ids, size, radius, labels)
+            };
             let layout = arranged(false);
             match layout.is_covered() {
                 true => arranged(true),

@@ -5,8 +5,10 @@ use super::{Area, Point};
 
 /// The size of a pod as it is drawn, before it is scaled.
 pub const POD: (f64, f64) = (68.0, 62.0);
-/// The room that the controls of the workbench take above the shop.
-const CONTROLS: f64 = 40.0;
+/// The size of the controls in each upper corner of the workbench's stage.
+const CONTROLS: (f64, f64) = (230.0, 40.0);
+/// The room of a worker: the least for which the shop stands between the controls, and the most that it takes.
+const PITCH: (f64, f64) = (200.0, 300.0);
 /// So many pods fit on a worker at their full size.
 const USUAL_PODS: f64 = 3.0;
 /// From the left edge of a pod to that of the next, as a multiple of its width.
@@ -31,9 +33,14 @@ pub struct ShopLayout {
 impl ShopLayout {
     /// A shop on a stage of this size. In a lesson, there are no controls over the stage.
     pub fn new(workers: usize, (width, height): (f64, f64), in_lesson: bool) -> ShopLayout {
-        let controls = if in_lesson { 0.0 } else { CONTROLS };
-        let room = height - controls;
-        let pitch = (width / workers.max(1) as f64).min(300.0);
+        let [whole, between] =
+            [width, width - 2.0 * CONTROLS.0].map(|it| it / workers.max(1) as f64);
+        let (controls, pitch) = match in_lesson {
+            true => (0.0, whole),
+            false if between >= PITCH.0 => (0.0, between),
+            false => (CONTROLS.1, whole),
+        };
+        let (room, pitch) = (height - controls, pitch.min(PITCH.1));
         let slab = pitch * 0.92;
         let pod = { room * 0.21 - 26.0 }.clamp(24.0, 74.0);
         let pod = pod.min(slab / (USUAL_PODS * POD_PITCH));
@@ -88,7 +95,7 @@ impl ShopLayout {
     /// All of a worker: its pods, the word above them, and its name.
     pub fn worker(&self, slab: &Area) -> Area {
         Area {
-            top: slab.top - self.pod * POD.1 / POD.0 - self.letters * 1.5,
+            top: slab.top - self.pod * POD.1 / POD.0 - self.letters * 1.8,
             bottom: -self.border - 2.0,
             ..*slab
         }
