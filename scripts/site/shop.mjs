@@ -24,8 +24,10 @@ const worker = (x, i) => `${pod(x - 59)}${pod(x + 3)}<rect class="slab" x="${x -
 export function shop(state, words, say) {
   const [top, bottom] = border;
   const waits = !Object.values(state.members).some(({ look }) => look === 'leader');
+  // Their latest writes only say "I am alive".
+  const members = Object.fromEntries(Object.entries(state.members).map(([id, one]) => [id, { ...one, writes: [] }]));
   const wires = Object.values(ring.places).map(([x, y]) => `M${x} ${bottom}V${y - ring.radius - 4}`);
   return `<g class="shop${waits ? ' waits' : ''}">${middles.map(worker).join('')}<path class="wires" d="${wires.join('')}"/><rect class="border" x="4" y="${
     top}" width="${width - 8}" height="${bottom - top}" rx="6"/><text class="api" x="${width / 2}" y="${bottom - 10}">${
-    say(waits ? 'shop.api-server-waits' : 'shop.api-server')}</text></g>${draw({ ...state, clients: {} }, ring, words)}`;
+    say(waits ? 'shop.api-server-waits' : 'shop.api-server')}</text></g>${draw({ ...state, members, clients: {} }, ring, words)}`;
 }

@@ -64,7 +64,7 @@ pageTest('the puzzle is solved in two moves by keyboard', { soak: true, address:
   await pause(page);
   await page.locator('#cut').press('Enter');
   await page.getByRole('button', { name: '+ group' }).press('Enter');
-  await page.locator('.chip').nth(2).press('Enter');
+  await page.locator('.chip').nth(0).press('Enter');
   await page.locator('.chip').nth(1).press('Enter');
   await page.locator('.cut-panel').getByRole('button', { name: '1 | 1 | 1' }).press('Enter');
   await play(page);

@@ -124,12 +124,13 @@ fn what_somebody_writes_into_etcd_by_hand_counts() {
     );
 }
 
+/// The checkers report the writes that were lost, as after any restore.
 #[test]
 fn a_restored_etcd_brings_back_the_shop_of_its_snapshot() {
     played(
         "start 3 members\nshop 3 workers 6 pods\nwait until 6 customers are served\nwait 500ms\nkeep infra1\n\
          kubectl scale deployment shop --replicas=2\nwait until 2 pods run\nwait 5s\ncrash all\nwipe all\n\
-         restore infra1 at all\nwait 1s\nexpect 2 customers are served\nrestart all\nwait until 6 customers are served",
+         restore infra1 at all\nwait 1s\nexpect 2 customers are served\nrestart all\nwait until 6 customers are served\nexpect not safe",
     );
 }
 

@@ -4,6 +4,7 @@ use super::frame::{RecentEvent, Span};
 use super::inspector::checks::in_words;
 use super::member_names::Names;
 use super::members::{campaigner, entry, leader, leading, next_timeout, term_of, voters};
+use super::packets::ends_of;
 use super::shop;
 use super::wording::describe::Fill::{Member as Name, Word};
 use super::wording::describe::{NEWS_US, Words};
@@ -36,7 +37,10 @@ pub(super) fn sentence(session: &Session, names: &Names) -> Vec<Span> {
 
 /// Whether a fact is more than the routine of a shop.
 fn is_of_interest(fact: &Fact) -> bool {
-    !matches!(fact, Fact::Called { client, .. } | Fact::Returned { client, .. } if client.is_resident())
+    match fact {
+        Fact::Called { client, .. } | Fact::Returned { client, .. } => !client.is_resident(),
+        _ => !ends_of(fact).is_some_and(shop::is_with_resident),
+    }
 }
 
 /// Whether a fact changes what a shop can expect.
@@ -89,10 +93,12 @@ pub(super) fn recent_events(session: &Session, names: &Names) -> Vec<RecentEvent
     recent
 }
 
-/// Whether a fact would only hide the others: sent messages, since their delivery is listed, and heartbeats.
+/// Whether a fact would only hide the others: sent messages, since their delivery is listed, heartbeats, and what the
+/// programs of a shop ask and hear.
 fn is_routine(fact: &Fact) -> bool {
     match fact {
         Fact::Sent { .. } => true,
+        _ if !is_of_interest(fact) => true,
         Fact::Delivered { packet, .. } | Fact::Lost { packet, .. } => {
             matches!(&**packet, Packet::Raft(envelope) if matches!(
                 envelope.message,

@@ -1,5 +1,6 @@
 //! What the cell of a log entry says.
 
+use crate::cluster::shop::is_lease;
 use crate::view::{CellState, LogCell};
 use crate::words::{Key, key, say, tell};
 
@@ -19,9 +20,11 @@ pub fn cell_state(state: CellState) -> &'static str {
     state_names(state).0
 }
 
-/// What fits into a cell: of a long `key=value` the value, which tells the entries of a key apart.
+/// What fits into a cell: of a long `key=value` the value, which tells the entries of a key apart. "I am alive" is only a
+/// dot, so that the other writes of a shop are seen.
 fn short(label: &str) -> &str {
     match label.split_once('=') {
+        Some((key, _)) if is_lease(key.as_bytes()) => "·",
         Some((_, value)) if label.len() > 8 && !value.is_empty() => value,
         _ => label,
     }

@@ -87,6 +87,7 @@ impl Page {
             return;
         };
         let message = self.divert(message);
+        self.run.playback.touch();
         match self.tools.update(message, &mut self.run) {
             Some(Message::Navigate(navigation)) => self.navigate(navigation),
             Some(Message::Control(control)) => self.run.control(control),

@@ -130,6 +130,8 @@ pub struct Playback {
     pub wait: Wait,
     /// How many steps faster time passes now because of a quiet time.
     quicker: usize,
+    /// How much longer a person may be about to do more, in microseconds of wall-clock time.
+    thinks_us: u64,
     carry: u64,
     /// How much wall-clock time has passed in the run since its real speed was computed, and how much was lost.
     watched: (u64, u64),
@@ -182,6 +184,7 @@ impl Playback {
 
     /// The virtual microseconds that pass during `wall_us` of a playing page.
     pub fn pass(&mut self, wall_us: u64) -> u64 {
+        self.thinks_us = self.thinks_us.saturating_sub(wall_us);
         let (numerator, denominator) = STEPS[self.present().0];
         let total = wall_us.min(LONGEST_FRAME_US) * u64::from(numerator) + self.carry;
         let denominator = u64::from(denominator);
@@ -219,13 +222,19 @@ impl Playback {
         self.quicken(found.map_or(0, |(_, steps)| *steps));
     }
 
+    /// Notes that a person has done something. They get time for their next move, before a wait passes faster.
+    pub fn touch(&mut self) {
+        self.thinks_us = 4_000_000;
+    }
+
     /// Makes a wait of `length_us` microseconds pass faster, but leaves the time to read what is waited for.
     pub fn hurry_through(&mut self, length_us: u64) {
         const READING_MS: f64 = 4_000.0;
         let leaves_time = |steps: &usize| {
             length_us as f64 / Speed::at(self.speed.0 + steps).us_per_ms() >= READING_MS
         };
-        self.quicken((0..=WHILES[0].1).rfind(leaves_time).unwrap_or(0));
+        let most = if self.thinks_us > 0 { 0 } else { WHILES[0].1 };
+        self.quicken((0..=most).rfind(leaves_time).unwrap_or(0));
     }
 
     fn quicken(&mut self, quicker: usize) {

@@ -259,3 +259,15 @@ impl<'a> Cursor<'a> {
 pub(super) fn is_digits(word: &str) -> bool {
     !word.is_empty() && word.bytes().all(|b| b.is_ascii_digit())
 }
+
+/// The next word without the comma that may stand behind a member.
+pub(super) fn next_word<'a>(cursor: &Cursor<'a>) -> Option<&'a str> {
+    let word = cursor.peek_word()?;
+    Some(word.strip_suffix(',').unwrap_or(word))
+}
+
+/// A number without sign and leading zeros.
+pub(super) fn plain_number(digits: &str) -> Option<u64> {
+    let plain = digits.bytes().all(|b| b.is_ascii_digit()) && !digits.starts_with('0');
+    if plain { digits.parse().ok() } else { None }
+}

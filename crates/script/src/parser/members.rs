@@ -2,7 +2,7 @@
 
 use super::super::error::{ScriptError, nearest};
 use super::super::members::{Group, Members, MembersItem, Quantifier, Target, Who};
-use super::cursor::{Cursor, Parsed};
+use super::cursor::{Cursor, Parsed, next_word, plain_number};
 use super::{Context, shop};
 use quorum_raft::{NodeId, Term};
 
@@ -29,12 +29,6 @@ const RESERVED: [&str; 37] = [
 pub(super) fn is_reserved(word: &str) -> bool {
     let group = |(many, one, _): &(&str, &str, Group)| word == *many || word == *one;
     RESERVED.contains(&word) || GROUPS.iter().any(group)
-}
-
-/// The next word without the comma that may stand behind a member.
-pub(super) fn next_word<'a>(cursor: &Cursor<'a>) -> Option<&'a str> {
-    let word = cursor.peek_word()?;
-    Some(word.strip_suffix(',').unwrap_or(word))
 }
 
 /// `leader [of term NUMBER]`, `infra2`, `follower:1`, or a name
@@ -103,12 +97,6 @@ fn named(cursor: &Cursor<'_>, word: &str, known: &Context) -> Parsed<Target> {
         };
     }
     Err(unknown(cursor, word, known))
-}
-
-/// A number without sign and leading zeros.
-pub(super) fn plain_number(digits: &str) -> Option<u64> {
-    let plain = digits.bytes().all(|b| b.is_ascii_digit()) && !digits.starts_with('0');
-    if plain { digits.parse().ok() } else { None }
 }
 
 fn unknown(cursor: &Cursor<'_>, word: &str, known: &Context) -> ScriptError {

@@ -3,8 +3,7 @@
 use super::super::error::ScriptError;
 use super::super::syntax::{ShopTest, StatementKind, Test};
 use super::Context;
-use super::cursor::{Cursor, Parsed, is_digits};
-use super::members::{next_word, plain_number};
+use super::cursor::{Cursor, Parsed, is_digits, next_word, plain_number};
 use quorum_cluster::ClientId;
 use quorum_cluster::shop::{MAX_PODS, MAX_WORKERS};
 use quorum_etcdctl::read_kubectl;

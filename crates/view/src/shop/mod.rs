@@ -3,7 +3,7 @@
 mod quiet;
 mod sentence;
 
-pub(crate) use quiet::is_quiet;
+pub(crate) use quiet::{is_quiet, is_with_resident};
 pub(crate) use sentence::sentence;
 
 use crate::client::ANSWER_SHOWN_US;

@@ -5,14 +5,13 @@ use quorum_cluster::shop::is_lease;
 use quorum_cluster::{Address, AnswerBody, Command, Packet, World};
 use quorum_raft::{Entry, Index, Message, NodeId, Payload};
 
-pub(crate) fn is_quiet(world: &World, (from, to): (Address, Address), packet: &Packet) -> bool {
+pub(crate) fn is_quiet(world: &World, ends: (Address, Address), packet: &Packet) -> bool {
     if !world.has_shop() {
         return false;
     }
-    let is_resident = |end: Address| matches!(end, Address::Client(id) if id.is_resident());
     match packet {
         Packet::Raft(envelope) => is_about_leases(world, envelope.from, &envelope.message),
-        _ if !is_resident(from) && !is_resident(to) => false,
+        _ if !is_with_resident(ends) => false,
         Packet::Request { call, .. } => {
             let write = call.request().filter(|request| request.is_write());
             write
@@ -25,6 +24,12 @@ pub(crate) fn is_quiet(world: &World, (from, to): (Address, Address), packet: &P
         },
         _ => true,
     }
+}
+
+/// Whether a message comes from a worker or the controllers, or goes there.
+pub(crate) fn is_with_resident((from, to): (Address, Address)) -> bool {
+    let is_resident = |end: Address| matches!(end, Address::Client(id) if id.is_resident());
+    is_resident(from) || is_resident(to)
 }
 
 fn is_about_leases(world: &World, sender: NodeId, message: &Message) -> bool {

@@ -202,6 +202,15 @@ fn a_client_with_a_letter_is_not_crowded_out() {
     ask(&mut session, 0, NodeId(1), Request::put("name", "joe"));
     assert!(read(&mut session, 1)[0].contains("put name joe"));
     session.advance(60_000_000);
+    let frame = session.frame();
+    let mut recent = frame
+        .recent
+        .iter()
+        .map(|it| frame.names.plain(&it.sentence));
+    assert_eq!(
+        recent.find(|it| it.contains("worker") || it.contains("controllers")),
+        None
+    );
     let clients = client_views(&session);
     assert_eq!(clients.len(), 1);
     assert_eq!(clients[0].last.as_ref().unwrap().command, "put name joe");

@@ -150,6 +150,16 @@ fn kubectl_knows_only_what_etcd_has() {
 }
 
 #[test]
+fn in_the_log_only_what_matters_has_words() {
+    let mut page = with_shop();
+    page.advance(10_000_000);
+    printed(&mut page, "kubectl scale deployment shop --replicas=7", 1);
+    page.send(Navigation::Open(ViewId::Log));
+    let cells = page.text(".cells");
+    assert!(cells.contains("··") && cells.contains("worker1"), "{cells}");
+}
+
+#[test]
 fn who_may_crash_members_may_crash_workers() {
     let mut page = with_shop();
     for (permission, offered) in [(Permission::Crash, 1), (Permission::Faults, 0)] {
@@ -199,4 +209,18 @@ fn the_learner_waits_for_the_controllers_long_enough_to_read_why_and_no_longer()
         let tenths = sentences.iter().filter(|it| it.starts_with(words)).count();
         assert!(tenths >= 35, "{words}: {tenths} tenths of a second");
     }
+}
+
+#[test]
+fn whoever_crashes_the_worker_first_has_time_for_the_next_moves() {
+    let mut page = learning("nobody-helps");
+    page.send(Navigation::Select(WORKER3, false));
+    page.send(Control::Do(Command::Crash, ViewId::Stage));
+    for member in [1, 2].map(NodeId) {
+        (0..35).for_each(|_| page.frame_after(100_000));
+        page.send(Navigation::Select(Target::Member(member), false));
+        (0..35).for_each(|_| page.frame_after(100_000));
+        page.send(Control::Do(Command::Crash, ViewId::Stage));
+    }
+    page.watch(Phase::Done { by_learner: true });
 }

@@ -20,7 +20,7 @@ pub fn view(id: ClientId, run: &Run) -> Html {
                 <b class="title">{client_name(id)}</b>
                 {command_bar(&run.selection, &run.side_frame.names, ViewId::Selected)}
                 {notice}
-                <p>{worker_words(worker)}</p>
+                <dl>{pair(say!("shop.worker-state"), worker_words(worker).into())}</dl>
             </div>
         };
     }

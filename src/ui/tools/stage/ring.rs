@@ -129,7 +129,7 @@ impl Component for Ring {
         };
         html! {
             // In Safari a stroke would select the names.
-            <div class={classes!("stage", props.bar.then_some("with-bar"))} ref={&self.node} data-alone={props.highlights.alone.to_string()}
+            <div class={classes!("stage", props.bar.then_some("with-bar"), props.shop.is_some().then_some("with-shop"))} ref={&self.node} data-alone={props.highlights.alone.to_string()}
                 onselectstart={|event: Event| event.prevent_default()}>
                 <svg {width} {height} viewBox={view_box} role="group" data-testid="stage"
                     aria-label={props.frame.names.stage_label(&props.frame.vitals, &props.frame.sides)}>
@@ -292,6 +292,8 @@ impl Ring {
 fn members(props: &RingProps, places: &Shared<Places>) -> Html {
     let members = &props.frame.members;
     let names: Vec<&str> = members.iter().map(|member| &member.name[..]).collect();
+    let is_worker_selected =
+        matches!(props.selection.target, Target::Client(id) if id.is_of_shop());
     let members = members.iter().zip(names::signs(&names));
     let members = members.map(|(member, sign)| {
         let is_you = props.highlights.you == Some(member.id);
@@ -299,7 +301,7 @@ fn members(props: &RingProps, places: &Shared<Places>) -> Html {
             member: member.clone(),
             sign,
             places: places.clone(),
-            selected: props.member == member.id,
+            selected: props.member == member.id && !is_worker_selected,
             highlighted: is_you || props.highlights.member(member.id),
             is_you,
             side: side_of(&props.frame.sides, member.id),

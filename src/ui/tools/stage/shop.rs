@@ -27,7 +27,7 @@ pub fn view(props: &RingProps, places: &Shared<Places>) -> Html {
             worker: worker.clone(),
             place,
             places: places.clone(),
-            selected: props.bar && props.selection.target == Target::Client(worker.client),
+            selected: props.selection.target == Target::Client(worker.client),
             highlighted: highlights.part(Part::Worker(worker.client)),
             names_pod: highlights.part(Part::Pods) && first_pod == Some(place),
         };
