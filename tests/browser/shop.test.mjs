@@ -57,6 +57,15 @@ for (const [name, size, locale] of [['a phone', phone, 'pt-BR'], ['a laptop', { 
   });
 }
 
+pageTest('the legend of the lesson says what the shop leaves out', { address: '?lesson=pods', width: 1280, height: 720 }, async (page) => {
+  await page.getByText('What the marks mean').click();
+  const isInSight = await page.getByText('It leaves out').evaluate((note) => {
+    const { x, y } = note.getBoundingClientRect();
+    return document.elementFromPoint(x + 4, y + 4) === note;
+  });
+  assert.ok(isInSight);
+});
+
 pageTest('the puzzle is solved in two moves by keyboard', { soak: true, address: '?lesson=nobody-helps' }, async (page) => {
   await worker(page, 2).press('Enter');
   await page.keyboard.press('c');
@@ -87,7 +96,8 @@ pageTest('in the workbench, the ring below a shop is cut by a stroke, and a work
   await member(page, 2).and(page.getByRole('button', { name: /side B/ })).waitFor();
   await worker(page, 1).click();
   const bar = await page.locator('.action-bar').boundingBox();
-  assert.ok(bar.y >= border.y + border.height, 'the buttons do not cover the shop');
+  const own = await worker(page, 1).boundingBox();
+  assert.ok(Math.abs(bar.y - own.y - own.height) < 8 && Math.abs(bar.x + bar.width / 2 - own.x - own.width / 2) < 20, 'its buttons are right below it');
   await page.locator('.action-bar').getByRole('button', { name: 'Crash' }).click();
   await shows(page, 4, 2);
   await page.getByRole('button', { name: 'worker1 has crashed. Customers without an answer: 2.' }).waitFor();

@@ -1,6 +1,7 @@
 //! Tests what the page shows and says about whole runs: each fault, a moment, and the answers to "why?".
 
 mod faults;
+mod shop;
 mod story;
 mod view;
 mod why;

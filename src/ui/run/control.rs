@@ -39,7 +39,7 @@ impl Run {
     fn switch(&mut self, command: Command, member: NodeId) {
         let world = self.session.world();
         let target = match self.selection.target {
-            worker @ Target::Client(id) if command == Command::Crash && id.is_of_shop() => worker,
+            selected if selected.is_worker() && command == Command::Crash => selected,
             _ => Target::Member(member),
         };
         let offered = commands::commands(world, target, Way::Both);

@@ -31,6 +31,13 @@ pub enum Target {
     Client(ClientId),
 }
 
+impl Target {
+    /// Whether it is a worker of a shop.
+    pub fn is_worker(self) -> bool {
+        matches!(self, Target::Client(id) if id.worker_number().is_some())
+    }
+}
+
 /// Which of the two links between two actors is meant.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Way {

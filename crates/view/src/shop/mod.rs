@@ -64,16 +64,21 @@ impl Tone {
 /// The session has a shop already.
 pub fn open(session: &mut Session) -> Result<(), ActionError> {
     const PODS: u8 = 6;
+    const MOST_STEPS: u64 = 20_000;
     session.act(Action::OpenShop {
         workers: 3,
         pods: PODS,
     })?;
-    let times = Times::of(session.options());
-    // With some options nobody ever leads.
-    let latest = session.now().after(times.replaced_us);
     let is_open = |shop: Shop| shop.served() == usize::from(PODS);
-    while session.now() < latest && !session.world().shop().is_some_and(is_open) {
-        session.advance(times.controllers_renew_us / 4);
+    // With some options it never is.
+    let latest = session
+        .now()
+        .after(Times::of(session.options()).replaced_us);
+    while !session.world().shop().is_some_and(is_open)
+        && session.now() < latest
+        && session.steps() < MOST_STEPS
+    {
+        session.step();
     }
     Ok(())
 }
@@ -174,6 +179,3 @@ pub fn worker_words(worker: &Worker) -> String {
         n => format!("{state} {}", tell!("shop.worker-waiting", n = n)),
     }
 }
-
-#[cfg(test)]
-mod tests;

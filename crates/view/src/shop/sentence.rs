@@ -48,7 +48,7 @@ fn with_etcd(shop: &Shop) -> String {
     let (running, wanted) = (shop.running(), shop.wanted.unwrap_or(0));
     let unnoticed = lacking(shop, |it, pod| !it.runs && pod.has_address);
     let key = match (unnoticed, lacking(shop, |it, _| !it.runs)) {
-        _ if shop.controllers == Controllers::HearNothing => key!("shop.etcd-is-back"),
+        _ if shop.controllers == Controllers::HearNothing => key!("shop.no-answer-yet"),
         (Some(worker), _) => return tell!("shop.waits-for-worker", worker = worker),
         (_, Some(worker)) => return tell!("shop.waits-to-replace", worker = worker),
         _ if running as u64 != wanted || shop.waiting() > 0 => {

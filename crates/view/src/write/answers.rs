@@ -1,4 +1,4 @@
-//! The latest operations of all clients, with their answers. The workers and controllers of a shop would crowd out the others.
+//! The latest operations of all clients, with their answers. Those of a shop would crowd out the others.
 
 use crate::client::operation_view;
 use crate::frame::OperationView;
@@ -52,10 +52,7 @@ impl Answers {
 }
 
 fn shown(operations: &Operations) -> impl ExactSizeIterator<Item = &Operation> {
-    let latest = operations
-        .iter()
-        .rev()
-        .filter(|it| !it.client.is_resident());
+    let latest = operations.iter().rev().filter(|it| !it.client.is_of_shop());
     let latest: Vec<&Operation> = latest.take(SHOWN).collect();
     latest.into_iter().rev()
 }

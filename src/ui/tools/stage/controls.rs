@@ -9,7 +9,7 @@ use crate::ui::elements::{
 };
 use crate::ui::run::{Navigation, Permission, Run, Selection, SharedFrame, ViewId};
 use crate::view::commands::Target;
-use crate::view::stage::geometry::tenths;
+use crate::view::stage::geometry::{Point, tenths};
 use crate::words::{say, tell};
 use yew::prelude::*;
 
@@ -108,7 +108,22 @@ pub fn action_bar(props: &RingProps, places: &Places, grown: f64) -> Html {
     let buttons = commands.filter(|view| is_in_bar(view)).count();
     let can_be = props.can_be && matches!(selection.target, Target::Member(_));
     let size = size(selection.target, buttons, can_be);
-    let at = places.layout.box_beside(what, size, &places.clients);
+    // Those of a worker lie on the border, and have its name: they must not seem to be those of a member.
+    let shop = places
+        .shop
+        .as_ref()
+        .filter(|_| selection.target.is_worker());
+    let at = match shop {
+        Some(shop) => {
+            let x = what
+                .0
+                .x
+                .min(places.layout.width - size.0 / 2.0)
+                .max(size.0 / 2.0);
+            Point::new(x, size.1 / 2.0 / grown - shop.border)
+        }
+        None => places.layout.box_beside(what, size, &places.clients),
+    };
     let (left, top, width) = (
         tenths(at.x * grown),
         tenths((at.y + places.top()) * grown),
@@ -116,6 +131,7 @@ pub fn action_bar(props: &RingProps, places: &Places, grown: f64) -> Html {
     );
     html! {
         <div class="action-bar" style={format!("left:{left}px;top:{top}px;max-width:{width}px")}>
+            if shop.is_some() { <b aria-hidden="true">{target_name(selection.target, &props.frame.names)}</b> }
             {command_bar(selection, &props.frame.names, ViewId::Stage)}
             <button type="button" class="btn inspect" onclick={click(Navigation::Open(ViewId::Selected))}>
                 {say!("command.more")}
@@ -135,6 +151,7 @@ fn size(target: Target, buttons: usize, can_be: bool) -> (f64, f64) {
     };
     let (width, rows) = match target {
         Target::Link(..) => (276.0, 3.0),
+        _ if target.is_worker() => (256.0, 1.0),
         _ if buttons <= 2 => (160.0, 1.0),
         _ if buttons == 3 => (236.0, 1.0),
         _ => (236.0, 2.0),

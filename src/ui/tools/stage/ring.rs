@@ -292,8 +292,6 @@ impl Ring {
 fn members(props: &RingProps, places: &Shared<Places>) -> Html {
     let members = &props.frame.members;
     let names: Vec<&str> = members.iter().map(|member| &member.name[..]).collect();
-    let is_worker_selected =
-        matches!(props.selection.target, Target::Client(id) if id.is_of_shop());
     let members = members.iter().zip(names::signs(&names));
     let members = members.map(|(member, sign)| {
         let is_you = props.highlights.you == Some(member.id);
@@ -301,7 +299,7 @@ fn members(props: &RingProps, places: &Shared<Places>) -> Html {
             member: member.clone(),
             sign,
             places: places.clone(),
-            selected: props.member == member.id && !is_worker_selected,
+            selected: props.member == member.id && !props.selection.target.is_worker(),
             highlighted: is_you || props.highlights.member(member.id),
             is_you,
             side: side_of(&props.frame.sides, member.id),

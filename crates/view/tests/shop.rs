@@ -1,18 +1,29 @@
 //! What is shown of a shop.
 
-use super::*;
-use crate::client::client_views;
-use crate::commands::{Command, Target, Way, action, commands};
-use crate::scene::Scene;
-use crate::settings::Preset;
-use crate::timeline::{Window, timeline};
-use crate::trial::ask;
-use crate::write::Answers;
-use quorum_cluster::WorldOptions;
-use quorum_cluster::shop::{Kubectl, Resource};
+use quorum_cluster::shop::{Controllers, Kubectl, Resource, Times};
+use quorum_cluster::{Action, ClientId, WorldOptions};
 use quorum_kv::Request;
 use quorum_raft::NodeId;
+use quorum_timeline::Session;
+use quorum_view::commands::{Command, Target, Way, action, commands};
+use quorum_view::settings::Preset;
+use quorum_view::shop::{idle_us, open, shop_view};
+use quorum_view::timeline::{Window, timeline};
+use quorum_view::write::Answers;
+use quorum_view::{Scene, client_views};
 use std::collections::BTreeSet;
+
+/// Client A asks infra1.
+fn ask(session: &mut Session, request: Request) {
+    let (client, member) = (ClientId(0), NodeId(1));
+    session
+        .act(Action::Request {
+            client,
+            member,
+            request,
+        })
+        .unwrap();
+}
 
 fn opened(options: WorldOptions) -> Session {
     let mut session = Session::new(options, 4).unwrap();
@@ -153,12 +164,7 @@ fn a_full_database_is_no_lost_majority() {
         quota_bytes: 200_000,
         ..WorldOptions::with_members(3)
     });
-    ask(
-        &mut session,
-        0,
-        NodeId(1),
-        Request::put("big", vec![b'.'; 300_000]),
-    );
+    ask(&mut session, Request::put("big", vec![b'.'; 300_000]));
     let [sentence, border, _, controllers] = read(&mut session, 3_000);
     assert_eq!(sentence, "The shop still sells. Nothing can change.");
     assert_eq!(
@@ -199,8 +205,9 @@ fn only_the_write_that_matters_has_labels() {
 #[test]
 fn a_client_with_a_letter_is_not_crowded_out() {
     let mut session = three();
-    ask(&mut session, 0, NodeId(1), Request::put("name", "joe"));
+    ask(&mut session, Request::put("name", "joe"));
     assert!(read(&mut session, 1)[0].contains("put name joe"));
+    run(&mut session, Kubectl::Get(Resource::Pods));
     session.advance(60_000_000);
     let frame = session.frame();
     let mut recent = frame
@@ -219,7 +226,19 @@ fn a_client_with_a_letter_is_not_crowded_out() {
         |session: &Session| timeline(session, Window::whole(session.now()), 800).has_marks;
     assert!(!has_marks(&session));
     for _ in 0..10 {
-        ask(&mut session, 0, NodeId(1), Request::put("name", "ann"));
+        ask(&mut session, Request::put("name", "ann"));
     }
     assert!(has_marks(&session));
+}
+
+#[test]
+fn nobody_waits_for_a_shop_that_would_take_too_long_to_open() {
+    let mut options = WorldOptions::with_members(3);
+    (
+        options.raft.election_timeout,
+        options.raft.election_timeout_max,
+    ) = (1_000_000, 2_000_000);
+    options.raft.heartbeat_interval = 1;
+    options.network.loss_ppm = 990_000;
+    assert!(opened(options).steps() < 50_000);
 }
