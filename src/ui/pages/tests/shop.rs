@@ -152,8 +152,6 @@ fn kubectl_knows_only_what_etcd_has() {
 #[test]
 fn in_the_log_only_what_matters_has_words() {
     let mut page = with_shop();
-    page.advance(10_000_000);
-    printed(&mut page, "kubectl scale deployment shop --replicas=7", 1);
     page.send(Navigation::Open(ViewId::Log));
     let cells = page.drawn().texts(".cell").concat();
     assert!(cells.contains("··") && cells.contains("worker1"), "{cells}");
