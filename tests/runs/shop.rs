@@ -118,6 +118,7 @@ fn the_answer_is_that_of_kubectl_until_client_a_asks() {
 fn what_somebody_writes_into_etcd_by_hand_counts() {
     played(
         "start 1 member\nshop 2 workers 2 pods\nwait until 2 customers are served\n\
+         put /registry/pods/default/shop-4294967295 worker1 via infra1\nwait 1s\nexpect 2 pods run\n\
          put /registry/deployments/default/shop 1000 via infra1\nwait until 12 customers are served\n\
          put /registry/pods/default/shop-1 nowhere via infra1\nwait until 11 pods run\nwait until 12 pods run\n\
          delete /registry/deployments/default/shop via infra1\nwait until 0 pods run\nwait 3s\nexpect 0 pods run",

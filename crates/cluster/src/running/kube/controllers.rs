@@ -80,7 +80,9 @@ impl ControllerManager {
         let is_current = objects.revision >= self.written;
         let process = self.process.as_mut().filter(|_| is_current)?;
         process.observe(objects, now);
-        self.last_pod = objects.pods.keys().copied().fold(self.last_pod, u64::max);
+        // Somebody may have written a number by hand that has no successor.
+        let numbers = objects.pods.range(..1_000_000).map(|(number, _)| *number);
+        self.last_pod = numbers.fold(self.last_pod, u64::max);
         self.opens = self.opens.filter(|_| objects.wanted.is_none());
         let verdict = process.judge_worker(objects, now, times);
         let change = verdict.or_else(|| match self.opens {
@@ -90,7 +92,7 @@ impl ControllerManager {
                     || now.since(process.began) >= times.silent_us;
                 are_there.then(|| Request::put(keys::DEPLOYMENT, pods.to_string()))
             }
-            None => scale(objects, self.last_pod + 1)
+            None => scale(objects, self.last_pod)
                 .or_else(|| process.evict(objects, now, times))
                 .or_else(|| list_addresses(objects)),
         });
@@ -162,8 +164,8 @@ impl Process {
     }
 }
 
-/// Deletes a pod too many, or gives a pod to the worker with the fewest. A new one gets the number `next`.
-fn scale(objects: &Objects, next: u64) -> Option<Request> {
+/// Deletes a pod too many, or gives a pod to the worker with the fewest. A new one gets a number after `last`.
+fn scale(objects: &Objects, last: u64) -> Option<Request> {
     let (pods, wanted) = (objects.pods.len() as u64, objects.wanted.unwrap_or(0));
     let count = |worker: u8| objects.pods_of(worker).count();
     if pods > wanted {
@@ -182,7 +184,8 @@ fn scale(objects: &Objects, next: u64) -> Option<Request> {
     let pending = pending
         .map(|(number, _)| *number)
         .filter(|_| emptiest.is_some());
-    let number = pending.or((pods < wanted).then_some(next))?;
+    let next = (last + 1..).find(|number| !objects.pods.contains_key(number));
+    let number = pending.or(next.filter(|_| pods < wanted))?;
     let worker = emptiest.map_or_else(String::new, |it| ClientId::worker(it).to_string());
     Some(Request::put(pod_key(number), worker))
 }
