@@ -55,7 +55,7 @@ impl ShopLayout {
             bottom: ground + thickness,
         };
         let (card, margin) = (
-            { width * 0.2 }.clamp(112.0, 176.0),
+            { width * 0.2 }.clamp(letters * 9.0, 176.0),
             { width * 0.08 - 26.0 }.clamp(4.0, 56.0),
         );
         let card = |left: f64| Area {
