@@ -22,6 +22,9 @@ use yew::prelude::*;
 /// The size up to which the ring has more room on a larger stage. Beyond that everything is drawn larger.
 const USUAL_SIZE: (f64, f64) = (1_000.0, 620.0);
 
+/// The least height that a shop and a ring need together. On a lower stage everything is drawn smaller.
+const WITH_SHOP: f64 = 240.0;
+
 pub enum RingMessage {
     /// The picture has this width and height now, in pixels.
     Size(f64, f64),
@@ -41,6 +44,7 @@ pub struct Ring {
     node: NodeRef,
     ground: NodeRef,
     size: (f64, f64),
+    has_shop: bool,
     places: Option<Shared<Places>>,
     labels: Labels,
     gesture: Option<Gesture>,
@@ -151,6 +155,9 @@ impl Component for Ring {
 impl Ring {
     /// How much larger everything is drawn than usual: more than 1 on a large screen or a projector.
     fn grown(&self) -> f64 {
+        if self.has_shop && (1.0..WITH_SHOP).contains(&self.size.1) {
+            return self.size.1 / WITH_SHOP;
+        }
         let (width, height) = USUAL_SIZE;
         { self.size.0 / width }
             .min(self.size.1 / height)
@@ -159,6 +166,7 @@ impl Ring {
 
     /// Computes the positions again if what they depend on has changed.
     fn arrange(&mut self, props: &RingProps) {
+        self.has_shop = props.shop.is_some();
         let measured = self.size.0 > 0.0 && self.size.1 > 0.0;
         let known = self.places.as_ref();
         let grown = self.grown();
