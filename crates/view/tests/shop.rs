@@ -156,6 +156,10 @@ fn the_words_follow_the_shop_through_the_loss_of_the_majority() {
         "The controllers have added 2 new pods."
     );
     assert_eq!(read(session, 1_000), well);
+    let worker1 = Target::Client(ClientId::worker(1));
+    press(session, worker1, Command::Crash);
+    press(session, worker1, Command::Restart);
+    assert_eq!(read(session, 400), well, "a restart adds no pod");
 }
 
 #[test]

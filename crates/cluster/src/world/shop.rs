@@ -77,7 +77,10 @@ impl World {
         let new_us = Times::of(&self.options).gives_up_us;
         let pod = |number: u64| {
             let since = running.and_then(|running| running.get(&number));
-            let is_young = since.is_some_and(|since| self.now().since(*since) < new_us);
+            let is_young = since
+                .copied()
+                .flatten()
+                .is_some_and(|added| self.now().since(added) < new_us);
             Pod {
                 number,
                 runs: since.is_some(),
