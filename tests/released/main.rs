@@ -7,5 +7,6 @@ mod forms;
 #[allow(unused_imports, reason = "that they can be imported is the test")]
 mod names;
 mod program;
+mod proofs;
 mod stored;
 mod timeline;

@@ -149,6 +149,7 @@ fn languages(
             Some((first, first_text)) => {
                 flaws.extend(lessons::compare(&lesson, first));
                 flaws.extend(lessons::compare_puzzles(&text, first_text));
+                flaws.extend(lessons::compare_explanations(&text, first_text));
                 flaws.extend(lessons::compare_decisions(&text, first_text));
             }
         }

@@ -113,6 +113,11 @@ impl Handout {
         format!("{NAMED}{:08x}", xxh3_64(self.body().as_bytes()) as u32)
     }
 
+    /// Whether this is such a name.
+    pub fn is_name(name: &str) -> bool {
+        name.starts_with(NAMED)
+    }
+
     /// The text in a language, else in English, else in the first language that there is.
     pub fn in_language(&self, code: &str) -> &str {
         let of = |code: &str| self.0.iter().find(|(other, _)| other == code);

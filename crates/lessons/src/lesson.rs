@@ -142,6 +142,8 @@ pub struct Goal {
 pub(super) struct Besides {
     pub(super) puzzle: Option<Puzzle>,
     pub(super) decision: Option<Decision>,
+    /// What learners explain in their own words.
+    pub(super) explain: Option<Text>,
 }
 
 /// What a question says that begins with `as infra3`.

@@ -13,7 +13,8 @@
 //! - `afterword`: the text below the story of a step.
 //! - `guide`: where a learner is, and where each button leads. `watch` sees when a task is done.
 //! - `decision`: a question that a learner answers as one member. A wrong answer is played without a rule of Raft.
-//! - `proof`: a link that proves that somebody has done a task. `earlier` has the puzzles as they were.
+//! - `proof`: a run that proves that somebody has done a task. `earlier` has the puzzles as they were.
+//! - `homework`: all proofs of a learner in one link, with the explanations that the lesson asks for (`explanation`).
 //! - `puzzle`: tasks that count the moves. `search` looks for a shorter way, and `trial` plays the way of the lesson at
 //!   many moments.
 //! - `handout`: a link that holds a whole lesson.
@@ -33,10 +34,12 @@ mod afterword;
 mod check;
 mod decision;
 mod earlier;
+mod explanation;
 mod flaw;
 mod from_script;
 mod guide;
 mod handout;
+mod homework;
 mod lesson;
 mod mark;
 mod markdown;
@@ -55,10 +58,12 @@ mod watch;
 pub use afterword::afterwords;
 pub use check::{check, check_file, compare, compare_decisions};
 pub use decision::PlayedDecision;
+pub use explanation::{compare_explanations, to_explain};
 pub use flaw::Flaw;
 pub use from_script::{from_script, is_script};
 pub use guide::{Forward, Guide, GuideEvent, Help, Phase};
 pub use handout::{Handout, HandoutError};
+pub use homework::{Homework, MAX_EXPLANATION};
 pub use lesson::{Choice, Goal, Lesson, Moral, Question, Step, Task};
 pub use mark::{Mark, Part};
 pub use package::{NEEDED, Packed, package};

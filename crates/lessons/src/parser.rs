@@ -19,7 +19,7 @@ use std::ops::Range;
 pub const MAX_LESSON_BYTES: usize = 256 * 1024;
 
 /// The fenced blocks that have a meaning in lessons.
-const FENCES: [&str; 5] = ["quorum", "look", "ask", "do", "puzzle"];
+const FENCES: [&str; 6] = ["quorum", "look", "ask", "do", "puzzle", "explain"];
 
 /// What separates an answer from its reply.
 const BAR: &str = " | ";
@@ -184,7 +184,15 @@ impl Parser<'_> {
             rest: stop..self.script.count(),
         };
         let puzzle = puzzle.flatten();
-        Some((step, Besides { puzzle, decision }))
+        let explain = { section.fenced("explain").next() }.map(|fence| self.explain(fence));
+        Some((
+            step,
+            Besides {
+                puzzle,
+                decision,
+                explain,
+            },
+        ))
     }
 
     /// Checks that the blocks of a step go together.
@@ -215,7 +223,13 @@ impl Parser<'_> {
         }
         const ONE: &str = "a step asks for one thing";
         const TWO: &str = "a step has two `quorum` blocks at most: up to where the run stops, and on to the next step";
-        for (word, most, message) in [("ask", 1, ONE), ("do", 1, ONE), ("quorum", 2, TWO)] {
+        const WHY: &str = "a step asks for one explanation";
+        for (word, most, message) in [
+            ("ask", 1, ONE),
+            ("do", 1, ONE),
+            ("quorum", 2, TWO),
+            ("explain", 1, WHY),
+        ] {
             let help = "begin another step with `## `";
             for fence in section.fenced(word).skip(most) {
                 self.wrong(fence.bytes.clone(), message, help);
@@ -242,7 +256,10 @@ impl Parser<'_> {
         if !fences.any(|fence| fence.word == "quorum") {
             return;
         }
-        let late = fences.find(|fence| fence.word != "quorum");
+        // Learners explain when they have done the task, or have read the reply.
+        let asks = section.fenced("do").chain(section.fenced("ask")).count() > 0;
+        let late =
+            fences.find(|fence| fence.word != "quorum" && !(asks && fence.word == "explain"));
         let late = late.map(|fence| fence.bytes.clone());
         // A decision ends with its moral.
         let text = section.text_after(section.afterword().end);

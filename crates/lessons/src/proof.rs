@@ -1,8 +1,8 @@
 //! Proofs that a task was done: links that hold the run. To judge a proof, the run is played again, so nobody has to be
 //! trusted.
 //!
-//! Such a link is one to a saved run, with three more fields: `#r=…&lesson=leader-crashes&step=3&by=Ana`. The page
-//! opens it like any other.
+//! The link to one proof is that to a saved run, with three more fields: `#r=…&lesson=leader-crashes&step=3&by=Ana`. The page
+//! reads such links, and writes all proofs of a learner into one: see [`Homework`](super::Homework).
 
 use super::earlier::earlier;
 use super::lesson::Lesson;
@@ -122,7 +122,6 @@ impl Proof {
     /// # Errors
     /// A run that is too long for a link.
     pub fn to_link(&self) -> Result<String, OpenError> {
-        let escaped = |text| utf8_percent_encode(text, ESCAPED);
         let (run, lesson, step) = (self.run.to_link()?, escaped(&self.lesson), self.step + 1);
         let link = format!("{run}&lesson={lesson}&step={step}");
         Ok(match &self.by[..] {
@@ -137,15 +136,7 @@ impl Proof {
     /// Text that is no proof.
     pub fn from_link(link: &str) -> Result<Proof, ProofError> {
         let run = Saved::from_text(link)?;
-        let fragment = link.rsplit_once('#').map_or(link, |(_, fragment)| fragment);
-        let field = |name: &str| {
-            let mut fields = fragment
-                .trim()
-                .split('&')
-                .filter_map(|field| field.split_once('='));
-            let (_, value) = fields.find(|(field, _)| *field == name)?;
-            Some(tidy(&percent_decode_str(value).decode_utf8_lossy()))
-        };
+        let field = |name: &str| Some(tidy(&field(link, name)?));
         let step = field("step").and_then(|step| step.parse::<usize>().ok()?.checked_sub(1));
         let (Some(lesson), Some(step)) = (field("lesson"), step) else {
             return Err(ProofError::NoTask);
@@ -231,8 +222,24 @@ pub fn cell(text: &str) -> String {
     }
 }
 
+/// A text as a field of a link has it.
+pub(super) fn escaped(text: &str) -> String {
+    utf8_percent_encode(text, ESCAPED).to_string()
+}
+
+/// The text of a field in the fragment of a link.
+pub(super) fn field(link: &str, name: &str) -> Option<String> {
+    let fragment = link.rsplit_once('#').map_or(link, |(_, fragment)| fragment);
+    let mut fields = fragment
+        .trim()
+        .split('&')
+        .filter_map(|field| field.split_once('='));
+    let (_, value) = fields.find(|(field, _)| *field == name)?;
+    Some(percent_decode_str(value).decode_utf8_lossy().into_owned())
+}
+
 /// A name in one line, and not too long.
-fn tidy(text: &str) -> String {
+pub(super) fn tidy(text: &str) -> String {
     let shown = text.chars().map(|c| if c.is_control() { ' ' } else { c });
     let short: String = shown.take(MAX_NAME).collect();
     short.trim().to_owned()

@@ -30,6 +30,7 @@ pub mod inspector;
 pub mod knowledge;
 pub mod lesson;
 pub mod log;
+pub mod picture;
 pub mod places;
 pub mod planner;
 pub mod proofs;

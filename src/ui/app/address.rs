@@ -4,7 +4,7 @@ use super::App;
 use crate::ui::browser::{self, leave_incident, linked_incident};
 use crate::ui::pages::{Embedded, Incident, Kind, UrlParameters};
 use crate::ui::run::ViewId;
-use crate::ui::tools::{incident, lesson, share};
+use crate::ui::tools::{incident, lesson, proofs, share};
 
 impl App {
     /// Reads the parameters of the address. Some apply at once, the others when the run or the lesson is there.
@@ -25,7 +25,7 @@ impl App {
 
     /// Opens the link in the address, if there is one, or the lesson that it names.
     pub(super) fn open_address(&mut self) -> bool {
-        if self.turn_with_address() {
+        if self.turn_with_address() || self.open_proof() {
             return true;
         }
         if let Some(link) = browser::linked_run() {
@@ -67,6 +67,12 @@ impl App {
         } else if self.page.tools.incident.came_with().is_some() {
             self.page.update(incident::Message::Another.into());
         }
+    }
+
+    /// Shows the proof that the address holds. Returns whether it has one.
+    pub(super) fn open_proof(&mut self) -> bool {
+        let link = browser::linked_proof().map(proofs::Message::Paste);
+        link.map(|link| self.page.update(link.into())).is_some()
     }
 
     /// Opens the run that the address holds.

@@ -5,6 +5,7 @@ use crate::ui::browser::{self, Host, find, focus, load_text, save_file};
 use crate::ui::pages::Reported;
 use crate::ui::run::Effect;
 use crate::ui::tools::lesson;
+use gloo_timers::callback::Timeout;
 use yew::Context;
 
 /// An embedded page measures its height at most this often, in milliseconds.
@@ -19,6 +20,7 @@ impl App {
                 (Effect::Address(query), _) => browser::go_to(&query),
                 (Effect::Visit(link), _) => browser::open_page(&link),
                 (Effect::Save(name, text), _) => save_file(&name, &text),
+                (Effect::Remember(key, text), _) => browser::remember(&key, &text),
                 (Effect::Answer(id, answer), Some(host)) if host.is_known() => {
                     host.answer(id, answer);
                 }
@@ -33,6 +35,11 @@ impl App {
         self.page.effects.retain(|effect| match effect {
             Effect::Focus(wanted) => {
                 selectors = Some(*wanted);
+                false
+            }
+            Effect::Print => {
+                // The browser stands still while its dialog is open, so Yew finishes first.
+                Timeout::new(0, browser::print).forget();
                 false
             }
             // If it is not drawn yet, a later frame shows it.

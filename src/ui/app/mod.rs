@@ -47,6 +47,8 @@ pub enum AppMessage {
     /// The embedding page has to be told how high this one has to be.
     Measure,
     Address,
+    /// The browser begins to print, or has finished.
+    Prints(bool),
     /// The page has become visible or hidden.
     Seen(bool),
     /// The run has to be stored in the browser. `true`: at once, since the page may be closing.
@@ -76,7 +78,7 @@ pub struct App {
     /// When a key was last pressed while an element had the focus.
     pressed: f64,
     _sight: SightWatch,
-    _listeners: [Listener; 4],
+    _listeners: [Listener; 6],
     _drops: DropTarget,
 }
 
@@ -161,6 +163,7 @@ impl Component for App {
         }
         if browser::parameter("proofs").is_some() {
             app.page.turn_to(&Proofs);
+            app.open_proof();
         }
         if browser::parameter("incident").is_some() {
             app.begin_incident();
@@ -205,6 +208,10 @@ impl Component for App {
                 true
             }
             AppMessage::Address => self.open_address(),
+            AppMessage::Prints(prints) => {
+                self.page.print(prints);
+                true
+            }
             AppMessage::Seen(seen) => {
                 self.unseen = !seen;
                 false
@@ -419,7 +426,7 @@ fn later(ctx: &Context<App>, pause_ms: u32, message: AppMessage) -> Timeout {
     Timeout::new(pause_ms, move || link.send_message(message))
 }
 
-fn listeners(link: &yew::html::Scope<App>) -> [Listener; 4] {
+fn listeners(link: &yew::html::Scope<App>) -> [Listener; 6] {
     let window = browser::window();
     let on = |kind, event: fn(web_sys::Event) -> AppMessage| {
         let link = link.clone();
@@ -429,6 +436,8 @@ fn listeners(link: &yew::html::Scope<App>) -> [Listener; 4] {
         on("keydown", |event| AppMessage::Key(event.unchecked_into())),
         on("hashchange", |_| AppMessage::Address),
         on("popstate", |_| AppMessage::Address),
+        on("beforeprint", |_| AppMessage::Prints(true)),
+        on("afterprint", |_| AppMessage::Prints(false)),
         on("pagehide", |_| AppMessage::Save(true)),
     ]
 }

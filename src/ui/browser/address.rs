@@ -22,6 +22,12 @@ pub fn lesson() -> Option<String> {
     held.or_else(|| parameter("lesson"))
 }
 
+/// The whole address, if it is a link to a proof.
+pub fn linked_proof() -> Option<String> {
+    parameter("proofs").filter(|_| fragment().len() > 1)?;
+    window().location().href().ok()
+}
+
 /// Whether the address is that of a certain run or lesson.
 pub fn names_run() -> bool {
     linked_run().or_else(lesson).is_some()

@@ -26,6 +26,10 @@ pub fn save_bytes(name: &str, bytes: &[u8]) {
 
 fn try_to_save(name: &str, bytes: &[u8]) -> Result<(), JsValue> {
     let blob = Blob::new_with_u8_array_sequence(&Array::of1(&Uint8Array::from(bytes)))?;
+    save_blob(name, &blob)
+}
+
+pub(super) fn save_blob(name: &str, blob: &Blob) -> Result<(), JsValue> {
     // With this type, no browser appends an extension to the name.
     let kind = "application/octet-stream";
     let blob = blob.slice_with_f64_and_f64_and_content_type(0.0, blob.size(), kind)?;

@@ -5,6 +5,7 @@ mod animation;
 mod clipboard;
 mod course;
 mod crew;
+mod drawing;
 mod files;
 mod focus;
 mod host;
@@ -18,12 +19,13 @@ mod storage;
 
 pub use address::{
     go_to, home, is_here_only, leave_incident, leave_linked_run, lesson, linked_incident,
-    linked_run, names_run, open_page, parameter, parameters, site,
+    linked_proof, linked_run, names_run, open_page, parameter, parameters, site,
 };
 pub use animation::{Movement, fly, glide};
 pub use clipboard::{copy, copy_text};
 pub use course::{Listed, listed_lessons};
 pub use crew::{Crew, serve};
+pub use drawing::{drawings, picture_address, save_picture};
 pub use files::{DropTarget, chosen_files, read_file, save_bytes, save_file};
 pub use focus::{close_menu, focus, has_focus, open_dialog};
 pub use host::{Call, Host};
@@ -83,6 +85,12 @@ pub fn mark_root(name: &str, value: &str) {
     if let Some(root) = document().document_element() {
         let _ = root.set_attribute(name, value);
     }
+}
+
+/// Opens the browser's dialog for printing.
+pub fn print() {
+    // A sandboxed frame may not be allowed to.
+    let _ = window().print();
 }
 
 /// Gives the tab of the page a title.

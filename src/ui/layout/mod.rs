@@ -29,6 +29,8 @@ pub enum Message {
     Full,
     /// Closes the note about the address.
     Understood,
+    /// Prints the lesson or the run.
+    Print,
     /// Closes the hints of the first visit.
     HintsRead,
     /// Changes the language of the page.

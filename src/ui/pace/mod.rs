@@ -29,7 +29,7 @@ mod turns;
 
 pub use clock::{Clock, Playing, Tick};
 pub use memo::{Memo, keyed_memo, memo};
-pub use motion::{FlightPath, Motion, Moving, mover};
+pub use motion::{FlightPath, Motion, Moving, StillAt, mover};
 pub use schedule::{Coming, LONGEST_FRAME_US, Schedule};
 pub use shared::{Shared, SharedList};
 pub use turns::{Slot, Turns};

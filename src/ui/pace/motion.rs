@@ -325,8 +325,13 @@ pub struct MoverProps {
     pub children: Html,
 }
 
+/// A context in which nothing moves: everything stays where it is at this moment.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct StillAt(pub SimTime);
+
 /// Renders an element, and registers it with [`Motion`] as long as it exists.
 pub struct Mover {
+    still: Option<StillAt>,
     id: u64,
     node: NodeRef,
 }
@@ -340,17 +345,28 @@ impl Component for Mover {
     type Message = ();
     type Properties = MoverProps;
 
-    fn create(_: &Context<Self>) -> Self {
+    fn create(ctx: &Context<Self>) -> Self {
         let id = Motion::of_page(|motion| {
             motion.registered += 1;
             motion.registered
         });
         let node = NodeRef::default();
-        Mover { id, node }
+        let still = ctx.link().context(Callback::noop()).map(|(still, _)| still);
+        Mover { still, id, node }
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let props = ctx.props();
+        if let Some(StillAt(now)) = self.still {
+            let (name, value) = props.moving.at(Moment {
+                now,
+                end: now,
+                ..Moment::default()
+            });
+            let of = |wanted: Option<&str>| (name == wanted).then(|| value.clone());
+            let (style, d) = (of(Some("style")), of(Some("d")));
+            return html! { <@{props.tag} class={props.class} {style} {d}>{of(None)}{props.children.clone()}</@> };
+        }
         // A message is at its place from the first frame on, also if that is drawn before `rendered` is called.
         let style = match props.moving {
             Moving::Flight(_) => Motion::of_page(|motion| Some(props.moving.at(motion.moment).1)),

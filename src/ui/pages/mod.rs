@@ -8,6 +8,7 @@ mod keys;
 mod lesson;
 mod member;
 mod page;
+mod printout;
 mod proofs;
 mod refresh;
 mod saved_position;

@@ -17,7 +17,7 @@ use crate::ui::tools::{Message, Tools, incident, lesson, share, what_if};
 use crate::view::commands::Target;
 use crate::view::inspector::why::{Topic, present};
 use crate::words::{Language, speak};
-use yew::AttrValue;
+use yew::{AttrValue, Html};
 
 pub struct Page {
     /// What kind of page is shown.
@@ -43,6 +43,8 @@ pub struct Page {
     pub tools: Tools,
     /// Which tools are drawn in a frame.
     pub turns: Turns,
+    /// What goes on paper, while the browser prints.
+    pub(super) printout: Option<Html>,
     /// What a screen reader was told last.
     pub said: AttrValue,
     /// Whether the lesson has advanced or the run has stopped by itself, and that is not drawn yet.
@@ -71,6 +73,7 @@ impl Page {
             calls: Calls::default(),
             tools: Tools::default(),
             turns: Turns::default(),
+            printout: None,
             said: AttrValue::default(),
             has_turned: false,
             reads: false,
@@ -179,6 +182,8 @@ impl Page {
                 | Effect::Address(_)
                 | Effect::Visit(_)
                 | Effect::Save(..)
+                | Effect::Print
+                | Effect::Remember(..)
                 | Effect::Answer(..) => self.effects.push(effect),
             }
         }
@@ -226,6 +231,12 @@ impl Page {
         match view {
             ViewId::Cut => self.tools.stage.prepare_cut(&self.run),
             ViewId::Sequence => self.tools.sequence.update(Gesture::Fit, &mut self.run),
+            ViewId::Strip => {
+                let window = self.tools.timeline.window(&self.run);
+                self.tools.picture.present(&mut self.run, window);
+                self.layout.close_over();
+                self.layout.hints = false;
+            }
             ViewId::Search => self.layout.hints = false,
             ViewId::Settings => self.tools.settings.present(&self.run),
             ViewId::Share => {
@@ -290,6 +301,10 @@ impl Page {
                 Ok(link) => self.effects.push(Effect::Visit(link)),
                 Err(why) => self.run.status = Some(why),
             },
+            layout::Message::Print => {
+                self.print(true);
+                self.effects.push(Effect::Print);
+            }
             layout::Message::Understood => self.mistakes.clear(),
             layout::Message::HintsRead => self.layout.hints = false,
             layout::Message::Escape => self.escape(),
@@ -362,7 +377,7 @@ impl Page {
         let left = self.run.adopt(session, plays);
         self.tools.share.leave(&left, is_untouched);
         self.tools.reset();
-        if self.layout.stage == ViewId::Both {
+        if [ViewId::Both, ViewId::Strip].contains(&self.layout.stage) {
             self.layout.stage = ViewId::Stage;
         }
         self.tools.lesson.arrive(&mut self.run);
@@ -471,6 +486,9 @@ impl Page {
         }
         if self.layout.sheet.take().is_some() || bar {
             return;
+        }
+        if self.layout.stage == ViewId::Strip {
+            return self.close(ViewId::Strip);
         }
         if self.layout.sidebar_open && !self.layout.sidebar_stays {
             self.close(self.layout.sidebar);

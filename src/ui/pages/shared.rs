@@ -5,7 +5,7 @@ use super::keys::help as keys;
 use crate::ui::elements::{DefinitionBox, button};
 use crate::ui::layout;
 use crate::ui::run::ViewId;
-use crate::ui::tools::{console, embed, help, share, stage, timeline, write};
+use crate::ui::tools::{console, embed, help, picture, share, stage, timeline, write};
 use crate::words::{language, say};
 use yew::prelude::*;
 
@@ -13,8 +13,12 @@ impl Page {
     pub fn draw(&self) -> Html {
         // With another key, Yew creates all elements again: no text in the old language stays.
         let key = format!("{} {}", self.kind.name(), language().tag());
+        let printed = self.printout.is_some().then_some("printed");
         html! {
-            <div class={classes!("page", self.kind.classes(self))} {key}>{self.kind.draw(self)}</div>
+            <>
+                <div class={classes!("page", self.kind.classes(self), printed)} {key}>{self.kind.draw(self)}</div>
+                if let Some(printout) = &self.printout { <article class="printout">{printout.clone()}</article> }
+            </>
         }
     }
 
@@ -38,11 +42,13 @@ impl Page {
     /// Panels, dialogs and hints, which cover everything else.
     pub(super) fn panels(&self) -> Html {
         let (page, tools) = (self, &self.tools);
+        let sums_up = page.kind.leads() && tools.lesson.sums_up();
+        let has_stage = page.kind.member(page).is_none() && !sums_up;
         html! {
             <>
                 {match page.layout.panel {
                     Some(ViewId::Branches) => timeline::branches(&tools.timeline, &page.run),
-                    Some(ViewId::Share) => share::panel(&tools.share),
+                    Some(ViewId::Share) => share::panel(&tools.share, picture::buttons(&page.run, has_stage)),
                     Some(ViewId::Embed) => embed::dialog(&tools.embed),
                     Some(ViewId::Help) => help(page.run.incident.is_none(), page.run.shop.is_some()),
                     _ => Html::default(),

@@ -6,7 +6,7 @@ use crate::ui::layout::{self, Edge, brand, edge, language_button, lesson_switch,
 use crate::ui::pace::Slot;
 use crate::ui::run::{Area, Navigation, ViewId};
 use crate::ui::tools::{
-    inspector, log, sentence, sequence, settings, share, stage, timeline, vitals, what_if,
+    inspector, log, picture, sentence, sequence, settings, share, stage, timeline, vitals, what_if,
 };
 use crate::words::say;
 use yew::prelude::*;
@@ -32,6 +32,7 @@ impl Kind for Workbench {
                 .picture
                 .has_marks
                 .then_some("under-load"),
+            (layout.stage == ViewId::Strip).then_some("with-strip"),
             (layout.dock == ViewId::Console).then_some("with-console"),
         )
     }
@@ -54,7 +55,7 @@ impl Kind for Workbench {
                 </main>
                 <footer class="transport" aria-label={say!("play.title")}>
                     {timeline::transport(&tools.timeline, run, page.sheet_buttons())}
-                    {page.turns.show(Slot::Timeline, || timeline::view(&tools.timeline, run))}
+                    {page.turns.show(Slot::Timeline, || page.timeline())}
                     {page.turns.show(Slot::Clock, || timeline::clock(run, layout.is_open(ViewId::Branches)))}
                 </footer>
                 {page.panels()}
@@ -71,6 +72,9 @@ impl Page {
     /// The ring, or messages over time, with the buttons that switch between them.
     pub(super) fn stages(&self) -> Html {
         let shown = self.layout.stage;
+        if shown == ViewId::Strip {
+            return picture::view(&self.tools.picture, |run| stage::still(run, picture::STILL));
+        }
         let switch = [ViewId::Stage, ViewId::Sequence];
         let switch = switch.map(|view| view_button(view, view == shown, "btn"));
         html! {
@@ -87,6 +91,13 @@ impl Page {
                 }
             </div>
         }
+    }
+
+    /// The timeline, with the stretch of the strip while that is open.
+    fn timeline(&self) -> Html {
+        let (state, marks) = (&self.tools.timeline, self.layout.stage == ViewId::Strip);
+        let handles = marks.then(|| picture::handles(&self.tools.picture, state.picture.window));
+        timeline::view_with(state, &self.run, handles)
     }
 
     /// The name, what starts and shares runs, the vitals, language, theme and keys.

@@ -44,6 +44,10 @@ pub enum Effect {
     Visit(String),
     /// Saves a file with this name and text.
     Save(String, String),
+    /// Opens the dialog for printing, once the page is drawn.
+    Print,
+    /// Stores a text under this key for the next visit.
+    Remember(String, String),
     /// Answers a call of the embedding page, by its number.
     Answer(f64, Result<Value, String>),
     /// Says something about the run, until somebody does the next thing.

@@ -21,6 +21,7 @@ pub mod inspector;
 pub mod knowledge;
 pub mod lesson;
 pub mod log;
+pub mod picture;
 pub mod planner;
 pub mod proofs;
 pub mod real;
@@ -71,6 +72,7 @@ register! {
         Inspector(inspector)
         Settings(settings)
         Embed(embed)
+        Picture(picture)
         Share(share)
     }
     views {
@@ -81,6 +83,8 @@ register! {
         Sequence    Stage     "sequence.title"      ""                ""                  ""
         /// Two rings side by side: of this run, and of the run with other settings.
         Both        Stage     "what-if.both"        ""                ""                  ""
+        /// Four pictures of a stretch of the run.
+        Strip       Stage     "picture.title"       ""                "#stretch-from"     "#share"
         Log         Log       "play.sheet-log"      ""                ""                  "#open-log"
         /// The form that writes and reads.
         Write       Dock      "console.form"        ""                "#key"              ""

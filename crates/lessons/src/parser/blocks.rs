@@ -1,4 +1,4 @@
-//! The blocks `ask`, `do` and `puzzle`.
+//! The blocks `ask`, `do`, `puzzle` and `explain`.
 
 use super::decision::Answer;
 use super::marks::part;
@@ -162,6 +162,23 @@ impl Parser<'_> {
         Some((task, fence.counts_moves.then_some(puzzle)))
     }
 
+    /// Reads an `explain` block. It refers to nothing, since it is read at the end of the lesson, too.
+    pub(super) fn explain(&mut self, fence: &Fence) -> Text {
+        let blocks = self.unlinked(fence.inside.clone());
+        if blocks.is_empty() {
+            let help = "for example: Why could the old leader commit nothing?";
+            self.wrong(
+                fence.bytes.clone(),
+                "this asks nothing: write the question into the block",
+                help,
+            );
+        }
+        Text {
+            blocks,
+            marks: Vec::new(),
+        }
+    }
+
     /// `CONDITION | TEXT`
     fn near_miss(&mut self, goal: usize, bytes: Range<usize>) -> Option<NearMiss> {
         let Goal {
@@ -192,24 +209,30 @@ impl Parser<'_> {
         })
     }
 
+    /// Reads a text without links.
+    fn unlinked(&mut self, bytes: Range<usize>) -> Vec<Block> {
+        let mut blocks = Vec::new();
+        for section in sections(self.source.text, bytes, &[]) {
+            blocks.extend(section.blocks(0..usize::MAX, &mut |_, at| {
+                self.wrong(at, "there can be no link here", "");
+                None
+            }));
+        }
+        blocks
+    }
+
     /// Reads words without links, in one paragraph.
     fn plain(&mut self, bytes: Range<usize>) -> Vec<Span> {
         let mut spans = Vec::new();
-        for section in sections(self.source.text, bytes, &[]) {
-            let blocks = section.blocks(0..usize::MAX, &mut |_, at| {
-                self.wrong(at, "there can be no link here", "");
-                None
-            });
-            for block in blocks {
-                match block {
-                    Block::Paragraph(more) => spans.extend(more),
-                    Block::List(_, items) => spans.extend(items.into_iter().flatten()),
-                    Block::Table(rows) => spans.extend(rows.into_iter().flatten().flatten()),
-                    Block::Code(text) => spans.push(Span {
-                        text,
-                        ..Span::default()
-                    }),
-                }
+        for block in self.unlinked(bytes) {
+            match block {
+                Block::Paragraph(more) => spans.extend(more),
+                Block::List(_, items) => spans.extend(items.into_iter().flatten()),
+                Block::Table(rows) => spans.extend(rows.into_iter().flatten().flatten()),
+                Block::Code(text) => spans.push(Span {
+                    text,
+                    ..Span::default()
+                }),
             }
         }
         spans

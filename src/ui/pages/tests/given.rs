@@ -1,7 +1,7 @@
 //! Writing a lesson, sharing it, and opening it.
 
 use super::*;
-use crate::lessons::{Handout, Phase, Proof};
+use crate::lessons::{Handout, Homework, Phase};
 use crate::ui::tools::{lesson, share};
 use crate::view::embed::Lesson;
 use crate::words::speak;
@@ -132,18 +132,18 @@ fn a_proof_of_such_a_lesson_brings_it_along() {
     let is_offered = |teacher: &mut Page| {
         teacher.send(lesson::Message::Next);
         assert_eq!(teacher.tools.lesson.phase(), Some(Phase::Finished));
-        teacher.drawn().has(".proof")
+        teacher.drawn().has("#my-proof")
     };
     teacher.frame_after(1_000);
     assert!(is_offered(&mut teacher));
-    teacher.send(lesson::Message::Prove(0));
+    teacher.send(lesson::Message::Proof(lesson::Edit::Copy));
     let link = teacher.tools.lesson.proof().unwrap();
-    let proof = Proof::from_link(&link).unwrap();
+    let proof = Homework::from_link(&link).unwrap().proof(1).unwrap();
     let handout = Handout::from_link(&link).unwrap().unwrap();
     assert_eq!(proof.lesson, handout.name());
     let lesson = crate::lessons::Lesson::parse(handout.in_language("en")).unwrap();
     assert!(proof.judge(&lesson).unwrap().is_reached);
-    teacher.send(lesson::Message::By("Ada".to_owned()));
+    teacher.send(lesson::Message::Proof(lesson::Edit::By("Ada".to_owned())));
     assert_eq!(teacher.tools.lesson.proof(), None, "it had another name");
 }
 

@@ -1,5 +1,6 @@
 //! Follows the run of a lesson: stops it where the lesson needs it, and sets the text for a screen reader.
 
+use super::proof::Proved;
 use super::{Open, State, decision, words};
 use crate::cluster::Action;
 use crate::kv::Request;
@@ -60,12 +61,8 @@ impl State {
             GuideEvent::Reached | GuideEvent::Done => {
                 self.pace.progress();
                 self.needs_time = false;
-                if let Some(open) = &mut self.open
-                    && let Some(run) = open.guide.done()
-                {
-                    let step = open.guide.number();
-                    open.done.retain(|(other, _)| *other != step);
-                    open.done.push((step, run.clone()));
+                if let Some(open) = &mut self.open {
+                    open.keep_run(run);
                 }
                 let stands = self.open.as_ref().is_some_and(|open| open.guide.is_still());
                 run.playback.wait = if stands { Wait::Acts } else { Wait::Not };
@@ -105,7 +102,7 @@ impl State {
         }
         let guide = &open.guide;
         self.pace.progress();
-        (self.proved.link, self.proved.copied) = (None, None);
+        self.proved = Proved::default();
         let decides = guide.phase() == Phase::Asking && guide.decision().is_some();
         if decides {
             // The workbench would show everything.

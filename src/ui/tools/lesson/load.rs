@@ -2,6 +2,7 @@
 //! that somebody opens.
 
 use super::own::{EXAMPLE, OWN};
+use super::proof::recalled;
 use super::{Message, Open, State};
 use crate::base::pasted;
 use crate::lessons::{Guide, Handout, HandoutError, Lesson, afterwords, from_script, play_text};
@@ -10,6 +11,7 @@ use crate::ui::run::{Effect, Navigation, Run, ViewId};
 use crate::view::Wording;
 use crate::view::embed::Subject;
 use crate::view::lesson::{self as view, addresses};
+use crate::view::proofs::Assignment;
 use crate::words::{key, language, tell};
 use std::collections::BTreeSet;
 use std::fmt::Display;
@@ -134,6 +136,7 @@ impl State {
             && open.guide.translate(lesson.clone())
         {
             let begins_anew = open.guide.read_file(&text, &mut run.session);
+            open.assignment = Assignment::new(lesson, &text);
             (open.afterwords, open.text) = (afterwords(&text), text);
             match begins_anew {
                 true => self.arrive(run),
@@ -159,7 +162,10 @@ impl State {
         };
         run.status = None;
         guide.read_file(&text, &mut session);
+        let assignment = Assignment::new(guide.lesson().clone(), &text);
         self.next = Some(Open {
+            homework: recalled(&name, &assignment),
+            assignment,
             name,
             address,
             afterwords: afterwords(&text),
@@ -168,7 +174,6 @@ impl State {
             runs: guide.runs(),
             guide,
             reigns,
-            done: Vec::new(),
             harm: None,
             tried: BTreeSet::new(),
         });

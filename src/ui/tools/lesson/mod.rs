@@ -14,6 +14,7 @@ mod load;
 mod met;
 mod own;
 mod pace;
+mod print;
 mod progress;
 mod proof;
 mod puzzle;
@@ -29,20 +30,22 @@ pub use forward::settle;
 pub use line::{asks, line, stopped};
 pub use met::Met;
 pub use own::read_all;
+pub use print::{PrintedStep, printed};
 pub use progress::Progress;
+pub use proof::Edit;
 pub use reader::reader;
 pub use statement::run_statement;
 pub use stored::stored;
 
 use crate::cluster::Action;
 use crate::kv::Revision;
-use crate::lessons::{Forward, Guide, Part, Phase, Proof, Text};
-use crate::timeline::{OpenError, Position, Recording, Saved, Session};
+use crate::lessons::{Forward, Guide, Homework, Part, Phase, Text};
+use crate::timeline::{OpenError, Position, Saved, Session};
 use crate::ui::browser::Listed;
 use crate::ui::pace::Shared;
 use crate::ui::run::{Highlights, Priority, Run, Tool};
-use crate::view::Wording;
 use crate::view::lesson::{self as view, Harm, LessonLine, LessonPage, Reign};
+use crate::view::proofs::Assignment;
 use pace::Pace;
 use proof::Proved;
 use puzzle::Puzzle;
@@ -92,12 +95,8 @@ pub enum Message {
     Check,
     /// Switches between writing and reading.
     ToggleWriting,
-    /// Changes the name of the person who has done the task.
-    By(String),
-    /// Makes a proof of a task that was done, by its place among them.
-    Prove(usize),
-    /// Whether the browser has copied the link to the proof.
-    Copied(bool),
+    /// Changes or copies what the learner hands in.
+    Proof(Edit),
 }
 
 /// A lesson that is open.
@@ -114,8 +113,9 @@ struct Open {
     seen: Position,
     /// The text below the story of each step: what is read while the run goes on, or when a task is done.
     afterwords: Vec<Text>,
-    /// The tasks that the learner has done, as their steps, and the runs with which they did them.
-    done: Vec<(usize, Recording)>,
+    /// What the learner can hand in, and what they have so far.
+    assignment: Assignment,
+    homework: Homework,
     /// The run of the guide that the page knows: see [`Guide::runs`].
     runs: u64,
     /// What has come of the rule that the learner has broken, once the run has stopped.
@@ -187,19 +187,13 @@ impl Tool for State {
             Message::Check => self.check(),
             // A lesson with mistakes cannot be read. They stand below its text.
             Message::ToggleWriting => self.writes = !self.writes || self.trouble.is_some(),
-            Message::By(name) => {
-                // A proof holds the name.
-                (self.proved.link, self.proved.copied) = (None, None);
-                self.proved.by = name;
-            }
-            Message::Prove(task) => self.prove(task),
+            Message::Proof(edit) => self.edit(edit, run),
             Message::OwnRun => {
                 if let Some(open) = &self.open {
                     open.guide.show_own_run(&mut run.session);
                     run.playback.playing = false;
                 }
             }
-            Message::Copied(copied) => self.proved.copied = Some(copied),
             Message::Hint => self.help(run),
             _ => self.lead(&message, run),
         }
@@ -262,10 +256,6 @@ impl Tool for State {
             own: self.own.take(),
             writes: self.writes,
             translations: std::mem::take(&mut self.translations),
-            proved: Proved {
-                by: std::mem::take(&mut self.proved.by),
-                ..Proved::default()
-            },
             shows_script: self.shows_script,
             ..State::default()
         };
@@ -433,23 +423,6 @@ impl State {
             _ => guide.come_back(session),
         }
         self.show_place(run);
-    }
-
-    fn prove(&mut self, task: usize) {
-        let open = self.open.as_ref();
-        let Some((open, (step, run))) = open.and_then(|open| Some((open, open.done.get(task)?)))
-        else {
-            return;
-        };
-        // A lesson that is on no server is part of the link, so that the proof can be checked.
-        let (name, text) = match self.handout_of(open) {
-            Some(handout) => (handout.name(), handout.to_link().replace('#', "&")),
-            None => (open.name.clone(), String::new()),
-        };
-        let proof = Proof::new(&name, *step, &self.proved.by, run);
-        let link = proof.to_link().map_err(|error| error.wording());
-        self.proved.link = Some(link.map(|link| link + &text));
-        self.proved.copied = None;
     }
 
     /// The lesson after the open one in the course.

@@ -4,7 +4,7 @@
 use super::decision::outcome;
 use super::foot::own_run;
 use super::own::{OWN, editor};
-use super::proof::proof;
+use super::proof::{explain, proof};
 use super::puzzle::{advice, puzzle};
 use super::words::{plain_span, spans, words};
 use super::{Message, Open, State};
@@ -44,7 +44,7 @@ fn step(page: &LessonPage, open: &Open, state: &State, tools: Html) -> Html {
     // With a key for each step, the text of a new one is at its top.
     let place = format!("{number} {}", page.phase == Phase::Finished);
     if page.phase == Phase::Finished {
-        return html! { <div class="lesson-text" key={place}>{end(page)}{proof(state)}</div> };
+        return html! { <div class="lesson-text" key={place}>{end(page, proof(open, state))}</div> };
     }
     let name = match state.shows_script {
         true => say!("lesson.hide-script"),
@@ -90,8 +90,10 @@ fn step(page: &LessonPage, open: &Open, state: &State, tools: Html) -> Html {
                 {outcome(open)}
                 {tools}
                 {task(page, open, state)}
+                if page.goals.0.is_empty() { {explain(open)} }
                 {own_run(page)}
             }
+            {proof(open, state)}
         </div>
     }
 }
@@ -107,6 +109,7 @@ fn afterword(open: &Open, otherwise: &'static str) -> Html {
             };
             words(&read, &open.address)
         }
+        None if otherwise.is_empty() => Html::default(),
         None => html! { <p>{otherwise}</p> },
     }
 }
@@ -204,7 +207,8 @@ fn task(page: &LessonPage, open: &Open, state: &State) -> Html {
         }
     });
     let goals = html! { <ul class="goals">{for goals}</ul> };
-    let seen = html! { if is_done { <div class="seen">{afterword(open, "")}</div> } };
+    let seen =
+        html! { if is_done { <div class="seen">{afterword(open, "")}{explain(open)}</div> } };
     match &state.puzzle {
         Some(found) => {
             html! { <>{goals}{puzzle(page, found)}{advice(page, found, open, state)}{seen}</> }
@@ -228,13 +232,14 @@ fn help(page: &LessonPage, open: &Open, offers: bool) -> Html {
     }
 }
 
-fn end(page: &LessonPage) -> Html {
+fn end(page: &LessonPage, proof: Html) -> Html {
     let (learn, more) = &page.end;
     html! {
         <>
             <div class="lesson-at of-all"><span>{page.title.clone()}</span></div>
             <h1 id="lesson-words" tabindex="-1">{say!("lesson.known")}</h1>
             <p class="known">{learn.clone()}</p>
+            {proof}
             if let Some(more) = more {
                 <div class="lesson-hint">
                     <h2>{say!("lesson.more")}</h2>

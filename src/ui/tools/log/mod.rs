@@ -5,6 +5,7 @@ mod card;
 mod cells;
 mod matrix;
 mod row;
+mod table;
 
 use crate::raft::{Index, Term};
 use crate::ui::pace::{Shared, memo};
@@ -12,6 +13,7 @@ use crate::ui::run::{Run, Tool};
 use crate::view::inspector::why::life;
 use card::Card;
 pub use matrix::{Look, view};
+pub use table::table;
 use yew::prelude::*;
 
 /// What a person can ask of the logs.

@@ -65,7 +65,7 @@ impl Tool for State {
         // The picture may have moved since it was made, so positions have to be updated first.
         self.refresh(run);
         let selected = match message {
-            Gesture::Save => return run.ask(save(self.pane.view, run)),
+            Gesture::Save => return run.ask(save(self, run)),
             Gesture::Fit => {
                 if let Some(view) = run.scene().first_view() {
                     (self.pane.view, self.pane.follows) = (view, false);
@@ -150,8 +150,14 @@ impl State {
 }
 
 /// Saves the picture as a file.
-fn save(view: View, run: &Run) -> Effect {
-    let session = &run.session;
+fn save(state: &State, run: &Run) -> Effect {
+    let file = format!("quorum-{}.svg", names::seconds(run.session.now()));
+    Effect::Save(file, paper(state, run))
+}
+
+/// What is in sight, as the text of an SVG file.
+pub fn paper(state: &State, run: &Run) -> String {
+    let (view, session) = (state.pane.view, &run.session);
     let wanted = Wanted {
         view,
         size: PAPER,
@@ -169,8 +175,7 @@ fn save(view: View, run: &Run) -> Effect {
         ("to", &view.to().min(session.now())),
     ];
     let name = tell(key!("sequence.paper.run"), &fills);
-    let file = format!("quorum-{}.svg", names::seconds(session.now()));
-    Effect::Save(file, svg(&picture, PAPER, &name))
+    svg(&picture, PAPER, &name)
 }
 
 /// The message that is selected, or that the open question is about.

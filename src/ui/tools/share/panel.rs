@@ -26,7 +26,8 @@ pub fn button(is_open: bool) -> Html {
     }
 }
 
-pub fn panel(state: &State) -> Html {
+/// `pictures`: the buttons that save and print them.
+pub fn panel(state: &State, pictures: Html) -> Html {
     html! {
         <section class="panel share" aria-label={say!("recording.share")}>
             <div class="row between">
@@ -53,6 +54,7 @@ pub fn panel(state: &State) -> Html {
                 Some(_) => key!("share.lesson"),
                 None => key!("recording.about"),
             })}</p>
+            {pictures}
             <p><a href="?incident">{say!("incident.open")}</a></p>
         </section>
     }

@@ -23,7 +23,7 @@ mod tests;
 
 use crate::cluster::Action;
 use crate::raft::NodeId;
-use crate::ui::pace::Shared;
+use crate::ui::pace::{Shared, StillAt};
 use crate::ui::run::{
     Highlights, Navigation, Permission, Priority, Run, Selection, SharedFrame, Tool, ViewId,
 };
@@ -177,6 +177,8 @@ pub struct RingProps {
     pub cuts: bool,
     /// An error to show over the stage.
     pub notice: Option<String>,
+    /// The size of the picture, if it does not have that of its place.
+    pub size: Option<(f64, f64)>,
 }
 
 /// Renders the stage, with its controls over the picture. `can_be`: see [`RingProps`].
@@ -199,6 +201,27 @@ pub fn picture(state: &State, run: &Run) -> Html {
     html! { <Ring ..props /> }
 }
 
+/// Renders a picture of this size in which nothing moves, and nothing is selected.
+pub fn still(run: &Run, size: (f64, f64)) -> Html {
+    let props = RingProps {
+        member: NodeId(0),
+        can_cut: false,
+        in_lesson: true,
+        size: Some(size),
+        ..live(&State::default(), run)
+    };
+    let (time, style) = (
+        run.frame.time,
+        format!("width:{}px;height:{}px", size.0, size.1),
+    );
+    html! {
+        <div class="still" {style} inert=true>
+            // Another moment needs other elements: they ask for it only once.
+            <ContextProvider<StillAt> key={time.0} context={StillAt(time)}><Ring ..props /></ContextProvider<StillAt>>
+        </div>
+    }
+}
+
 fn live(state: &State, run: &Run) -> RingProps {
     RingProps {
         frame: run.frame.clone(),
@@ -212,5 +235,6 @@ fn live(state: &State, run: &Run) -> RingProps {
         in_lesson: false,
         cuts: false,
         notice: None,
+        size: None,
     }
 }

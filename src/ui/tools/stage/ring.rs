@@ -58,7 +58,7 @@ impl Component for Ring {
 
     fn create(ctx: &Context<Self>) -> Self {
         let mut ring = Ring {
-            size: first_size(),
+            size: ctx.props().size.unwrap_or_else(first_size),
             labels: Labels::new(media_matches("(prefers-reduced-motion: reduce)")),
             ..Ring::default()
         };
@@ -67,7 +67,8 @@ impl Component for Ring {
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
-        if let (true, Some(element)) = (first, self.node.cast::<Element>()) {
+        let is_measured = first && ctx.props().size.is_none();
+        if let (true, Some(element)) = (is_measured, self.node.cast::<Element>()) {
             let link = ctx.link().clone();
             let report = move |width, height| link.send_message(RingMessage::Size(width, height));
             self.watch = Some(SizeWatch::new(element, report));

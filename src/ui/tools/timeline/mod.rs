@@ -31,6 +31,11 @@ use yew::prelude::*;
 
 /// The picture: who could write, the requests, a lane per member, what happened, the branches.
 pub fn view(state: &State, run: &Run) -> Html {
+    view_with(state, run, None)
+}
+
+/// The same, with something right below the lanes, and as wide as they are.
+pub fn view_with(state: &State, run: &Run, below: Option<Html>) -> Html {
     let place = match run.playback.playing {
         // While the run plays, a screen reader that heard each change would never stop.
         true => (SimTime::ZERO, state.picture.window.to()),
@@ -39,6 +44,6 @@ pub fn view(state: &State, run: &Run) -> Html {
     html! {
         <Picture picture={state.picture.clone()} height={state.height} tip={state.tip.clone()}
             points={state.pointed.is_some()} selected={state.selected} status={run.status.clone()} outages={state.outages.clone()}
-            playhead={state.playhead.clone()} {place} />
+            playhead={state.playhead.clone()} {place} {below} />
     }
 }

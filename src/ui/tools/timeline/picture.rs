@@ -36,6 +36,8 @@ pub struct PictureProps {
     pub playhead: String,
     /// The playhead and the end of the branch, for a screen reader, while the run is paused.
     pub place: (SimTime, SimTime),
+    /// What stands between the lanes and the axis.
+    pub below: Option<Html>,
 }
 
 #[function_component]
@@ -98,6 +100,7 @@ pub fn Picture(props: &PictureProps) -> Html {
                     <div class="tl-tip" data-testid="time-tip" style={beside(*x, width)}>{words.clone()}</div>
                 }
             </div>
+            {props.below.clone()}
             <div class="tl-axis" aria-hidden="true">{for picture.axis.iter().map(label)}</div>
             if !picture.branches.is_empty() {
                 <div class="tl-branches">

@@ -1,0 +1,206 @@
+//! Puts drawings into SVG files: one alone, or four with a sentence each.
+
+use crate::stage::geometry::tenths;
+use quorum_base::markup;
+
+/// The room around a drawing, in pixels.
+const MARGIN: f64 = 24.0;
+/// The size of the letters below a picture of a strip, and the distance between their lines.
+const LETTERS: f64 = 17.0;
+const LINE: f64 = 24.0;
+/// The width of an average letter in a wide face, as a share of its size. Other programs may have other faces than the page.
+const LETTER_WIDTH: f64 = 0.56;
+
+/// A rectangle, in pixels.
+#[derive(Clone, Copy, PartialEq, Debug, Default)]
+pub struct Area {
+    pub left: f64,
+    pub top: f64,
+    pub right: f64,
+    pub bottom: f64,
+}
+
+/// A copy of a part of the page, which needs none of its styles.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct Drawing {
+    /// Elements of SVG.
+    pub content: String,
+    /// The size of the part, and the area that has something in it.
+    pub size: (f64, f64),
+    pub used: Area,
+    /// The colours of the page, and its face.
+    pub ground: String,
+    pub ink: String,
+    pub face: String,
+}
+
+/// A picture of a strip.
+pub struct Panel {
+    pub drawing: Drawing,
+    /// The moment, as a clock shows it.
+    pub time: String,
+    pub sentence: String,
+}
+
+/// The text of an SVG file, and its size.
+pub struct File {
+    pub svg: String,
+    pub size: (f64, f64),
+}
+
+/// A drawing without the empty room around it. `title` is for people who cannot see it.
+pub fn single(drawing: &Drawing, title: &str) -> File {
+    let Area {
+        left,
+        top,
+        right,
+        bottom,
+    } = drawing.used;
+    let size = (right - left + 2.0 * MARGIN, bottom - top + 2.0 * MARGIN);
+    file(
+        size,
+        drawing,
+        title,
+        &moved(MARGIN - left, MARGIN - top, &drawing.content),
+    )
+}
+
+/// The panels in rows of two. All drawings have the same size.
+pub fn strip(panels: &[Panel]) -> Option<File> {
+    let first = &panels.first()?.drawing;
+    let (width, height) = first.size;
+    let (mut content, mut top) = (String::new(), MARGIN);
+    for (row, pair) in panels.chunks(2).enumerate() {
+        let lines = pair
+            .iter()
+            .map(|panel| lines(&panel.sentence, width - MARGIN).len());
+        let whole = height + MARGIN + LINE * lines.max().unwrap_or(0) as f64;
+        for (column, one) in pair.iter().enumerate() {
+            let left = MARGIN + column as f64 * (width + MARGIN);
+            content += &moved(left, top, &panel(one, 2 * row + column + 1, whole));
+        }
+        top += whole + MARGIN;
+    }
+    let sentences: Vec<&str> = panels.iter().map(|panel| &panel.sentence[..]).collect();
+    Some(file(
+        (2.0 * width + 3.0 * MARGIN, top),
+        first,
+        &sentences.join(" "),
+        &content,
+    ))
+}
+
+fn panel(
+    Panel {
+        drawing,
+        time,
+        sentence,
+    }: &Panel,
+    number: usize,
+    whole: f64,
+) -> String {
+    let ((width, height), ink) = (drawing.size, &drawing.ink);
+    let inset = MARGIN / 2.0;
+    let lines = lines(sentence, width - MARGIN)
+        .into_iter()
+        .enumerate()
+        .map(|(place, line)| {
+            let y = height + LINE * (place + 1) as f64 + 4.0;
+            format!(r#"<text x="{inset}" y="{y}">{}</text>"#, markup(&line))
+        });
+    format!(
+        r#"{}<path d="M0 {height}H{width}M0 0H{width}V{whole}H0Z" fill="none" stroke="{ink}" stroke-opacity="0.25"/><g fill="{ink}" font-family="{}" font-size="{LETTERS}"><text x="{inset}" y="28" font-size="22" font-weight="700">{number}</text><text x="{}" y="24" font-size="13" text-anchor="end" opacity="0.7">{}</text>{}</g>"#,
+        drawing.content,
+        markup(&drawing.face),
+        width - inset,
+        markup(time),
+        lines.collect::<String>()
+    )
+}
+
+/// Breaks a sentence into lines of this width. SVG does not.
+fn lines(sentence: &str, width: f64) -> Vec<String> {
+    let most = (width / (LETTERS * LETTER_WIDTH)).max(1.0) as usize;
+    let mut lines: Vec<String> = Vec::new();
+    for word in sentence.split(|c: char| c.is_whitespace() || c.is_control()) {
+        for part in word.chars().collect::<Vec<char>>().chunks(most) {
+            match lines.last_mut() {
+                Some(line) if line.chars().count() + part.len() < most => {
+                    line.extend([' '].iter().chain(part))
+                }
+                _ => lines.push(part.iter().collect()),
+            }
+        }
+    }
+    lines
+}
+
+fn moved(x: f64, y: f64, content: &str) -> String {
+    format!(
+        r#"<g transform="translate({} {})">{content}</g>"#,
+        tenths(x),
+        tenths(y)
+    )
+}
+
+fn file(size: (f64, f64), like: &Drawing, title: &str, content: &str) -> File {
+    let (width, height) = (size.0.ceil(), size.1.ceil());
+    let title = markup(&title.replace(char::is_control, " "));
+    let svg = format!(
+        r#"<svg xmlns="http://www.w3.org/2000/svg" width="{width}" height="{height}" viewBox="0 0 {width} {height}" role="img"><title>{title}</title><rect width="{width}" height="{height}" fill="{}"/>{content}</svg>"#,
+        like.ground
+    );
+    File {
+        svg,
+        size: (width, height),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn drawing() -> Drawing {
+        Drawing {
+            content: "<circle r=\"9\"/>".to_owned(),
+            size: (400.0, 300.0),
+            used: Area {
+                left: 100.0,
+                top: 50.0,
+                right: 300.0,
+                bottom: 150.0,
+            },
+            ..Drawing::default()
+        }
+    }
+
+    #[test]
+    fn a_single_picture_has_no_empty_room_but_its_margin() {
+        let file = single(&drawing(), "a < b");
+        assert_eq!(file.size, (248.0, 148.0));
+        assert!(
+            file.svg.contains("translate(-76 -26)") && file.svg.contains("<title>a &lt; b</title>"),
+            "{}",
+            file.svg
+        );
+    }
+
+    #[test]
+    fn a_strip_grows_with_its_sentences_and_loses_no_word() {
+        let of = |sentence: &str| {
+            let panel = |_| Panel {
+                drawing: drawing(),
+                time: String::new(),
+                sentence: sentence.to_owned(),
+            };
+            strip(&[1, 2, 3, 4].map(panel)).unwrap()
+        };
+        let long = format!("{} <end> {}", "word ".repeat(30), "x".repeat(90));
+        let (short, grown) = (of("Short."), of(&long));
+        assert!(grown.size.0 == short.size.0 && grown.size.1 > short.size.1 + 6.0 * LINE);
+        assert!(grown.svg.contains("&lt;end&gt;") && !grown.svg.contains("<end>"));
+        let lines = lines(&long, 376.0);
+        assert_eq!(lines.concat().replace(' ', ""), long.replace(' ', ""));
+        assert!(lines.iter().all(|line| line.len() <= 39), "{lines:?}");
+    }
+}

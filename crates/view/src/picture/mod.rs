@@ -1,0 +1,8 @@
+//! Pictures for slides, handouts and chats. The page copies them from the stage; this module chooses their moments, and puts them
+//! into files.
+
+mod file;
+mod moments;
+
+pub use file::{Area, Drawing, File, Panel, single, strip};
+pub use moments::{Stretch, first_stretch, strip_moments, turns};

@@ -1,0 +1,233 @@
+//! The moments that tell a stretch of a run.
+
+use crate::compose::frame;
+use crate::timeline::Window;
+use crate::wording::describe::NEWS_US;
+use quorum_sim::SimTime;
+use quorum_timeline::{Happening, Session, Standing};
+
+/// The first stretch begins this long before the first action, in microseconds.
+const LEAD_US: u64 = 20_000;
+
+/// A part of a run. `from` is not after `to`.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct Stretch {
+    pub from: SimTime,
+    pub to: SimTime,
+}
+
+/// What can happen in a stretch.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+enum Turn {
+    Violation,
+    Election,
+    Action,
+    Commit,
+}
+
+/// What is in sight on the timeline, from just before the first action to the playhead.
+pub fn first_stretch(session: &Session, window: Window) -> Stretch {
+    let ends = [session.now(), session.end().time].map(|end| end.min(window.to()));
+    let to = if ends[0] > window.from {
+        ends[0]
+    } else {
+        ends[1]
+    };
+    let seen = Stretch {
+        from: window.from.min(to),
+        to,
+    };
+    let acted = all(session, seen)
+        .into_iter()
+        .find(|(_, turn)| *turn == Turn::Action);
+    let before = acted.map(|(at, _)| SimTime(at.0.saturating_sub(LEAD_US)));
+    Stretch {
+        from: before.unwrap_or_default().max(seen.from),
+        to,
+    }
+}
+
+/// What happens after the beginning of a stretch and before its end, in order.
+fn all(session: &Session, stretch: Stretch) -> Vec<(SimTime, Turn)> {
+    let actions = session
+        .recording()
+        .actions
+        .into_iter()
+        .map(|action| (action.time, Turn::Action));
+    let marks = session.chronicle().marks().iter().map(|mark| {
+        let turn = match mark.what {
+            Happening::Violated => Turn::Violation,
+            Happening::Elected(..) => Turn::Election,
+            Happening::Committed(_) => Turn::Commit,
+            // Some faults end by themselves.
+            Happening::Crashed(_) | Happening::Restarted(_) => Turn::Action,
+        };
+        (mark.at.time, turn)
+    });
+    let mut all: Vec<_> = actions
+        .chain(marks)
+        .filter(|(at, _)| stretch.from < *at && *at < stretch.to)
+        .collect();
+    all.sort_unstable();
+    all.dedup_by_key(|(at, _)| *at);
+    all
+}
+
+/// The moments up to the playhead at which somebody acted or was elected, or a promise broke: the last `most` of them.
+pub fn turns(session: &Session, most: usize) -> Vec<SimTime> {
+    let past = Stretch {
+        from: SimTime::ZERO,
+        to: session.now().after(1),
+    };
+    let rare = all(session, past)
+        .into_iter()
+        .filter(|(_, turn)| *turn != Turn::Commit);
+    let rare: Vec<SimTime> = rare.map(|(at, _)| at).collect();
+    rare[rare.len().saturating_sub(most)..].to_vec()
+}
+
+/// Four moments of a stretch: its beginning, the first thing that somebody does, what matters most after that, and its end. Where
+/// nothing happens, they have equal distances.
+pub fn strip_moments(session: &Session, stretch: Stretch) -> [SimTime; 4] {
+    let Stretch { from, to } = stretch;
+    let all = all(session, stretch);
+    let cause = all
+        .iter()
+        .find(|(_, turn)| *turn == Turn::Action)
+        .map(|(at, _)| *at);
+    let later = all
+        .iter()
+        .filter(|(at, _)| cause.is_none_or(|cause| *at > cause));
+    let between = |one: SimTime, other: SimTime| SimTime(one.0.midpoint(other.0));
+    let (second, third) = match (cause, later.min_by_key(|(at, turn)| (*turn, *at))) {
+        (None, None) => (
+            from.after(to.since(from) / 3),
+            from.after(to.since(from) / 3 * 2),
+        ),
+        (Some(cause), None) => (cause, between(cause, to)),
+        (None, Some((at, Turn::Election))) => (campaign(session, *at).max(from), *at),
+        (None, Some((at, _))) => (between(from, *at), *at),
+        // If nothing follows, the last picture shows who was elected, and this one how.
+        (Some(cause), Some((at, Turn::Election)))
+            if all
+                .iter()
+                .all(|(later, turn)| later <= at || *turn == Turn::Commit) =>
+        {
+            (
+                cause,
+                Some(campaign(session, *at))
+                    .filter(|began| *began > cause)
+                    .unwrap_or(*at),
+            )
+        }
+        (Some(cause), Some((at, _))) => (cause, *at),
+    };
+    let third = under_way(session, third).min(to);
+    [from, under_way(session, second).min(third), third, to]
+}
+
+/// When the member that was elected at this moment asked for its votes.
+fn campaign(session: &Session, elected: SimTime) -> SimTime {
+    let lanes = session.chronicle().lanes().iter();
+    let mut pairs = lanes.flat_map(|lane| lane.stretches.windows(2));
+    let won =
+        pairs.find(|pair| pair[1].standing == Standing::Leader && pair[1].from.time == elected);
+    won.map_or(elected, |pair| pair[0].from.time)
+}
+
+/// A little after a moment, if messages are sent then: at first they hide behind their sender. The sentence is still about it.
+fn under_way(session: &Session, at: SimTime) -> SimTime {
+    let mut then = session.clone();
+    then.seek(at);
+    let flights = frame(&then).flights;
+    let sent = flights.iter().filter(|flight| flight.sent == at);
+    let half = sent.map(|flight| flight.arrives.since(at) / 2).min();
+    at.after(half.unwrap_or(0).min(NEWS_US))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use quorum_cluster::{Action, WorldOptions};
+
+    fn told(session: &Session, moments: &[SimTime]) -> Vec<String> {
+        let tell = |at: &SimTime| {
+            let mut then = session.clone();
+            then.seek(*at);
+            let frame = frame(&then);
+            frame.names.plain(&frame.sentence)
+        };
+        moments.iter().map(tell).collect()
+    }
+
+    /// Five members, whose leader crashes after a second. Returns its name, too.
+    fn crash() -> (Session, String) {
+        let mut session = Session::new(WorldOptions::with_members(5), 7).unwrap();
+        session.advance(1_000_000);
+        let member = session.world().leader().unwrap().id();
+        session.act(Action::Crash { member }).unwrap();
+        session.advance(900_000);
+        (session, format!("infra{member}"))
+    }
+
+    #[test]
+    fn a_crash_is_told_as_before_cause_election_and_after() {
+        let (session, old) = crash();
+        let new = format!("infra{}", session.world().leader().unwrap().id());
+        let stretch = first_stretch(&session, Window::whole(session.now()));
+        assert_eq!(
+            stretch,
+            Stretch {
+                from: SimTime(980_000),
+                to: session.now()
+            }
+        );
+        let moments = strip_moments(&session, stretch);
+        let told = told(&session, &moments);
+        for (told, (who, what)) in told.iter().zip([
+            (&old, "leads"),
+            (&old, "crash"),
+            (&new, "vote"),
+            (&new, "leads"),
+        ]) {
+            assert!(told.contains(who) && told.contains(what), "{told}");
+        }
+        let mut then = session.clone();
+        then.seek(moments[2]);
+        let flights = frame(&then).flights;
+        assert!(
+            !flights.is_empty() && flights.iter().all(|flight| flight.sent < moments[2]),
+            "the requests can be seen"
+        );
+    }
+
+    #[test]
+    fn any_stretch_has_four_moments_in_order_within_it() {
+        let (session, _) = crash();
+        let times = (0..=19).map(|tenth| SimTime(tenth * 100_000));
+        for (from, to) in times.clone().flat_map(|from| {
+            times
+                .clone()
+                .filter(move |to| *to >= from)
+                .map(move |to| (from, to))
+        }) {
+            let moments = strip_moments(&session, Stretch { from, to });
+            assert!(
+                moments.is_sorted() && (moments[0], moments[3]) == (from, to),
+                "{moments:?}"
+            );
+        }
+    }
+
+    #[test]
+    fn the_turns_of_a_run_end_at_the_playhead() {
+        let (mut session, old) = crash();
+        assert_eq!((turns(&session, 9).len(), turns(&session, 2).len()), (3, 2));
+        session.seek(SimTime(1_000_000));
+        let told = told(&session, &turns(&session, 9));
+        assert!(
+            told.len() == 2 && told[1].contains(&old) && told[1].contains("crash"),
+            "{told:?}"
+        );
+    }
+}

@@ -1,0 +1,84 @@
+//! What a lesson asks students to hand in.
+
+use quorum_lessons::{Block, Homework, Lesson, Span, Text, to_explain};
+use quorum_words::{say, tell};
+
+/// A lesson, as homework.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Assignment {
+    pub lesson: Lesson,
+    pub columns: Vec<Column>,
+}
+
+/// A step that has a task, or asks for an explanation, or both.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Column {
+    /// From 0.
+    pub step: usize,
+    /// The number and the heading of the step: `3. Two leaders`.
+    pub title: String,
+    pub has_task: bool,
+    /// What students have to explain.
+    pub question: Option<Text>,
+}
+
+impl Assignment {
+    /// `text`: the file of the lesson.
+    pub fn new(lesson: Lesson, text: &str) -> Assignment {
+        let steps = lesson.steps.iter().zip(to_explain(text)).enumerate();
+        let columns = steps.map(|(step, (content, question))| Column {
+            step,
+            title: format!("{}. {}", step + 1, content.title),
+            has_task: content.task.is_some(),
+            question,
+        });
+        let columns = columns.filter(|column| column.has_task || column.question.is_some());
+        Assignment {
+            columns: columns.collect(),
+            lesson,
+        }
+    }
+
+    /// What a student has not handed in, in words. `is_done`: whether they have done the task of a step.
+    pub fn missing(&self, homework: &Homework, is_done: impl Fn(usize) -> bool) -> Vec<String> {
+        let mut missing = Vec::new();
+        for column in &self.columns {
+            let n = column.step + 1;
+            if column.has_task && !is_done(column.step) {
+                missing.push(tell!("proofs.task-of", n = n));
+            }
+            if column.question.is_some() && homework.explanation(Some(column.step)).is_none() {
+                missing.push(tell!("proofs.explanation-of", n = n));
+            }
+        }
+        missing
+    }
+
+    /// How many tasks and explanations it asks for.
+    pub fn parts(&self) -> usize {
+        self.missing(&Homework::default(), |_| false).len()
+    }
+}
+
+impl Column {
+    /// The question in one line, without its formatting.
+    pub fn asks(&self) -> String {
+        let line = |spans: &[Span]| spans.iter().map(|span| &span.text[..]).collect::<String>();
+        let blocks = self.question.iter().flat_map(|text| &text.blocks);
+        let lines = blocks.flat_map(|block| match block {
+            Block::Paragraph(spans) => vec![line(spans)],
+            Block::List(_, items) => items.iter().map(|item| line(item)).collect(),
+            Block::Table(rows) => rows.iter().flatten().map(|cell| line(cell)).collect(),
+            Block::Code(code) => vec![code.clone()],
+        });
+        lines.collect::<Vec<_>>().join(" ")
+    }
+}
+
+/// Says that everything is handed in, or what is not.
+pub fn standing(missing: &[String]) -> String {
+    match missing {
+        [] => say!("proofs.finished").to_owned(),
+        _ => tell!("proofs.missing", what = missing.join(", ")),
+    }
+}

@@ -1,0 +1,73 @@
+//! Finds the links to proofs in a text, also after mail programs have changed them.
+
+use percent_encoding::percent_decode_str;
+use quorum_lessons::{Handout, Homework};
+use quorum_timeline::MAX_LINK;
+
+/// Whether there is a link to a proof in a text.
+pub fn has_proofs(text: &str) -> bool {
+    !links(text).is_empty()
+}
+
+/// The fragments of the links in a text, each with its `#`.
+pub(super) fn links(text: &str) -> Vec<String> {
+    let lines: Vec<&str> = text.lines().collect();
+    let mut links = Vec::new();
+    for (place, line) in lines.iter().enumerate() {
+        let line = unwrapped(line);
+        for rest in line.split('#').skip(1) {
+            let link = format!("#{}", beginning(rest));
+            if is_proof(&link) {
+                links.push(joined(&link, &lines[place + 1..]).unwrap_or(link));
+            }
+        }
+    }
+    // A link in a web page or in Markdown is there twice: as its address, and as its text.
+    links.dedup();
+    links
+}
+
+/// Undoes what HTML does to a link, and scanners that put it into a link of their own: `…?url=https%3A…%23by%3DAna&data=…`.
+fn unwrapped(line: &str) -> String {
+    let words = line.split(' ').map(|word| {
+        let word = word.replace("&amp;", "&");
+        let inner = word.split('&').find(|field| field.contains("%23"));
+        match inner.filter(|_| !word.contains('#')) {
+            Some(inner) => percent_decode_str(inner).decode_utf8_lossy().into_owned(),
+            None => word,
+        }
+    });
+    words.collect::<Vec<_>>().join(" ")
+}
+
+/// The text up to the first sign that no link has. A full stop at its end is that of a sentence.
+fn beginning(text: &str) -> &str {
+    let is_foreign = |c: char| !c.is_alphanumeric() && !"-_.%&=".contains(c);
+    let end = text.find(is_foreign).unwrap_or(text.len());
+    text[..end].trim_end_matches('.')
+}
+
+fn is_proof(link: &str) -> bool {
+    let starts = ["#by=", "#r="];
+    starts.iter().any(|start| link.starts_with(start)) || link.contains("&r=")
+}
+
+/// The link together with the next lines, if a mail program has broken it there. The checksums tell where it ends.
+fn joined(link: &str, lines: &[&str]) -> Option<String> {
+    let is_whole = |link: &str| {
+        let has_lesson = Handout::from_link(link).is_some_and(|lesson| lesson.is_ok());
+        Homework::from_link(link).is_ok_and(|it| has_lesson || !Handout::is_name(&it.lesson))
+    };
+    let mut link = link.to_owned();
+    let mut lines = lines
+        .iter()
+        .map(|line| line.trim_start_matches(['>', ' ']).trim());
+    while !is_whole(&link) {
+        let more = beginning(lines.next()?);
+        if more.is_empty() || link.len() > 2 * MAX_LINK {
+            return None;
+        }
+        link += more;
+    }
+    Some(link)
+}

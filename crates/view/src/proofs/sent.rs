@@ -1,0 +1,223 @@
+//! Finds out who has sent what. A teacher has the rows of a spreadsheet, the export of a form, or whole messages.
+
+use super::links::links;
+use csv_core::{ReadFieldResult, ReaderBuilder};
+use quorum_lessons::Homework;
+
+/// Words in the heading of a column with names, or with a part of them.
+const NAMES: [&str; 9] = [
+    "name",
+    "names",
+    "surname",
+    "student",
+    "nome",
+    "sobrenome",
+    "aluno",
+    "aluna",
+    "estudante",
+];
+
+/// A row of a spreadsheet, or a link in a message.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub(super) struct Sent {
+    /// The name in the row, or else in the link. A link that was copied from another student has the wrong one.
+    pub name: String,
+    /// Tells students apart who have the same name.
+    pub mail: String,
+    pub time: String,
+    /// The other cells, each with the heading of its column if there is one.
+    pub other: Vec<String>,
+    pub links: Vec<String>,
+}
+
+pub(super) fn sent(text: &str) -> Vec<Sent> {
+    let text = text.trim_start_matches('\u{feff}');
+    let Some(records) = table(text) else {
+        return links(text).into_iter().map(of_message).collect();
+    };
+    let rows: Vec<&[String]> = records.iter().map(Vec::as_slice).collect();
+    let cells: Vec<&[String]> = rows.iter().copied().filter(|row| row.len() > 1).collect();
+    let headings = cells.first().copied().filter(|_| has_headings(&cells));
+    let names = name_columns(headings, &cells);
+    let rows = rows.into_iter().filter(|row| Some(*row) != headings);
+    let sent = rows.flat_map(|row| match row {
+        [line] => links(line).into_iter().map(of_message).collect(),
+        _ => vec![of_row(row, headings.unwrap_or_default(), &names)],
+    });
+    sent.filter(|sent| !sent.name.is_empty() || !sent.links.is_empty())
+        .collect()
+}
+
+fn of_message(link: String) -> Sent {
+    Sent {
+        name: Homework::named_in(&link),
+        links: vec![link],
+        ..Sent::default()
+    }
+}
+
+fn of_row(row: &[String], headings: &[String], names: &[usize]) -> Sent {
+    let mut sent = Sent::default();
+    let mut name = Vec::new();
+    for (column, cell) in row.iter().enumerate().filter(|(_, cell)| !cell.is_empty()) {
+        let found = links(cell);
+        match headings.get(column).filter(|heading| !heading.is_empty()) {
+            _ if !found.is_empty() => sent.links.extend(found),
+            _ if names.contains(&column) && !is_mail(cell) => name.push(&cell[..]),
+            _ if is_mail(cell) && sent.mail.is_empty() => sent.mail.clone_from(cell),
+            _ if is_time(cell) && sent.time.is_empty() => sent.time.clone_from(cell),
+            Some(heading) if heading.ends_with(['?', ':', '.']) => {
+                sent.other.push(format!("{heading} {cell}"))
+            }
+            Some(heading) => sent.other.push(format!("{heading}: {cell}")),
+            None => sent.other.push(cell.clone()),
+        }
+    }
+    let in_link = sent.links.first().map(|link| Homework::named_in(link));
+    let all = [
+        name.join(" "),
+        in_link.unwrap_or_default(),
+        sent.mail.clone(),
+    ];
+    sent.name = all
+        .into_iter()
+        .find(|name| !name.is_empty())
+        .unwrap_or_default();
+    sent
+}
+
+/// The records of a text that is a table. A spreadsheet copies its cells with tabs between them. Forms write commas, or
+/// semicolons.
+fn table(text: &str) -> Option<Vec<Vec<String>>> {
+    let has_link = |record: &Vec<String>| record.iter().any(|cell| !links(cell).is_empty());
+    // Messages have commas, too, but not as many in each line, and words in front of their links.
+    let is_export = |records: &Vec<Vec<String>>| {
+        let width = records.first().map_or(0, Vec::len);
+        let is_link = |cell: &String| !cell.contains(' ') && !links(cell).is_empty();
+        let is_regular = width > 1 && records.iter().all(|record| record.len() == width);
+        is_regular && records.len() > 1 && records.iter().flatten().any(is_link)
+    };
+    let is_copied = |records: &Vec<Vec<String>>| {
+        let has_cells = |record: &&Vec<String>| {
+            record.len() > 1 && record.iter().filter(|cell| !cell.is_empty()).count() > 1
+        };
+        records.iter().filter(has_cells).any(has_link)
+    };
+    let exports = [b',', b';']
+        .into_iter()
+        .map(|delimiter| records(text, delimiter));
+    let copied = Some(records(text, b'\t')).filter(is_copied);
+    copied.or_else(|| { exports }.find(is_export))
+}
+
+fn records(text: &str, delimiter: u8) -> Vec<Vec<String>> {
+    let mut reader = ReaderBuilder::new().delimiter(delimiter).build();
+    let (mut input, mut cell, mut length) = (text.as_bytes(), vec![0; text.len() + 1], 0);
+    let (mut records, mut record) = (Vec::new(), Vec::new());
+    loop {
+        let (result, read, written) = reader.read_field(input, &mut cell[length..]);
+        (input, length) = (&input[read..], length + written);
+        match result {
+            ReadFieldResult::InputEmpty => {}
+            ReadFieldResult::Field { record_end } => {
+                let bytes = &cell[..std::mem::take(&mut length)];
+                record.push(String::from_utf8_lossy(bytes).trim().to_owned());
+                if record_end {
+                    records.push(std::mem::take(&mut record));
+                }
+            }
+            // No cell is longer than the text.
+            ReadFieldResult::End | ReadFieldResult::OutputFull => return records,
+        }
+    }
+}
+
+/// Whether the first row names the columns, and is no student without a link.
+fn has_headings(rows: &[&[String]]) -> bool {
+    let [first, second, ..] = rows else {
+        return false;
+    };
+    let is_unlike = |(above, below): (&String, &String)| {
+        let lacks = |is: fn(&str) -> bool| is(below) && !is(above) && !above.is_empty();
+        lacks(is_time) || lacks(is_mail)
+    };
+    first.iter().all(|cell| links(cell).is_empty())
+        && (first.iter().any(|cell| is_about_names(cell))
+            || first.iter().zip(*second).any(is_unlike))
+}
+
+fn is_about_names(heading: &str) -> bool {
+    let words = words(heading);
+    // "Name the member that leads" is a question.
+    let is_short = words.len() <= 3
+        || words
+            .last()
+            .is_some_and(|last| last == "name" || last == "nome");
+    let is_number = words
+        .iter()
+        .any(|word| ["id", "number", "número"].contains(&&word[..]));
+    is_short && !is_number && words.iter().any(|word| NAMES.contains(&&word[..]))
+}
+
+/// The columns with the names. If no heading tells them, it is the one that agrees most often with the names in the links, or
+/// else the first one with words.
+fn name_columns(headings: Option<&[String]>, rows: &[&[String]]) -> Vec<usize> {
+    let width = rows.iter().map(|row| row.len()).max().unwrap_or(0);
+    let is_named = |column: &usize| {
+        headings
+            .and_then(|all| all.get(*column))
+            .is_some_and(|it| is_about_names(it))
+    };
+    let named: Vec<usize> = (0..width).filter(is_named).collect();
+    if !named.is_empty() {
+        return named;
+    }
+    let mut scores = vec![(0, false); width];
+    for row in rows {
+        let Some(link) = row.iter().flat_map(|cell| links(cell)).next() else {
+            continue;
+        };
+        let by = Homework::named_in(&link);
+        for (cell, (agrees, has_words)) in row.iter().zip(&mut scores) {
+            let could_be = cell.contains(char::is_alphabetic) && words(cell).len() <= 6;
+            if could_be && !is_mail(cell) && !is_time(cell) && links(cell).is_empty() {
+                (*agrees, *has_words) = (*agrees + usize::from(is_alike(cell, &by)), true);
+            }
+        }
+    }
+    let best = scores.iter().max().filter(|(_, has_words)| *has_words);
+    { scores.iter().position(|score| Some(score) == best) }
+        .into_iter()
+        .collect()
+}
+
+/// Whether two names have a word in common: `Ana` and `Souza, Ana`.
+pub(super) fn is_alike(name: &str, other: &str) -> bool {
+    let others = words(other);
+    words(name).iter().any(|word| others.contains(word))
+}
+
+/// The words of a text, in small letters.
+pub(super) fn words(text: &str) -> Vec<String> {
+    let words = text.split(|c: char| !c.is_alphanumeric());
+    words
+        .filter(|word| !word.is_empty())
+        .map(str::to_lowercase)
+        .collect()
+}
+
+fn is_mail(cell: &str) -> bool {
+    !cell.contains(' ')
+        && cell
+            .split_once('@')
+            .is_some_and(|(_, host)| host.contains('.'))
+}
+
+/// Whether a cell is a date or a time, in whatever form: `2026/12/22 10:01:07 AM GMT-3`, `Tuesday, 22 December 2026, 10:01`.
+fn is_time(cell: &str) -> bool {
+    let digits = cell.bytes().filter(u8::is_ascii_digit).count();
+    let joins = |three: &[u8]| {
+        three[0].is_ascii_digit() && b":/-.".contains(&three[1]) && three[2].is_ascii_digit()
+    };
+    digits >= 6 && cell.len() < 50 && cell.as_bytes().windows(3).any(joins)
+}

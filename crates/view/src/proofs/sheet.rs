@@ -1,0 +1,76 @@
+//! A table of results as a text that a spreadsheet takes: tabs between the cells, and a line for each student.
+
+use super::class::Verdict;
+use super::table::{Row, Table};
+use crate::wording::Wording;
+use quorum_words::say;
+
+/// The table with its headings. The students who have sent nothing for its lesson come last.
+pub fn sheet(table: &Table) -> String {
+    let mut headings = vec![
+        say!("proofs.name").to_owned(),
+        say!("proofs.result").to_owned(),
+    ];
+    for column in &table.columns {
+        if column.has_task {
+            headings.extend([column.title.clone(), say!("proofs.actions").to_owned()]);
+        }
+        if column.question.is_some() {
+            headings.push(column.asks());
+        }
+    }
+    headings.extend([say!("proofs.remarks"), say!("proofs.other")].map(str::to_owned));
+    let rows = table.rows.iter().map(|row| cells(table, row));
+    let absent =
+        { table.absent.iter() }.map(|name| vec![name.clone(), say!("proofs.no-proof").to_owned()]);
+    let lines = [headings].into_iter().chain(rows).chain(absent);
+    let line = |cells: Vec<String>| {
+        cells
+            .iter()
+            .map(|text| cell(text))
+            .collect::<Vec<_>>()
+            .join("\t")
+            + "\n"
+    };
+    lines.map(line).collect()
+}
+
+fn cells(table: &Table, row: &Row) -> Vec<String> {
+    let (mut cells, mut remarks) = (
+        vec![row.name.clone(), row.standing.clone()],
+        row.remarks.clone(),
+    );
+    let mut other = [&row.details[..], &row.other[..]].concat();
+    for (column, cell) in table.columns.iter().zip(&row.cells) {
+        let (actions, why) = match &cell.run {
+            Some((_, Verdict::Judged(judged, _))) => (judged.actions.to_string(), None),
+            Some((_, Verdict::Unclear(why))) => (String::new(), Some(why.wording())),
+            None => (String::new(), None),
+        };
+        if column.has_task {
+            cells.extend([cell.verdict().to_owned(), actions]);
+        }
+        match &column.question {
+            Some(_) => cells.push(cell.explanation.clone()),
+            None => other.extend(Some(cell.explanation.clone()).filter(|text| !text.is_empty())),
+        }
+        let said = why.iter().chain(&cell.remarks);
+        remarks.extend(said.map(|remark| format!("{}: {remark}", column.title)));
+    }
+    cells.extend([remarks.join(" "), other.join(" · ")]);
+    cells
+}
+
+/// Untrusted text in one line. It never becomes a formula, and its quotes do not swallow the cells behind it.
+fn cell(text: &str) -> String {
+    let words = text.split(|c: char| c.is_whitespace() || c.is_control());
+    let text = words
+        .filter(|word| !word.is_empty())
+        .collect::<Vec<_>>()
+        .join(" ");
+    match text.chars().next() {
+        Some('=' | '+' | '-' | '@') => format!("'{text}"),
+        Some('"') => format!("\"{}\"", text.replace('"', "\"\"")),
+        _ => text,
+    }
+}

@@ -1,0 +1,114 @@
+//! What goes on paper in the place of the page: a whole lesson, or a moment of a run with what has led to it. It is there only while
+//! the browser prints. Its pictures have fixed sizes, since the browser asks nobody when it lays out the paper.
+
+use super::Kind as _;
+use super::{Lesson, Page};
+use crate::lessons::Part;
+use crate::ui::browser::{home, picture_address};
+use crate::ui::elements::sentence;
+use crate::ui::layout::brand;
+use crate::ui::run::{Run, ViewId};
+use crate::ui::tools::lesson::PrintedStep;
+use crate::ui::tools::{knowledge, lesson, log, picture, sequence, stage};
+use crate::view::embed::Subject;
+use crate::view::picture::turns;
+use crate::words::{say, tell};
+use yew::prelude::*;
+
+/// The sizes of the stage, in pixels: beside the text of a step, and across the paper.
+const BESIDE: (f64, f64) = (440.0, 340.0);
+const ACROSS: (f64, f64) = (672.0, 440.0);
+/// How many entries of the logs have room there.
+const ENTRIES: (u64, u64) = (5, 10);
+/// How many events are listed.
+const TURNS: usize = 10;
+
+impl Page {
+    /// Makes the printout, or takes it away. Pages without a run are printed as they are.
+    pub fn print(&mut self, prints: bool) {
+        let is_run = self.kind.has_run() && self.kind.member(self).is_none();
+        self.printout = match prints {
+            true if self.kind.name() == Lesson.name() => self.lesson_printout(),
+            true if is_run => Some(self.run_printout()),
+            _ => None,
+        };
+    }
+
+    fn lesson_printout(&self) -> Option<Html> {
+        let state = &self.tools.lesson;
+        let (lesson, steps) = (state.guide()?.lesson(), lesson::printed(state)?);
+        // Nobody types a link that holds a whole lesson.
+        let name = state
+            .address()
+            .filter(|name| !name.is_empty() && !name.starts_with('#'));
+        let address = name.map(|name| Subject::Lesson(name.to_owned(), 1).address(&home(), &[]));
+        Some(html! {
+            <>
+                {head(&lesson.title, address.as_deref())}
+                {for steps.iter().map(step)}
+                <section class="learned"><h2>{say!("lesson.known")}</h2><p>{lesson.learn.clone()}</p></section>
+            </>
+        })
+    }
+
+    fn run_printout(&self) -> Html {
+        let session = &self.run.session;
+        let members = self.run.frame.ids.len();
+        if self.layout.stage == ViewId::Strip {
+            let still = |run: &Run| stage::still(run, picture::STILL);
+            let figures = picture::figures(
+                &self.tools.picture,
+                still,
+                |_, sentence| html! { {sentence.to_owned()} },
+            );
+            return html! { <>{head(&tell!("picture.cluster", n = members), None)}{figures}</> };
+        }
+        let run = Run::still(session.clone());
+        let turns = turns(session, TURNS).into_iter().map(|at| {
+            html! { <tr><th scope="row">{at.to_string()}</th><td>{said(&self.run.at(at))}</td></tr> }
+        });
+        let turns: Vec<Html> = turns.collect();
+        html! {
+            <>
+                {head(&tell!("picture.moment", n = members, time = session.now()), None)}
+                <figure class="across">
+                    if self.layout.stage == ViewId::Sequence {
+                        <img src={picture_address(&sequence::paper(&self.tools.sequence, &self.run))} alt={say!("sequence.title")} />
+                    } else {
+                        {stage::still(&run, ACROSS)}
+                    }
+                    <figcaption>{said(&run)}</figcaption>
+                </figure>
+                {log::table(&run, ENTRIES.1)}
+                if !turns.is_empty() { <section><h2>{say!("picture.happened")}</h2><table class="turns">{for turns}</table></section> }
+            </>
+        }
+    }
+}
+
+fn head(title: &str, address: Option<&str>) -> Html {
+    html! { <header><p class="row">{brand()}<span class="dim">{address.map(str::to_owned)}</span></p><h1>{title.to_owned()}</h1></header> }
+}
+
+fn said(run: &Run) -> Html {
+    sentence(&run.frame.sentence, &run.frame.names)
+}
+
+fn step(step: &PrintedStep) -> Html {
+    let run = &step.run;
+    let seen = match &step.decides {
+        Some((member, arrival)) => {
+            let mut known = knowledge::State::default();
+            known.look(run, *member, arrival.as_ref());
+            html! { <>{knowledge::picture(&known)}{knowledge::table(&known, false)}</> }
+        }
+        None => html! {
+            <>
+                <div class="scaled">{stage::still(run, BESIDE)}</div>
+                if step.parts.contains(&Part::Keys) { {lesson::stored(&lesson::State::default(), run)} }
+                if step.parts.contains(&Part::Log) { {log::table(run, ENTRIES.0)} }
+            </>
+        },
+    };
+    html! { <section class="step"><div class="step-words">{step.words.clone()}</div><div class="step-picture">{seen}</div>{step.explain.clone()}</section> }
+}

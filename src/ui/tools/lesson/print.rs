@@ -1,0 +1,85 @@
+//! A lesson on paper: all its steps, with the questions unanswered, and room for the explanations.
+
+use super::State;
+use super::words::{plain_span, spans, words};
+use crate::cluster::TraceEvent;
+use crate::lessons::{Guide, Part, play_text, to_explain};
+use crate::raft::NodeId;
+use crate::ui::pace::Shared;
+use crate::ui::run::{Highlights, Run};
+use crate::view::lesson::{self as view, LessonPage, Words};
+use crate::words::say;
+use yew::prelude::*;
+
+/// A step, as it is when a learner comes to it.
+pub struct PrintedStep {
+    /// Its heading, its text, and its question or its task.
+    pub words: Html,
+    /// The question that learners answer in their own words, with lines for that.
+    pub explain: Html,
+    pub run: Run,
+    /// The parts of the page that it speaks of.
+    pub parts: Vec<Part>,
+    /// The member as which the learner decides, and the message at its door.
+    pub decides: Option<(NodeId, Option<TraceEvent>)>,
+}
+
+/// The steps of the open lesson. It is played anew, so the learner stays where they are.
+pub fn printed(state: &State) -> Option<Vec<PrintedStep>> {
+    let open = state.open.as_ref()?;
+    let mut lesson = open.guide.lesson().clone();
+    let (mut session, played) = play_text(&mut lesson, &open.text).ok()?;
+    let mut guide = Guide::new(lesson, played, &mut session);
+    guide.read_file(&open.text, &mut session);
+    let steps = to_explain(&open.text)
+        .into_iter()
+        .enumerate()
+        .map(|(step, question)| {
+            guide.open(step, &mut session);
+            let mut run = Run::still(session.clone());
+            run.highlights = Shared::new(Highlights {
+                halos: guide.halos().into_iter().cloned().collect(),
+                ..Highlights::default()
+            });
+            let explain = question.map(|text| {
+                let question = words(
+                    &Words {
+                        text,
+                        ..Words::default()
+                    },
+                    &open.address,
+                );
+                let written = open.homework.explanation(Some(step)).map(str::to_owned);
+                html! { <div class="to-explain">{question}<p class="ruled">{written}</p></div> }
+            });
+            PrintedStep {
+                words: step_words(&view::page(&guide, &session), &open.address),
+                explain: explain.unwrap_or_default(),
+                run,
+                parts: guide.step().parts().collect(),
+                decides: guide
+                    .decision()
+                    .map(|decision| (decision.member, decision.arrival.clone())),
+            }
+        });
+    Some(steps.collect())
+}
+
+fn step_words(page: &LessonPage, address: &str) -> Html {
+    let question = page.question.as_ref().map(|(question, choices)| {
+        let choices = choices.iter().map(|choice| html! { <li>{for choice.iter().map(plain_span)}</li> });
+        html! { <><div class="asked">{words(question, address)}</div><ul class="boxes">{for choices}</ul></> }
+    });
+    let goals = page.goals.0.iter().map(|goal| match goal.is_empty() {
+        true => html! { <li>{say!("lesson.goal")}</li> },
+        false => html! { <li>{spans(goal, &Words::default(), address)}</li> },
+    });
+    html! {
+        <>
+            <h2>{format!("{}. {}", page.step.0, page.heading)}</h2>
+            {words(&page.text, address)}
+            {question}
+            if !page.goals.0.is_empty() { <ul class="boxes">{for goals}</ul> }
+        </>
+    }
+}

@@ -1,0 +1,142 @@
+//! Pictures for slides, handouts and chats: what the stage shows now, or a strip of four moments.
+//!
+//! Nothing is drawn for a file. The stage draws, and [`drawings`] copies that.
+
+mod strip;
+
+pub use strip::{STILL, figures, handles, view};
+
+use crate::sim::SimTime;
+use crate::timeline::BranchId;
+use crate::ui::browser::{drawings, save_picture};
+use crate::ui::elements::button;
+use crate::ui::layout;
+use crate::ui::run::{Navigation, Run, Tool, ViewId};
+use crate::view::names;
+use crate::view::picture::{Stretch, first_stretch, single, strip_moments};
+use crate::view::timeline::Window;
+use crate::words::{say, tell};
+use yew::prelude::*;
+
+/// What is on the stage, but says nothing about the cluster: controls, and the marks of the selection and of the focus.
+const LEFT_OUT: &str = "button, .brackets, .focus-ring, .stroke, .flight.selected .frame";
+
+/// What a person can do with the strip.
+#[derive(Clone, PartialEq, Debug)]
+pub enum Message {
+    /// Moves the beginning of the stretch, or its end (`true`).
+    Mark(bool, SimTime),
+    /// Changes the sentence of a picture.
+    Sentence(usize, String),
+}
+
+/// A picture of the strip.
+pub struct Moment {
+    /// A copy of the run that stands at this moment.
+    pub run: Run,
+    sentence: String,
+}
+
+#[derive(Default)]
+pub struct State {
+    stretch: Stretch,
+    moments: Vec<Moment>,
+    /// What the moments were made from: the stretch, the branch, and how often the run was edited.
+    made_of: Option<(Stretch, BranchId, u64)>,
+}
+
+impl Tool for State {
+    type Message = Message;
+
+    fn update(&mut self, message: Message, run: &mut Run) {
+        let Stretch { from, to } = &mut self.stretch;
+        match message {
+            Message::Mark(false, at) => *from = at.min(*to),
+            Message::Mark(true, at) => *to = at.min(run.session.end().time).max(*from),
+            Message::Sentence(place, text) => {
+                if let Some(moment) = self.moments.get_mut(place) {
+                    moment.sentence = text;
+                }
+            }
+        }
+    }
+
+    fn refresh(&mut self, run: &Run) {
+        if !run.views.contains(&ViewId::Strip) {
+            return;
+        }
+        let session = &run.session;
+        // Another branch may be shorter.
+        self.stretch.to = self.stretch.to.min(session.end().time);
+        self.stretch.from = self.stretch.from.min(self.stretch.to);
+        let made_of = Some((self.stretch, session.current_branch(), session.edits()));
+        if std::mem::replace(&mut self.made_of, made_of) == made_of {
+            return;
+        }
+        let before = std::mem::take(&mut self.moments);
+        let moment = |at: SimTime| {
+            let run = run.at(at);
+            // What somebody has written stays as long as its picture.
+            let same = before
+                .iter()
+                .find(|old| old.run.frame.time == at && old.run.sentence() == run.sentence());
+            let sentence = same.map_or_else(|| run.sentence(), |old| old.sentence.clone());
+            Moment { run, sentence }
+        };
+        self.moments = strip_moments(session, self.stretch).map(moment).into();
+    }
+
+    fn reset(&mut self) {
+        *self = State::default();
+    }
+
+    fn forget_words(&mut self) {
+        self.made_of = None;
+    }
+}
+
+impl State {
+    /// Must be called when the strip is opened. `window`: what is in sight on the timeline.
+    pub fn present(&mut self, run: &mut Run, window: Window) {
+        run.playback.playing = false;
+        self.stretch = first_stretch(&run.session, window);
+    }
+}
+
+/// The buttons for the panel that shares. `has_stage`: whether there is one to copy.
+pub fn buttons(run: &Run, has_stage: bool) -> Html {
+    let (name, title) = (
+        format!("quorum-{}", names::seconds(run.session.now())),
+        run.sentence(),
+    );
+    let save = move |ending: &str| {
+        if let Some(drawing) = drawings(".page .stagewrap", LEFT_OUT).first() {
+            save_picture(format!("{name}.{ending}"), single(drawing, &title));
+        }
+    };
+    html! {
+        <div class="row">
+            if has_stage {
+                {save_buttons(say!("picture.save"), save)}
+                {button("btn", say!("picture.strip"), Navigation::Open(ViewId::Strip))}
+            }
+            {button("btn", say!("picture.print"), layout::Message::Print)}
+        </div>
+    }
+}
+
+/// One button for each kind of file. `save` gets the end of its name.
+fn save_buttons(what: &'static str, save: impl Fn(&str) + Clone + 'static) -> Html {
+    let kind = |ending: &'static str, text: String| {
+        let (save, name) = (
+            save.clone(),
+            tell!("picture.as", what = what, kind = ending.to_uppercase()),
+        );
+        html! { <button type="button" class="btn" aria-label={name} onclick={move |_| save(ending)}>{text}</button> }
+    };
+    html! {
+        <span class="saves">
+            {kind("png", tell!("picture.as", what = what, kind = "PNG"))}{kind("svg", "svg".to_uppercase())}
+        </span>
+    }
+}

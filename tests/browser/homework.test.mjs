@@ -1,0 +1,97 @@
+// The homework of the manual: given out, done on phones, and read by the teacher.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+
+import { root } from '../../scripts/tools.mjs';
+import { accessible, pageTest } from './support.mjs';
+
+const lesson = readFileSync(`${root}/docs/homework.md`, 'utf8').split(/^````.*\n/m)[1];
+const why = 'The new one: four of five answer it.\nThe old one is alone, and "one" is no majority.';
+const button = (place, name) => place.getByRole('button', { name, exact: true });
+
+/** The link to the homework. */
+async function giveOut(page) {
+  await page.getByRole('textbox', { name: 'Your own lesson' }).fill(lesson);
+  await button(page, 'Share').click();
+  return page.getByLabel('Link to this lesson').inputValue();
+}
+
+/** A phone that has never seen the page, with the first task done. */
+async function student(page, link) {
+  const context = await page.context().browser().newContext({ locale: 'en', viewport: { width: 390, height: 664 }, hasTouch: true });
+  const phone = await context.newPage();
+  await phone.goto(link);
+  await button(phone, 'Put').tap();
+  await phone.locator('.goal[data-reached=true]').waitFor();
+  return phone;
+}
+
+async function copy(phone, name) {
+  await phone.getByLabel('Your name').fill(name);
+  await button(phone, 'Copy my proof').tap();
+  return phone.getByLabel('The proof, as a link').inputValue();
+}
+
+pageTest('one student finishes, one copies, one stops halfway, and the table says so', { address: '?lesson=' }, async (page) => {
+  const link = await giveOut(page);
+
+  const ana = await student(page, link);
+  await ana.locator('#lesson-next').tap();
+  await ana.getByRole('heading', { name: 'Two leaders' }).waitFor();
+  assert.equal(await ana.locator('.explain').count(), 0, 'the question would give the task away');
+  await ana.locator('.member[data-member][data-role=leader]').tap();
+  await button(ana, 'Isolate').tap();
+  await ana.getByLabel('Only one of the two').fill(why);
+  // Phones load a page again when their owner comes back from another app.
+  await ana.reload();
+  await ana.getByText('3 of 4 done').waitFor();
+  await ana.getByRole('button', { name: /^Step 3/ }).tap();
+  await button(ana, 'Heal').tap();
+  await ana.getByText('4 of 4 done').waitFor();
+  await ana.locator('#lesson-next').tap();
+  await button(ana, 'Copy my proof …').tap();
+  assert.equal(await ana.getByLabel('Only one of the two').inputValue(), why);
+  const whole = await copy(ana, 'Ana');
+  await button(ana, 'Forget it').tap();
+  await ana.getByText('Missing: task of step 1').waitFor();
+  await button(ana, 'Bring it back').tap();
+  await button(ana, 'Copy my proof').tap();
+  assert.equal(await ana.getByLabel('The proof, as a link').inputValue(), whole);
+  await ana.context().close();
+
+  const eva = await student(page, link);
+  await button(eva, 'Copy my proof …').tap();
+  const half = await copy(eva, 'Eva');
+  await accessible(eva);
+  // A click on the link shows what the teacher will see.
+  await eva.goto(half);
+  await eva.getByRole('heading', { name: /^0 of 1 finished/ }).waitFor();
+  await eva.context().close();
+
+  await page.goto(new URL('?proofs', page.url()).href);
+  const rows = [['Timestamp', 'Name', 'Proof'], ['2026-12-22 10:01', 'Ana Souza', whole], ['2026-12-22 10:09', 'Cai Lin', whole],
+    ['2026-12-22 10:12', 'Eva Lima', half], ['2026-12-22 10:30', 'Fin Ito', 'I was ill']];
+  const file = { name: 'answers.csv', mimeType: 'text/csv', buffer: Buffer.from(rows.join('\r\n')) };
+  await page.getByLabel('Open a file …').setInputFiles(file);
+  await page.getByRole('heading', { name: /^2 of 4 finished/ }).waitFor();
+  const row = (name) => page.getByRole('row').filter({ has: page.getByRole('rowheader', { name: new RegExp(`^${name}`) }) });
+  await row('Eva').getByText('Missing: task of step 2, explanation of step 2, task of step 3.').waitFor();
+  await row('Cai').getByText('The proof has the name “Ana”.').waitFor();
+  assert.equal(await row('Cai').getByText('The same run as Ana Souza.').count(), 3);
+  await row('Fin').getByText('No proof.').waitFor();
+  assert.equal(await row('Ana').locator('.explanation').innerText(), why);
+  await accessible(page);
+
+  await button(page, 'Copy table').click();
+  await page.getByText('Copied').waitFor();
+  assert.ok((await page.locator('#proofs-cells-0').inputValue()).includes(why.replace('\n', ' ')));
+
+  await page.getByRole('button', { name: 'Play the run of Ana Souza: 2. Two leaders' }).click();
+  await page.getByRole('dialog').getByText('four of five answer it').waitFor();
+  // The run plays by itself, from before the second leader.
+  const leaders = page.frameLocator('dialog iframe').locator('.member[data-member][data-role=leader]');
+  await leaders.first().waitFor();
+  await leaders.nth(1).waitFor();
+  await button(page.getByRole('dialog'), 'Close').click();
+});
