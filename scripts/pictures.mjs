@@ -11,7 +11,7 @@ import { mkdir, stat } from 'node:fs/promises';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-import { act, answers, cut, member, pause, send, stepUntil, vital, watch } from '../tests/browser/quorum.mjs';
+import { act, answers, cut, member, pause, send, step, stepUntil, vital, watch } from '../tests/browser/quorum.mjs';
 import { console_, enter, openTab } from '../tests/browser/tabs.mjs';
 import { launch, open } from './browser.mjs';
 import { serve } from './static-server.mjs';
@@ -275,6 +275,19 @@ const pictures = [
       const folder = fileURLToPath(new URL('../crates/incident/tests/incidents/leader-killed', import.meta.url));
       await page.locator('#incident-files').setInputFiles([1, 2, 3].map((id) => `${folder}/infra${id}.log.gz`));
       await page.locator('.finding').first().click();
+    },
+  },
+  {
+    file: 'pictures/strip.png', width: 1280, height: 620, address: '?workbench&at=3&play=no',
+    async go(page) {
+      await page.getByTestId('clock').getByText('3.000 s').waitFor();
+      await alone(page);
+      await member(page, 3).click();
+      await act(page, 'Crash');
+      await step(page, 1.7);
+      await page.locator('#open-inspector').click();
+      await page.getByRole('button', { name: 'Share', exact: true }).click();
+      await page.getByRole('button', { name: 'Save as a strip' }).click();
     },
   },
 ];

@@ -46,7 +46,8 @@ pageTest('one student finishes, one copies, one stops halfway, and the table say
   // Phones load a page again when their owner comes back from another app.
   await ana.reload();
   await ana.getByText('3 of 4 done').waitFor();
-  await ana.getByRole('button', { name: /^Step 3/ }).tap();
+  await ana.locator('#lesson-next').tap();
+  await ana.getByRole('heading', { name: 'One again' }).waitFor();
   await button(ana, 'Heal').tap();
   await ana.getByText('4 of 4 done').waitFor();
   await ana.locator('#lesson-next').tap();

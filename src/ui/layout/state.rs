@@ -63,6 +63,7 @@ fn selector(text: &'static str) -> Focus {
 impl Layout {
     /// Opens a view, and returns where the focus goes.
     pub fn open(&mut self, view: ViewId) -> Focus {
+        self.make_room(view.row().area);
         match view.row().area {
             Area::Stage => {
                 self.stage = view;
@@ -132,7 +133,15 @@ impl Layout {
         (self.panel, self.sheet) = (None, None);
     }
 
+    /// The strip has the room of the logs and of the form, too.
+    fn make_room(&mut self, area: Area) {
+        if self.stage == ViewId::Strip && matches!(area, Area::Log | Area::Dock) {
+            self.stage = ViewId::Stage;
+        }
+    }
+
     pub fn toggle_sheet(&mut self, area: Area) {
+        self.make_room(area);
         self.sheet = Some(area).filter(|area| self.sheet != Some(*area));
     }
 }
@@ -140,6 +149,19 @@ impl Layout {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_strip_gives_way_to_what_it_hides() {
+        let mut layout = Layout::default();
+        layout.open(ViewId::Strip);
+        layout.open(ViewId::Selected);
+        assert_eq!(layout.stage, ViewId::Strip);
+        layout.open(ViewId::Log);
+        assert_eq!(layout.stage, ViewId::Stage);
+        layout.open(ViewId::Strip);
+        layout.toggle_sheet(Area::Dock);
+        assert_eq!(layout.stage, ViewId::Stage);
+    }
 
     fn toggle(layout: &mut Layout, view: ViewId) -> Focus {
         match layout.is_open(view) {

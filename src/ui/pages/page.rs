@@ -234,6 +234,7 @@ impl Page {
             ViewId::Strip => {
                 let window = self.tools.timeline.window(&self.run);
                 self.tools.picture.present(&mut self.run, window);
+                self.tools.stage.close_bar();
                 self.layout.close_over();
                 self.layout.hints = false;
             }

@@ -19,7 +19,7 @@ use yew::prelude::*;
 const BESIDE: (f64, f64) = (440.0, 340.0);
 const ACROSS: (f64, f64) = (672.0, 440.0);
 /// How many entries of the logs have room there.
-const ENTRIES: (u64, u64) = (5, 10);
+const ENTRIES: (u64, u64) = (4, 10);
 /// How many events are listed.
 const TURNS: usize = 10;
 
@@ -53,7 +53,6 @@ impl Page {
 
     fn run_printout(&self) -> Html {
         let session = &self.run.session;
-        let members = self.run.frame.ids.len();
         if self.layout.stage == ViewId::Strip {
             let still = |run: &Run| stage::still(run, picture::STILL);
             let figures = picture::figures(
@@ -61,16 +60,18 @@ impl Page {
                 still,
                 |_, sentence| html! { {sentence.to_owned()} },
             );
-            return html! { <>{head(&tell!("picture.cluster", n = members), None)}{figures}</> };
+            return html! { <>{head(say!("picture.cluster"), None)}{figures}</> };
         }
         let run = Run::still(session.clone());
         let turns = turns(session, TURNS).into_iter().map(|at| {
-            html! { <tr><th scope="row">{at.to_string()}</th><td>{said(&self.run.at(at))}</td></tr> }
+            let mut then = session.clone();
+            then.seek_position(at);
+            html! { <tr><th scope="row">{at.time.to_string()}</th><td>{said(&Run::still(then))}</td></tr> }
         });
         let turns: Vec<Html> = turns.collect();
         html! {
             <>
-                {head(&tell!("picture.moment", n = members, time = session.now()), None)}
+                {head(&tell!("picture.moment", time = session.now()), None)}
                 <figure class="across">
                     if self.layout.stage == ViewId::Sequence {
                         <img src={picture_address(&sequence::paper(&self.tools.sequence, &self.run))} alt={say!("sequence.title")} />
@@ -94,21 +95,48 @@ fn said(run: &Run) -> Html {
     sentence(&run.frame.sentence, &run.frame.names)
 }
 
+/// The words of a step with its tables, and the picture beside them.
 fn step(step: &PrintedStep) -> Html {
     let run = &step.run;
-    let seen = match &step.decides {
+    let keys = { step.parts.contains(&Part::Keys) }
+        .then(|| lesson::stored(&lesson::State::default(), run));
+    // The keys have a column for each member.
+    let (narrow, wide) = if run.frame.ids.len() < 3 {
+        (keys, None)
+    } else {
+        (None, keys)
+    };
+    let (picture, tables) = match &step.decides {
         Some((member, arrival)) => {
             let mut known = knowledge::State::default();
             known.look(run, *member, arrival.as_ref());
-            html! { <>{knowledge::picture(&known)}{knowledge::table(&known, false)}</> }
+            (knowledge::picture(&known), knowledge::table(&known, false))
         }
-        None => html! {
-            <>
-                <div class="scaled">{stage::still(run, BESIDE)}</div>
-                if step.parts.contains(&Part::Keys) { {lesson::stored(&lesson::State::default(), run)} }
-                if step.parts.contains(&Part::Log) { {log::table(run, ENTRIES.0)} }
-            </>
-        },
+        None => {
+            // One or two members are no ring.
+            let height = if run.frame.ids.len() < 3 && run.shop.is_none() {
+                BESIDE.1 / 1.7
+            } else {
+                BESIDE.1
+            };
+            let tables = html! {
+                <>
+                    {narrow}
+                    if step.parts.contains(&Part::Log) { {log::table(run, ENTRIES.0)} }
+                </>
+            };
+            (
+                html! { <div class="scaled" style={format!("--high:{height:.0}px")}>{stage::still(run, (BESIDE.0, height))}</div> },
+                tables,
+            )
+        }
     };
-    html! { <section class="step"><div class="step-words">{step.words.clone()}</div><div class="step-picture">{seen}</div>{step.explain.clone()}</section> }
+    html! {
+        <section class="step">
+            <div><div class="step-words">{step.words.clone()}</div>{tables}</div>
+            {picture}
+            {wide}
+            {step.explain.clone()}
+        </section>
+    }
 }

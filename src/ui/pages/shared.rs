@@ -16,8 +16,9 @@ impl Page {
         let printed = self.printout.is_some().then_some("printed");
         html! {
             <>
-                <div class={classes!("page", self.kind.classes(self), printed)} {key}>{self.kind.draw(self)}</div>
+                // It comes first, so its pictures find their own patterns, and not those of the hidden page.
                 if let Some(printout) = &self.printout { <article class="printout">{printout.clone()}</article> }
+                <div class={classes!("page", self.kind.classes(self), printed)} {key}>{self.kind.draw(self)}</div>
             </>
         }
     }

@@ -133,13 +133,6 @@ impl Run {
         run
     }
 
-    /// A copy of the run for a picture of another moment.
-    pub fn at(&self, time: SimTime) -> Run {
-        let mut session = self.session.clone();
-        session.seek(time);
-        Run::still(session)
-    }
-
     /// What just happened, as plain text.
     pub fn sentence(&self) -> String {
         self.side_frame.names.plain(&self.side_frame.sentence)

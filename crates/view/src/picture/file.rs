@@ -74,7 +74,7 @@ pub fn strip(panels: &[Panel]) -> Option<File> {
         let lines = pair
             .iter()
             .map(|panel| lines(&panel.sentence, width - MARGIN).len());
-        let whole = height + MARGIN + LINE * lines.max().unwrap_or(0) as f64;
+        let whole = height + MARGIN + LINE * (1 + lines.max().unwrap_or(0)) as f64;
         for (column, one) in pair.iter().enumerate() {
             let left = MARGIN + column as f64 * (width + MARGIN);
             content += &moved(left, top, &panel(one, 2 * row + column + 1, whole));
@@ -100,16 +100,16 @@ fn panel(
     whole: f64,
 ) -> String {
     let ((width, height), ink) = (drawing.size, &drawing.ink);
-    let inset = MARGIN / 2.0;
+    let (inset, head) = (MARGIN / 2.0, height + LINE + 2.0);
     let lines = lines(sentence, width - MARGIN)
         .into_iter()
         .enumerate()
         .map(|(place, line)| {
-            let y = height + LINE * (place + 1) as f64 + 4.0;
+            let y = height + LINE * (place + 2) as f64 + 4.0;
             format!(r#"<text x="{inset}" y="{y}">{}</text>"#, markup(&line))
         });
     format!(
-        r#"{}<path d="M0 {height}H{width}M0 0H{width}V{whole}H0Z" fill="none" stroke="{ink}" stroke-opacity="0.25"/><g fill="{ink}" font-family="{}" font-size="{LETTERS}"><text x="{inset}" y="28" font-size="22" font-weight="700">{number}</text><text x="{}" y="24" font-size="13" text-anchor="end" opacity="0.7">{}</text>{}</g>"#,
+        r#"{}<path d="M0 {height}H{width}M0 0H{width}V{whole}H0Z" fill="none" stroke="{ink}" stroke-opacity="0.25"/><g fill="{ink}" font-family="{}" font-size="{LETTERS}"><text x="{inset}" y="{head}" font-weight="700">{number}</text><text x="{}" y="{head}" font-size="13" text-anchor="end" opacity="0.7">{}</text>{}</g>"#,
         drawing.content,
         markup(&drawing.face),
         width - inset,

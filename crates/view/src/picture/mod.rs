@@ -5,4 +5,4 @@ mod file;
 mod moments;
 
 pub use file::{Area, Drawing, File, Panel, single, strip};
-pub use moments::{Stretch, first_stretch, strip_moments, turns};
+pub use moments::{Stretch, caption, first_stretch, strip_moments, turns};

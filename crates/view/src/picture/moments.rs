@@ -4,10 +4,12 @@ use crate::compose::frame;
 use crate::timeline::Window;
 use crate::wording::describe::NEWS_US;
 use quorum_sim::SimTime;
-use quorum_timeline::{Happening, Session, Standing};
+use quorum_timeline::{Happening, Position, Session, Standing};
 
 /// The first stretch begins this long before the first action, in microseconds.
 const LEAD_US: u64 = 20_000;
+/// How many actions of one moment a caption tells.
+const TOLD_ACTIONS: usize = 3;
 
 /// A part of a run. `from` is not after `to`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -49,11 +51,7 @@ pub fn first_stretch(session: &Session, window: Window) -> Stretch {
 
 /// What happens after the beginning of a stretch and before its end, in order.
 fn all(session: &Session, stretch: Stretch) -> Vec<(SimTime, Turn)> {
-    let actions = session
-        .recording()
-        .actions
-        .into_iter()
-        .map(|action| (action.time, Turn::Action));
+    let actions = acted(session).map(|at| (at.time, Turn::Action));
     let marks = session.chronicle().marks().iter().map(|mark| {
         let turn = match mark.what {
             Happening::Violated => Turn::Violation,
@@ -73,17 +71,45 @@ fn all(session: &Session, stretch: Stretch) -> Vec<(SimTime, Turn)> {
     all
 }
 
-/// The moments up to the playhead at which somebody acted or was elected, or a promise broke: the last `most` of them.
-pub fn turns(session: &Session, most: usize) -> Vec<SimTime> {
-    let past = Stretch {
-        from: SimTime::ZERO,
-        to: session.now().after(1),
-    };
-    let rare = all(session, past)
-        .into_iter()
-        .filter(|(_, turn)| *turn != Turn::Commit);
-    let rare: Vec<SimTime> = rare.map(|(at, _)| at).collect();
-    rare[rare.len().saturating_sub(most)..].to_vec()
+/// Where somebody acted or was elected, or a promise broke, up to the playhead: the last `most` of these places.
+pub fn turns(session: &Session, most: usize) -> Vec<Position> {
+    let marks = session.chronicle().rare_marks().iter().map(|mark| mark.at);
+    let mut all: Vec<Position> = acted(session)
+        .chain(marks)
+        .filter(|at| *at <= session.position())
+        .collect();
+    all.sort_unstable();
+    all.dedup();
+    all.split_off(all.len().saturating_sub(most))
+}
+
+/// The position after each action.
+fn acted(session: &Session) -> impl Iterator<Item = Position> {
+    let actions = session.recording().actions.into_iter();
+    actions.map(|action| Position {
+        step: action.step,
+        time: action.time,
+    })
+}
+
+/// The sentence of the page at the playhead. Somebody who has paused does several things at one moment, and the page tells only the
+/// last: the others come before it.
+pub fn caption(session: &Session) -> String {
+    let now = session.position();
+    let fresh = acted(session).filter(|at| *at <= now && now.time.since(at.time) <= NEWS_US);
+    let told = fresh.take(TOLD_ACTIONS).chain([now]).map(|at| {
+        let mut then = session.clone();
+        then.seek_position(at);
+        let frame = frame(&then);
+        frame
+            .names
+            .plain(&frame.sentence)
+            .trim_end_matches('.')
+            .to_owned()
+    });
+    let mut told: Vec<String> = told.collect();
+    told.dedup();
+    told.join(". ") + "."
 }
 
 /// Four moments of a stretch: its beginning, the first thing that somebody does, what matters most after that, and its end. Where
@@ -154,8 +180,7 @@ mod tests {
         let tell = |at: &SimTime| {
             let mut then = session.clone();
             then.seek(*at);
-            let frame = frame(&then);
-            frame.names.plain(&frame.sentence)
+            caption(&then)
         };
         moments.iter().map(tell).collect()
     }
@@ -221,13 +246,31 @@ mod tests {
 
     #[test]
     fn the_turns_of_a_run_end_at_the_playhead() {
-        let (mut session, old) = crash();
-        assert_eq!((turns(&session, 9).len(), turns(&session, 2).len()), (3, 2));
+        let (mut session, _) = crash();
+        let all = turns(&session, 9);
+        assert_eq!((all.len(), &turns(&session, 2)[..]), (3, &all[1..]));
         session.seek(SimTime(1_000_000));
-        let told = told(&session, &turns(&session, 9));
+        assert_eq!(turns(&session, 9), all[..2]);
+    }
+
+    #[test]
+    fn what_somebody_does_in_a_pause_is_all_told() {
+        let (mut session, old) = crash();
+        let member = session.world().leader().unwrap().id();
+        let back = session
+            .world()
+            .members()
+            .find(|it| it.server().is_none())
+            .unwrap()
+            .id();
+        session.act(Action::Crash { member }).unwrap();
+        session.act(Action::Restart { member: back }).unwrap();
+        let told = caption(&session);
+        let (first, second) = told.split_once(". ").unwrap();
         assert!(
-            told.len() == 2 && told[1].contains(&old) && told[1].contains("crash"),
-            "{told:?}"
+            first.contains(&format!("infra{member}")) && second.contains(&old),
+            "{told}"
         );
+        assert_eq!(turns(&session, 9).len(), 5);
     }
 }

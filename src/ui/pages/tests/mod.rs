@@ -5,6 +5,7 @@ mod decision;
 mod drawn;
 mod faults;
 mod given;
+mod homework;
 mod incident;
 mod lesson;
 mod lesson_files;

@@ -32,7 +32,7 @@ pub fn table(run: &Run, most: u64) -> Html {
     });
     html! {
         <table class="log-table">
-            <thead><tr><th scope="col">{say!("log.title")}</th>{for indexes.clone().map(|index| html! { <th scope="col">{index}</th> })}</tr></thead>
+            <thead><tr><th scope="col">{say!("play.sheet-log")}</th>{for indexes.clone().map(|index| html! { <th scope="col">{index}</th> })}</tr></thead>
             <tbody>{for rows}</tbody>
         </table>
     }

@@ -13,13 +13,14 @@ use crate::ui::elements::button;
 use crate::ui::layout;
 use crate::ui::run::{Navigation, Run, Tool, ViewId};
 use crate::view::names;
-use crate::view::picture::{Stretch, first_stretch, single, strip_moments};
+use crate::view::picture::{Stretch, caption, first_stretch, single, strip_moments};
 use crate::view::timeline::Window;
 use crate::words::{say, tell};
 use yew::prelude::*;
 
-/// What is on the stage, but says nothing about the cluster: controls, and the marks of the selection and of the focus.
-const LEFT_OUT: &str = "button, .brackets, .focus-ring, .stroke, .flight.selected .frame";
+/// What is on the stage, but says nothing about the cluster: controls and their hints, and the marks of the selection and of the focus.
+const LEFT_OUT: &str =
+    "button, .brackets, .focus-ring, .stroke, .wall-text, .flight.selected .frame";
 
 /// What a person can do with the strip.
 #[derive(Clone, PartialEq, Debug)]
@@ -31,9 +32,11 @@ pub enum Message {
 }
 
 /// A picture of the strip.
-pub struct Moment {
+struct Moment {
     /// A copy of the run that stands at this moment.
-    pub run: Run,
+    run: Run,
+    /// What the page says at this moment, and what somebody has made of it.
+    caption: String,
     sentence: String,
 }
 
@@ -75,13 +78,18 @@ impl Tool for State {
         }
         let before = std::mem::take(&mut self.moments);
         let moment = |at: SimTime| {
-            let run = run.at(at);
+            let mut then = session.clone();
+            then.seek(at);
+            let caption = caption(&then);
             // What somebody has written stays as long as its picture.
             let same = before
                 .iter()
-                .find(|old| old.run.frame.time == at && old.run.sentence() == run.sentence());
-            let sentence = same.map_or_else(|| run.sentence(), |old| old.sentence.clone());
-            Moment { run, sentence }
+                .find(|old| old.run.frame.time == at && old.caption == caption);
+            Moment {
+                sentence: same.map_or(&caption, |old| &old.sentence).clone(),
+                run: Run::still(then),
+                caption,
+            }
         };
         self.moments = strip_moments(session, self.stretch).map(moment).into();
     }

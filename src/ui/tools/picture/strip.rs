@@ -66,8 +66,10 @@ pub fn figures(
         html! {
             <figure>
                 <div class="scaled">{still(&moment.run)}</div>
-                <p class="row between"><b>{place + 1}</b><span class="dim">{moment.run.frame.time.to_string()}</span></p>
-                <figcaption>{caption(place, &moment.sentence)}</figcaption>
+                <figcaption>
+                    <p class="row between"><b>{place + 1}</b><span class="dim">{moment.run.frame.time.to_string()}</span></p>
+                    {caption(place, &moment.sentence)}
+                </figcaption>
             </figure>
         }
     });

@@ -1,0 +1,173 @@
+// Pictures for slides, strips, and handouts.
+
+import assert from 'node:assert/strict';
+import { readFileSync, readdirSync } from 'node:fs';
+
+import { root } from '../../scripts/tools.mjs';
+import { cut, member, send, step, stepUntil, until } from './quorum.mjs';
+import { accessible, pageTest } from './support.mjs';
+
+const button = (page, name) => page.getByRole('button', { name, exact: true });
+/** The first cluster, which has its leader by then: infra3. */
+const address = '?workbench&at=3&play=no';
+const arrived = (page) => page.getByTestId('clock').getByText('3.000 s').waitFor();
+
+async function saved(page, name) {
+  const [download] = await Promise.all([page.waitForEvent('download'), button(page, name).click()]);
+  return readFileSync(await download.path());
+}
+
+const asAddress = (bytes, type) => `data:image/${type};base64,${bytes.toString('base64')}`;
+
+/** The share of the marks on the stage that a saved SVG does not have at the same place, or has in addition. */
+async function unlike(page, svg) {
+  await page.evaluate(() => {
+    for (const one of document.querySelectorAll('.stagewrap :is(button, .brackets, .wall-text), .share')) one.style.visibility = 'hidden';
+  });
+  const stage = await page.locator('.stagewrap').screenshot();
+  const [x, y] = svg.toString().match(/translate\((\S+) (\S+)\)/).slice(1).map(Number);
+  return page.evaluate(async ([stage, file, x, y]) => {
+    const load = async (src) => {
+      const image = Object.assign(new Image(), { src });
+      await image.decode();
+      return image;
+    };
+    const [seen, copy] = [await load(stage), await load(file)];
+    const pixels = (image, left, top) => {
+      const pen = Object.assign(document.createElement('canvas'), { width: seen.width, height: seen.height }).getContext('2d');
+      pen.fillStyle = getComputedStyle(document.body).backgroundColor;
+      pen.fillRect(0, 0, seen.width, seen.height);
+      pen.drawImage(image, left, top);
+      return pen.getImageData(0, 0, seen.width, seen.height).data;
+    };
+    const [one, other] = [pixels(seen, 0, 0), pixels(copy, -x, -y)];
+    const differs = (a, at, b, there) => [0, 1, 2].some((colour) => Math.abs(a[at + colour] - b[there + colour]) > 70);
+    // Edges are smoothed in another way, so a pixel may be that beside it.
+    const near = [-1, 0, 1].flatMap((row) => [-1, 0, 1].map((column) => 4 * (row * seen.width + column)));
+    const lacks = (a, at, b) => near.every((by) => differs(a, at, b, at + by));
+    let [marks, wrong] = [0, 0];
+    for (let at = 0; at < one.length; at += 4) {
+      if (differs(one, at, one, 0)) marks++;
+      if (lacks(one, at, other) || lacks(other, at, one)) wrong++;
+    }
+    return wrong / marks;
+  }, [asAddress(stage, 'png'), asAddress(svg, 'svg+xml'), x, y]);
+}
+
+for (const [width, height, theme, soak] of [[1280, 720, 'light', false], [2400, 1500, 'dark', true]]) {
+  pageTest(`a saved picture is the stage without its buttons, at ${width}`, { address, width, height, theme, soak }, async (page) => {
+    await arrived(page);
+    await cut(page, [1]);
+    await member(page, 5).click();
+    await page.locator('.action-bar').getByRole('button', { name: 'Pause' }).click();
+    await page.keyboard.press('Escape');
+    await send(page, 'put', 'name', 'joe', 3);
+    await stepUntil(page, async () => await page.getByTestId('loss').count() > 0 && await page.locator('.flight').count() > 0);
+    await button(page, 'Share').click();
+    await accessible(page);
+    const [svg, png] = [await saved(page, 'Save picture as SVG'), await saved(page, 'Save picture as PNG')];
+    assert.doesNotMatch(svg.toString(), /var\(|class=|style|foreignObject|paint-order|drag to move/);
+    const size = svg.toString().match(/width="(\d+)" height="(\d+)"/).slice(1).map(Number);
+    const [wide, high] = [png.readUInt32BE(16), png.readUInt32BE(20)];
+    assert.ok(wide >= 1920 && Math.abs(wide / high - size[0] / size[1]) < 0.01, `${wide}×${high} for ${size}`);
+    assert.ok(size[0] < width - 200, 'the empty room is left out');
+    const share = await unlike(page, svg);
+    assert.ok(share < 0.005, `${share} of the picture differs`);
+  });
+}
+
+pageTest('a strip tells the stretch that is marked on the timeline, in the words that one gives it', { address }, async (page) => {
+  await arrived(page);
+  await member(page, 3).click();
+  await page.locator('.action-bar').getByRole('button', { name: 'Crash' }).click();
+  await stepUntil(page, async () => await page.locator('.member[data-role=leader]').count() > 0);
+  await step(page, 0.2);
+  await button(page, 'Share').click();
+  await button(page, 'Save as a strip …').click();
+  const sentences = () => page.locator('.strip textarea').evaluateAll((all) => all.map((one) => one.value));
+  const told = await sentences();
+  [/^infra3 leads/, /^infra3 crash/, /votes/, /leads term 2/].forEach((says, place) => assert.match(told[place], says));
+  const crowns = await page.locator('.strip .still').evaluateAll((all) => all.map((one) => one.querySelectorAll('.crown').length));
+  assert.deepEqual(crowns, [1, 0, 0, 1]);
+  await accessible(page);
+
+  // The handle stands to the left of its moment.
+  const area = await page.locator('.tl-area').boundingBox();
+  const band = await page.locator('.stretch i').boundingBox();
+  await page.mouse.move(band.x - 9, area.y + area.height + 12);
+  await page.mouse.down();
+  await page.mouse.move(area.x - 40, area.y + area.height + 12, { steps: 3 });
+  await page.mouse.up();
+  await page.locator('.strip figcaption').first().getByText('0.000 s').waitFor();
+  await page.getByLabel('The sentence of picture 4').fill('A new <leader> & peace.');
+  await page.getByLabel('Beginning of the stretch').press('ArrowRight');
+  assert.equal(await page.locator('.strip figcaption').first().getByText('0.000 s').count(), 0);
+
+  const svg = (await saved(page, 'Save strip as SVG')).toString();
+  const texts = await page.evaluate((svg) => [...new DOMParser().parseFromString(svg, 'image/svg+xml').querySelectorAll('text:not([stroke])')]
+    .map((text) => text.textContent), svg);
+  assert.equal(texts.filter((text) => text === 'infra1').length, 4);
+  assert.ok(texts.includes('A new <leader> & peace.') && texts.some((text) => text.startsWith('infra3 crash')), texts.join('|'));
+  await page.keyboard.press('Escape');
+  await page.locator('.stagewrap .stage').waitFor();
+});
+
+/** What the browser would put on paper: its text, and what sticks out or is cut off. */
+async function printed(page) {
+  await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
+  await page.emulateMedia({ media: 'print' });
+  await page.locator('.printout').waitFor();
+  const paper = await page.evaluate(() => {
+    const within = (one, around) => {
+      const [inner, outer] = [one, around].map((it) => it.getBoundingClientRect());
+      return inner.left >= outer.left - 1 && inner.right <= outer.right + 1 && inner.bottom <= outer.bottom + 1;
+    };
+    const sheet = document.querySelector('.printout');
+    const discs = [...sheet.querySelectorAll('.still .disc')];
+    const blocks = [...sheet.querySelectorAll('.step > :not(.scaled, .knows) :is(p, li, pre, table)')];
+    const cutOff = [...discs.filter((disc) => !within(disc, disc.closest('.scaled, figure'))),
+      ...blocks.filter((block) => !within(block, block.closest('.step > *')) || block.scrollWidth > block.clientWidth + 1)];
+    return {
+      text: document.body.innerText, discs: discs.length, ink: getComputedStyle(sheet).color, cutOff: cutOff.map((one) => one.outerHTML.slice(0, 99)),
+    };
+  });
+  await page.emulateMedia({ media: null });
+  await page.evaluate(() => dispatchEvent(new Event('afterprint')));
+  await page.locator('.printout').waitFor({ state: 'detached' });
+  return paper;
+}
+
+pageTest('a lesson is printed whole and light, from a dark phone too', { address: '?lesson=leader-crashes', width: 390, height: 664, theme: 'dark' }, async (page) => {
+  await page.locator('.member[data-member]').first().waitFor();
+  const { text, discs, ink, cutOff } = await printed(page);
+  assert.match(text, /1\. One member leads[^]*2\. What if it crashes\?[^]*The others elect a new leader[^]*3\. Your turn[^]*What you know now/);
+  assert.doesNotMatch(text, /Next|Step 1/);
+  assert.deepEqual([discs, ink, cutOff], [15, 'rgb(29, 33, 40)', []]);
+  // The browser waits for nobody when it prints.
+  await page.goto(new URL('?lesson=pods', page.url()).href);
+  await page.locator('.member[data-member]').first().waitFor();
+  assert.ok((await page.pdf({ format: 'A4' })).toString('latin1').match(/\/Type \/Page\b/g).length > 1, 'seven steps need several sheets');
+});
+
+pageTest('the workbench is printed with what has happened, and the button waits for that', { address }, async (page) => {
+  await arrived(page);
+  await cut(page, [3]);
+  await page.evaluate(() => { window.print = () => { window.had = document.querySelectorAll('.printout .disc').length; }; });
+  await button(page, 'Share').click();
+  await button(page, 'Print …').click();
+  await until(page, () => window.had === 5);
+  const { text, cutOff } = await printed(page);
+  assert.match(text, /after 3\.000 s[^]*What happened[^]*infra3 wins the election[^]*3\.000 s/);
+  assert.deepEqual(cutOff, []);
+});
+
+pageTest('every lesson fits on paper', { address: '?lesson=keys', soak: true }, async (page) => {
+  const cutOff = {};
+  for (const lesson of readdirSync(`${root}/lessons`).filter((name) => !name.includes('.'))) {
+    await page.goto(new URL(`?lesson=${lesson}&lang=pt`, page.url()).href);
+    await page.locator('#app .lesson-text h1').waitFor();
+    const paper = await printed(page);
+    if (paper.cutOff.length > 0) cutOff[lesson] = paper.cutOff;
+  }
+  assert.deepEqual(cutOff, {});
+});
