@@ -38,7 +38,7 @@ pub fn table(number: usize, table: &Table, copied: Option<bool>) -> Html {
     html! {
         <div class="result">
             <div class="row between">
-                <h2 role="status">{tell!("proofs.sum", n = table.finished(), all = all)}<small>{table.title.clone()}</small></h2>
+                <h2 aria-live="polite">{tell!("proofs.sum", n = table.finished(), all = all)}<small>{table.title.clone()}</small></h2>
                 <span class="row">
                     <b role="status">{copied_words(copied)}</b>
                     <button type="button" class="btn" onclick={copies}>{say!("proofs.copy")}</button>
