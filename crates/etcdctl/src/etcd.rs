@@ -6,6 +6,7 @@ use super::go;
 use super::version::{BUILD, VERSION};
 use quorum_cluster::{Launch, check_url, machine_listening_at, usual_data_dir};
 use quorum_raft::NodeId;
+use std::net::IpAddr;
 
 /// etcd refuses longer election timeouts.
 const MAX_ELECTION_MS: u64 = 50_000;
@@ -142,6 +143,14 @@ const ELSEWHERE: [(&str, &str); 7] = [
 /// behaves the same with and without them.
 const SILENT: [&str; 5] = ["enable-v2", "log", "cert", "key-file", "trusted-ca-file"];
 
+/// The flags with addresses at which etcd listens, in the order in which it checks them.
+const BOUND: [&str; 4] = [
+    "listen-peer-urls",
+    "listen-client-urls",
+    "listen-client-http-urls",
+    "listen-metrics-urls",
+];
+
 /// What a typed `etcd` command does.
 pub(super) enum Typed {
     /// Starts a member on this machine. The last field names the flags that have no effect here.
@@ -251,12 +260,18 @@ fn idle(name: &str) -> Option<Kind> {
 /// # Errors
 /// etcd's exit code and error message for a flag or value that it does not accept.
 pub fn read_flags(mut launch: Launch, words: &[String]) -> Result<Launch, Exit> {
+    let mut bound = BOUND.map(|_| String::new());
     let args = read_go(words, kind, |name, value| {
+        if let Some(place) = BOUND.iter().position(|flag| *flag == name) {
+            value.clone_into(&mut bound[place]);
+        }
         set(&mut launch, name, value).unwrap_or(Ok(()))
     });
     let verified = match args.map_err(|why| (2, why))?.first() {
         Some(word) => Err(format!("'{word}' is not a valid flag")),
-        None => verify(&launch),
+        None => (bound.iter().flat_map(|urls| urls.split(',')))
+            .try_for_each(|url| check_bound(url.trim()))
+            .and_then(|()| verify(&launch)),
     };
     verified.map_err(|why| (1, format!("failed to verify flags: {why}")))?;
     Ok(launch)
@@ -315,6 +330,19 @@ fn set(launch: &mut Launch, name: &str, value: &str) -> Option<Result<(), String
             None => return idle(name).map(|_| Ok(())),
         },
     })
+}
+
+/// Etcd listens only at IP addresses and at `localhost`, and looks up no other name (`checkBindURLs`).
+fn check_bound(url: &str) -> Result<(), String> {
+    let address = url.strip_prefix("http://").or(url.strip_prefix("https://"));
+    let Some((host, _)) = address.and_then(|address| address.rsplit_once(':')) else {
+        return Ok(());
+    };
+    let is_ip = host.trim_matches(['[', ']']).parse::<IpAddr>().is_ok();
+    match is_ip || host == "localhost" {
+        true => Ok(()),
+        false => Err(format!("expected IP in URL for binding ({url})")),
+    }
 }
 
 /// The checks that etcd makes once all flags are read (`Config.Validate`).
@@ -394,6 +422,25 @@ mod tests {
         ] {
             assert_eq!(read(line), Err((code, why.to_owned())), "{line}");
         }
+    }
+
+    #[test]
+    fn etcd_listens_at_no_name_but_localhost() {
+        for flag in ["peer", "client", "client-http", "metrics"] {
+            let listen = |urls: &str| read(&format!("--listen-{flag}-urls {urls}")).map(|_| ());
+            for url in ["http://infra1:2380", "https://:2380"] {
+                let why = format!("failed to verify flags: expected IP in URL for binding ({url})");
+                assert_eq!(
+                    listen(&format!("http://10.0.0.1:2380,{url}")),
+                    Err((1, why))
+                );
+            }
+            let fine = "http://localhost:1,https://0.0.0.0:2,http://[::1]:3,unix://infra1:4";
+            assert_eq!(listen(fine), Ok(()), "{flag}");
+        }
+        assert!(read("--initial-advertise-peer-urls http://infra1:2380").is_ok());
+        let twice = "--listen-peer-urls http://infra1:2380 --listen-peer-urls http://0.0.0.0:2380";
+        assert!(read(twice).is_ok(), "the last one counts");
     }
 
     #[test]
