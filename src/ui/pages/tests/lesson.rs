@@ -329,8 +329,21 @@ fn a_lesson_goes_on_where_it_was_left() {
     );
 }
 
+/// Watches the film that plays now, and returns how many seconds it takes.
+fn film(page: &mut Page) -> f64 {
+    let phase = page.tools.lesson.phase();
+    for tenths in 0..600 {
+        if page.tools.lesson.phase() != phase {
+            return f64::from(tenths) / 10.0;
+        }
+        // Time passes faster between two messages, and the page sees that only with each frame.
+        (0..5).for_each(|_| page.frame_after(20_000));
+    }
+    panic!("{phase:?} does not end");
+}
+
 #[test]
-fn each_lesson_of_the_course_plays_to_its_end() {
+fn each_lesson_of_the_course_plays_to_its_end_and_has_no_long_film() {
     let course = fs::read_to_string("lessons/course.json").unwrap();
     let words = course
         .split('"')
@@ -349,20 +362,45 @@ fn each_lesson_of_the_course_plays_to_its_end() {
             .phase()
             .filter(|phase| *phase != Phase::Finished)
         {
+            let step = page.tools.lesson.guide().unwrap().number();
+            // Learners are bored by a film of 16 seconds. They have more patience with one that they have asked for.
+            let watch = |page: &mut Page, most: f64| {
+                let seconds = film(page);
+                assert!(seconds <= most, "{name}, step {}: {seconds} s", step + 1);
+            };
             match phase {
                 Phase::Asking => {
-                    let step = page.tools.lesson.guide().unwrap().number();
                     let choice = *tries.entry(step).and_modify(|it| *it += 1).or_default();
                     page.send(lesson::Message::Answer(choice));
+                    if page.tools.lesson.phase() == Some(Phase::Playing) {
+                        watch(&mut page, 13.0);
+                    }
                     page.watch(Phase::Stopped);
                 }
                 Phase::Doing => {
                     page.send(lesson::Message::ShowMe);
+                    film(&mut page);
+                    if page.tools.lesson.phase() == Some(Phase::Showing) {
+                        let most = if page.run.shop.is_some() { 21.0 } else { 15.0 };
+                        watch(&mut page, most);
+                    }
                     page.watch(Phase::Done { by_learner: false });
                 }
-                Phase::GoingOn | Phase::Playing => page.frame_after(100_000),
+                Phase::GoingOn | Phase::Playing => watch(&mut page, 13.0),
                 _ => page.send(lesson::Message::Next),
             }
         }
     }
+}
+
+#[test]
+fn the_run_waits_while_the_learner_reads_what_to_watch_on_the_way_to_the_next_step() {
+    let mut page = learning("split-network");
+    page.send(lesson::Message::Answer(1));
+    page.watch(Phase::Stopped);
+    page.send(lesson::Message::Next);
+    assert_eq!(page.tools.lesson.phase(), Some(Phase::GoingOn));
+    let before = page.run.session.now();
+    (0..10).for_each(|_| page.frame_after(100_000));
+    assert_eq!(page.run.session.now(), before);
 }

@@ -8,6 +8,8 @@ use crate::ui::run::{Highlights, Run, Speed, Wait};
 /// Steps of the speed scale: the usual one, and the one for this many microseconds before the decisive moment.
 const SPEED: usize = 4;
 const BEFORE_MOMENT: (u64, usize) = (25_000, 2);
+/// In a film of more than this many microseconds, slow motion is a step faster: the learner has waited already.
+const LONG_FILM_US: u64 = 75_000;
 /// The step of the speed scale while the decisive moment is at least this many microseconds away.
 const LONG_BEFORE: [(u64, usize); 2] = [(300_000, 8), (120_000, 7)];
 /// Time passes faster while no message is on its way. To show how the timers run out, it passes this many steps slower
@@ -19,9 +21,11 @@ const HINT_US: u64 = 20_000_000;
 /// How long a control is shown before the lesson presses it, in microseconds.
 const CONTROL_US: u64 = 1_600_000;
 /// How long the run waits before the story begins, in microseconds, so that the learner can look up from the text; and
-/// how long it waits after each event of the story, so that the learner sees it before the next one.
+/// how long it waits after the story has done something to the cluster, so that the learner sees it before the next event.
 const LOOK_UP_US: u64 = 700_000;
 const SILENCE_US: u64 = 1_500_000;
+/// How long it waits when something has come of that.
+const GLANCE_US: u64 = 700_000;
 
 #[derive(Default)]
 pub struct Pace {
@@ -119,6 +123,8 @@ impl Pace {
         self.seen = Some(run.session.position());
         run.playback.wait = match guide.phase() {
             Phase::Playing => Wait::Looks(LOOK_UP_US),
+            // The text has changed, and says what to watch.
+            Phase::GoingOn => Wait::Looks(SILENCE_US),
             _ if guide.is_still() => Wait::Acts,
             _ => Wait::Not,
         };
@@ -141,11 +147,12 @@ impl Pace {
         let actions: Vec<&Action> = actions.map(|one| &one.action).collect();
         let decided = place.moments.iter().any(|moment| is_new(moment.step));
         // Requests need no highlight, since their messages are visible.
-        let is_news = decided || actions.iter().any(|action| !asks(action));
+        let acted = actions.iter().any(|action| !asks(action));
+        let is_news = decided || acted;
         if is_news {
             let shown = actions.into_iter().filter(|action| !asks(action));
             self.happened = shown.filter_map(control).collect();
-            run.playback.wait = Wait::Looks(SILENCE_US);
+            run.playback.wait = Wait::Looks(if acted { SILENCE_US } else { GLANCE_US });
         }
         is_news || was_shown
     }
@@ -170,19 +177,48 @@ impl Pace {
                     .saturating_add_signed(self.faster),
             )
         };
-        let long_before = LONG_BEFORE.iter().find(|(from, _)| left >= *from);
-        let usual = match long_before {
+        let has_shop = run.shop.is_some();
+        let far = match guide.phase() {
+            _ if left > 0 || has_shop => left,
+            // No moment is left to see on the way to the next step, or to the end of a task.
+            Phase::GoingOn => guide.place().end.time.since(run.session.now()),
+            Phase::Showing => guide.place().stop.time.since(run.session.now()),
+            _ => 0,
+        };
+        let usual = match LONG_BEFORE.iter().find(|(from, _)| far >= *from) {
             Some((_, step)) => *step,
             // What a shop is about takes seconds, and no single message decides it.
-            None if run.shop.is_some() => SPEED + 1,
-            None if left > 0 && left < BEFORE_MOMENT.0 => BEFORE_MOMENT.1,
-            None => SPEED,
+            None if has_shop => SPEED + 1,
+            None if left == 0 => SPEED,
+            None => speed_before(guide, &run.session, left),
         };
         let speed = speed(usual);
         if speed != chosen {
             run.playback.set_speed(speed);
         }
         self.set = Some(speed);
+    }
+}
+
+/// The step of the speed scale while the next moment of the story is `left_us` microseconds away.
+///
+/// Slow motion before each moment would make a film boring. So it has one decisive moment at most: the last one before
+/// the reply to a question or the end of a task, or else its only one. The way to the next step has none.
+fn speed_before(guide: &Guide, session: &Session, left_us: u64) -> usize {
+    let place = guide.place();
+    let mut moments = place.moments.iter().filter(|moment| **moment <= place.stop);
+    let soon_after = session.now().after(left_us + BEFORE_MOMENT.0);
+    let is_decisive = match guide.phase() {
+        Phase::GoingOn => false,
+        _ if guide.decision().is_some() => true,
+        _ if guide.step().asks() => moments.all(|moment| moment.time <= soon_after),
+        _ => moments.count() == 1,
+    };
+    let is_long = place.stop.time.since(place.from.time) > LONG_FILM_US;
+    match (is_decisive, left_us < BEFORE_MOMENT.0) {
+        (true, true) => BEFORE_MOMENT.1 + usize::from(is_long),
+        (true, false) | (false, true) => SPEED,
+        (false, false) => SPEED + 1,
     }
 }
 
