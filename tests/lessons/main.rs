@@ -116,6 +116,19 @@ fn a_write_that_is_certain_survives_a_power_failure_whichever_two_members_are_lo
     }
 }
 
+/// The proof is from a time when the lesson had four steps, and infra1 was removed in the third one.
+#[test]
+fn a_proof_stays_valid_when_the_story_before_its_task_is_divided_anew() {
+    const PROOF: &str = "#r=A2WOK08DQRRGZ-7MLjdTFm43YcUK0iBIeaTdmZK-JLIk_AcIsyEkS0nToAmqiodB8RcQrCQIFI40KASKpAaHQFS0SbeVbT7xiSPOyaPve-gW2RXwHsg7YFhU0Vq9_wgBavr_pP0VJRVwUK6SQjouYomGH7kWC3Cbnv6cjDtKcBDTm_Ed6g-8FkPcpPFXLuKHKRz4Wzw47XYvmuWyNrVSlE03janUGuzt4RnY0u_gNb19GfWuebie2OTYdgodm7QvbaFutI71SRRX9-KKqTaCLOD9Rix6dyn9Xp525ennHub5auiRG8rzo8RuiLO2nQBSJLho&lesson=split-network&step=4";
+    let text = files::read(files::path("../lessons/split-network/en.md"));
+    let proof = lessons::Proof::from_link(PROOF).unwrap();
+    let judged = proof.judge(&Lesson::parse(&text).unwrap()).unwrap();
+    assert_eq!(
+        (judged.is_reached, judged.actions, judged.fingerprint),
+        (true, 2, 1_552_366_683_443_265_573)
+    );
+}
+
 #[test]
 fn a_lesson_is_ready_before_anybody_notices() {
     let read = files::read(files::path("../lessons/leader-crashes/en.md"));
