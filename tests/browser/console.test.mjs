@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 
-import { leftOpen, newCluster, pause, setSpeed, speeds, until, untilLeader } from './quorum.mjs';
+import { frames, leftOpen, newCluster, pause, setSpeed, speeds, until, untilLeader } from './quorum.mjs';
 import { pageTest } from './support.mjs';
 
 leftOpen('log', 'inspector');
@@ -106,4 +106,43 @@ pageTest('all five logs stay in sight beside the console', {}, async (page) => {
       return cells.length >= 5 && cells.every((cell) => cell.getBoundingClientRect().bottom <= edge + 1);
     });
   }
+});
+
+pageTest('the commands of “Talk to etcd” do its tasks on a phone, and their answers can be seen', {
+  address: '?lesson=talk-to-etcd&step=2', width: 390, height: 664, hasTouch: true,
+}, async (page) => {
+  const commands = async () => (await page.locator('.lesson-text code').allTextContents()).filter((text) => text.startsWith('etcdctl '));
+  const run = async (line, answer) => {
+    await enter(page, line.trim());
+    await holds(page, answer);
+  };
+  const isDoneWith = async (answer) => {
+    await page.locator('.seen').waitFor();
+    await frames(page, 3);
+    await until(page, (answer) => {
+      const printed = [...document.querySelectorAll('.screen .out')].findLast((one) => one.textContent.includes(answer));
+      const { left, bottom } = printed.getBoundingClientRect();
+      return document.elementFromPoint(left + 20, bottom - 8) === printed;
+    }, answer);
+  };
+  const tapConsole = async () => {
+    await page.locator('.screen .faint').tap();
+    assert.equal(await page.evaluate(() => document.activeElement.id), 'console-line');
+  };
+
+  await tapConsole();
+  const [put, get] = await commands();
+  await run(put, 'OK');
+  assert.equal(await page.locator('.goal[data-reached=true]').count(), 0, 'writing is half of the task');
+  await run(get, 'name\njoe');
+  await isDoneWith('name\njoe');
+
+  await page.locator('#lesson-next').click();
+  await page.getByRole('heading', { name: 'Find a key' }).waitFor();
+  await tapConsole();
+  await run((await commands())[0], '/registry/pods/');
+  assert.equal(await page.locator('.goal[data-reached=true]').count(), 0, 'the list has no values');
+  const [key] = (await page.locator('.screen').textContent()).match(/\/registry\/pods\/\S+/);
+  await run(`etcdctl get ${key}`, 'Running');
+  await isDoneWith('Running');
 });

@@ -102,10 +102,10 @@ pageTest('whoever has done lessons goes on with the next one', { address }, asyn
 
 pageTest('whoever has done lessons keeps them when a new one comes between them, and is led to that', { address }, async (page) => {
   const lessons = (await course()).flatMap((group) => group.lessons.map(({ name }) => name));
-  const known = lessons.slice(0, 8).filter((name) => name !== 'when-certain');
+  const known = lessons.slice(0, 8).filter((name) => name !== 'talk-to-etcd');
   await page.evaluate((done) => localStorage.setItem('quorum.lessons', done), known.map((name) => `${name}:done`).join(' '));
   await page.reload();
-  await page.getByRole('link', { name: 'Go on with lesson 6' }).waitFor();
+  await page.getByRole('link', { name: 'Go on with lesson 5' }).waitFor();
   const done = await page.locator('[data-done]').evaluateAll((all) => all.map((one) => one.dataset.lesson));
   assert.deepEqual(done, known);
 });

@@ -1,7 +1,7 @@
 use super::screen::joined;
 use super::{Message, Printed, State, Style};
 use crate::raft::NodeId;
-use crate::ui::browser::show_end;
+use crate::ui::browser::{focus, show_end};
 use crate::ui::elements::{click, error, feed, play_again, through, typing};
 use crate::ui::pace::{Memo, Shared, keyed_memo, memo};
 use crate::ui::run::{Run, ViewId, ask};
@@ -126,7 +126,8 @@ impl Memo for Console {
         };
         let output = html! {
             <>
-                if self.shown.is_empty() { <p class="faint">{examples}</p> }
+                // On a phone the line may be below the edge, and people tap what they see of the console.
+                if self.shown.is_empty() { <p class="faint" onclick={|_| { focus("#console-line"); }}>{examples}</p> }
                 {for texts}
                 if self.stands {
                     <p class="waits" data-testid="stands">
