@@ -28,12 +28,15 @@ pub fn focus(selectors: &str) {
     }
 }
 
-/// Closes a menu that the browser has opened.
-pub fn close_menu(selector: &str) {
-    if let Some(menu) = find(selector) {
-        // Fails only if it is no menu.
-        let _ = menu.unchecked_ref::<HtmlElement>().hide_popover();
-    }
+/// Closes the menu of a button, which gets the focus back. Returns whether the menu was open.
+pub fn close_menu(button: &str) -> bool {
+    let Some(open) = find(&format!("{button}[aria-expanded=true]")) else {
+        return false;
+    };
+    // Fails only for a name that no attribute can have.
+    let _ = open.set_attribute("aria-expanded", "false");
+    focus(button);
+    true
 }
 
 pub fn has_focus() -> bool {

@@ -3,7 +3,7 @@
 use super::{Kind, Page, Place};
 use crate::lessons::{Part, Phase};
 use crate::raft::NodeId;
-use crate::ui::browser::close_menu;
+use crate::ui::browser::{close_menu, find, focus};
 use crate::ui::elements::{close_button, marks_button};
 use crate::ui::layout::{brand, language_button, lesson_switch, theme_button};
 use crate::ui::run::{Navigation, Run, ViewId};
@@ -22,6 +22,9 @@ const ALWAYS: [ViewId; 6] = [
     ViewId::Embed,
     ViewId::Why,
 ];
+
+/// The button that opens the menu of a phone.
+const MORE: &str = ".topbar .more";
 
 pub struct Lesson;
 
@@ -63,15 +66,7 @@ impl Kind for Lesson {
                 <header class="topbar">
                     {brand()}
                     {lesson::chooser(state)}
-                    // On a phone, these buttons are in a menu that the browser opens and closes.
-                    <button type="button" class="btn ghost icon more" popovertarget="lesson-more"
-                        aria-label={say!("command.more")} title={say!("command.more")}>{"•••"}</button>
-                    <div id="lesson-more" popover="auto" onclick={|_| close_menu("#lesson-more")}>
-                        {lesson_switch(true)}
-                        {share::button(page.layout.is_open(ViewId::Share))}
-                        {language_button()}
-                        {theme_button(page.dark)}
-                    </div>
+                    {page.lesson_menu()}
                 </header>
                 <main>
                     <section class={classes!("words", answers.then_some("with-answer"))} aria-label={say!("lesson.face")}>
@@ -142,6 +137,37 @@ impl Kind for Lesson {
 }
 
 impl Page {
+    /// The buttons of the top bar. On a phone they are in a menu. It is no `popover`, which older phones lack.
+    fn lesson_menu(&self) -> Html {
+        let toggle = |_| {
+            if !close_menu(MORE)
+                && let Some(button) = find(MORE)
+            {
+                let _ = button.set_attribute("aria-expanded", "true");
+                // Safari gives no focus to a button that is pressed, and Escape has to arrive here.
+                focus(MORE);
+            }
+        };
+        let escape = |event: KeyboardEvent| {
+            if event.key() == "Escape" && close_menu(MORE) {
+                event.prevent_default();
+            }
+        };
+        html! {
+            <>
+                <button type="button" class="btn ghost icon more" aria-expanded="false" aria-controls="lesson-more"
+                    aria-label={say!("command.more")} title={say!("command.more")}
+                    onclick={toggle} onkeydown={escape}>{"•••"}</button>
+                <div id="lesson-more" onclick={|_| _ = close_menu(MORE)} onkeydown={escape}>
+                    {lesson_switch(true)}
+                    {share::button(self.layout.is_open(ViewId::Share))}
+                    {language_button()}
+                    {theme_button(self.dark)}
+                </div>
+            </>
+        }
+    }
+
     /// The picture, the sentence and the controls of the run.
     fn lesson_run(&self) -> Html {
         let (run, state) = (&self.run, &self.tools.lesson);
