@@ -93,7 +93,7 @@ async function welcome(source, addresses, groups, isRelease) {
 async function offline(page, addresses, lessons, into) {
   const texts = await Promise.all(lessons.map((file) => readFile(file, 'utf8')));
   const release = hash(page, ...texts).slice(0, 16);
-  const files = ['./', ...addresses.filter((address) => typeof address === 'string'), ...lessons.map((file) => `./${published(file)}`)];
+  const files = [...addresses.filter((address) => typeof address === 'string'), ...lessons.map((file) => `./${published(file)}`)];
   const define = { RELEASE: JSON.stringify(release), FILES: JSON.stringify(files) };
   await writeFile(`${into}/offline.js`, await bundled({ entryPoints: ['start/offline.js'], define }));
   return release;

@@ -1,7 +1,9 @@
-// The top bar of the pages that need no program: theme and language.
+// The top bar of the pages that need no program: theme, language, and the way to other pages.
 
+import { nameFiles } from './links.js';
 import { changesTheme, remember } from './theme.js';
 
+nameFiles(document.querySelector('.brand').href);
 changesTheme(document.getElementById('theme'));
 // Whoever reads in a language gets the other pages in it, too.
 for (const link of document.querySelectorAll('.bar a')) {

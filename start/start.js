@@ -3,10 +3,13 @@
 
 import { failed } from './failed.js';
 import { foreshadow } from './foreshadow.js';
+import { nameFiles } from './links.js';
 import { show as showPoster } from './poster.js';
 import { entitle } from './title.js';
 import { isWelcome, show } from './welcome.js';
 import { say } from './words.js';
+
+nameFiles(location.href.split(/[?#]/)[0].replace(/[^/]*$/, ''));
 
 const { script, style, wasm } = PROGRAM;
 const needed = [[wasm, 'fetch'], [script, 'script']];

@@ -8,7 +8,7 @@ import path from 'node:path';
 import { isThere } from '../../scripts/browser.mjs';
 import { serve } from '../../scripts/static-server.mjs';
 import { root } from '../../scripts/tools.mjs';
-import { serveSimply } from './simple-server.mjs';
+import { refusesFolders, serveSimply } from './simple-server.mjs';
 import { pageTest } from './support.mjs';
 
 /** The page is stored some seconds after the start, when nothing else has to be loaded. Here that is at once. */
@@ -69,6 +69,29 @@ pageTest('after one visit the page works without a network, and never mixes two 
   assert.ok(!kept.some((name) => name.endsWith(release)), 'nothing of the old one is kept');
   page.problems = page.problems.filter((problem) => !/ERR_INTERNET_DISCONNECTED/.test(problem));
 });
+
+for (const hasFolders of [true, false]) {
+  const name = `index.html opens without a network, from a host ${hasFolders ? 'with' : 'without'} pages for folders`;
+  pageTest(name, { address: 'questions/', alone: true, soak: hasFolders }, async (page) => {
+    let answers = true;
+    const url = await serveSimply(path.join(root, 'dist'), (request, response) => (
+      answers ? !hasFolders && refusesFolders(request, response) : response.destroy()
+    ));
+    await keepsAtOnce(page);
+    await page.goto(`${url}index.html?lesson=keys`);
+    await page.evaluate(() => navigator.serviceWorker.ready);
+    await page.goto(`${url}questions/why-odd/${hasFolders ? '' : 'index.html'}`);
+
+    answers = false;
+    await page.goto(`${url}questions/why-odd/index.html`);
+    await page.getByRole('button', { name: 'Watch' }).waitFor();
+    await page.goto(`${url}lessons/keys/index.html`);
+    assert.equal(page.url(), `${url}index.html?lesson=keys`);
+    assert.ok(await heading(page));
+    await page.goto(`${url}index.html?lesson=leader-crashes`);
+    assert.equal(await heading(page), 'One member leads');
+  });
+}
 
 pageTest('whoever comes back is led to a login or to a new address, and still has the page without a network', { soak: true, alone: true }, async (page) => {
   // Where the page leads now, if anywhere; and whether the server answers at all.

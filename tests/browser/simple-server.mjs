@@ -7,6 +7,9 @@ import path from 'node:path';
 
 const kinds = { '.html': 'text/html', '.js': 'text/javascript', '.css': 'text/css', '.txt': 'text/plain' };
 
+/** For `serveSimply`: a host that has no page for a folder, as S3. */
+export const refusesFolders = (request, response) => /^[^?]*\/(\?|$)/.test(request.url) && response.writeHead(403).end();
+
 /** Serves `folder` until the test ends. `first` sees each request before that, and returns true if it has answered it. */
 export async function serveSimply(folder, first = () => false) {
   const server = createServer(async (request, response) => {

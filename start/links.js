@@ -1,0 +1,17 @@
+// Some hosts, such as S3, have no page for a folder. There the address of each page names its file, and so must the links in it.
+
+/** What leads to a page of Quorum from the folder of the site. */
+const folders = /^((questions|lessons)\/([\w-]+\/)?)?$/;
+
+/** Lets links to folders name their `index.html`, if the address of this page names a file. `site` is the folder of the site. */
+export function nameFiles(site) {
+  if (!location.pathname.endsWith('.html')) return;
+  const mend = ({ target }) => {
+    const link = target.closest?.('a[href]');
+    const [address] = link?.href.split?.(/[?#]/) ?? [];
+    if (!address?.startsWith(site) || !folders.test(address.slice(site.length))) return;
+    link.setAttribute('href', link.getAttribute('href').replace(/\/(?=[?#]|$)/, '/index.html'));
+  };
+  // Links come and go, so each is mended just before it is followed, copied or opened in a tab.
+  for (const kind of ['pointerdown', 'focusin', 'click']) addEventListener(kind, mend, true);
+}
