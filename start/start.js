@@ -2,6 +2,7 @@
 // addresses of its files: scripts/assemble.mjs fills it in.
 
 import { failed } from './failed.js';
+import { followHost } from './follow.js';
 import { foreshadow } from './foreshadow.js';
 import { nameFiles } from './links.js';
 import { show as showPoster } from './poster.js';
@@ -9,6 +10,7 @@ import { entitle } from './title.js';
 import { isWelcome, show } from './welcome.js';
 import { say } from './words.js';
 
+followHost();
 nameFiles(location.href.split(/[?#]/)[0].replace(/[^/]*$/, ''));
 
 const { script, style, wasm } = PROGRAM;

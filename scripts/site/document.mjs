@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import { readFile, writeFile } from 'node:fs/promises';
 
 import { escaped } from '../../start/escaped.js';
-import { bundled, minified, pack, policy, styled } from '../bundle.mjs';
+import { bundled, pack, policy, styled } from '../bundle.mjs';
 import { languages } from '../languages.mjs';
 import { head } from './head.mjs';
 
@@ -15,12 +15,6 @@ export const end = ({ code }) => (code === 'en' ? '' : `${code}.html`);
 
 /** The address of the program with a query, in a language. `up` leads to the first page. */
 export const program = (up, query, { code }) => `${up}?${query}&amp;lang=${code}`;
-
-/** Before anything is drawn: the theme that was chosen at an earlier visit. */
-const theme = `try {
-  const theme = localStorage.getItem('quorum.theme');
-  if (theme) document.documentElement.dataset.theme = theme;
-} catch {}`;
 
 const logo = `<svg width="22" height="22" viewBox="0 0 22 22" aria-hidden="true"><circle cx="11" cy="11" r="9" fill="none" stroke="var(--ink)" stroke-width="2"/>
 <path d="M11 2a9 9 0 0 1 7.8 13.5L11 11z" fill="var(--t3)"/><path d="M18.8 15.5A9 9 0 0 1 3.2 15.5L11 11z" fill="var(--t1)"/></svg>`;
@@ -62,7 +56,7 @@ export async function document({ path, language, title, description, image, site
 <meta name="color-scheme" content="light dark" />
 ${head({ title, description, path: paths[language.tag], languages: paths, image, site })}
 ${icon}
-<script>${await once('theme', () => minified('js', theme))}</script>
+<script>${await once('early', () => bundled({ entryPoints: ['start/early.js'], format: 'iife' }))}</script>
 <script src="${up}${await script(runs, into)}" defer></script>
 <style>${await sheets(styles)}</style>
 </head>

@@ -1,11 +1,18 @@
 //! Preferences that the browser stores: theme, language, open parts, progress in the lessons.
 
-use crate::ui::browser::{find, is_framed, mark_root, media_matches, recall, remember, write};
+use crate::ui::browser::{
+    Listener, find, is_framed, mark_root, media_matches, recall, remember, window, write,
+};
+use crate::ui::layout;
 use crate::ui::pages::Page;
-use crate::ui::run::ViewId;
+use crate::ui::run::{Request, ViewId};
+use crate::ui::tools::Message;
 use crate::ui::tools::lesson::{Met, Progress};
 use crate::words::{Key, Language, key, language, say, speak};
 use std::borrow::Cow;
+use std::cell::Cell;
+use std::rc::Rc;
+use web_sys::Event;
 
 /// The storage keys.
 const THEME: &str = "quorum.theme";
@@ -47,12 +54,17 @@ fn marked(name: &str) -> Option<String> {
     find("html")?.get_attribute(name)
 }
 
-/// Restores what was chosen at earlier visits. Parts open again if they have room beside the stage.
-pub fn restore(page: &mut Page) {
-    page.dark = match marked("data-theme") {
+/// Whether the dark theme is shown.
+fn looks_dark() -> bool {
+    match marked("data-theme") {
         Some(theme) => theme == "dark",
         None => media_matches("(prefers-color-scheme: dark)"),
-    };
+    }
+}
+
+/// Restores what was chosen at earlier visits. Parts open again if they have room beside the stage.
+pub fn restore(page: &mut Page) {
+    page.dark = looks_dark();
     let was_open = |name| stands(name) && recall(name).is_some_and(|before| before == "open");
     page.layout.sidebar_open = was_open(SIDEBAR);
     page.layout.log_stands = was_open(LOG);
@@ -120,20 +132,42 @@ fn texts(page: &Page) -> Texts {
 
 /// Stores the preferences that somebody changes.
 #[derive(Default)]
-pub struct Keeper(Texts);
+pub struct Keeper {
+    texts: Texts,
+    /// Whether the page takes its theme for the dark one.
+    dark: Rc<Cell<bool>>,
+    _theme: Option<Listener>,
+}
 
 impl Keeper {
     pub fn new(page: &Page) -> Keeper {
-        Keeper(texts(page))
+        let dark = Rc::new(Cell::new(page.dark));
+        let believed = dark.clone();
+        // `start/follow.js` sends this when the system or the page around a frame has changed the theme.
+        let theme = Listener::new(&window(), "quorum-theme", move |_: Event| {
+            if believed.get() != looks_dark() {
+                Message::callback().emit(layout::Message::ToggleTheme.into());
+            }
+        });
+        Keeper {
+            texts: texts(page),
+            dark,
+            _theme: Some(theme),
+        }
     }
 
     /// Stores what has changed since the last call. Returns whether the language has.
     pub fn remember_changes(&mut self, page: &Page) -> bool {
-        let before = std::mem::replace(&mut self.0, texts(page));
-        let changes = self.0.iter().zip(before);
+        self.dark.set(page.dark);
+        let before = std::mem::replace(&mut self.texts, texts(page));
+        let changes = self.texts.iter().zip(before);
         let changes = changes.filter(|(now, before)| *now != before && stands(now.0));
         let mut speaks = false;
         for ((name, text), _) in changes {
+            // A theme that is shown already is nobody's choice: the page has only learnt of it.
+            if *name == THEME && page.dark == looks_dark() {
+                continue;
+            }
             remember(name, text);
             match *name {
                 THEME => mark_root("data-theme", text),

@@ -1,0 +1,10 @@
+// What the pages without a program do before anything is drawn: they take their theme. index.html does the same.
+
+import { followHost } from './follow.js';
+
+let theme = /^(light|dark)$/.exec(new URLSearchParams(location.search).get('theme'))?.[0];
+try {
+  if (self === parent) theme ??= localStorage.getItem('quorum.theme');
+} catch {}
+if (theme) document.documentElement.dataset.theme = theme;
+followHost();
