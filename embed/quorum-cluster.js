@@ -4,16 +4,22 @@
  * The element holds a frame with Quorum, and speaks with it in messages. Whoever has only an `<iframe>` can send the same.
  */
 
+import { schemeOf, watchScheme } from '../start/scheme.js';
+
 /** The version of the messages. */
 const VERSION = 1;
 /** The attributes that become parameters of the address. */
 const PARAMETERS = ['lesson', 'step', 'alone', 'at', 'speed', 'play', 'show', 'allow', 'theme', 'lang', 'poster', 'title'];
 /** It makes itself so high at most, in pixels. */
 const MOST = 1_200;
-/** The folder in which Quorum lies: that of this file. */
-const HOME = new URL('./', import.meta.url);
-/** The page in it. Development servers such as Vite's do not know that a folder has one. */
-const PAGE = import.meta.env?.DEV ? 'index.html' : '';
+/**
+ * The folder in which Quorum lies: that of this file. It is empty in the file for bundlers (scripts/package.mjs).
+ * They would take `new URL('./', …)` for a file to pack.
+ */
+const HOME = import.meta.url.replace(/[?#].*/, '').replace(/[^/]*$/, '');
+/** What the element says if it does not know that folder. */
+const HOMELESS = '<quorum-cluster> needs the attribute home, because a bundler has packed it. '
+  + 'Copy node_modules/quorum-cluster to the static files of your site, as public/quorum for example, and write home="/quorum/".';
 /**
  * As wide as it finds room, and 8 : 5, or higher where it has to be. The ratio is that of something inside: were it the element's
  * own, it would become wider with its height, and leave the page. A page whose policy forbids styles allows this one.
@@ -23,7 +29,25 @@ STYLE?.replaceSync(`
   :host { display: grid; grid-template: 100% / 100%; max-width: 100%; min-height: var(--quorum-height, 320px); overflow: hidden }
   :host::before { content: ''; grid-area: 1 / 1; padding-bottom: 62.5% }
   iframe { grid-area: 1 / 1; width: 512px; min-width: 100%; max-width: 100%; height: 100%; border: 0 }
+  p { grid-area: 1 / 1; margin: 0; padding: 1em; border: 1px solid }
 `);
+
+/** The address of Quorum's page for a value of the attribute `home`. Throws an error that says what to change. */
+function pageAt(home) {
+  // A bundler that has packed the file for pages gives it an address on the disk.
+  const isKnown = HOME && (!HOME.startsWith('file:') || location.protocol === 'file:');
+  if (home === null && !isKnown) throw new Error(HOMELESS);
+  let address;
+  try {
+    address = new URL(home ?? HOME, document.baseURI);
+  } catch {
+    throw new Error(`home="${home}" is no address. Name the folder of Quorum on your site, such as home="/quorum/".`);
+  }
+  // Vite's development server has no page for a folder. Nor may a host on which this page is opened as index.html.
+  const namesFiles = import.meta.env?.DEV || (address.origin === location.origin && location.pathname.endsWith('/index.html'));
+  if (namesFiles && address.pathname.endsWith('/')) address.pathname += 'index.html';
+  return address;
+}
 
 /** Site builders import this file on a server, too, where there is no browser. */
 const Base = globalThis.HTMLElement ?? class {};
@@ -32,6 +56,10 @@ export class QuorumCluster extends Base {
   static observedAttributes = [...PARAMETERS, 'recording', 'home'];
 
   #frame = Object.assign(document.createElement('iframe'), { allowFullscreen: true });
+  #note = document.createElement('p');
+  /** Why it shows no cluster, if it cannot. */
+  #trouble;
+  #stopWatching;
   #calls = new Map();
   #number = 0;
   #isReady = false;
@@ -45,16 +73,19 @@ export class QuorumCluster extends Base {
     const shadow = this.attachShadow({ mode: 'open' });
     shadow.adoptedStyleSheets = [STYLE];
     shadow.append(this.#frame);
+    this.#note.setAttribute('role', 'alert');
   }
 
   connectedCallback() {
     addEventListener('message', this.#hear);
+    this.#stopWatching = watchScheme(this, () => this.#tellScheme());
     this.#isPlanned = false;
     this.#load();
   }
 
   disconnectedCallback() {
     removeEventListener('message', this.#hear);
+    this.#stopWatching();
     this.#forget('The element was taken out of the page.');
     this.#frame.removeAttribute('src');
   }
@@ -88,8 +119,13 @@ export class QuorumCluster extends Base {
 
   #load() {
     this.#forget('Another run was loaded.');
-    const address = new URL(this.getAttribute('home') ?? HOME, document.baseURI);
-    if (address.pathname.endsWith('/')) address.pathname += PAGE;
+    this.#trouble = undefined;
+    let address;
+    try {
+      address = pageAt(this.getAttribute('home'));
+    } catch ({ message }) {
+      return this.#complain(message);
+    }
     for (const name of PARAMETERS) {
       const value = this.getAttribute(name);
       if (value !== null) address.searchParams.set(name, value);
@@ -106,8 +142,23 @@ export class QuorumCluster extends Base {
     // A frame that stays would only go to another place of its page.
     const frame = this.#frame.cloneNode();
     frame.src = address.href;
-    this.#frame.replaceWith(frame);
+    frame.addEventListener('load', () => this.#tellScheme());
+    this.shadowRoot.replaceChildren(frame);
     this.#frame = frame;
+  }
+
+  /** Shows in place of the cluster what to change. */
+  #complain(message) {
+    this.#trouble = this.#note.textContent = message;
+    this.shadowRoot.replaceChildren(this.#note);
+    // The script that has made the element may not listen yet.
+    setTimeout(() => this.#trouble === message && this.dispatchEvent(new CustomEvent('error', { detail: { message } })));
+  }
+
+  /** Tells the frame whether the page is light or dark here. A frame of another origin cannot see that in every browser. */
+  #tellScheme() {
+    // It is no secret, and a frame that still loads has another origin.
+    this.#frame.contentWindow?.postMessage({ quorum: VERSION, scheme: schemeOf(this) }, '*');
   }
 
   /** Nobody will answer these any more. */
@@ -120,6 +171,7 @@ export class QuorumCluster extends Base {
 
   #call(method, argument) {
     if (!this.isConnected) return Promise.reject(new Error(`${method} needs an element that is in a page.`));
+    if (this.#trouble) return Promise.reject(new Error(this.#trouble));
     const message = { quorum: VERSION, id: ++this.#number, method, argument };
     const answer = new Promise((done, failed) => this.#calls.set(message.id, { done, failed }));
     if (this.#isReady) this.#post(message);
@@ -132,7 +184,7 @@ export class QuorumCluster extends Base {
   }
 
   #heard({ source, origin, data }) {
-    if (source !== this.#frame.contentWindow || !data?.quorum) return;
+    if (!source || source !== this.#frame.contentWindow || !data?.quorum) return;
     const expected = new URL(this.#frame.src).origin;
     if (origin !== expected && origin !== 'null') return;
     const { event, id, answer, error, ...detail } = data;
@@ -159,6 +211,19 @@ export class QuorumCluster extends Base {
     if (error === undefined) call?.done(answer ?? undefined);
     else call?.failed(new Error(error));
   }
+}
+
+// React and Vue assign an attribute to the property of its name, if there is one. Some attributes have the name of a method.
+for (const name of ['play', 'speed', 'step', 'recording']) {
+  const method = QuorumCluster.prototype[name];
+  Object.defineProperty(QuorumCluster.prototype, name, {
+    get: () => method,
+    set(value) {
+      if (typeof value === 'function') Object.defineProperty(this, name, { value, writable: true, configurable: true });
+      else if (value === null || value === undefined) this.removeAttribute(name);
+      else this.setAttribute(name, value);
+    },
+  });
 }
 
 globalThis.customElements?.get('quorum-cluster') ?? globalThis.customElements?.define('quorum-cluster', QuorumCluster);

@@ -1,13 +1,14 @@
 // Puts the page together: esbuild bundles scripts and style sheets, and index.html gets its words, its course and its addresses.
 
 import { createHash } from 'node:crypto';
-import { cp, mkdir, readFile, readdir, rename, writeFile } from 'node:fs/promises';
+import { cp, mkdir, readFile, readdir, writeFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 
 import { bundled, minified, pack, policy, styled } from './bundle.mjs';
 import { begin, course, list } from './course.mjs';
 import { inEach, languages, say } from './languages.mjs';
 import { inOneFile } from './one-file.mjs';
+import { makePackage } from './package.mjs';
 import { publish, published } from './publish.mjs';
 import { address } from './site/head.mjs';
 import { first, pages } from './site/pages.mjs';
@@ -113,8 +114,7 @@ export async function assemble({ page: source, program: compiled, into, isReleas
   // Questions are lessons, too.
   const lessons = [...taught, ...asked];
   for (const file of lessons) await publish(file, into);
-  await cp('embed', into, { recursive: true });
-  await rename(`${into}/README.md`, `${into}/README.txt`);
+  await makePackage(into);
   for (const license of ['LICENSE-MIT', 'LICENSE-APACHE']) await cp(license, `${into}/${license}`);
   await cp('docs/course', `${into}/course`, { recursive: true });
   await cp('start/icon.png', `${into}/icon.png`);

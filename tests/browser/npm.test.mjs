@@ -1,33 +1,64 @@
-// The package for npm, as somebody uses it: installed from a file, checked by TypeScript, built with Vite, and without either.
+// The package for npm, as somebody uses it: installed from a file, checked by TypeScript, built with Vite, webpack and Rspack,
+// and without any of them.
 
 import assert from 'node:assert/strict';
-import { execFile } from 'node:child_process';
-import { cp, mkdtemp, readdir, writeFile } from 'node:fs/promises';
-import os from 'node:os';
+import { cp, readFile, readdir, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 
 import { serve } from '../../scripts/static-server.mjs';
 import { root, tools } from '../../scripts/tools.mjs';
+import { emptyFolder, packInto, run } from './project.mjs';
 import { until } from './quorum.mjs';
 import { pageTest } from './support.mjs';
 
-const run = promisify(execFile);
 const { createServer } = await import(pathToFileURL(tools.resolve('vite')));
 const tool = (name) => path.join(path.dirname(tools.resolve('sirv/package.json')), '../.bin', name);
 
 /** A project in a folder of its own, with the package installed. */
 async function project() {
-  const folder = await mkdtemp(path.join(os.tmpdir(), 'quorum-npm-'));
+  const folder = await emptyFolder();
   await cp(path.join(root, 'tests/embed'), folder, { recursive: true });
   await writeFile(path.join(folder, 'package.json'), '{ "type": "module", "private": true }');
-  await run('npm', ['pack', path.join(root, 'dist'), '--pack-destination', folder]);
-  const packed = (await readdir(folder)).find((name) => name.endsWith('.tgz'));
-  await run('npm', ['install', `./${packed}`, '--offline', '--no-audit', '--no-fund'], { cwd: folder });
+  await run('npm', ['install', await packInto(folder), '--offline', '--no-audit', '--no-fund'], { cwd: folder });
   const installed = path.join(folder, 'node_modules/quorum-cluster');
   await cp(installed, path.join(folder, 'public/quorum'), { recursive: true });
   return { folder, installed };
+}
+
+/** Fails unless a site that was built in `folder` shows a cluster, says what an element without `home` lacks, and names no path. */
+async function showsCluster(page, folder, site) {
+  for (const name of await readdir(site, { recursive: true })) {
+    if (!/\.(js|html)$/.test(name)) continue;
+    const text = await readFile(path.join(site, name), 'utf8');
+    assert.ok(!text.includes(path.basename(folder)) && !text.includes('file:///'), `${name} has an address of this machine`);
+  }
+  const { url, server } = await serve(site);
+  server.unref();
+  await page.goto(url);
+  await page.frameLocator('iframe').locator('.member[data-role=crashed]').waitFor();
+
+  const other = await page.evaluateHandle(() => document.querySelector('main').appendChild(document.createElement('quorum-cluster')));
+  await page.getByRole('alert').getByText('home="/quorum/"').waitFor();
+  assert.match(await other.evaluate((one) => one.play().catch(({ message }) => message)), /needs the attribute home/);
+  await other.evaluate((one) => one.setAttribute('home', '/quorum/'));
+  await page.frameLocator('iframe').nth(1).locator('.member').first().waitFor();
+  assert.equal(await page.getByRole('alert').count(), 0);
+}
+
+for (const [name, library] of [['webpack', 'webpack'], ['Rspack', '@rspack/core']]) {
+  pageTest(`a site that ${name} has built shows a cluster`, { soak: true }, async (page) => {
+    const { folder } = await project();
+    const site = path.join(folder, 'public');
+    await writeFile(path.join(folder, 'main.js'), "import('quorum-cluster').then(() => document.querySelector('quorum-cluster').act('crash leader'));");
+    await writeFile(path.join(site, 'index.html'), (await readFile(path.join(folder, 'index.html'), 'utf8')).replace('type="module" src="./main.ts"', 'src="main.js"'));
+    const { default: build } = await import(pathToFileURL(tools.resolve(library)));
+    const result = await promisify(build)({ mode: 'production', context: folder, entry: './main.js', output: { path: site } });
+    assert.equal(result.toString('errors-warnings').replace(/.*compiled.*successfully.*/, ''), '');
+    await showsCluster(page, folder, site);
+    await rm(folder, { recursive: true });
+  });
 }
 
 pageTest('the package works with Vite, with TypeScript, and as a plain module', { soak: true }, async (page) => {
@@ -44,9 +75,7 @@ pageTest('the package works with Vite, with TypeScript, and as a plain module', 
   await developed.close();
 
   await run(tool('vite'), ['build', folder, '--logLevel', 'error']);
-  const built = await serve(path.join(folder, 'dist'));
-  built.server.unref();
-  await page.goto(built.url);
+  await showsCluster(page, folder, path.join(folder, 'dist'));
   await until(page, () => window.seen?.some((text) => text.startsWith('#r=')));
 
   await writeFile(path.join(installed, 'plain.html'), `<!doctype html><html lang="en"><title>Plain</title><link rel="icon" href="data:,">
