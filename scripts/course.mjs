@@ -14,7 +14,7 @@ export function parts(text) {
   return [Object.fromEntries(head.split('\n').map((line) => line.trim().split(/:\s*(.*)/s, 2))), body];
 }
 
-/** The groups of the course: each with its titles and lessons, those with their number, titles and minutes. */
+/** The groups of the course: each with its titles and lessons, those with their number, titles, minutes and members. */
 export async function course() {
   const groups = JSON.parse(await readFile('lessons/course.json', 'utf8'));
   let number = 0;
@@ -23,7 +23,8 @@ export async function course() {
     for (const name of group.lessons) {
       const heads = await Promise.all(languages.map(async ({ code }) => parts(await textOf(`lessons/${name}`, code))[0]));
       const title = Object.fromEntries(languages.map(({ code }, i) => [code, heads[i].title]));
-      lessons.push({ name, number: ++number, title, minutes: Number(heads[0].minutes) });
+      const members = Number(/^start (\d+) member/m.exec(await textOf(`lessons/${name}`, 'en'))?.[1] ?? 5);
+      lessons.push({ name, number: ++number, title, minutes: Number(heads[0].minutes), members });
     }
     group.lessons = lessons;
   }
@@ -45,8 +46,8 @@ export function list(groups) {
   const all = groups.slice(0, -1).flatMap((group) => group.lessons);
   const sum = say('welcome.sum', { lessons: all.length, minutes: minutes(all) });
   const group = ({ title, lessons }, i) => {
-    const items = lessons.map(({ name, number, title }) =>
-      `<li><a href="lessons/${name}/" data-lesson="${name}" data-number="${number}">${inAll(title)}</a></li>`);
+    const items = lessons.map(({ name, number, title, members }) =>
+      `<li><a href="lessons/${name}/" data-lesson="${name}" data-number="${number}" data-members="${members}">${inAll(title)}</a></li>`);
     const open = i === 0 ? ' open' : '';
     return `<details${open}><summary>${inAll(title)}<small>${minutes(lessons)} min</small></summary><ol>${items.join('')}</ol></details>`;
   };

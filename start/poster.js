@@ -49,13 +49,21 @@ export function standIn(element, count, isLesson) {
   element.innerHTML = picture([...'f'.repeat(count)], there.map((at) => at.map(Math.round)), radius, `0 0 ${width} ${height}`, '');
 }
 
+/** The letters of a cluster that is well: as many as a lesson of the course begins with, or else five. */
+function usual(lesson) {
+  const count = Number(document.querySelector(`a[data-lesson="${CSS.escape(lesson ?? '')}"]`)?.dataset.members ?? 5);
+  return Array.from({ length: count }, (_, i) => (i === Math.floor(count / 2) ? 'L' : 'f'));
+}
+
 /** Shows the picture with the title of the lesson, and calls `open` when it is clicked. */
 export function show(members, lesson, open) {
   const button = document.createElement('button');
   button.id = 'poster';
-  const letters = /^[Lfcx]{1,9}$/.test(members) ? [...members] : [...'ffLff'];
+  const letters = /^[Lfcx]{1,9}$/.test(members) ? [...members] : usual(lesson);
+  // The sign in the middle would cover a single member.
+  const places = letters.length === 1 ? [[0, -75]] : around(letters.length);
   const press = '<circle class="play" r="30"/><path class="sign" d="M-9 -13l22 13 -22 13z"/>';
-  button.innerHTML = `${picture(letters, around(letters.length), 25, '-180 -150 360 300', press)}<span></span>`;
+  button.innerHTML = `${picture(letters, places, 25, '-180 -150 360 300', press)}<span></span>`;
   const title = titleOf(lesson) ?? new URLSearchParams(location.search).get('title') ?? say('start');
   button.lastChild.textContent = title;
   button.onclick = async () => {

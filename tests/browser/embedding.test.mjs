@@ -56,6 +56,12 @@ pageTest('a poster costs no program until it is pressed', { address: '?lesson=le
   assert.ok(await programs() > 0);
 });
 
+pageTest('a poster has as many members as its lesson', { address: '?lesson=keys&poster' }, async (page) => {
+  assert.equal(await page.locator('#poster g').count(), 1);
+  const [member, sign] = await Promise.all(['#poster g', '#poster .play'].map((part) => page.locator(part).boundingBox()));
+  assert.ok(member.y + member.height <= sign.y, 'the sign does not cover it');
+});
+
 /** Opens a page of another site with an element in it, and keeps its events there. `head` stands in the head of that page. */
 async function host(page, attributes, head = '') {
   const quorum = new URL('./', page.url()).href;
@@ -118,6 +124,44 @@ pageTest('each attribute of an element is a parameter of its frame', {}, async (
     return Object.fromEntries(Object.keys(attributes).map((name) => [name, searchParams.get(name)]));
   }, attributes);
   assert.deepEqual(parameters, attributes);
+});
+
+pageTest('an attribute with the name of a method can be assigned, as React and Vue do', { address: 'questions/' }, async (page) => {
+  await page.addScriptTag({ type: 'module', url: '../quorum-cluster.js' });
+  const wishes = { play: 'no', speed: '2', step: '3', recording: '#r=Ag' };
+  const [attributes, kinds] = await page.evaluate(async (wishes) => {
+    await customElements.whenDefined('quorum-cluster');
+    const [one, names] = [Object.assign(document.createElement('quorum-cluster'), wishes), Object.keys(wishes)];
+    return [names.map((name) => one.getAttribute(name)), names.map((name) => typeof one[name])];
+  }, wishes);
+  assert.deepEqual(attributes, Object.values(wishes));
+  assert.deepEqual([...new Set(kinds)], ['function']);
+});
+
+pageTest('an element whose home is no address says so, and sends an error', { address: 'questions/' }, async (page) => {
+  await page.addScriptTag({ type: 'module', url: '../quorum-cluster.js' });
+  const message = await page.evaluate(() => new Promise((done) => {
+    document.querySelector('main').insertAdjacentHTML('beforeend', '<quorum-cluster home="https://"></quorum-cluster>');
+    document.querySelector('quorum-cluster').addEventListener('error', ({ detail }) => done(detail.message));
+  }));
+  assert.match(message, /no address.*home="\/quorum\/"/);
+  assert.equal(await page.getByRole('alert').textContent(), message);
+});
+
+pageTest('after a crash in a sandboxed frame, the button starts over', { address: 'questions/' }, async (page) => {
+  await page.route('**/host.html', (route) => route.fulfill({
+    contentType: 'text/html',
+    body: '<!doctype html><html lang="en"><title>A course</title><link rel="icon" href="data:,"><main><h1>A course</h1>'
+      + '<iframe title="Quorum" sandbox="allow-scripts" width="100%" height="500" src="/?lesson=keys&poster"></iframe></main>',
+  }));
+  await page.goto(new URL('host.html', page.url()).href);
+  const frame = page.frameLocator('iframe');
+  await frame.locator('#poster').evaluate((poster) => {
+    poster.remove();
+    dispatchEvent(new ErrorEvent('error', { error: new WebAssembly.RuntimeError('unreachable') }));
+  });
+  await frame.getByRole('button', { name: 'Start over' }).click();
+  await frame.locator('#poster').waitFor();
 });
 
 pageTest('a key that turns slides reaches the page around an element that has the focus', {}, async (page) => {
