@@ -6,7 +6,7 @@ import os from 'node:os';
 import path from 'node:path';
 
 import { root } from '../../scripts/tools.mjs';
-import { serveSimply } from './simple-server.mjs';
+import { refusesFolders, serveSimply } from './simple-server.mjs';
 import { pageTest, test } from './support.mjs';
 
 const dist = path.join(root, 'dist');
@@ -14,6 +14,31 @@ const dist = path.join(root, 'dist');
 pageTest('the page starts on a server that does not know what WebAssembly is', {}, async (page) => {
   await page.goto(`${await serveSimply(dist)}?workbench`);
   await page.locator('.member').first().waitFor();
+});
+
+pageTest('on a host that has no page for a folder, links and elements lead to files', { address: 'questions/' }, async (page) => {
+  const url = await serveSimply(dist, refusesFolders);
+  const follow = async (link, to) => {
+    await page.locator(link).first().click();
+    await page.waitForURL(url + to);
+  };
+  await page.goto(`${url}index.html`);
+  await page.locator('.course:not([hidden])').waitFor();
+  await follow('.ask a', 'questions/index.html');
+  await follow('a[href="why-odd/"]', 'questions/why-odd/index.html');
+  await follow('.bar a[lang]', 'questions/why-odd/pt.html');
+  await follow('.bar a[lang]', 'questions/why-odd/index.html');
+  await follow('.try a:not(.btn)', 'index.html?lesson=*');
+  await page.locator('#lesson-next').waitFor();
+  await page.goto(`${url}course/index.html`);
+  await page.frameLocator('iframe').first().locator('#poster').waitFor();
+});
+
+test('no frame in a manual is wider than its page', async () => {
+  for (const name of ['README.md', 'embed/README.md', 'docs/embedding.md', 'docs/hosting.md', 'docs/course/index.html']) {
+    const frames = (await readFile(path.join(root, name), 'utf8')).match(/<iframe src[^>]*>/g) ?? [];
+    for (const frame of frames) assert.match(frame, /width="100%"/, name);
+  }
 });
 
 test('the program is sent without the names of its functions', async () => {
