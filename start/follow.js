@@ -1,6 +1,7 @@
 // A page in a frame is as light or as dark as the page around it, unless its address names a theme.
 //
-// Today's Chromium and Firefox do that by themselves, through `prefers-color-scheme`. Safari and older ones need this.
+// Today's Chromium and Firefox pass the scheme of an `<iframe>` on as `prefers-color-scheme`. Safari does not, and some sites give
+// their frames none.
 
 import { schemeOf, watchScheme } from './scheme.js';
 

@@ -1,11 +1,17 @@
 // Whether a page is light or dark around one of its elements. The element and the page in a frame both ask this.
 
+/** An element and all that it is in. */
+const around = (element) => (element ? [element, ...around(element.parentElement ?? element.parentNode?.host)] : []);
+
 /** `light` or `dark` if the page has chosen one for the element, and `null` if it leaves that to the system. */
 export function schemeOf(element) {
   const page = element.ownerDocument;
-  const own = page.defaultView?.getComputedStyle(element).colorScheme ?? '';
-  const words = (own === 'normal' ? page.querySelector('meta[name=color-scheme]')?.content ?? '' : own).split(/\s+/);
-  const chosen = ['light', 'dark'].filter((scheme) => words.includes(scheme));
+  // Some sites, Docusaurus among them, take their scheme away from frames. Then that of the next element around counts.
+  const named = around(element)
+    .map((one) => page.defaultView?.getComputedStyle(one).colorScheme)
+    .concat(page.querySelector('meta[name=color-scheme]')?.content)
+    .find((value) => /light|dark/.test(value));
+  const chosen = ['light', 'dark'].filter((scheme) => named?.includes(scheme));
   return chosen.length === 1 ? chosen[0] : null;
 }
 
@@ -22,7 +28,7 @@ export function watchScheme(element, tell) {
     if (known !== before) tell(known);
   };
   const observer = new MutationObserver(look);
-  for (let at = element; at; at = at.parentNode ?? at.host) observer.observe(at, { attributes: true });
+  for (const one of around(element)) observer.observe(one, { attributes: true });
   if (page.head) observer.observe(page.head, { attributes: true, childList: true, subtree: true });
   const system = page.defaultView.matchMedia('(prefers-color-scheme: dark)');
   system.addEventListener('change', look);

@@ -36,8 +36,10 @@ async function look(page, theme, frames = page.mainFrame().childFrames()) {
 
 pageTest('frames follow the switch of their site, whatever the reader has chosen in Quorum', { address: 'questions/' }, async (page) => {
   await page.evaluate(() => localStorage.setItem('quorum.theme', 'light'));
+  // As Docusaurus does.
+  const resets = '<style>iframe { color-scheme: normal }</style>';
   const follow = ['./?lesson=keys', './?lesson=keys&poster', 'questions/two-of-three-down/'];
-  await openBeside(page, site([...follow, './?poster&theme=dark', 'questions/?theme=dark'].map(frame).join('')));
+  await openBeside(page, site(resets + [...follow, './?poster&theme=dark', 'questions/?theme=dark'].map(frame).join('')));
   const frames = page.mainFrame().childFrames();
   const fixed = frames.filter((one) => one.url().includes('theme='));
   await look(page, 'dark');
