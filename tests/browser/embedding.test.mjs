@@ -193,6 +193,13 @@ for (const width of [390, 690, 1440]) {
   });
 }
 
+pageTest('in an element on a phone, the heading of a step has its whole line', { width: 390, height: 664 }, async (page) => {
+  const frame = (await host(page, 'lesson="leader-crashes"')).frameLocator('iframe');
+  await frame.locator('.full').waitFor();
+  const [at, heading] = await Promise.all(['#app .lesson-at', '#app h1'].map((part) => frame.locator(part).boundingBox()));
+  assert.ok(at.y + at.height <= heading.y, 'the number of the step stands above it');
+});
+
 pageTest('a frame takes neither the scroll nor the focus of the page around it', {}, async (page) => {
   const quorum = new URL('./', page.url()).href;
   const frame = (query) => `<iframe title="${query}" width="640" height="400" src="${quorum}${query}"></iframe>`;
