@@ -34,6 +34,14 @@ pageTest('on a host that has no page for a folder, links and elements lead to fi
   await page.frameLocator('iframe').first().locator('#poster').waitFor();
 });
 
+pageTest('on such a host, what Share writes names files', { address: 'questions/' }, async (page) => {
+  const url = await serveSimply(dist, refusesFolders);
+  await page.goto(`${url}index.html?lesson=keys`);
+  await page.locator('#lesson-next').waitFor();
+  await page.locator('#share').click();
+  assert.equal(await page.locator('#share-link').inputValue(), `${url}lessons/keys/index.html`);
+});
+
 test('no frame in a manual is wider than its page', async () => {
   for (const name of ['README.md', 'embed/README.md', 'docs/embedding.md', 'docs/hosting.md', 'docs/course/index.html']) {
     const frames = (await readFile(path.join(root, name), 'utf8')).match(/<iframe src[^>]*>/g) ?? [];

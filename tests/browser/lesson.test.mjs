@@ -34,7 +34,7 @@ for (const size of [{ width: 1440, height: 900 }, { width: 390, height: 844, has
     await page.locator('.goal[data-reached=true]').nth(1).waitFor();
     await forward(page).click();
     await page.getByText('A cluster replaces a lost leader by itself').first().waitFor();
-    await page.getByRole('button', { name: '11 · How many may fail' }).click();
+    await page.getByRole('button', { name: '12 · How many may fail' }).click();
     await page.waitForURL(/\?lesson=how-many-may-fail$/);
     await page.getByTestId('lesson-step').getByText('Step 1').waitFor();
     await page.goBack();

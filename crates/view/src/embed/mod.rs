@@ -142,10 +142,15 @@ impl Embedding {
                 )
             }
             Form::Element => {
+                let (folder, file) = home.split_at(home.rfind('/').map_or(0, |slash| slash + 1));
                 let mut text = format!(
                     "<script type=\"module\" src=\"{}quorum-cluster.js\"></script>\n<quorum-cluster title=\"{title}\"",
-                    markup(home)
+                    markup(folder)
                 );
+                // The host may have no page for a folder.
+                if !file.is_empty() {
+                    let _ = write!(text, " home=\"{}\"", markup(home));
+                }
                 for (name, value) in self.subject.parameters().iter().chain(&self.parameters) {
                     // Writing to a string cannot fail.
                     let _ = write!(text, " {name}=\"{}\"", markup(value));
@@ -272,6 +277,9 @@ mod tests {
             "{text}"
         );
         assert!(text.contains("width: 640px; height: 500px"), "{text}");
+        let text = embedding.write(Form::Element, "q/index.html");
+        assert!(text.contains(r#"src="q/quorum-cluster.js""#), "{text}");
+        assert!(text.contains(r#" home="q/index.html""#), "{text}");
     }
 
     #[test]

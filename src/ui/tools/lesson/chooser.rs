@@ -9,7 +9,7 @@ use crate::words::{language, say};
 use yew::prelude::*;
 
 impl Listed {
-    /// For example `8 · The leader crashes`.
+    /// For example `11 · The leader crashes`.
     pub(super) fn label(&self) -> String {
         let title = self.titles.get(language() as usize).or(self.titles.first());
         format!("{} · {}", self.number, title.map_or("", String::as_str))

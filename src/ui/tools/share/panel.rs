@@ -96,7 +96,12 @@ fn page_link(to: &Subject) -> Option<String> {
     let Subject::Lesson(name, 1) = to else {
         return None;
     };
-    Some(site()? + &page_of(name)?)
+    let mut link = site()? + &page_of(name)?;
+    // The host may have no page for a folder.
+    if link.ends_with('/') && home().ends_with("/index.html") {
+        link += "index.html";
+    }
+    Some(link)
 }
 
 fn link(state: &State) -> Html {
