@@ -43,7 +43,7 @@ pageTest('on such a host, what Share writes names files', { address: 'questions/
 });
 
 test('no frame in a manual is wider than its page', async () => {
-  for (const name of ['README.md', 'embed/README.md', 'docs/embedding.md', 'docs/hosting.md', 'docs/course/index.html']) {
+  for (const name of ['README.md', 'embed/README.md', 'docs/embedding.md', 'docs/hosting.md', 'docs/lessons.md', 'docs/course/index.html']) {
     const frames = (await readFile(path.join(root, name), 'utf8')).match(/<iframe src[^>]*>/g) ?? [];
     for (const frame of frames) assert.match(frame, /width="100%"/, name);
   }

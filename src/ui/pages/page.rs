@@ -1,7 +1,7 @@
 //! The state of the page, composed of that of the tools, and the one place where effects are carried out.
 
 use super::calls::Calls;
-use super::url_parameters::UrlParameters;
+use super::url_parameters::{UrlParameters, no_such_step};
 use super::viewpoint::Viewpoint;
 use super::{Incident, Kind, Lesson, Place, SavedPosition, Workbench, saved_run};
 use crate::lessons::is_script;
@@ -404,10 +404,10 @@ impl Page {
         if let Some(speed) = parameters.speed {
             self.run.playback.set_speed(speed);
         }
-        if let Some(step) = parameters
-            .step
-            .filter(|_| self.tools.lesson.guide().is_some())
-        {
+        if let (Some(step), Some((.., steps))) = (parameters.step, self.tools.lesson.place()) {
+            // The end of the lesson counts as one more.
+            self.mistakes
+                .extend((step > steps).then(|| no_such_step(step, steps)));
             self.update(lesson::Message::Step(step).into());
         }
         if let Some(at) = parameters.at {

@@ -105,6 +105,16 @@ impl UrlParameters {
     }
 }
 
+/// The note about a step, from 0, that a lesson with so many steps does not have.
+pub fn no_such_step(step: usize, steps: usize) -> String {
+    tell!(
+        "embed.mistake",
+        name = "step",
+        value = step + 1,
+        expected = format!("step={steps}")
+    )
+}
+
 /// Whether a name looks like one that other sites add to links, to track visitors or to get past a cache: `utm_source`,
 /// `fbclid`, `v`.
 fn is_of_others(name: &str) -> bool {

@@ -137,8 +137,9 @@ impl Embedding {
                     0 => "100%".to_owned(),
                     width => width.to_string(),
                 };
+                // Pages that are made with React, as those of Docusaurus, refuse a `style`.
                 format!(
-                    r#"<iframe src="{address}" title="{title}" width="{width}" height="{height}" style="border: 0"></iframe>"#
+                    r#"<iframe src="{address}" title="{title}" width="{width}" height="{height}" frameborder="0"></iframe>"#
                 )
             }
             Form::Element => {
@@ -204,7 +205,7 @@ mod tests {
         assert_eq!(
             text,
             "<iframe src=\"https://x.example/q/?lesson=mine/a%20b.md&amp;step=2&amp;allow=crash,cut\" \
-             title=\"&quot;Who&quot; leads &amp; why?\" width=\"100%\" height=\"500\" style=\"border: 0\"></iframe>"
+             title=\"&quot;Who&quot; leads &amp; why?\" width=\"100%\" height=\"500\" frameborder=\"0\"></iframe>"
         );
     }
 

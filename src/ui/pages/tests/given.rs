@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::lessons::{Handout, Homework, Phase};
+use crate::ui::pages::UrlParameters;
 use crate::ui::tools::{lesson, share};
 use crate::view::embed::Lesson;
 use crate::words::speak;
@@ -120,6 +121,23 @@ fn a_lesson_with_a_mistake_is_not_given_away() {
     );
     teacher.send(lesson::Message::Write(TEXT.to_owned()));
     assert!(given(&teacher).name.is_ok());
+}
+
+#[test]
+fn a_step_that_the_lesson_lacks_gets_a_note() {
+    for (step, notes) in [("2", 0), ("3", 0), ("9", 1)] {
+        let mut page = page(5);
+        page.url_parameters = Some(UrlParameters::read([("step".to_owned(), step.to_owned())]));
+        page.send(lesson::Message::Open(Handout::new(TEXT).to_link()));
+        let said = page.drawn().texts(".address-note p");
+        assert!(
+            said.len() == notes
+                && said
+                    .iter()
+                    .all(|it| it.contains("step=9") && it.contains("step=2")),
+            "{said:?}"
+        );
+    }
 }
 
 #[test]

@@ -27,11 +27,20 @@ fn student() -> Page {
     page
 }
 
+/// Lets the lesson play until it shows this.
+fn play_until(page: &mut Page, selector: &str) {
+    let is_there = (0..200).any(|_| {
+        page.frame_after(200_000);
+        page.drawn().has(selector)
+    });
+    assert!(is_there, "{selector}");
+}
+
 fn isolate_the_leader(page: &mut Page) {
     page.send(lesson::Message::Step(1));
     let leader = page.run.session.world().leader().unwrap().id();
     page.send(stage::Message::CutOff(vec![leader]));
-    page.until(|drawn| drawn.has(".goal[data-reached=true]"));
+    play_until(page, ".goal[data-reached=true]");
 }
 
 fn link(page: &mut Page) -> String {
@@ -67,7 +76,7 @@ fn a_task_that_the_lesson_has_shown_proves_nothing_but_can_be_explained() {
     let mut page = student();
     page.send(lesson::Message::Step(1));
     page.send(lesson::Message::ShowMe);
-    page.until(|drawn| drawn.has(".explain"));
+    play_until(&mut page, ".explain");
     assert!(!page.drawn().has("#my-proof"));
     page.send(lesson::Message::Proof(Edit::Explain(
         Some(1),
