@@ -33,6 +33,21 @@ async function copy(phone, name) {
   return phone.getByLabel('The proof, as a link').inputValue();
 }
 
+pageTest('a run that no longer does its task is not handed in', { address: '?lesson=keys', soak: true }, async (page) => {
+  let text = lesson;
+  await page.route('**/mine.md', (route) => route.fulfill({ body: text }));
+  await page.goto(new URL('?lesson=mine.md', page.url()).href);
+  await button(page, 'Put').click();
+  await page.getByText('1 of 4 done').waitFor();
+  text = lesson.replace('Store a name', 'Put a name');
+  await page.reload();
+  await page.getByText('1 of 4 done').waitFor();
+  text = lesson.replace('seed 4', 'seed 5');
+  await page.reload();
+  await button(page, 'Put').waitFor();
+  assert.equal(await page.locator('#my-proof').count(), 0);
+});
+
 pageTest('one student finishes, one copies, one stops halfway, and the table says so', { address: '?lesson=' }, async (page) => {
   const link = await giveOut(page);
 
@@ -94,5 +109,7 @@ pageTest('one student finishes, one copies, one stops halfway, and the table say
   const leaders = page.frameLocator('dialog iframe').locator('.member[data-member][data-role=leader]');
   await leaders.first().waitFor();
   await leaders.nth(1).waitFor();
+  const sentence = await page.frameLocator('dialog iframe').locator('.say').boundingBox();
+  assert.ok(sentence.height < 70, 'the stage has the spare room');
   await button(page.getByRole('dialog'), 'Close').click();
 });

@@ -76,6 +76,14 @@ for (const [width, height, theme, soak] of [[1280, 720, 'light', false], [2400, 
   });
 }
 
+pageTest('messages over time are saved as they are seen, too', { address }, async (page) => {
+  await arrived(page);
+  await button(page, 'Sequence').click();
+  await button(page, 'Share').click();
+  assert.match((await saved(page, 'Save picture as SVG')).toString(), /Messages between members[^]*>infra5</);
+  assert.ok((await saved(page, 'Save picture as PNG')).readUInt32BE(16) >= 1920);
+});
+
 pageTest('a strip tells the stretch that is marked on the timeline, in the words that one gives it', { address }, async (page) => {
   await arrived(page);
   await member(page, 3).click();
@@ -91,16 +99,20 @@ pageTest('a strip tells the stretch that is marked on the timeline, in the words
   assert.deepEqual(crowns, [1, 0, 0, 1]);
   await accessible(page);
 
-  // The handle stands to the left of its moment.
   const area = await page.locator('.tl-area').boundingBox();
   const band = await page.locator('.stretch i').boundingBox();
+  assert.deepEqual([band.y, band.height].map(Math.round), [area.y, area.height].map(Math.round));
+  // The handle stands to the left of its moment.
   await page.mouse.move(band.x - 9, area.y + area.height + 12);
   await page.mouse.down();
   await page.mouse.move(area.x - 40, area.y + area.height + 12, { steps: 3 });
   await page.mouse.up();
   await page.locator('.strip figcaption').first().getByText('0.000 s').waitFor();
   await page.getByLabel('The sentence of picture 4').fill('A new <leader> & peace.');
+  const timer = () => page.locator('.strip .timer .arc').first().getAttribute('d');
+  const before = await timer();
   await page.getByLabel('Beginning of the stretch').press('ArrowRight');
+  assert.notEqual(await timer(), before, 'the picture is of the new moment');
   assert.equal(await page.locator('.strip figcaption').first().getByText('0.000 s').count(), 0);
 
   const svg = (await saved(page, 'Save strip as SVG')).toString();

@@ -5,7 +5,7 @@
 use super::files::save_blob;
 use super::{document, save_file, window};
 use crate::base::markup;
-use crate::view::picture::{Area, Drawing, File};
+use crate::view::picture::{Area, Drawing};
 use crate::view::stage::geometry::tenths;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
@@ -16,28 +16,24 @@ use web_sys::{
 use yew::platform::spawn_local;
 
 /// The styles of a shape, each with the value that need not be written.
-const PAINT: [(&str, &str); 9] = [
+const PAINT: [(&str, &str); 6] = [
     ("fill-opacity", "1"),
-    ("fill-rule", "nonzero"),
     ("stroke-width", "1"),
     ("stroke-opacity", "1"),
     ("stroke-dasharray", "none"),
     ("stroke-linecap", "butt"),
     ("stroke-linejoin", "miter"),
-    ("marker-start", "none"),
-    ("marker-end", "none"),
 ];
 /// The same of a text.
-const TYPE: [(&str, &str); 6] = [
+const TYPE: [(&str, &str); 4] = [
     ("font-family", ""),
     ("font-size", ""),
     ("font-weight", "400"),
-    ("font-style", "normal"),
     ("text-anchor", "start"),
-    ("dominant-baseline", "auto"),
 ];
 /// The attributes that say what a shape is.
-const GEOMETRY: &str = "d points x y x1 y1 x2 y2 cx cy r rx ry width height dx dy id patternUnits patternTransform clip-path";
+const GEOMETRY: &str =
+    "d points x y x1 y1 x2 y2 cx cy r rx ry width height dx dy id patternUnits patternTransform";
 
 /// The longer side of a PNG has at least this many pixels, so that it is sharp on a projector.
 const PNG_SIDE: f64 = 1_920.0;
@@ -210,7 +206,7 @@ impl Copier<'_> {
         {
             return None;
         }
-        if element.closest("defs, pattern, clipPath").ok()?.is_none() {
+        if element.closest("defs, pattern").ok()?.is_none() {
             self.uses(self.area(element));
         }
         let fill = attribute("fill", fill.as_deref().unwrap_or("none"));
@@ -253,24 +249,28 @@ pub fn picture_address(svg: &str) -> String {
 }
 
 /// Downloads a picture. The end of its name says whether as PNG or as SVG.
-pub fn save_picture(name: String, file: File) {
+pub fn save_picture(name: String, svg: String) {
     match name.ends_with(".png") {
         true => spawn_local(async move {
             // A browser that makes no PNG, to protect its user from being recognised, still saves the picture.
-            if save_png(&name, &file).await.is_err() {
-                save_file(&name.replace(".png", ".svg"), &file.svg);
+            if save_png(&name, &svg).await.is_err() {
+                save_file(&name.replace(".png", ".svg"), &svg);
             }
         }),
-        false => save_file(&name, &file.svg),
+        false => save_file(&name, &svg),
     }
 }
 
-async fn save_png(name: &str, file: &File) -> Result<(), JsValue> {
+async fn save_png(name: &str, svg: &str) -> Result<(), JsValue> {
     let image = HtmlImageElement::new()?;
-    image.set_src(&picture_address(&file.svg));
+    image.set_src(&picture_address(svg));
     JsFuture::from(image.decode()).await?;
-    let scale = (PNG_SIDE / file.size.0.max(file.size.1)).max(2.0);
-    let (width, height) = ((file.size.0 * scale).round(), (file.size.1 * scale).round());
+    let size = (
+        f64::from(image.natural_width()),
+        f64::from(image.natural_height()),
+    );
+    let scale = (PNG_SIDE / size.0.max(size.1)).max(2.0);
+    let (width, height) = ((size.0 * scale).round(), (size.1 * scale).round());
     let canvas: HtmlCanvasElement = document().create_element("canvas")?.unchecked_into();
     canvas.set_width(width as u32);
     canvas.set_height(height as u32);

@@ -1,6 +1,7 @@
 //! The pages: what each shows, and which tools it has. [`Page`] is the state of whatever is shown, and the one place where
 //! requests are carried out. Nothing here uses a browser, so that tests run it natively.
 
+mod begin;
 mod calls;
 mod embedded;
 mod incident;

@@ -1,9 +1,9 @@
 //! The state of the page, composed of that of the tools, and the one place where effects are carried out.
 
 use super::calls::Calls;
-use super::url_parameters::{UrlParameters, no_such_step};
+use super::url_parameters::UrlParameters;
 use super::viewpoint::Viewpoint;
-use super::{Incident, Kind, Lesson, Place, SavedPosition, Workbench, saved_run};
+use super::{Incident, Kind, Lesson, Place, SavedPosition, Workbench};
 use crate::lessons::is_script;
 use crate::raft::Term;
 use crate::timeline::Session;
@@ -11,9 +11,9 @@ use crate::ui::elements::chart::Gesture;
 use crate::ui::elements::{close_definition, is_in_bar};
 use crate::ui::layout::{self, Area, Layout};
 use crate::ui::pace::{Schedule, Turns};
-use crate::ui::run::{Effect, Goal, Navigation, Run, Speed, Tool as _, ViewId};
+use crate::ui::run::{Effect, Navigation, Run, Tool as _, ViewId};
 use crate::ui::tools::inspector::why::entry;
-use crate::ui::tools::{Message, Tools, incident, lesson, share, what_if};
+use crate::ui::tools::{Message, Tools, incident, lesson, share};
 use crate::view::commands::Target;
 use crate::view::inspector::why::{Topic, present};
 use crate::words::{Language, speak};
@@ -52,7 +52,7 @@ pub struct Page {
     /// Whether an answer is open beside a lesson.
     reads: bool,
     /// How the stored run was left, and whether that belongs to its code; `None` once the run is loaded.
-    left: Option<(SavedPosition, bool)>,
+    pub(super) left: Option<(SavedPosition, bool)>,
 }
 
 impl Page {
@@ -367,7 +367,7 @@ impl Page {
     }
 
     /// Replaces the run. What a person has chosen for the page stays.
-    fn adopt(&mut self, session: Session, plays: bool) {
+    pub(super) fn adopt(&mut self, session: Session, plays: bool) {
         if self.run.incident.is_some() {
             // It says why there is another run.
             let status = self.run.status.take();
@@ -393,78 +393,6 @@ impl Page {
         }
         // Somebody who opens a run needs no hints.
         self.layout.hints = false;
-        self.apply_url_parameters();
-    }
-
-    /// Applies what the address asks for, as soon as its run or its lesson is loaded.
-    pub fn apply_url_parameters(&mut self) {
-        let Some(parameters) = self.url_parameters.take() else {
-            return;
-        };
-        if let Some(speed) = parameters.speed {
-            self.run.playback.set_speed(speed);
-        }
-        if let (Some(step), Some((.., steps))) = (parameters.step, self.tools.lesson.place()) {
-            // The end of the lesson counts as one more.
-            self.mistakes
-                .extend((step > steps).then(|| no_such_step(step, steps)));
-            self.update(lesson::Message::Step(step).into());
-        }
-        if let Some(at) = parameters.at {
-            self.run.go_to(at);
-        }
-        if let Some(play) = parameters.play {
-            self.run.playback.playing = play && self.tools.lesson.decides(&self.run).is_none();
-        }
-        if let Some(at) = parameters.at {
-            // A run that has just begun has to reach this moment first.
-            self.run.rush(Goal::Time(at));
-        }
-        if let Some(code) = parameters
-            .compare
-            .filter(|_| self.kind.place(self, ViewId::WhatIf) != Place::Nowhere)
-        {
-            self.update(what_if::Message::Open(code).into());
-        }
-        self.refresh();
-    }
-
-    /// Restores the run that the browser has stored, if it can be read. `as_left`: where it was, and how it played.
-    pub fn restore(&mut self, code: String, as_left: Option<SavedPosition>) {
-        let saved = saved_run(&code, as_left.as_ref());
-        self.left = as_left.map(|position| {
-            let fits = position.is_of(&code);
-            (position, fits)
-        });
-        self.tools.share.restore(code, saved, &mut self.run);
-        self.carry_out();
-        if self.tools.share.progress().is_none() {
-            // The run could not be read, so the address is about the first run.
-            self.apply_url_parameters();
-        }
-        self.refresh();
-    }
-
-    /// Keeps the stored run available while something else is shown.
-    pub fn keep_last_visit(&mut self, code: &str, as_left: Option<&SavedPosition>) {
-        let saved = saved_run(code, as_left);
-        self.tools.share.keep_last_visit(code.to_owned(), &saved);
-    }
-
-    /// Continues the stored run as it was left.
-    fn resume(&mut self, session: Session) {
-        // The address counts more than how the run was left.
-        let parameters = self.url_parameters.take();
-        self.adopt(session, false);
-        if let Some((position, fits)) = self.left.take() {
-            self.run.playback.playing = position.playing;
-            self.run.playback.set_speed(Speed::at(position.speed));
-            if let Some((watched, open)) = position.scenario.filter(|_| fits) {
-                self.tools.scenarios.watch_again(watched, &self.run);
-                self.layout.sidebar_open = open;
-            }
-        }
-        self.url_parameters = parameters;
         self.apply_url_parameters();
     }
 

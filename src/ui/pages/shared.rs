@@ -5,7 +5,8 @@ use super::keys::help as keys;
 use crate::ui::elements::{DefinitionBox, button};
 use crate::ui::layout;
 use crate::ui::run::ViewId;
-use crate::ui::tools::{console, embed, help, picture, share, stage, timeline, write};
+use crate::ui::tools::picture::Seen;
+use crate::ui::tools::{console, embed, help, picture, sequence, share, stage, timeline, write};
 use crate::words::{language, say};
 use yew::prelude::*;
 
@@ -40,16 +41,30 @@ impl Page {
         write::view(&page.tools.write, &page.run, followed)
     }
 
+    /// What *Save picture* would save.
+    fn seen(&self) -> Seen {
+        let leads = self.kind.leads();
+        match self.layout.stage {
+            _ if self.kind.member(self).is_some() || leads && self.tools.lesson.sums_up() => {
+                Seen::Other
+            }
+            ViewId::Sequence if !leads => {
+                Seen::File(sequence::paper(&self.tools.sequence, &self.run))
+            }
+            // It has buttons of its own.
+            ViewId::Strip if !leads => Seen::Other,
+            _ => Seen::Stage,
+        }
+    }
+
     /// Panels, dialogs and hints, which cover everything else.
     pub(super) fn panels(&self) -> Html {
         let (page, tools) = (self, &self.tools);
-        let sums_up = page.kind.leads() && tools.lesson.sums_up();
-        let has_stage = page.kind.member(page).is_none() && !sums_up;
         html! {
             <>
                 {match page.layout.panel {
                     Some(ViewId::Branches) => timeline::branches(&tools.timeline, &page.run),
-                    Some(ViewId::Share) => share::panel(&tools.share, picture::buttons(&page.run, has_stage)),
+                    Some(ViewId::Share) => share::panel(&tools.share, picture::buttons(&page.run, page.seen())),
                     Some(ViewId::Embed) => embed::dialog(&tools.embed),
                     Some(ViewId::Help) => help(page.run.incident.is_none(), page.run.shop.is_some()),
                     _ => Html::default(),

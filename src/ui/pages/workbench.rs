@@ -97,7 +97,7 @@ impl Page {
     fn timeline(&self) -> Html {
         let (state, marks) = (&self.tools.timeline, self.layout.stage == ViewId::Strip);
         let handles = marks.then(|| picture::handles(&self.tools.picture, state.picture.window));
-        timeline::view_with(state, &self.run, handles)
+        timeline::view_with(state, &self.run, handles.unwrap_or_default())
     }
 
     /// The name, what starts and shares runs, the vitals, language, theme and keys.

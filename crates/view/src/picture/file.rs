@@ -42,14 +42,8 @@ pub struct Panel {
     pub sentence: String,
 }
 
-/// The text of an SVG file, and its size.
-pub struct File {
-    pub svg: String,
-    pub size: (f64, f64),
-}
-
 /// A drawing without the empty room around it. `title` is for people who cannot see it.
-pub fn single(drawing: &Drawing, title: &str) -> File {
+pub fn single(drawing: &Drawing, title: &str) -> String {
     let Area {
         left,
         top,
@@ -66,7 +60,7 @@ pub fn single(drawing: &Drawing, title: &str) -> File {
 }
 
 /// The panels in rows of two. All drawings have the same size.
-pub fn strip(panels: &[Panel]) -> Option<File> {
+pub fn strip(panels: &[Panel]) -> Option<String> {
     let first = &panels.first()?.drawing;
     let (width, height) = first.size;
     let (mut content, mut top) = (String::new(), MARGIN);
@@ -143,17 +137,13 @@ fn moved(x: f64, y: f64, content: &str) -> String {
     )
 }
 
-fn file(size: (f64, f64), like: &Drawing, title: &str, content: &str) -> File {
+fn file(size: (f64, f64), like: &Drawing, title: &str, content: &str) -> String {
     let (width, height) = (size.0.ceil(), size.1.ceil());
     let title = markup(&title.replace(char::is_control, " "));
-    let svg = format!(
+    format!(
         r#"<svg xmlns="http://www.w3.org/2000/svg" width="{width}" height="{height}" viewBox="0 0 {width} {height}" role="img"><title>{title}</title><rect width="{width}" height="{height}" fill="{}"/>{content}</svg>"#,
         like.ground
-    );
-    File {
-        svg,
-        size: (width, height),
-    }
+    )
 }
 
 #[cfg(test)]
@@ -174,14 +164,18 @@ mod tests {
         }
     }
 
+    fn size(file: &str) -> [u32; 2] {
+        [3, 5].map(|place| file.split('"').nth(place).unwrap().parse().unwrap())
+    }
+
     #[test]
     fn a_single_picture_has_no_empty_room_but_its_margin() {
         let file = single(&drawing(), "a < b");
-        assert_eq!(file.size, (248.0, 148.0));
+        assert_eq!(size(&file), [248, 148]);
         assert!(
-            file.svg.contains("translate(-76 -26)") && file.svg.contains("<title>a &lt; b</title>"),
+            file.contains("translate(-76 -26)") && file.contains("<title>a &lt; b</title>"),
             "{}",
-            file.svg
+            file
         );
     }
 
@@ -197,8 +191,11 @@ mod tests {
         };
         let long = format!("{} <end> {}", "word ".repeat(30), "x".repeat(90));
         let (short, grown) = (of("Short."), of(&long));
-        assert!(grown.size.0 == short.size.0 && grown.size.1 > short.size.1 + 6.0 * LINE);
-        assert!(grown.svg.contains("&lt;end&gt;") && !grown.svg.contains("<end>"));
+        assert!(
+            size(&grown)[0] == size(&short)[0]
+                && size(&grown)[1] > size(&short)[1] + 6 * LINE as u32
+        );
+        assert!(grown.contains("&lt;end&gt;") && !grown.contains("<end>"));
         let lines = lines(&long, 376.0);
         assert_eq!(lines.concat().replace(' ', ""), long.replace(' ', ""));
         assert!(lines.iter().all(|line| line.len() <= 39), "{lines:?}");

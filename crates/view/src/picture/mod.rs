@@ -4,5 +4,5 @@
 mod file;
 mod moments;
 
-pub use file::{Area, Drawing, File, Panel, single, strip};
+pub use file::{Area, Drawing, Panel, single, strip};
 pub use moments::{Stretch, caption, first_stretch, strip_moments, turns};

@@ -1,4 +1,4 @@
-//! Judges what a class has sent, one run at a time. The page loads the lessons that the proofs name.
+//! Judges what a class has sent, a few links at a time. The page loads the lessons that the proofs name.
 
 use super::assignment::Assignment;
 use super::sent::{Sent, sent};
@@ -10,6 +10,8 @@ use std::collections::BTreeMap;
 
 /// A run is shown from this long before the first thing that the student has done, in microseconds.
 const LEAD_US: u64 = 30_000;
+/// A class is judged in so many rounds at most. Drawing the table after each link would take longer than judging it.
+const ROUNDS: usize = 20;
 
 /// The proofs of a class, and the lessons that judge them.
 #[derive(Default)]
@@ -197,8 +199,12 @@ impl Class {
         links.find(|link| matches!(self.links.get(*link), Some(Ok(marked)) if is_due(marked)))
     }
 
-    /// Plays the runs of the next link.
+    /// Plays the runs of the next few links.
     pub fn judge(&mut self) {
+        (0..self.links.len().div_ceil(ROUNDS)).for_each(|_| self.judge_next());
+    }
+
+    fn judge_next(&mut self) {
         let next = self.next().cloned();
         let Some(Ok(marked)) = next.and_then(|link| self.links.get_mut(&link)) else {
             return;

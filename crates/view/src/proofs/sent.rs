@@ -4,18 +4,10 @@ use super::links::links;
 use csv_core::{ReadFieldResult, ReaderBuilder};
 use quorum_lessons::Homework;
 
-/// Words in the heading of a column with names, or with a part of them.
-const NAMES: [&str; 9] = [
-    "name",
-    "names",
-    "surname",
-    "student",
-    "nome",
-    "sobrenome",
-    "aluno",
-    "aluna",
-    "estudante",
-];
+/// The heading of a column with names, or with a part of them, has one of the first words, and no others but the second.
+/// "Course name" and "Name the member that leads" have others.
+const NAMES: &str = "name names surname student nome sobrenome aluno aluna estudante";
+const BESIDE_NAMES: &str = "your full first last given family and s what is please seu completo primeiro e do da de o a qual é";
 
 /// A row of a spreadsheet, or a link in a message.
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -63,6 +55,8 @@ fn of_row(row: &[String], headings: &[String], names: &[usize]) -> Sent {
         let found = links(cell);
         match headings.get(column).filter(|heading| !heading.is_empty()) {
             _ if !found.is_empty() => sent.links.extend(found),
+            // A form may ask for the name that it knows already.
+            _ if names.contains(&column) && is_alike(cell, &name.join(" ")) => {}
             _ if names.contains(&column) && !is_mail(cell) => name.push(&cell[..]),
             _ if is_mail(cell) && sent.mail.is_empty() => sent.mail.clone_from(cell),
             _ if is_time(cell) && sent.time.is_empty() => sent.time.clone_from(cell),
@@ -105,13 +99,20 @@ fn table(text: &str) -> Option<Vec<Vec<String>>> {
     };
     let exports = [b',', b';']
         .into_iter()
-        .map(|delimiter| records(text, delimiter));
-    let copied = Some(records(text, b'\t')).filter(is_copied);
+        .map(|delimiter| records(text, delimiter, true));
+    // Not all spreadsheets protect a cell that begins with a quote. It would swallow the rows below it.
+    let swallows = |cell: &String| cell.contains('\t') && !links(cell).is_empty();
+    let copied =
+        Some(records(text, b'\t', true)).filter(|records| !records.iter().flatten().any(swallows));
+    let copied = Some(copied.unwrap_or_else(|| records(text, b'\t', false))).filter(is_copied);
     copied.or_else(|| { exports }.find(is_export))
 }
 
-fn records(text: &str, delimiter: u8) -> Vec<Vec<String>> {
-    let mut reader = ReaderBuilder::new().delimiter(delimiter).build();
+fn records(text: &str, delimiter: u8, has_quotes: bool) -> Vec<Vec<String>> {
+    let mut reader = ReaderBuilder::new()
+        .delimiter(delimiter)
+        .quoting(has_quotes)
+        .build();
     let (mut input, mut cell, mut length) = (text.as_bytes(), vec![0; text.len() + 1], 0);
     let (mut records, mut record) = (Vec::new(), Vec::new());
     loop {
@@ -147,16 +148,13 @@ fn has_headings(rows: &[&[String]]) -> bool {
 }
 
 fn is_about_names(heading: &str) -> bool {
-    let words = words(heading);
-    // "Name the member that leads" is a question.
-    let is_short = words.len() <= 3
-        || words
-            .last()
-            .is_some_and(|last| last == "name" || last == "nome");
-    let is_number = words
-        .iter()
-        .any(|word| ["id", "number", "número"].contains(&&word[..]));
-    is_short && !is_number && words.iter().any(|word| NAMES.contains(&&word[..]))
+    let is_in = |list: &str, word: &str| list.split(' ').any(|one| one == word);
+    // "Name (as in the register)"
+    let words = words(heading.split('(').next().unwrap_or_default());
+    words.iter().any(|word| is_in(NAMES, word))
+        && words
+            .iter()
+            .all(|word| is_in(NAMES, word) || is_in(BESIDE_NAMES, word))
 }
 
 /// The columns with the names. If no heading tells them, it is the one that agrees most often with the names in the links, or

@@ -44,6 +44,8 @@ pub struct Row {
 /// What one student has handed in for one step.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Cell {
+    /// Whether there is a proof that tells what the student has done.
+    pub is_known: bool,
     /// The code of the run, and what it is worth.
     pub run: Option<(String, Verdict)>,
     pub explanation: String,
@@ -104,10 +106,9 @@ fn students(sent: &[Sent]) -> Vec<Vec<&Sent>> {
     let mut students: Vec<Vec<&Sent>> = Vec::new();
     let mut places = BTreeMap::new();
     for one in sent {
-        let who = match (one.mail.to_lowercase(), words(&one.name).join(" ")) {
-            (mail, _) if !mail.is_empty() => mail,
-            (_, name) if !name.is_empty() => name,
-            _ => format!("#{}", students.len()),
+        let who = match words(&one.name).join(" ") {
+            name if name.is_empty() => format!("#{}", students.len()),
+            name => format!("{name} {}", one.mail.to_lowercase()),
         };
         let place = *places.entry(who).or_insert(students.len());
         students.resize_with(students.len().max(place + 1), Vec::new);
@@ -140,13 +141,21 @@ fn row(class: &Class, student: &[&Sent], place: Option<usize>) -> Row {
     let own: Vec<&Marked> = marked(class, student)
         .filter(|it| place.is_some() && it.assignment == place)
         .collect();
-    let mut all = Homework::default();
+    let (mut all, mut earlier) = (Homework::default(), Vec::new());
     let mut runs: BTreeMap<usize, (String, Verdict)> = BTreeMap::new();
     for Marked {
         homework, verdicts, ..
     } in &own
     {
-        all.explanations.extend(homework.explanations.clone());
+        for (step, text) in &homework.explanations {
+            // It may be that of another student with the same name.
+            let before = all.explanations.insert(*step, text.clone());
+            earlier.extend(
+                before
+                    .filter(|before| !text.contains(before))
+                    .map(|before| tell!("proofs.earlier", text = before)),
+            );
+        }
         for (step, verdict) in verdicts {
             if verdict.is_reached()
                 || !runs
@@ -166,6 +175,7 @@ fn row(class: &Class, student: &[&Sent], place: Option<usize>) -> Row {
         .filter(|_| !own.is_empty())
         .map(|it| it.missing(&all, is_done));
     let cell = |column: &Column| Cell {
+        is_known: !own.is_empty(),
         run: runs.get(&column.step).cloned(),
         explanation: all
             .explanation(Some(column.step))
@@ -197,6 +207,7 @@ fn row(class: &Class, student: &[&Sent], place: Option<usize>) -> Row {
         cells: columns.iter().map(cell).collect(),
         other: unasked
             .map(|(_, text)| text)
+            .chain(&earlier)
             .chain(&last.other)
             .cloned()
             .collect(),
@@ -310,6 +321,7 @@ impl Cell {
     /// What the run is worth, in a word.
     pub fn verdict(&self) -> &'static str {
         match &self.run {
+            None if !self.is_known => "",
             None => say!("proofs.not-done"),
             Some((_, Verdict::Unclear(_))) => say!("proofs.unclear"),
             Some((_, verdict)) if verdict.is_reached() => say!("proofs.reached"),

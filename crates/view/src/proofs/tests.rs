@@ -171,6 +171,10 @@ fn the_exports_of_forms_are_read() {
         format!(
             "When\tWho\tWhat\n22.12.2026\tAna Souza\t{ana}\n22.12.2026\tEva Lima\t{eva}\n\t\t\n23.12.2026\tFin Ito\tI was ill\n"
         ),
+        format!(
+            "Course name,To,Name,Your name,Proof\nRaft,t@example.org,Ana Souza,ana,{ana}\nRaft,t@example.org,,Eva Lima,{eva}\nRaft,t@example.org,Fin Ito,,\n"
+        ),
+        format!("Ana Souza\t{ana}\t\"So it goes\nEva Lima\t{eva}\t\nFin Ito\t\t\n"),
     ];
     for export in &exports {
         let expected = [
@@ -264,6 +268,15 @@ fn the_links_of_an_earlier_release_and_later_attempts_come_into_one_row() {
 }
 
 #[test]
+fn no_explanation_is_lost_when_a_name_comes_again() {
+    let all =
+        ["Because.", "Because. Really.", "No idea."].map(|why| link(&homework("Ana", 0, why)));
+    let row = &table(&all.join("\n")).rows[0];
+    assert_eq!(row.cells[1].explanation, "No idea.");
+    assert_eq!(row.other, ["In an earlier proof: Because. Really."]);
+}
+
+#[test]
 fn two_students_with_one_name_are_told_apart_by_their_addresses() {
     let ana = link(&homework("Ana", 1_000, WHY));
     let table = table(&format!(
@@ -292,6 +305,11 @@ fn an_easier_lesson_passes_for_no_other() {
     ];
     assert_eq!(standings(&tables[0]), expected);
     assert_eq!(standings(&tables[1]), ["Cai: Finished."]);
+    assert_eq!(
+        tables[0].rows[0].cells[0].verdict(),
+        "",
+        "nothing tells whether Cai has done it"
+    );
     assert_eq!(tables[1].absent, ["Leo", "Ana"]);
 }
 

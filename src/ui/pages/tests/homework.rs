@@ -90,6 +90,23 @@ fn a_task_that_the_lesson_has_shown_proves_nothing_but_can_be_explained() {
 }
 
 #[test]
+fn the_next_lesson_has_the_name_and_nothing_else() {
+    let mut page = student();
+    page.send(lesson::Message::Proof(Edit::By("Ana".to_owned())));
+    isolate_the_leader(&mut page);
+    page.send(lesson::Message::Open("next.md".to_owned()));
+    page.send(lesson::Message::Loaded(
+        "next.md".to_owned(),
+        Ok(text().to_owned()),
+    ));
+    let homework = Homework::from_link(&link(&mut page)).unwrap();
+    assert_eq!(
+        (&homework.by[..], &homework.lesson[..], homework.is_empty()),
+        ("Ana", "next.md", true)
+    );
+}
+
+#[test]
 fn the_form_halfway_does_not_ask_what_comes_later() {
     let mut page = student();
     page.send(lesson::Message::Proof(Edit::Show(true)));

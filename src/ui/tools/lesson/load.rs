@@ -163,8 +163,12 @@ impl State {
         run.status = None;
         guide.read_file(&text, &mut session);
         let assignment = Assignment::new(guide.lesson().clone(), &text);
+        let mut homework = recalled(&name, &assignment);
+        if let Some(before) = self.open.as_ref().filter(|_| homework.by.is_empty()) {
+            homework.by.clone_from(&before.homework.by);
+        }
         self.next = Some(Open {
-            homework: recalled(&name, &assignment),
+            homework,
             assignment,
             name,
             address,

@@ -111,20 +111,37 @@ impl State {
     }
 }
 
-/// The buttons for the panel that shares. `has_stage`: whether there is one to copy.
-pub fn buttons(run: &Run, has_stage: bool) -> Html {
+/// What a person sees in the middle of the page.
+#[derive(Clone, PartialEq)]
+pub enum Seen {
+    Stage,
+    /// Something that comes with an SVG file of its own.
+    File(String),
+    /// Nothing that can be saved.
+    Other,
+}
+
+/// The buttons for the panel that shares.
+pub fn buttons(run: &Run, seen: Seen) -> Html {
+    let has_picture = seen != Seen::Other;
     let (name, title) = (
         format!("quorum-{}", names::seconds(run.session.now())),
         run.sentence(),
     );
     let save = move |ending: &str| {
-        if let Some(drawing) = drawings(".page .stagewrap", LEFT_OUT).first() {
-            save_picture(format!("{name}.{ending}"), single(drawing, &title));
+        let svg = match &seen {
+            Seen::File(svg) => Some(svg.clone()),
+            _ => drawings(".page .stagewrap", LEFT_OUT)
+                .first()
+                .map(|drawing| single(drawing, &title)),
+        };
+        if let Some(svg) = svg {
+            save_picture(format!("{name}.{ending}"), svg);
         }
     };
     html! {
         <div class="row">
-            if has_stage {
+            if has_picture {
                 {save_buttons(say!("picture.save"), save)}
                 {button("btn", say!("picture.strip"), Navigation::Open(ViewId::Strip))}
             }
@@ -135,16 +152,15 @@ pub fn buttons(run: &Run, has_stage: bool) -> Html {
 
 /// One button for each kind of file. `save` gets the end of its name.
 fn save_buttons(what: &'static str, save: impl Fn(&str) + Clone + 'static) -> Html {
-    let kind = |ending: &'static str, text: String| {
-        let (save, name) = (
-            save.clone(),
-            tell!("picture.as", what = what, kind = ending.to_uppercase()),
-        );
+    let kind = |ending: &'static str, is_short: bool| {
+        let (save, kind) = (save.clone(), ending.to_uppercase());
+        let name = tell!("picture.as", what = what, kind = kind);
+        let text = if is_short {
+            tell!("picture.or", kind = kind)
+        } else {
+            name.clone()
+        };
         html! { <button type="button" class="btn" aria-label={name} onclick={move |_| save(ending)}>{text}</button> }
     };
-    html! {
-        <span class="saves">
-            {kind("png", tell!("picture.as", what = what, kind = "PNG"))}{kind("svg", "svg".to_uppercase())}
-        </span>
-    }
+    html! { <span class="saves">{kind("png", false)}{kind("svg", true)}</span> }
 }

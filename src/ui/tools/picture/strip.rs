@@ -76,8 +76,9 @@ pub fn figures(
     html! { <div class="figures">{for figures}</div> }
 }
 
-/// The stretch on a timeline that shows this window, with a handle at each end, and a tick for each picture.
-pub fn handles(state: &State, window: Window) -> Html {
+/// The stretch on a timeline that shows this window: a frame over the lanes with a tick for each picture, and below them a
+/// handle at each end.
+pub fn handles(state: &State, window: Window) -> [Html; 2] {
     let percent = |at: SimTime| f64::from(window.place(at, 10_000)) / 100.0;
     let handle = |id: &'static str, name: &'static str, is_end: bool, at: SimTime| {
         let oninput = typing(move |place| {
@@ -94,12 +95,14 @@ pub fn handles(state: &State, window: Window) -> Html {
     let ticks = state.moments.iter().map(
         |moment| html! { <u style={format!("left:{}%", percent(moment.run.frame.time))}></u> },
     );
-    html! {
-        <div class="stretch">
-            <i style={format!("left:{}%;right:{}%", percent(from), 100.0 - percent(to))}></i>
-            {for ticks}
-            {handle("stretch-from", say!("picture.from"), false, from)}
-            {handle("stretch-to", say!("picture.to"), true, to)}
-        </div>
-    }
+    let frame = format!("left:{}%;right:{}%", percent(from), 100.0 - percent(to));
+    [
+        html! { <div class="stretch"><i style={frame}></i>{for ticks}</div> },
+        html! {
+            <div class="handles">
+                {handle("stretch-from", say!("picture.from"), false, from)}
+                {handle("stretch-to", say!("picture.to"), true, to)}
+            </div>
+        },
+    ]
 }

@@ -19,7 +19,7 @@ use web_sys::File;
 pub enum Message {
     /// This text was pasted or typed.
     Paste(String),
-    /// Replays the runs of the next link, and judges them.
+    /// Replays the runs of the next links, and judges them.
     GoOn,
     /// The text at this address has been loaded, or could not be.
     Loaded(String, Result<String, String>),

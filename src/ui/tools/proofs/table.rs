@@ -74,7 +74,7 @@ fn cell(place: Place, row: &Row, column: &Column, cell: &Cell) -> Html {
     let plays = tell!("proofs.play-of", who = row.name, task = column.title);
     html! {
         <td data-title={column.title.clone()}>
-            if column.has_task {
+            if column.has_task && cell.is_known {
                 <div class="proof-verdict">
                     {verdict(cell)}
                     if let Some((_, Verdict::Judged(..))) = cell.run {
@@ -108,7 +108,9 @@ pub(super) fn verdict(cell: &Cell) -> Html {
 /// The explanation, or that the one is missing which the step asks for.
 pub(super) fn explained(column: &Column, cell: &Cell) -> Html {
     match &cell.explanation[..] {
-        "" if column.question.is_some() => html! { <small>{say!("proofs.not-explained")}</small> },
+        "" if column.question.is_some() && cell.is_known => {
+            html! { <small>{say!("proofs.not-explained")}</small> }
+        }
         "" => Html::default(),
         text => explanation(text),
     }

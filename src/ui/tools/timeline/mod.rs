@@ -31,11 +31,11 @@ use yew::prelude::*;
 
 /// The picture: who could write, the requests, a lane per member, what happened, the branches.
 pub fn view(state: &State, run: &Run) -> Html {
-    view_with(state, run, None)
+    view_with(state, run, Default::default())
 }
 
-/// The same, with something right below the lanes, and as wide as they are.
-pub fn view_with(state: &State, run: &Run, below: Option<Html>) -> Html {
+/// The same, with something over the lanes, and something right below them that is as wide.
+pub fn view_with(state: &State, run: &Run, [over, below]: [Html; 2]) -> Html {
     let place = match run.playback.playing {
         // While the run plays, a screen reader that heard each change would never stop.
         true => (SimTime::ZERO, state.picture.window.to()),
@@ -44,6 +44,6 @@ pub fn view_with(state: &State, run: &Run, below: Option<Html>) -> Html {
     html! {
         <Picture picture={state.picture.clone()} height={state.height} tip={state.tip.clone()}
             points={state.pointed.is_some()} selected={state.selected} status={run.status.clone()} outages={state.outages.clone()}
-            playhead={state.playhead.clone()} {place} {below} />
+            playhead={state.playhead.clone()} {place} {over} {below} />
     }
 }

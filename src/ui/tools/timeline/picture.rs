@@ -36,8 +36,9 @@ pub struct PictureProps {
     pub playhead: String,
     /// The playhead and the end of the branch, for a screen reader, while the run is paused.
     pub place: (SimTime, SimTime),
-    /// What stands between the lanes and the axis.
-    pub below: Option<Html>,
+    /// What lies over the lanes, and what stands between them and the axis.
+    pub over: Html,
+    pub below: Html,
 }
 
 #[function_component]
@@ -96,6 +97,7 @@ pub fn Picture(props: &PictureProps) -> Html {
                 {mover("div", "tl-rest", Moving::End(window, width), Html::default())}
                 {mover("div", "tl-future", Moving::Playhead(window, width), Html::default())}
                 {mover("div", "tl-playhead", Moving::Playhead(window, width), Html::default())}
+                {props.over.clone()}
                 if let Some((x, words)) = &props.tip {
                     <div class="tl-tip" data-testid="time-tip" style={beside(*x, width)}>{words.clone()}</div>
                 }
