@@ -69,6 +69,7 @@ pageTest('one student finishes, one copies, one stops halfway, and the table say
   await button(ana, 'Copy my proof …').tap();
   assert.equal(await ana.getByLabel('Only one of the two').inputValue(), why);
   const whole = await copy(ana, 'Ana');
+  await ana.getByText('This browser keeps your work.').waitFor();
   await button(ana, 'Forget it').tap();
   await ana.getByText('Missing: task of step 1').waitFor();
   await button(ana, 'Bring it back').tap();

@@ -1,5 +1,5 @@
 // What people do first, as expressions that any browser can evaluate: the first page, a whole lesson, a crash, a cut, a
-// write and a shared link.
+// write, a shared link and a saved picture.
 
 /** Evaluates an expression in the page until it is true. */
 async function until(browser, expression, what) {
@@ -60,6 +60,12 @@ export async function tour(browser, home) {
   await press(one('#share'), 'the button that shares');
   await until(browser, `${one('#share-link')}?.value`, 'the link');
   const link = await browser.evaluate(`${one('#share-link')}.value`);
+  // The files stay in the page: no driver takes downloads.
+  await browser.evaluate(`window.files = [], HTMLAnchorElement.prototype.click = () => {}, URL.createObjectURL = (blob) => (blob.text().then((text) => files.push(text)), ''), 0`);
+  await press(button('Save picture as PNG'), 'the button that saves a picture');
+  await until(browser, `files[0]?.includes('PNG')`, 'the PNG');
+  await press(button('as SVG'), 'the button that saves an SVG');
+  await until(browser, `files[1]?.includes('>infra5<') && !/NaN|var\\(/.test(files[1])`, 'the SVG');
   await browser.open('about:blank');
   await browser.open(link);
   await until(browser, one('.member[data-role=crashed]'), 'the shared run');

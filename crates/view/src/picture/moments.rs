@@ -112,7 +112,7 @@ pub fn caption(session: &Session) -> String {
     told.join(". ") + "."
 }
 
-/// Four moments of a stretch: its beginning, the first thing that somebody does, what matters most after that, and its end. Where
+/// Four moments of a stretch: its beginning, something that somebody does, what matters most after that, and its end. Where
 /// nothing happens, they have equal distances.
 pub fn strip_moments(session: &Session, stretch: Stretch) -> [SimTime; 4] {
     let Stretch { from, to } = stretch;
@@ -125,7 +125,15 @@ pub fn strip_moments(session: &Session, stretch: Stretch) -> [SimTime; 4] {
         .iter()
         .filter(|(at, _)| cause.is_none_or(|cause| *at > cause));
     let between = |one: SimTime, other: SimTime| SimTime(one.0.midpoint(other.0));
-    let (second, third) = match (cause, later.min_by_key(|(at, turn)| (*turn, *at))) {
+    let effect = later.min_by_key(|(at, turn)| (*turn, *at));
+    // An election or a violation comes of the last action before it, rather than of the first.
+    let began = effect
+        .filter(|(_, turn)| *turn < Turn::Action)
+        .map(|(at, _)| campaign(session, *at));
+    let last = all
+        .iter()
+        .rfind(|(at, turn)| *turn == Turn::Action && Some(*at) < began);
+    let (second, third) = match (last.map(|(at, _)| *at).or(cause), effect) {
         (None, None) => (
             from.after(to.since(from) / 3),
             from.after(to.since(from) / 3 * 2),
@@ -224,6 +232,19 @@ mod tests {
             !flights.is_empty() && flights.iter().all(|flight| flight.sent < moments[2]),
             "the requests can be seen"
         );
+    }
+
+    #[test]
+    fn an_election_is_told_with_the_action_that_has_caused_it() {
+        let mut session = Session::new(WorldOptions::with_members(5), 7).unwrap();
+        session.advance(1_000_000);
+        let leader = session.world().leader().unwrap().id();
+        for member in [quorum_raft::NodeId(leader.0 % 5 + 1), leader] {
+            session.act(Action::Crash { member }).unwrap();
+            session.advance(900_000);
+        }
+        let stretch = first_stretch(&session, Window::whole(session.now()));
+        assert_eq!(strip_moments(&session, stretch)[1], SimTime(1_900_000));
     }
 
     #[test]

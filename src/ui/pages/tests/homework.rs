@@ -114,6 +114,10 @@ fn the_form_halfway_does_not_ask_what_comes_later() {
     isolate_the_leader(&mut page);
     page.send(lesson::Message::Proof(Edit::Show(true)));
     assert!(page.drawn().has("dialog .explain"));
+    assert!(
+        page.drawn().text("dialog").contains("gone when you close"),
+        "no browser stores it here"
+    );
 }
 
 #[test]

@@ -12,11 +12,8 @@ use crate::ui::run::{Effect, Run, ask};
 use crate::view::Wording;
 use crate::view::lesson::Words;
 use crate::view::proofs::{Assignment, Column};
-use crate::words::{say, tell};
+use crate::words::{key, say, tell};
 use yew::prelude::*;
-
-/// The storage key of a homework begins like this, and ends with the name of its lesson.
-const STORED: &str = "quorum.proof.";
 
 /// What a learner can do with their proof.
 #[derive(Clone, PartialEq, Debug)]
@@ -47,11 +44,15 @@ pub struct Proved {
     forgotten: Option<Homework>,
 }
 
+/// The storage key of the homework of a lesson.
+fn key_of(name: &str) -> String {
+    format!("quorum.proof.{name}")
+}
+
 /// The homework that the browser has stored for a lesson. Runs that no longer do their tasks are left out: the lesson has
 /// changed.
 pub(super) fn recalled(name: &str, assignment: &Assignment) -> Homework {
-    let stored =
-        recall(&format!("{STORED}{name}")).and_then(|text| Homework::from_link(&text).ok());
+    let stored = recall(&key_of(name)).and_then(|text| Homework::from_link(&text).ok());
     let mut homework = stored.unwrap_or_default();
     let proofs = homework.clone();
     homework.runs.retain(|step, _| {
@@ -78,7 +79,7 @@ impl Open {
     fn store(&self, run: &mut Run) {
         if self.name != OWN {
             run.ask(Effect::Remember(
-                format!("{STORED}{}", self.name),
+                key_of(&self.name),
                 self.homework.to_text(),
             ));
         }
@@ -232,6 +233,10 @@ fn form(open: &Open, proved: &Proved) -> Html {
         },
     };
     let missing = open.missing();
+    let stored = match recall(&key_of(&open.name)) {
+        Some(_) => key!("proofs.stored"),
+        None => key!("proofs.not-stored"),
+    };
     let forgets = match (open.homework.is_empty(), &proved.forgotten) {
         (false, _) => Some(say!("proofs.forget")),
         (true, forgotten) => forgotten.as_ref().map(|_| say!("proofs.bring-back")),
@@ -247,13 +252,13 @@ fn form(open: &Open, proved: &Proved) -> Html {
                     oninput={typing(|name| Message::Proof(Edit::By(name)))} />
                 {button("btn primary", say!("proofs.prove"), Message::Proof(Edit::Copy))}
             </div>
-            {link}
             <p class="small" role="status">
                 <b>{copied_words(proved.copied)}</b>
                 if !missing.is_empty() { {" "}{tell!("proofs.missing", what = missing.join(", "))} }
             </p>
+            {link}
             if let Some(forgets) = forgets {
-                <p class="small">{say!("proofs.stored")}{" "}{button("quiet", forgets, Message::Proof(Edit::Forget))}</p>
+                <p class="small">{say(stored)}{" "}{button("quiet", forgets, Message::Proof(Edit::Forget))}</p>
             }
         </>
     }
