@@ -225,12 +225,35 @@ mod tests {
         ]) {
             assert!(told.contains(who) && told.contains(what), "{told}");
         }
-        let mut then = session.clone();
-        then.seek(moments[2]);
-        let flights = frame(&then).flights;
+    }
+
+    #[test]
+    fn a_request_is_shown_on_its_way() {
+        let (mut session, _) = crash();
+        let (sent, member) = (session.now(), session.world().leader().unwrap().id());
+        let (client, request) = (
+            quorum_cluster::ClientId(0),
+            quorum_kv::Request::put("name".to_owned(), "joe".to_owned()),
+        );
+        session
+            .act(Action::Request {
+                client,
+                member,
+                request,
+            })
+            .unwrap();
+        session.advance(200_000);
+        let stretch = Stretch {
+            from: SimTime(sent.0 - 1_000),
+            to: session.now(),
+        };
+        session.seek(strip_moments(&session, stretch)[1]);
+        let flights = frame(&session).flights;
         assert!(
-            !flights.is_empty() && flights.iter().all(|flight| flight.sent < moments[2]),
-            "the requests can be seen"
+            flights
+                .iter()
+                .any(|flight| flight.sent == sent && sent < session.now()),
+            "it has left its sender"
         );
     }
 

@@ -27,7 +27,9 @@ pub(super) fn sent(text: &str) -> Vec<Sent> {
     let Some(records) = table(text) else {
         return links(text).into_iter().map(of_message).collect();
     };
-    let rows: Vec<&[String]> = records.iter().map(Vec::as_slice).collect();
+    // A title may stand above the headings.
+    let rows = &records[heading_of_names(&records).unwrap_or(0)..];
+    let rows: Vec<&[String]> = rows.iter().map(Vec::as_slice).collect();
     let cells: Vec<&[String]> = rows.iter().copied().filter(|row| row.len() > 1).collect();
     let headings = cells.first().copied().filter(|_| has_headings(&cells));
     let names = name_columns(headings, &cells);
@@ -89,7 +91,8 @@ fn table(text: &str) -> Option<Vec<Vec<String>>> {
         let width = records.first().map_or(0, Vec::len);
         let is_link = |cell: &String| !cell.contains(' ') && !links(cell).is_empty();
         let is_regular = width > 1 && records.iter().all(|record| record.len() == width);
-        is_regular && records.len() > 1 && records.iter().flatten().any(is_link)
+        let has_headings = heading_of_names(records).is_some() && records.iter().any(has_link);
+        has_headings || is_regular && records.len() > 1 && records.iter().flatten().any(is_link)
     };
     let is_copied = |records: &Vec<Vec<String>>| {
         let has_cells = |record: &&Vec<String>| {
@@ -131,6 +134,16 @@ fn records(text: &str, delimiter: u8, has_quotes: bool) -> Vec<Vec<String>> {
             ReadFieldResult::End | ReadFieldResult::OutputFull => return records,
         }
     }
+}
+
+/// The place of a row that has a heading for names, and is as wide as the first row with a link below it.
+fn heading_of_names(records: &[Vec<String>]) -> Option<usize> {
+    let first =
+        { records.iter() }.position(|row| row.iter().any(|cell| !links(cell).is_empty()))?;
+    let width = records[first].len();
+    { records[..first].iter() }.position(|row| {
+        width > 1 && row.len() == width && row.iter().any(|cell| is_about_names(cell))
+    })
 }
 
 /// Whether the first row names the columns, and is no student without a link.

@@ -150,6 +150,37 @@ fn whoever_hands_in_the_link_of_another_has_a_row_and_both_are_named() {
 }
 
 #[test]
+fn a_remark_names_three_and_counts_the_rest() {
+    let links = ["A", "B", "C", "D", "E", "F"].map(|by| link(&homework(by, 0, "")));
+    assert_eq!(
+        table(&links.join("\n")).rows[1].cells[0].remarks,
+        ["The same run as A, C, D and 2 more."]
+    );
+}
+
+#[test]
+fn a_link_that_has_lost_its_lesson_is_judged_when_another_brings_it() {
+    let handout = Handout::new(LESSON);
+    let [ana, eva] = [("Ana", 0), ("Eva", 1_000)].map(|(by, wait_us)| {
+        link(&Homework {
+            lesson: handout.name(),
+            ..homework(by, wait_us, WHY)
+        })
+    });
+    let mut class = class(&ana);
+    assert!(class.lacks());
+    class.paste(&format!(
+        "{ana} {eva}{}",
+        handout.to_link().replace('#', "&")
+    ));
+    judge(&mut class);
+    assert_eq!(
+        standings(&tables(&class)[0]),
+        ["Ana: Finished.", "Eva: Finished."]
+    );
+}
+
+#[test]
 fn the_exports_of_forms_are_read() {
     let (ana, eva) = (
         link(&homework("ana", 1_000, WHY)),
@@ -175,6 +206,10 @@ fn the_exports_of_forms_are_read() {
             "Course name,To,Name,Your name,Proof\nRaft,t@example.org,Ana Souza,ana,{ana}\nRaft,t@example.org,,Eva Lima,{eva}\nRaft,t@example.org,Fin Ito,,\n"
         ),
         format!("Ana Souza\t{ana}\t\"So it goes\nEva Lima\t{eva}\t\nFin Ito\t\t\n"),
+        format!(
+            "sep=;\nHomework 3\n\nName;Proof\nAna Souza;Mine: {ana}\nEva Lima;Mine: {eva}\nFin Ito;\n"
+        ),
+        format!("Homework 3\t\nName\tProof\nAna Souza\t{ana}\nEva Lima\t{eva}\nFin Ito\t\n"),
     ];
     for export in &exports {
         let expected = [

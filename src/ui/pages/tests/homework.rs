@@ -134,6 +134,8 @@ fn the_teacher_gets_the_english_lesson_if_there_is_no_other_and_a_file_is_told_b
             .text(".mistakes")
             .starts_with("There is no link")
     );
+    teacher.send(proofs::Message::File(Err("No text.".to_owned())));
+    assert!(teacher.drawn().text(".mistakes").contains("CSV UTF-8"));
     speak(Language::Portuguese);
     teacher.send(proofs::Message::File(Ok(format!(
         "Name,Link\nAna,{link}\n"

@@ -12,7 +12,7 @@ use crate::ui::browser::read_file;
 use crate::ui::run::{Effect, Run, Tool, ask};
 use crate::view::lesson::addresses;
 use crate::view::proofs::{Class, Table, has_proofs, tables};
-use crate::words::say;
+use crate::words::{say, tell};
 use web_sys::File;
 
 #[derive(Clone, PartialEq, Debug)]
@@ -70,7 +70,7 @@ impl Tool for State {
             Message::GoOn => self.class.judge(),
             Message::Loaded(from, text) => self.come(&from, text.ok(), run),
             Message::File(Ok(text)) => self.open(&text, run),
-            Message::File(Err(why)) => self.trouble = Some(why),
+            Message::File(Err(why)) => self.trouble = Some(tell!("proofs.unreadable", why = why)),
             Message::Copied(table, copied) => self.copied = Some((table, copied)),
             Message::Play(place) => self.playing = place,
         }
