@@ -190,8 +190,6 @@ impl Component for App {
         }
         let redraw = match event {
             AppMessage::Message(message) => {
-                // A browser that refuses to print never says that it has finished.
-                self.page.print(false);
                 self.page.layout.sheets_cover = preferences::is_phone();
                 self.page.layout.sidebar_fits = preferences::is_roomy();
                 self.page.update(message);

@@ -194,6 +194,8 @@ impl Page {
     }
 
     fn navigate(&mut self, navigation: Navigation) {
+        // A browser that refuses to print never says that it has finished.
+        self.print(false);
         match navigation {
             Navigation::Open(view) => _ = self.open(view),
             Navigation::Close(view) => self.close(view),

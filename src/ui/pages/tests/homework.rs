@@ -159,6 +159,16 @@ fn the_teacher_gets_the_english_lesson_if_there_is_no_other_and_a_file_is_told_b
 }
 
 #[test]
+fn a_printout_stays_while_sizes_change_and_goes_when_somebody_goes_on() {
+    let mut page = page(3);
+    page.send(layout::Message::Print);
+    page.send(Time::Gesture(Gesture::Size(0.0, 0.0)));
+    assert!(page.drawn().has(".printout"));
+    page.send(Navigation::Close(ViewId::Share));
+    assert!(!page.drawn().has(".printout"));
+}
+
+#[test]
 fn the_handout_has_room_for_the_explanation_and_the_learner_stays_where_they_are() {
     let mut page = student();
     isolate_the_leader(&mut page);
