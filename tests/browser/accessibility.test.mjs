@@ -13,7 +13,7 @@ leftOpen('left', 'log', 'inspector');
 
 const sizes = [[1440, 900], [1024, 768], [390, 844], [800, 500]].map(([width, height]) => ({ width, height }));
 
-pageTest('axe finds nothing while messages are lost, commands fail and walls stand', {}, async (page) => {
+pageTest('axe finds nothing while messages are lost, commands fail and walls stand', { soak: true }, async (page) => {
   const leader = await untilLeader(page);
   await setSpeed(page, speeds.real);
   await send(page, 'put', 'a', '1', leader);
@@ -175,7 +175,7 @@ pageTest('on a phone the actions leave the stage free', { width: 390, height: 84
   assert.equal(await member(page, 3).getAttribute('data-role'), 'crashed');
 });
 
-pageTest('who wants less motion sees messages stand half way, and everything else as it is', { reducedMotion: 'reduce' }, async (page) => {
+pageTest('who wants less motion sees messages stand half way, and everything else as it is', { soak: true, reducedMotion: 'reduce' }, async (page) => {
   await untilLeader(page);
   await setSpeed(page, speeds.slowest);
   // The position of a message in two frames, between which it would normally move.

@@ -109,7 +109,7 @@ pageTest('all five logs stay in sight beside the console', {}, async (page) => {
 });
 
 pageTest('the commands of “Talk to etcd” do its tasks on a phone, and their answers can be seen', {
-  address: '?lesson=talk-to-etcd&step=2', width: 390, height: 664, hasTouch: true,
+  soak: true, address: '?lesson=talk-to-etcd&step=2', width: 390, height: 664, hasTouch: true,
 }, async (page) => {
   const commands = async () => (await page.locator('.lesson-text code').allTextContents()).filter((text) => text.startsWith('etcdctl '));
   const run = async (line, answer) => {

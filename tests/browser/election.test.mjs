@@ -7,7 +7,7 @@ import {
 } from './quorum.mjs';
 import { pageTest } from './support.mjs';
 
-pageTest('a cluster of any size elects a leader, and its members are legible', {}, async (page) => {
+pageTest('a cluster of any size elects a leader, and its members are legible', { soak: true }, async (page) => {
   await setSpeed(page, speeds.fastest);
   for (const members of [1, 2, 3, 5, 7, 9, 25]) {
     await newCluster(page, members);

@@ -56,7 +56,7 @@ pageTest('a poster costs no program until it is pressed', { address: '?lesson=le
   assert.ok(await programs() > 0);
 });
 
-pageTest('a poster has as many members as its lesson', { address: '?lesson=keys&poster' }, async (page) => {
+pageTest('a poster has as many members as its lesson', { soak: true, address: '?lesson=keys&poster' }, async (page) => {
   assert.equal(await page.locator('#poster g').count(), 1);
   const [member, sign] = await Promise.all(['#poster g', '#poster .play'].map((part) => page.locator(part).boundingBox()));
   assert.ok(member.y + member.height <= sign.y, 'the sign does not cover it');
@@ -126,7 +126,7 @@ pageTest('each attribute of an element is a parameter of its frame', {}, async (
   assert.deepEqual(parameters, attributes);
 });
 
-pageTest('an attribute with the name of a method can be assigned, as React and Vue do', { address: 'questions/' }, async (page) => {
+pageTest('an attribute with the name of a method can be assigned, as React and Vue do', { soak: true, address: 'questions/' }, async (page) => {
   await page.addScriptTag({ type: 'module', url: '../quorum-cluster.js' });
   const wishes = { play: 'no', speed: '2', step: '3', recording: '#r=Ag' };
   const [attributes, kinds] = await page.evaluate(async (wishes) => {
@@ -138,7 +138,7 @@ pageTest('an attribute with the name of a method can be assigned, as React and V
   assert.deepEqual([...new Set(kinds)], ['function']);
 });
 
-pageTest('an element whose home is no address says so, and sends an error', { address: 'questions/' }, async (page) => {
+pageTest('an element whose home is no address says so, and sends an error', { soak: true, address: 'questions/' }, async (page) => {
   await page.addScriptTag({ type: 'module', url: '../quorum-cluster.js' });
   const message = await page.evaluate(() => new Promise((done) => {
     document.querySelector('main').insertAdjacentHTML('beforeend', '<quorum-cluster home="https://"></quorum-cluster>');
@@ -148,7 +148,7 @@ pageTest('an element whose home is no address says so, and sends an error', { ad
   assert.equal(await page.getByRole('alert').textContent(), message);
 });
 
-pageTest('after a crash in a sandboxed frame, the button starts over', { address: 'questions/' }, async (page) => {
+pageTest('after a crash in a sandboxed frame, the button starts over', { soak: true, address: 'questions/' }, async (page) => {
   await page.route('**/host.html', (route) => route.fulfill({
     contentType: 'text/html',
     body: '<!doctype html><html lang="en"><title>A course</title><link rel="icon" href="data:,"><main><h1>A course</h1>'
@@ -193,7 +193,7 @@ for (const width of [390, 690, 1440]) {
   });
 }
 
-pageTest('in an element on a phone, the heading of a step has its whole line', { width: 390, height: 664 }, async (page) => {
+pageTest('in an element on a phone, the heading of a step has its whole line', { soak: true, width: 390, height: 664 }, async (page) => {
   const frame = (await host(page, 'lesson="leader-crashes"')).frameLocator('iframe');
   await frame.locator('.full').waitFor();
   const [at, heading] = await Promise.all(['#app .lesson-at', '#app h1'].map((part) => frame.locator(part).boundingBox()));

@@ -34,7 +34,7 @@ async function fits(page, selector = 'html') {
 }
 
 for (const [width, height] of sizes) {
-  pageTest(`everything fits, and axe finds nothing, at ${width}×${height}`, { soak: ![390, 1440].includes(width), width, height }, async (page) => {
+  pageTest(`everything fits, and axe finds nothing, at ${width}×${height}`, { soak: width !== 390, width, height }, async (page) => {
     await setSpeed(page, speeds.fastest);
     await untilLeader(page);
     await pause(page);

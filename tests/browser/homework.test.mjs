@@ -33,7 +33,7 @@ async function copy(phone, name) {
   return phone.getByLabel('The proof, as a link').inputValue();
 }
 
-pageTest('a run that no longer does its task is not handed in', { address: '?lesson=keys', soak: true }, async (page) => {
+pageTest('a run that no longer does its task is not handed in', { address: '?lesson=keys' }, async (page) => {
   let text = lesson;
   await page.route('**/mine.md', (route) => route.fulfill({ body: text }));
   await page.goto(new URL('?lesson=mine.md', page.url()).href);
@@ -48,7 +48,7 @@ pageTest('a run that no longer does its task is not handed in', { address: '?les
   assert.equal(await page.locator('#my-proof').count(), 0);
 });
 
-pageTest('one student finishes, one copies, one stops halfway, and the table says so', { address: '?lesson=' }, async (page) => {
+pageTest('one student finishes, one copies, one stops halfway, and the table says so', { address: '?lesson=', soak: true }, async (page) => {
   const link = await giveOut(page);
 
   const ana = await student(page, link);

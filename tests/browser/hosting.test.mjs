@@ -16,7 +16,7 @@ pageTest('the page starts on a server that does not know what WebAssembly is', {
   await page.locator('.member').first().waitFor();
 });
 
-pageTest('on a host that has no page for a folder, links and elements lead to files', { address: 'questions/' }, async (page) => {
+pageTest('on a host that has no page for a folder, links and elements lead to files', { soak: true, address: 'questions/' }, async (page) => {
   const url = await serveSimply(dist, refusesFolders);
   const follow = async (link, to) => {
     await page.locator(link).first().click();
@@ -34,7 +34,7 @@ pageTest('on a host that has no page for a folder, links and elements lead to fi
   await page.frameLocator('iframe').first().locator('#poster').waitFor();
 });
 
-pageTest('on such a host, what Share writes names files', { address: 'questions/' }, async (page) => {
+pageTest('on such a host, what Share writes names files', { soak: true, address: 'questions/' }, async (page) => {
   const url = await serveSimply(dist, refusesFolders);
   await page.goto(`${url}index.html?lesson=keys`);
   await page.locator('#lesson-next').waitFor();
@@ -74,7 +74,7 @@ async function published() {
   return site;
 }
 
-pageTest('site builders leave the lessons as they are', {}, async (page) => {
+pageTest('site builders leave the lessons as they are', { soak: true }, async (page) => {
   const url = await serveSimply(await published());
   for (const lesson of ['keys', 'lessons/keys/en.md', 'course/task.txt']) {
     await page.goto(`${url}?lesson=${lesson}`);

@@ -49,7 +49,7 @@ pageTest('a lease shows the time that is left, and its keys', {}, async (page) =
   assert.match(await lease.textContent(), /\d+ s left of 100 s\s*lock/);
 });
 
-pageTest('a long list stays short in the page, and the keyboard goes through it', {}, async (page) => {
+pageTest('a long list stays short in the page, and the keyboard goes through it', { soak: true }, async (page) => {
   await setSpeed(page, speeds.fastest);
   await newCluster(page, 3);
   const leader = await untilLeader(page);

@@ -149,5 +149,5 @@ async function left(page, states) {
 
 pageTest('nothing is left in English', {}, async (page) => assert.deepEqual(await left(page, states), []));
 for (const [name, go] of Object.entries(views)) {
-  pageTest(`nothing is left in English: ${name}`, {}, async (page) => assert.deepEqual(await left(page, { [name]: go }), []));
+  pageTest(`nothing is left in English: ${name}`, { soak: name === 'a scenario' }, async (page) => assert.deepEqual(await left(page, { [name]: go }), []));
 }

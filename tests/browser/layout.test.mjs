@@ -114,7 +114,7 @@ pageTest('on a phone the sheets are whole: their heads, the first log, the newes
   assert.ok(first.top >= head.bottom - 1 && first.left >= edge.right - 1, JSON.stringify([head, edge, first]));
 });
 
-pageTest('the words at a wall lie over no member, no card and no control', {}, async (page) => {
+pageTest('the words at a wall lie over no member, no card and no control', { soak: true }, async (page) => {
   await setSpeed(page, speeds.fastest);
   const leader = await untilLeader(page);
   await pause(page);

@@ -315,7 +315,7 @@ pageTest('a lesson is written, given away as a link, and taken by somebody who h
   await student.context().close();
 });
 
-pageTest('a link to a lesson opens in the page that is one file', { address: '?lesson=' }, async (page) => {
+pageTest('a link to a lesson opens in the page that is one file', { soak: true, address: '?lesson=' }, async (page) => {
   await page.getByRole('textbox', { name: 'Your own lesson' }).fill(written);
   const { search, hash } = new URL(await shares(page));
   const student = await stranger(page);
@@ -336,7 +336,7 @@ pageTest('a lesson is saved as a page that opens it, without a server', { addres
   await student.context().close();
 });
 
-pageTest('a lesson of one\'s own stands in the page of somebody else', { address: '?lesson=' }, async (page) => {
+pageTest('a lesson of one\'s own stands in the page of somebody else', { soak: true, address: '?lesson=' }, async (page) => {
   await page.getByRole('textbox', { name: 'Your own lesson' }).fill(written);
   await shares(page);
   await page.getByRole('button', { name: 'Embed in your page …' }).click();

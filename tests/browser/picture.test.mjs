@@ -76,7 +76,7 @@ for (const [width, height, theme, soak] of [[1280, 720, 'light', false], [2400, 
   });
 }
 
-pageTest('messages over time are saved as they are seen, too', { address }, async (page) => {
+pageTest('messages over time are saved as they are seen, too', { soak: true, address }, async (page) => {
   await arrived(page);
   await button(page, 'Sequence').click();
   await button(page, 'Share').click();
@@ -161,7 +161,7 @@ pageTest('a lesson is printed whole and light, from a dark phone too', { address
   assert.ok((await page.pdf({ format: 'A4' })).toString('latin1').match(/\/Type \/Page\b/g).length > 1, 'seven steps need several sheets');
 });
 
-pageTest('the workbench is printed with what has happened, and the button waits for that', { address }, async (page) => {
+pageTest('the workbench is printed with what has happened, and the button waits for that', { soak: true, address }, async (page) => {
   await arrived(page);
   await cut(page, [3]);
   await page.evaluate(() => { window.print = () => { window.had = document.querySelectorAll('.printout .disc').length; }; });

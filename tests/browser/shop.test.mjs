@@ -32,7 +32,7 @@ async function goOn(page, step) {
 }
 
 for (const [name, size, locale] of [['a phone', phone, 'pt-BR'], ['a laptop', { width: 1280, height: 720 }, 'en']]) {
-  pageTest(`the lesson about pods plays as written on ${name}`, { soak: size !== phone, address: '?lesson=pods', locale, ...size }, async (page) => {
+  pageTest(`the lesson about pods plays as written on ${name}`, { soak: true, address: '?lesson=pods', locale, ...size }, async (page) => {
     await shows(page, 6, 0);
     await page.locator('#lesson-next').click();
     await answer(page, 1);

@@ -54,7 +54,7 @@ pageTest('frames follow the switch of their site, whatever the reader has chosen
   assert.equal(await page.evaluate(() => localStorage.getItem('quorum.theme')), 'light');
 });
 
-pageTest('an element follows a site of another origin, and its run goes on', { address: 'questions/' }, async (page) => {
+pageTest('an element follows a site of another origin, and its run goes on', { soak: true, address: 'questions/' }, async (page) => {
   const element = new URL('/quorum-cluster.js', page.url());
   await openElsewhere(page, site(`<script type="module" src="${element}"></script>
     <quorum-cluster show="stage" at="3" play="no"></quorum-cluster><quorum-cluster poster theme="dark" title="Dark"></quorum-cluster>`));
@@ -75,7 +75,7 @@ pageTest('a plain frame of another origin follows where the browser passes the s
   await look(page, 'light');
 });
 
-pageTest('the button offers the other theme after the site or the system has changed it', { paused: true }, async (page) => {
+pageTest('the button offers the other theme after the site or the system has changed it', { soak: true, paused: true }, async (page) => {
   const offers = (where, name) => where.getByRole('button', { name, exact: true });
   await page.emulateMedia({ colorScheme: 'dark' });
   await offers(page, 'Light theme').waitFor();

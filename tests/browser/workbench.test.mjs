@@ -138,7 +138,7 @@ async function longRun(page) {
   await pause(page);
 }
 
-pageTest('pages without a run leave the one of the last visit as it was', {}, async (page) => {
+pageTest('pages without a run leave the one of the last visit as it was', { soak: true }, async (page) => {
   await longRun(page);
   const before = [await steps(page), await clock(page)];
   const home = page.url().split('?')[0];
@@ -154,7 +154,7 @@ pageTest('pages without a run leave the one of the last visit as it was', {}, as
   assert.deepEqual([await steps(page), await clock(page)], before);
 });
 
-pageTest('whoever cancels the opening of a run finds it again, even after having done something else', {}, async (page) => {
+pageTest('whoever cancels the opening of a run finds it again, even after having done something else', { soak: true }, async (page) => {
   await longRun(page);
   const before = [await steps(page), await clock(page)];
   const presses = await page.addInitScript(pressAtOnce, ['[aria-label="Opening the run"]', 'Cancel']);
