@@ -29,7 +29,7 @@ async function student(page, link) {
 
 async function copy(phone, name) {
   await phone.getByLabel('Your name').fill(name);
-  await button(phone, 'Copy my proof').tap();
+  await phone.getByLabel('Your name').press('Enter');
   return phone.getByLabel('The proof, as a link').inputValue();
 }
 
@@ -113,4 +113,5 @@ pageTest('one student finishes, one copies, one stops halfway, and the table say
   const sentence = await page.frameLocator('dialog iframe').locator('.say').boundingBox();
   assert.ok(sentence.height < 70, 'the stage has the spare room');
   await button(page.getByRole('dialog'), 'Close').click();
+  assert.equal(await page.locator(':focus').getAttribute('aria-label'), 'Play the run of Ana Souza: 2. Two leaders');
 });

@@ -120,6 +120,8 @@ pageTest('a strip tells the stretch that is marked on the timeline, in the words
     .map((text) => text.textContent), svg);
   assert.equal(texts.filter((text) => text === 'infra1').length, 4);
   assert.ok(texts.includes('A new <leader> & peace.') && texts.some((text) => text.startsWith('infra3 crash')), texts.join('|'));
+  await page.setViewportSize({ width: 320, height: 633 });
+  assert.equal(await page.locator('.strip').evaluate((strip) => strip.scrollWidth - strip.clientWidth), 0);
   await page.keyboard.press('Escape');
   await page.locator('.stagewrap .stage').waitFor();
 });

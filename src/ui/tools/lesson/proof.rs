@@ -232,6 +232,11 @@ fn form(open: &Open, proved: &Proved) -> Html {
                 copied={proved.copied} tell={ask().reform(|copied| Message::Proof(Edit::Copied(copied)))} />
         },
     };
+    let onkeydown = |event: KeyboardEvent| {
+        if event.key() == "Enter" && !event.is_composing() {
+            ask().emit(Message::Proof(Edit::Copy));
+        }
+    };
     let missing = open.missing();
     let stored = match recall(&key_of(&open.name)) {
         Some(_) => key!("proofs.stored"),
@@ -249,7 +254,7 @@ fn form(open: &Open, proved: &Proved) -> Html {
             <label for="proof-by">{say!("proofs.by")}</label>
             <div class="row">
                 <input type="text" id="proof-by" autocomplete="name" maxlength="80" value={open.homework.by.clone()}
-                    oninput={typing(|name| Message::Proof(Edit::By(name)))} />
+                    oninput={typing(|name| Message::Proof(Edit::By(name)))} {onkeydown} />
                 {button("btn primary", say!("proofs.prove"), Message::Proof(Edit::Copy))}
             </div>
             <p class="small" role="status">

@@ -47,7 +47,9 @@ pub struct State {
     /// What is wrong with the last file.
     trouble: Option<String>,
     copied: Option<(usize, bool)>,
-    playing: Option<Place>,
+    /// The cell whose run was played last, and whether that is still open.
+    played: Option<Place>,
+    plays: bool,
 }
 
 pub fn read(files: &[File]) {
@@ -72,7 +74,11 @@ impl Tool for State {
             Message::File(Ok(text)) => self.open(&text, run),
             Message::File(Err(why)) => self.trouble = Some(tell!("proofs.unreadable", why = why)),
             Message::Copied(table, copied) => self.copied = Some((table, copied)),
-            Message::Play(place) => self.playing = place,
+            Message::Play(None) => {
+                self.plays = false;
+                run.ask(Effect::Focus("#played"));
+            }
+            Message::Play(place) => (self.played, self.plays) = (place, true),
         }
         self.tables = tables(&self.class);
     }
@@ -92,7 +98,7 @@ impl State {
             let [address, _] = addresses(&name);
             run.ask(Effect::load(address, Message::Loaded));
         }
-        (self.text, self.copied, self.trouble, self.playing) = (text, None, None, None);
+        (self.text, self.copied, self.trouble, self.played) = (text, None, None, None);
     }
 
     /// Takes the text of a lesson that was loaded. If there is none in the page's language, the English one is tried.

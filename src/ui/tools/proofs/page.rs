@@ -11,7 +11,7 @@ pub fn view(state: &State) -> Html {
     let has_nothing = state.tables.is_empty();
     let tables = state.tables.iter().enumerate().map(|(number, one)| {
         let copied = state.copied.filter(|(which, _)| *which == number);
-        table(number, one, copied.map(|(_, copied)| copied))
+        table(number, one, copied.map(|(_, copied)| copied), state.played)
     });
     html! {
         <main class="proofs" data-empty={has_nothing.to_string()}>
@@ -36,7 +36,7 @@ pub fn view(state: &State) -> Html {
                 if has_nothing && !state.text.trim().is_empty() { <p role="status">{say!("proofs.none")}</p> }
                 {for tables}
             </section>
-            {state.playing.and_then(|place| player(&state.tables, place)).unwrap_or_default()}
+            {state.played.filter(|_| state.plays).and_then(|place| player(&state.tables, place)).unwrap_or_default()}
         </main>
     }
 }

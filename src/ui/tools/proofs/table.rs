@@ -9,7 +9,8 @@ use crate::view::proofs::{Cell, Column, Row, Table, Verdict, sheet};
 use crate::words::{say, tell};
 use yew::prelude::*;
 
-pub fn table(number: usize, table: &Table, copied: Option<bool>) -> Html {
+/// `played`: the cell whose button gets the focus back after its run.
+pub fn table(number: usize, table: &Table, copied: Option<bool>, played: Option<Place>) -> Html {
     let copies = ask().reform(move |_: MouseEvent| {
         Message::Copied(number, copy(&format!("#proofs-cells-{number}")))
     });
@@ -26,7 +27,7 @@ pub fn table(number: usize, table: &Table, copied: Option<bool>) -> Html {
     });
     let rows = table.rows.iter().enumerate().map(|(place, row)| {
         let cells = table.columns.iter().zip(&row.cells).enumerate();
-        let cells = cells.map(|(at, (column, one))| cell(Place { table: number, row: place, column: at }, row, column, one));
+        let cells = cells.map(|(at, (column, one))| cell(Place { table: number, row: place, column: at }, played, row, column, one));
         html! {
             <tr>
                 {student(row)}
@@ -70,7 +71,7 @@ fn student(row: &Row) -> Html {
     }
 }
 
-fn cell(place: Place, row: &Row, column: &Column, cell: &Cell) -> Html {
+fn cell(place: Place, played: Option<Place>, row: &Row, column: &Column, cell: &Cell) -> Html {
     let plays = tell!("proofs.play-of", who = row.name, task = column.title);
     html! {
         <td data-title={column.title.clone()}>
@@ -78,7 +79,8 @@ fn cell(place: Place, row: &Row, column: &Column, cell: &Cell) -> Html {
                 <div class="proof-verdict">
                     {verdict(cell)}
                     if let Some((_, Verdict::Judged(..))) = cell.run {
-                        <button type="button" class="quiet" aria-label={plays} onclick={click(Message::Play(Some(place)))}>
+                        <button type="button" class="quiet" id={(played == Some(place)).then_some("played")} aria-label={plays}
+                            onclick={click(Message::Play(Some(place)))}>
                             {say!("play.play")}
                         </button>
                     }
