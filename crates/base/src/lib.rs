@@ -1,6 +1,6 @@
-//! Helpers that several crates share: a list that is cheap to clone, the encoding of values as bytes, etcd's quoting,
-//! the calendar, the decoding of text files and of pasted texts, the escaping of markup, and sentences that can be
-//! translated.
+//! Helpers that several crates share: a list that is cheap to clone, one sort for all types, the encoding of values as bytes,
+//! etcd's quoting, the calendar, the decoding of text files and of pasted texts, the escaping of markup,
+//! and sentences that can be translated.
 //!
 //! Internal: what is new here may change at any time. The head of the package `quorum` says more.
 
@@ -11,6 +11,7 @@ pub mod pasted;
 mod phrase;
 mod quote;
 mod shared_vec;
+mod sort;
 mod text;
 pub mod varint;
 
@@ -18,4 +19,5 @@ pub use behaviour::Behaviour;
 pub use phrase::{Phrase, Say, Value};
 pub use quote::quote;
 pub use shared_vec::SharedVec;
+pub use sort::{Gather, SharedSort};
 pub use text::{NotText, markup, text_of};

@@ -4,6 +4,7 @@ use super::failure::{ELECTION_TIMEOUTS, Stuck};
 use super::membership::{conf, is_busy};
 use super::replace::replace_lost;
 use super::run::CheckedRun;
+use quorum_base::SharedSort;
 use quorum_cluster::{Action, ClientId, Links, Member, MemberFault, TICK_US, World};
 use quorum_kv::Request;
 use quorum_raft::{Node, NodeId, Role};
@@ -92,7 +93,7 @@ pub(super) fn recover(run: &mut CheckedRun<'_>) -> Result<(), Stuck> {
 fn heal(run: &mut CheckedRun<'_>) {
     let mut members: Vec<&Member> = run.world.members().collect();
     // Members that have lost their data start last, when the others can tell them that they are known.
-    members.sort_by_key(|member| !member.has_data());
+    members.shared_sort_by_key(|member| !member.has_data());
     let healed = members.into_iter().flat_map(|member| {
         let remedies = MemberFault::remedies(DISK);
         remedies.map(|remedy| remedy.action(member.id()))

@@ -3,6 +3,7 @@
 use super::manifest::{self, manifest};
 use super::paths::{self, HOME, USUAL, absolute, is_within, split};
 use super::saved::SavedFile;
+use quorum_base::Gather;
 use quorum_base::calendar::{BEGINNING, Moment};
 use quorum_cluster::{Directory, Member, World, WorldOptions};
 use quorum_raft::NodeId;
@@ -313,7 +314,7 @@ impl Env {
         let data = self.data().into_iter().flat_map(|(name, ..)| {
             ["snap/db", "wal"].map(|file| (format!("{}/member/{file}", absolute(&name)), false))
         });
-        let mut tree: BTreeMap<String, bool> = usual.chain(written).collect();
+        let mut tree: BTreeMap<String, bool> = usual.chain(written).gather();
         tree.extend(certificates.map(|path| (path, false)).chain(data));
         let manifest = self.manifest();
         tree.extend(manifest.map(|_| (manifest::PATH.to_owned(), false)));

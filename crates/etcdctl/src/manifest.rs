@@ -1,5 +1,6 @@
 //! The file by which kubeadm has a member run: `/etc/kubernetes/manifests/etcd.yaml`.
 
+use quorum_base::SharedSort;
 use quorum_cluster::{World, flags};
 use quorum_raft::NodeId;
 
@@ -39,7 +40,7 @@ pub(super) fn manifest(world: &World, machine: NodeId) -> Option<String> {
             all.push((flag, value.to_owned()));
         }
     }
-    all.sort();
+    all.shared_sort();
     let flags = all
         .iter()
         .map(|(flag, value)| format!("    - {flag}={value}\n"));

@@ -10,6 +10,7 @@ use super::reader::{File, Reader};
 use super::said::{Notes, Record, Said, Topic};
 use super::stamp::{Moment, SECOND};
 use super::witness::{Testimony, agreed, heard, testimonies};
+use quorum_base::SharedSort;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
@@ -68,9 +69,9 @@ impl<'a> Evidence<'a> {
             all.voters.extend(lists(writer, notes));
         }
         for topic in all.testimonies.values_mut() {
-            topic.sort_by_key(|one| one.from);
+            topic.shared_sort_by_key(|one| one.from);
         }
-        all.voters.sort();
+        all.voters.shared_sort();
         all
     }
 

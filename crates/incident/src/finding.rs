@@ -3,6 +3,7 @@
 use super::said::{Record, Trouble};
 use super::stamp::{Moment, SECOND};
 use super::witness::Testimony;
+use quorum_base::SharedSort;
 use serde::{Deserialize, Serialize};
 
 /// A line of a log that a finding is based on.
@@ -275,7 +276,7 @@ impl Finding {
     /// Adds the members and the lines of another finding.
     pub(crate) fn join(&mut self, other: Finding) {
         self.members.extend(other.members);
-        self.members.sort_unstable();
+        self.members.shared_sort();
         self.lines.extend(other.lines);
     }
 

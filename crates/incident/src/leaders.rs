@@ -3,6 +3,7 @@
 use super::members::Writer;
 use super::said::{Answer, Record, Role, Said, Slow, Topic};
 use super::stamp::{Moment, SECOND};
+use quorum_base::SharedSort;
 use std::collections::HashMap;
 
 /// The time during which a member is leader in a term.
@@ -34,9 +35,9 @@ pub fn leaderships(writers: &[Writer], election: i64, begin: Moment) -> Vec<Lead
     let (mut all, before) = named(writers);
     // The best sources are the leader's own line and those of its voters, otherwise that of the first member that
     // learned of it.
-    all.sort_by_key(|one| (one.term, !one.elected, one.from));
+    all.shared_sort_by_key(|one| (one.term, !one.elected, one.from));
     all.dedup_by_key(|one| one.term);
-    all.sort_by_key(|one| one.from);
+    all.shared_sort_by_key(|one| one.from);
     let (begun, term) = all
         .first()
         .map_or((Moment::MAX, u64::MAX), |one| (one.from, one.term));
@@ -117,7 +118,7 @@ impl<'a> Leadership<'a> {
         let followers = writers.iter().filter(|one| one.id != id);
         let lost = |one: &'a Writer| lost(one.between(self.from, until), (id, self.term));
         let mut lost: Vec<&Record> = followers.clone().filter_map(lost).collect();
-        lost.sort_by_key(|line| line.at);
+        lost.shared_sort_by_key(|line| line.at);
         // A follower that is cut off loses it alone. It is gone when so many have lost it that the rest is no majority.
         let enough = lost.get(writers.len().div_ceil(2) - 1);
         let ends = enough.copied().into_iter().chain(self.gave_up);

@@ -66,6 +66,7 @@ pub use report::report;
 pub use said::Trouble;
 pub use writes::Outages;
 
+use quorum_base::SharedSort;
 use said::Topic;
 use serde::{Deserialize, Serialize};
 use stamp::Moment;
@@ -127,7 +128,7 @@ impl Incident {
             Some((Line { file, number }, times.parse().ok()?))
         });
         let mut all: Vec<(Line, u32)> = all.collect();
-        all.sort_unstable();
+        all.shared_sort();
         all
     }
 
@@ -210,7 +211,7 @@ fn unknown(evidence: &evidence::Evidence<'_>, findings: &[Finding]) -> Vec<(Line
     const MOST_KINDS: usize = 20;
     let mut all: Vec<(Line, usize)> = Vec::new();
     let mut kinds = evidence.agreed(|topic| matches!(topic, Topic::Unknown(_)));
-    kinds.sort_by_key(|kind| (kind.from, kind.lines[0].line));
+    kinds.shared_sort_by_key(|kind| (kind.from, kind.lines[0].line));
     for kind in kinds {
         let (line, times) = (Line::from(kind.lines[0]), kind.lines.len());
         let is_reason =

@@ -1,6 +1,7 @@
 //! Makes an incident that can be shown to others: names, addresses and keys are replaced, in the log lines as well.
 
 use super::Incident;
+use quorum_base::SharedSort;
 use regex_lite::{Captures, Regex};
 use std::borrow::Cow;
 use std::net::Ipv4Addr;
@@ -54,7 +55,7 @@ impl Mask {
             }
         }
         known.retain(|(from, _)| from.len() > 1);
-        known.sort_by_key(|(from, _)| std::cmp::Reverse(from.len()));
+        known.shared_sort_by_key(|(from, _)| std::cmp::Reverse(from.len()));
         known.dedup();
         Mask { known }
     }

@@ -8,6 +8,7 @@ use super::reader::{File, Reader, Stream};
 use super::said::{Founders, Notes, Record, Said};
 use super::stamp::{self, Moment, SECOND};
 use quorum_base::calendar::DAY;
+use quorum_base::{Gather, SharedSort};
 use serde::{Deserialize, Serialize};
 use sha1::{Digest, Sha1};
 use std::collections::{BTreeMap, BTreeSet};
@@ -48,7 +49,7 @@ pub struct Writer {
 /// token.
 pub fn id_of(urls: &[&str], token: &str) -> u64 {
     let mut urls = urls.to_vec();
-    urls.sort_unstable();
+    urls.shared_sort();
     let mut hash = Sha1::new();
     urls.iter().for_each(|url| hash.update(url));
     hash.update(token);
@@ -74,7 +75,7 @@ pub fn gather(reader: &mut Reader) -> Vec<Writer> {
     let mut names = Names::default();
     names.read(&parts, notes);
     // Rotated files are sorted by time, whatever their names are.
-    parts.sort_by_key(|part| part.records.first().map(|record| record.at));
+    parts.shared_sort_by_key(|part| part.records.first().map(|record| record.at));
     names.claim(&mut parts, notes, &reader.files);
     let mut writers: BTreeMap<u64, Writer> = BTreeMap::new();
     for id in &names.ids {
@@ -89,7 +90,7 @@ pub fn gather(reader: &mut Reader) -> Vec<Writer> {
         .into_iter()
         .map(|(id, writer)| names.finish(id, writer))
         .collect();
-    all.sort_by_key(|writer| natural(&writer.member.name));
+    all.shared_sort_by_key(|writer| natural(&writer.member.name));
     join(all)
 }
 
@@ -150,7 +151,7 @@ fn labels<'a>(files: &'a [File], part: &'a Part) -> Vec<&'a str> {
     });
     let mut names: Vec<&str> = part.label.as_deref().into_iter().chain(names).collect();
     names.retain(|name| name.contains(char::is_alphabetic) && *name != "pasted");
-    names.sort_by_key(|name| *name == "etcd");
+    names.shared_sort_by_key(|name| *name == "etcd");
     names
 }
 
@@ -204,7 +205,7 @@ impl Writer {
     fn add(&mut self, mut records: Vec<Record>) {
         let first = records.iter().map(|line| line.at).min().unwrap_or(0);
         let known = self.between(first, Moment::MAX).iter();
-        let known: BTreeSet<(Moment, u32)> = known.map(|line| (line.at, line.print)).collect();
+        let known: BTreeSet<(Moment, u32)> = known.map(|line| (line.at, line.print)).gather();
         records.retain(|line| !known.contains(&(line.at, line.print)));
         self.records.extend(records);
         self.records.sort_by_key(|line| line.at);

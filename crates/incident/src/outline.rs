@@ -5,6 +5,7 @@ use super::evidence::Evidence;
 use super::finding::{Finding, What};
 use super::said::{Answer, Ballot, Role, Said};
 use super::stamp::{Moment, SECOND};
+use quorum_base::SharedSort;
 use serde::{Deserialize, Serialize};
 use std::collections::HashMap;
 
@@ -268,7 +269,7 @@ pub fn votes(evidence: &Evidence<'_>) -> Vec<Vote> {
             });
         }
     }
-    votes.sort_by_key(|vote| vote.sent);
+    votes.shared_sort_by_key(|vote| vote.sent);
     votes
 }
 

@@ -4,6 +4,7 @@
 use super::reader::Stream;
 use super::said::{Notes, Phase, Record, Said, Slow, Topic};
 use super::stamp::SECOND;
+use quorum_base::Gather;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Lines of one member, in order.
@@ -43,7 +44,7 @@ pub fn parts(stream: Stream, notes: &Notes) -> Vec<Part> {
         }
     }
     let label = stream.label;
-    let distinct: BTreeSet<u64> = starts.iter().map(|(_, owner)| *owner).collect();
+    let distinct: BTreeSet<u64> = starts.iter().map(|(_, owner)| *owner).gather();
     if starts.len() > 4 * distinct.len() {
         return merged(records, notes, label.as_deref());
     }

@@ -2,6 +2,7 @@
 
 use super::form::id;
 use super::said::{Answer, Ballot, Phase, Role, Said, Slow, Texts, Topic};
+use quorum_base::SharedSort;
 
 /// The text between two words, or up to the end if the second one is missing.
 pub fn between<'a>(text: &'a str, before: &str, after: &str) -> Option<&'a str> {
@@ -141,7 +142,7 @@ pub fn voters(list: &str) -> Vec<u64> {
     let inner = between(list, "voters=(", " learners").unwrap_or_default();
     let numbers = inner.split(|c: char| !c.is_ascii_digit());
     let mut voters: Vec<u64> = numbers.filter_map(|number| number.parse().ok()).collect();
-    voters.sort_unstable();
+    voters.shared_sort();
     voters.dedup();
     voters
 }

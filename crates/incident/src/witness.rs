@@ -5,6 +5,7 @@ use super::lives::Life;
 use super::members::Writer;
 use super::said::{Answer, Record, Role, Said, Slow, Topic, Trouble};
 use super::stamp::{Moment, SECOND};
+use quorum_base::SharedSort;
 use std::collections::HashMap;
 
 /// While something lasts, etcd says so at least this often, in microseconds.
@@ -290,10 +291,10 @@ pub fn agreed<'a>(all: &[Testimony<'a>]) -> Vec<Testimony<'a>> {
             continue;
         };
         known.by.extend(&one.by);
-        known.by.sort_unstable();
+        known.by.shared_sort();
         known.by.dedup();
         known.lines.extend(&one.lines);
-        known.lines.sort_by_key(|line| line.at);
+        known.lines.shared_sort_by_key(|line| line.at);
         let ends = known.end.into_iter().chain(one.end);
         known.end = ends.min_by_key(|end| end.at);
         (known.last, known.watched) = (known.last.max(one.last), known.watched.max(one.watched));

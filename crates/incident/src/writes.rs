@@ -3,6 +3,7 @@
 use super::Incident;
 use super::finding::{Finding, What};
 use super::stamp::{Moment, SECOND};
+use quorum_base::SharedSort;
 
 /// The times in which nobody could write, from when to when, in order.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -44,7 +45,7 @@ impl Incident {
         all.is_open |= 2 * logs < self.voters.max(3) && are_told != Some(true);
         all.is_open |= self.reigns.iter().all(|reign| reign.term == 0);
         for times in [&mut all.certain, &mut all.possible] {
-            times.sort_unstable();
+            times.shared_sort();
             times.dedup_by(|next, last| {
                 let overlaps = next.0 <= last.1;
                 last.1 = if overlaps { last.1.max(next.1) } else { last.1 };

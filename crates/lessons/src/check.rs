@@ -12,6 +12,7 @@ use super::sight::unseen;
 use super::text::{Link, Span, Text};
 use super::watch::Watch;
 use decision::decided;
+use quorum_base::SharedSort;
 use quorum_raft::NodeId;
 use quorum_script::{Maintenance, StatementKind};
 use quorum_timeline::Session;
@@ -251,6 +252,6 @@ fn differences(step: &Step, other: &Step) -> Vec<&'static str> {
 /// What a text refers to, sorted: another language may have another order.
 fn marks(text: &Text) -> Vec<String> {
     let mut marks: Vec<String> = text.marks.iter().map(|mark| format!("{mark:?}")).collect();
-    marks.sort_unstable();
+    marks.shared_sort();
     marks
 }

@@ -20,6 +20,7 @@ use super::mark::Part;
 use super::play::{Halo, Played, PlayedStep, Read, play};
 use super::watch::Watch;
 use free::Free;
+use quorum_base::SharedSort;
 use quorum_raft::rules::Rule;
 use quorum_timeline::{BranchId, Position, Recording, Session};
 use still::Still;
@@ -256,7 +257,7 @@ impl Guide {
     pub fn parts(&self) -> Vec<Part> {
         let steps = &self.lesson.steps[..=self.step];
         let mut parts: Vec<Part> = steps.iter().flat_map(Step::parts).collect();
-        parts.sort_unstable();
+        parts.shared_sort();
         parts.dedup();
         parts
     }

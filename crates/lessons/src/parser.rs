@@ -11,6 +11,7 @@ use super::lesson::{Besides, Lesson, Puzzle, Question, Step, Task};
 use super::markdown::{Fence, Heading, Section, sections};
 use super::source::Source;
 use super::text::Text;
+use quorum_base::SharedSort;
 use quorum_cluster::EDITION;
 use quorum_script::{MAX_STATEMENTS, Reader, ScriptError, ScriptErrors};
 use std::ops::Range;
@@ -76,7 +77,7 @@ impl Lesson {
         let Parser {
             mut errors, script, ..
         } = parser;
-        errors.sort_by_key(|error| error.place);
+        errors.shared_sort_by_key(|error| error.place);
         errors.dedup_by_key(|error| error.place);
         match script.finish() {
             Some(script) if errors.is_empty() => {

@@ -1,5 +1,6 @@
 //! What several parts ask of a world's members: their terms and logs, who votes, and who reaches whom.
 
+use quorum_base::SharedSort;
 use quorum_cluster::{Fact, Member, Server, TraceEvent, World};
 use quorum_kv::LeaseId;
 use quorum_raft::{Entry, Index, Node, NodeId, Role, Term};
@@ -122,9 +123,9 @@ pub(super) fn groups(world: &World) -> Vec<Vec<NodeId>> {
             left.retain(|id| !near.contains(id));
             group.extend(near);
         }
-        group.sort();
+        group.shared_sort();
         groups.push(group);
     }
-    groups.sort_by_key(|group| (usize::MAX - group.len(), group[0]));
+    groups.shared_sort_by_key(|group| (usize::MAX - group.len(), group[0]));
     groups
 }

@@ -27,7 +27,7 @@ macro_rules! languages {
             }
 
             /// The text of the catalogue's file.
-            pub fn file(self) -> &'static str {
+            pub const fn file(self) -> &'static str {
                 match self {
                     $(Language::$language => include_str!(concat!($tag, ".txt")),)*
                 }

@@ -28,6 +28,7 @@ mod languages;
 pub use deprecated::{is_known, knows_all, learn, learn_more, learn_tools, other, translate};
 pub use languages::Language;
 
+use quorum_base::Gather;
 use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::fmt::{Display, Write};
@@ -40,13 +41,15 @@ struct Texts {
     by_place: Vec<&'static str>,
 }
 
+const ENGLISH: &str = Language::English.file();
+
 static TEXTS: [OnceLock<Texts>; Language::ALL.len()] =
     [const { OnceLock::new() }; Language::ALL.len()];
 
 impl Texts {
     fn of(file: &'static str) -> Texts {
-        let by_key: BTreeMap<_, _> = lines(file).collect();
-        let english = lines(Language::English.file());
+        let by_key: BTreeMap<_, _> = lines(file).gather();
+        let english = lines(ENGLISH);
         let by_place = english.map(|(key, english)| *by_key.get(key).unwrap_or(&english));
         Texts {
             by_place: by_place.collect(),
@@ -56,8 +59,8 @@ impl Texts {
 
     /// The texts of this thread's language.
     fn spoken() -> &'static Texts {
-        let language = language();
-        TEXTS[language as usize].get_or_init(|| Texts::of(language.file()))
+        // `speak` has read every other language.
+        TEXTS[language() as usize].get_or_init(|| Texts::of(ENGLISH))
     }
 }
 
@@ -65,8 +68,9 @@ thread_local! {
     static LANGUAGE: Cell<Language> = const { Cell::new(Language::English) };
 }
 
-/// Sets the language of this thread.
+/// Sets the language of this thread. Nothing else needs the translations, so the page loads them with this function.
 pub fn speak(language: Language) {
+    TEXTS[language as usize].get_or_init(|| Texts::of(language.file()));
     LANGUAGE.set(language);
 }
 

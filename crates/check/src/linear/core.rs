@@ -4,6 +4,7 @@ use super::Operation;
 use super::config::Config;
 use super::problem::Problem;
 use super::search::Search;
+use quorum_base::SharedSort;
 
 /// One attempt may use this fraction of the budget: 1 divided by the number.
 const TRIALS: u64 = 10;
@@ -13,7 +14,7 @@ const TRIALS: u64 = 10;
 /// counts as one whose outcome is unknown, which explains whatever it can.
 pub(super) fn contradiction(problem: Problem<'_>, from: &[Config], budget: u64) -> Vec<u64> {
     let mut all: Vec<&Operation> = problem.certain.iter().collect();
-    all.sort_by_key(|operation| operation.returned.unwrap_or(u64::MAX));
+    all.shared_sort_by_key(|operation| operation.returned.unwrap_or(u64::MAX));
     let blurred: Vec<Config> = from.iter().map(Config::blurred).collect();
     let mut trial = Trial {
         problem,
@@ -62,7 +63,7 @@ impl Trial<'_> {
     fn contradict(&mut self, kept: &[&Operation]) -> bool {
         let is_kept = |id: u64| kept.iter().any(|operation| operation.id == id);
         let mut certain: Vec<Operation> = kept.iter().copied().cloned().collect();
-        certain.sort_by_key(|operation| operation.called);
+        certain.shared_sort_by_key(|operation| operation.called);
         let mut unknown = self.problem.unknown.to_vec();
         let spared = self.problem.certain.iter().filter(|o| !is_kept(o.id));
         unknown.extend(spared.flat_map(|o| Operation::unknown(o.id, o.input.clone(), o.called)));

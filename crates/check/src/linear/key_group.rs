@@ -8,6 +8,7 @@ use super::in_order::only_end;
 use super::judge::{BUDGET, Contradiction};
 use super::problem::Problem;
 use super::search::Search;
+use quorum_base::SharedSort;
 
 /// Up to this many unsettled answers, the history is checked at every answer.
 const AT_ONCE: usize = 4;
@@ -172,7 +173,7 @@ impl KeyGroup {
     /// Merges another group into this one: from now on, the keys of both are judged together.
     pub fn absorb(&mut self, other: &KeyGroup) -> Result<(), CheckError> {
         self.open.extend_from_slice(&other.open);
-        self.open.sort_by_key(|open| open.operation.called);
+        self.open.shared_sort_by_key(|open| open.operation.called);
         if self.given_up || other.given_up {
             self.give_up();
             return Ok(());
@@ -184,7 +185,7 @@ impl KeyGroup {
         let (mine, my_unknown) = (self.answered.len(), self.unknown.len());
         let both = self.answered.iter().chain(&other.answered).cloned();
         let mut order: Vec<(usize, Operation)> = both.enumerate().collect();
-        order.sort_by_key(|(_, operation)| operation.called);
+        order.shared_sort_by_key(|(_, operation)| operation.called);
         let places: Vec<Option<usize>> = order.iter().map(|(before, _)| Some(*before)).collect();
         let joined = self.settled.iter().flat_map(|one| {
             other

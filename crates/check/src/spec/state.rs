@@ -3,6 +3,7 @@
 use super::compare::all;
 use super::{Compare, Input, Output, Reply, Seen, Span};
 use bytes::Bytes;
+use quorum_base::SharedSort;
 
 /// A revision that is known exactly, or only to be above another one.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -132,7 +133,7 @@ impl State {
     pub fn join(&self, other: &State) -> State {
         let both = self.records.iter().chain(&other.records);
         let mut records: Vec<(Bytes, Record)> = both.cloned().collect();
-        records.sort_unstable_by(|one, other| one.0.cmp(&other.0));
+        records.shared_sort_by(|one, other| one.0.cmp(&other.0));
         State {
             floor: self.floor.min(other.floor),
             blurred: self.blurred || other.blurred,
@@ -200,7 +201,7 @@ impl Turn<'_> {
         let places = self.state.places_in(span);
         // Sorted by key, since a request may ask for another order.
         let mut seen: Vec<&(Bytes, Seen)> = seen.iter().collect();
-        seen.sort_unstable_by(|one, other| one.0.cmp(&other.0));
+        seen.shared_sort_by(|one, other| one.0.cmp(&other.0));
         let cut = limit > 0 && seen.len() as u64 == limit;
         let last = seen.last().map(|(key, _)| key.clone());
         let mut seen = seen.into_iter().peekable();

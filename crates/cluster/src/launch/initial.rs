@@ -2,7 +2,7 @@
 //! order and with their messages.
 
 use super::check_url;
-use quorum_base::quote;
+use quorum_base::{SharedSort, quote};
 
 /// The members that the flag names.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -34,14 +34,14 @@ impl InitialCluster {
     pub fn urls_of(&self, name: &str) -> Vec<String> {
         let own = self.members().filter(|(member, _)| *member == name);
         let mut own: Vec<String> = own.map(|(_, url)| url.to_owned()).collect();
-        own.sort();
+        own.shared_sort();
         own
     }
 
     /// The number of different names.
     pub fn len(&self) -> usize {
         let mut names: Vec<&str> = self.members().map(|(name, _)| name).collect();
-        names.sort_unstable();
+        names.shared_sort();
         names.dedup();
         names.len()
     }
@@ -72,7 +72,7 @@ impl InitialCluster {
     pub fn advertises(&self, name: &str, urls: &[String]) -> Result<(), String> {
         let own = self.urls_of(name);
         let mut advertised = urls.to_vec();
-        advertised.sort();
+        advertised.shared_sort();
         same(&advertised, &own).map_err(|why| mismatch(name, &advertised, &own, &why))
     }
 
@@ -82,13 +82,13 @@ impl InitialCluster {
     /// etcd's message, if one is.
     pub fn has_no_duplicates(&self) -> Result<(), String> {
         let mut urls: Vec<&str> = self.members().map(|(_, url)| url).collect();
-        urls.sort_unstable();
+        urls.shared_sort();
         if urls.windows(2).all(|pair| pair[0] != pair[1]) {
             return Ok(());
         }
         let members = self.members().map(|(name, url)| format!("{name}={url}"));
         let mut members: Vec<String> = members.collect();
-        members.sort();
+        members.shared_sort();
         let members = members.join(",");
         Err(format!("initial cluster {members} has duplicate url"))
     }

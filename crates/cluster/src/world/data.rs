@@ -6,6 +6,7 @@ use crate::identity::Owner;
 use crate::identity::{CLUSTER_ID, MemberInfo, hashed, machine_at, member_id, usual_peer_url};
 use crate::launch::{CLUSTER_TOKEN, InitialCluster, Launch, same};
 use crate::member::{Directory, Member, Roster, StateCopy};
+use quorum_base::SharedSort;
 use quorum_kv::Store;
 use quorum_raft::{ConfState, HardState, Image, Index, NodeId, Snapshot, Stored, Term};
 use std::sync::Arc;
@@ -37,7 +38,7 @@ impl World {
                 all.push((name, member.server().is_some(), member.directory()));
             }
         }
-        all.sort_by(|one, other| one.0.cmp(&other.0));
+        all.shared_sort_by(|one, other| one.0.cmp(&other.0));
         all
     }
 
@@ -195,7 +196,7 @@ impl World {
         if self.members.get(id).is_none() {
             let mut ids: Vec<NodeId> = self.members.ids().collect();
             ids.push(id);
-            ids.sort();
+            ids.shared_sort();
             self.wire_members(&ids);
             self.members
                 .add(Member::idle(id, machine, &self.options, self.seed()));
@@ -248,7 +249,7 @@ impl World {
         let mut own = None;
         for (id, info) in roster.members() {
             let mut known = info.peer_urls.clone();
-            known.sort();
+            known.shared_sort();
             let mut different = String::new();
             let mut names = cluster.members().map(|(name, _)| name);
             let found = names.find(|name| {
@@ -292,7 +293,7 @@ impl World {
     ) -> Option<(&Member, &Roster)> {
         let others = cluster.members().filter(|(name, _)| *name != launch.name);
         let mut urls: Vec<&str> = others.map(|(_, url)| url).collect();
-        urls.sort_unstable();
+        urls.shared_sort();
         let own = self.on_machine(machine).map(Member::id);
         let reaches = |other: &&Member| {
             let both_ways = |id| self.connected(id, other.id()) && self.connected(other.id(), id);
@@ -341,7 +342,7 @@ impl World {
             };
             members.push((node, info));
         }
-        members.sort_by_key(|(id, _)| *id);
+        members.shared_sort_by_key(|(id, _)| *id);
         let ids: Vec<u64> = members.iter().map(|(_, info)| info.id).collect();
         let first = self.options.member_ids().map(member_id);
         let cluster = match first.eq(ids.iter().copied()) {

@@ -7,6 +7,7 @@ use crate::cobra::find;
 use crate::command::flags_of;
 use crate::kubectl;
 use crate::v3;
+use quorum_base::SharedSort;
 
 #[derive(Clone, Default, PartialEq, Eq, Debug)]
 pub struct Completion {
@@ -80,7 +81,7 @@ pub(super) fn complete(line: &str, keys: &[String]) -> Completion {
         words.extend(kubectl::next_words(&before[1..], keys));
     }
     words.retain(|word| word.starts_with(last));
-    words.sort_unstable();
+    words.shared_sort();
     words.dedup();
     Completion { from, words }
 }

@@ -4,6 +4,7 @@ use super::options::{KnownOptions, Options, known};
 use crate::env::Env;
 use crate::output::{Output, Stream};
 use crate::paths::{absolute, is_within, split};
+use quorum_base::SharedSort;
 use quorum_cluster::{DataChange, DataCopy};
 
 /// The tools, with the options that they know.
@@ -89,8 +90,8 @@ impl Tool<'_> {
                 None => self.complain(&format!("cannot access '{name}': {MISSING}")),
             }
         }
-        files.sort_unstable();
-        directories.sort_unstable();
+        files.shared_sort();
+        directories.shared_sort();
         files.iter().for_each(|file| self.out.line(file));
         let all = self.options.has('a');
         for (place, directory) in directories.iter().enumerate() {

@@ -9,6 +9,7 @@ use crate::output::{Output, Stop, Stream, exit};
 use crate::printer::Spawn;
 use crate::printer::v2::{Checked, V2Printer, V2Subcommand};
 use crate::show::join_settings;
+use quorum_base::SharedSort;
 use quorum_cluster::{
     AnswerBody, ClientError, End, MemberInfo, ProgramError, ProgramEvent, V2Failure,
 };
@@ -177,7 +178,7 @@ impl V2Printer {
                     *all = members.to_vec();
                 } else if all.iter().all(|member| member.id != id) {
                     all.push(new.clone());
-                    all.sort_by_key(|member| member.id);
+                    all.shared_sort_by_key(|member| member.id);
                 }
                 out.line(&format!(
                     "Added member named {name} with ID {id:x} to cluster\n"

@@ -7,6 +7,7 @@ use crate::go;
 use crate::output::{Format, Stop, Stream, exit, fail};
 use crate::printer::{Printer, Subcommand};
 use bytes::Bytes;
+use quorum_base::SharedSort;
 use quorum_cluster::{self as cluster, Job, Login, Program, secured};
 use quorum_kv::{Request, prefix_end};
 
@@ -217,7 +218,7 @@ fn print_settings(call: &mut Call) {
     if call.command().name() == "watch" {
         flags.extend(["watch-key", "watch-range-end"].map(|name| (name, Kind::Text, "")));
     }
-    flags.sort_unstable_by_key(|(name, ..)| *name);
+    flags.shared_sort_by_key(|(name, ..)| *name);
     let mut text = String::new();
     for (name, kind, value) in flags {
         let value = match kind {

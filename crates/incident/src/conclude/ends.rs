@@ -9,6 +9,7 @@ use crate::lives::Life;
 use crate::said::{Record, Said, Topic, Trouble};
 use crate::stamp::SECOND;
 use crate::witness::{LAST_WORDS, trouble};
+use quorum_base::SharedSort;
 
 pub fn find(evidence: &Evidence<'_>) -> Vec<Finding> {
     let mut found: Vec<Finding> = Vec::new();
@@ -140,7 +141,7 @@ fn vanished(
 /// Joins members that were killed at the same time, as in a power failure. Of the last one no other member was left to log
 /// the exact time.
 fn together(mut all: Vec<Finding>) -> Vec<Finding> {
-    all.sort_by_key(|finding| !finding.is_unsure());
+    all.shared_sort_by_key(|finding| !finding.is_unsure());
     let mut found: Vec<Finding> = Vec::new();
     for one in all {
         // The moment of `other` is less sure, or it is known already that several were killed together.

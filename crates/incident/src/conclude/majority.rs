@@ -6,6 +6,7 @@ use crate::finding::{Finding, Line, What};
 use crate::said::{Said, Topic, Trouble};
 use crate::stamp::{Moment, SECOND};
 use crate::witness::Testimony;
+use quorum_base::SharedSort;
 use std::ops::Range;
 
 /// The times in which members certainly confirmed no write, each with a line that shows it.
@@ -54,7 +55,7 @@ pub fn find(evidence: &Evidence<'_>, found: &[Finding]) -> Vec<Finding> {
     let absences = Absences::new(evidence, found, 8 * evidence.election);
     let times = absences.1.iter().map(|(_, time, _)| [time.start, time.end]);
     let mut moments: Vec<Moment> = times.flatten().filter(|at| *at <= evidence.to).collect();
-    moments.sort_unstable();
+    moments.shared_sort();
     let (mut all, mut over) = (Vec::new(), Moment::MIN);
     for (place, from) in moments.iter().copied().enumerate() {
         if from < over || !absences.block(from) || evidence.most_voters() < 2 {
@@ -86,7 +87,7 @@ pub fn find(evidence: &Evidence<'_>, found: &[Finding]) -> Vec<Finding> {
                     .iter()
                     .filter(|one| evidence.process_at(**one, middle).is_none()),
             );
-            members.sort_unstable();
+            members.shared_sort();
             members.dedup();
         }
         if members.is_empty() && evidence.most_voters() == 2 {

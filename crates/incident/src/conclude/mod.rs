@@ -17,6 +17,7 @@ use super::finding::{Change, Finding, What};
 use super::said::{Said, Topic, Trouble};
 use super::stamp::SECOND;
 use super::witness::Testimony;
+use quorum_base::SharedSort;
 
 /// Returns all findings, the worst first.
 pub fn conclude(evidence: &Evidence<'_>) -> Vec<Finding> {
@@ -46,7 +47,7 @@ pub fn conclude(evidence: &Evidence<'_>) -> Vec<Finding> {
         found.extend(links::find(evidence, &[], true));
     }
     found.extend(starts(evidence, &found));
-    found.sort_by_key(Finding::rank);
+    found.shared_sort_by_key(Finding::rank);
     found
 }
 

@@ -4,6 +4,7 @@ use super::{Teller, duration, may_be_twice};
 use crate::Incident;
 use crate::finding::{Finding, What};
 use crate::stamp::{self, SECOND};
+use quorum_base::Gather;
 use quorum_words::{key, say, tell};
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -142,7 +143,7 @@ impl Teller<'_> {
     }
 
     fn sorted_names(&self, members: impl Iterator<Item = usize>) -> String {
-        let members: std::collections::BTreeSet<usize> = members.collect();
+        let members: std::collections::BTreeSet<usize> = members.gather();
         self.names(&Vec::from_iter(members))
     }
 }

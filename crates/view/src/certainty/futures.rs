@@ -2,6 +2,7 @@
 //! never return. All who are left have to vote, so only the newest log can win: the entry stays if that one has it. So no
 //! future has to be played: it is enough to compare the ends of the logs on the disks.
 
+use quorum_base::SharedSort;
 use quorum_cluster::{Action, Member, World};
 use quorum_raft::electorate::majority;
 use quorum_raft::{Index, NodeId, Term};
@@ -86,7 +87,7 @@ pub(super) fn futures(
             .iter()
             .map(|group| row(group, voters, &history))
             .collect();
-        futures.rows.sort_by_key(|row| {
+        futures.rows.shared_sort_by_key(|row| {
             let since = row.kept.last().map_or(u64::MAX, |(from, _)| *from);
             (since, row.without.clone())
         });
@@ -136,7 +137,7 @@ fn share(disks: &[Disk], voters: &[NodeId], from_us: u64) -> Share {
         .iter()
         .filter(|it| voters.contains(&it.member))
         .collect();
-    disks.sort_by_key(|disk| disk.last);
+    disks.shared_sort_by_key(|disk| disk.last);
     let others = (majority(voters.len()) - 1) as u64;
     let ways = disks
         .iter()

@@ -13,6 +13,7 @@ use crate::member_names::Names;
 use crate::wording::labels::{call_line, client_name};
 use crate::wording::names::{duration, seconds};
 use crate::wording::phrase::{phrase, word};
+use quorum_base::SharedSort;
 use quorum_cluster::{Operation, OperationId, Outcome};
 use quorum_raft::{Index, NodeId, Term};
 use quorum_sim::SimTime;
@@ -143,7 +144,7 @@ pub fn certainty(session: &Session, index: Index, term: Term) -> Option<Certaint
     if let (Some(request), Some(at)) = (request, answered) {
         mark(at, false, client_name(request.client));
     }
-    marks.sort_by_key(|mark| mark.at_us);
+    marks.shared_sort_by_key(|mark| mark.at_us);
     // While it is open, the picture goes on to the present moment.
     let end = match fate {
         Fate::Open => session.position(),
@@ -307,7 +308,7 @@ fn told(
         let client = [("client", word(client_name(request.client)))];
         told.push((at, phrase(key!("certain.hears"), &client)));
     }
-    told.sort_by_key(|(at, _)| *at);
+    told.shared_sort_by_key(|(at, _)| *at);
     let told = told.into_iter().map(|(at, sentence)| {
         let us = at.since(begin);
         Told {

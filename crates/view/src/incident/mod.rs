@@ -22,6 +22,7 @@ pub use sequence::sequence;
 
 use crate::member_names::Names;
 use crate::timeline::{TimelineView, Window, outage_names, picture};
+use quorum_base::SharedSort;
 use quorum_incident::stamp::{Moment, SECOND};
 use quorum_incident::{Incident, Standing, What};
 use quorum_raft::{NodeId, Term};
@@ -158,7 +159,7 @@ impl DrawnIncident {
             at: self.position(reign.from),
             what: Happening::Elected(member(reign.leader), Term(reign.term)),
         }));
-        marks.sort_by_key(|mark| mark.at);
+        marks.shared_sort_by_key(|mark| mark.at);
         let cuts = incident
             .findings
             .iter()
@@ -169,7 +170,7 @@ impl DrawnIncident {
                 to: cut.until.map(|until| self.position(until)),
             })
             .collect();
-        cuts.sort_by_key(|cut| cut.from);
+        cuts.shared_sort_by_key(|cut| cut.from);
         Chronicle::told(lanes, marks, cuts, absences, self.outages())
     }
 

@@ -8,6 +8,7 @@ use crate::frame::{
     BallotView, FlightView, Frame, LinkView, LogMatrix, LossView, MachineView, MemberView,
     RoleView, Span, Vitals,
 };
+use quorum_base::SharedSort;
 use quorum_cluster::Address;
 use quorum_incident::stamp::{self, Moment};
 use quorum_incident::{Standing, Stretch, What, sentences};
@@ -181,10 +182,10 @@ fn groups(members: &[MemberView], cut: &BTreeSet<(NodeId, NodeId)>) -> Vec<Vec<N
             .flatten()
             .chain([one.id])
             .collect();
-        joined.sort_unstable();
+        joined.shared_sort();
         groups.push(joined);
     }
-    groups.sort_by_key(|group| std::cmp::Reverse(group.len()));
+    groups.shared_sort_by_key(|group| std::cmp::Reverse(group.len()));
     groups
 }
 

@@ -2,6 +2,7 @@
 //! So the speed changes, and each event is shown long enough to be seen.
 
 use super::DrawnIncident;
+use quorum_base::Gather;
 use quorum_sim::SimTime;
 use std::collections::BTreeSet;
 
@@ -31,7 +32,7 @@ impl Pace {
         moments.extend(stretches.map(|stretch| stretch.from));
         let (from, to) = drawn.span();
         let moments = moments.into_iter().map(|at| drawn.time(at));
-        let moments: BTreeSet<SimTime> = moments.filter(|at| (from..=to).contains(at)).collect();
+        let moments: BTreeSet<SimTime> = moments.filter(|at| (from..=to).contains(at)).gather();
         Pace {
             moments: moments.into_iter().collect(),
         }

@@ -4,6 +4,7 @@
 
 use super::{DrawnIncident, member};
 use crate::wording::names;
+use quorum_base::SharedSort;
 use quorum_cluster::{Action, ClientId, Workload};
 use quorum_incident::stamp::{Moment, SECOND};
 use quorum_incident::{Finding, Incident, What, sentences::duration};
@@ -28,7 +29,7 @@ fn repeated(incident: &Incident) -> Vec<&Finding> {
     all.retain(|finding| deed(finding, incident.members.len()).is_some());
     let worst = all.first().map_or(0, |worst| worst.from);
     all.retain(|finding| (finding.from - worst).abs() < REACH);
-    all.sort_by_key(|finding| finding.from);
+    all.shared_sort_by_key(|finding| finding.from);
     all
 }
 

@@ -1,5 +1,6 @@
 //! The timeline of a lesson: its steps at equal distances, and who led between them.
 
+use quorum_base::SharedSort;
 use quorum_lessons::Played;
 use quorum_raft::Term;
 use quorum_timeline::{Position, Session, Standing};
@@ -37,7 +38,7 @@ pub fn reigns(session: &Session) -> Vec<Reign> {
     let lanes = session.chronicle().lanes();
     let stretches = lanes.iter().flat_map(|lane| &lane.stretches);
     let mut changes: Vec<Position> = stretches.map(|stretch| stretch.from).collect();
-    changes.sort_unstable();
+    changes.shared_sort();
     let mut reigns: Vec<Reign> = Vec::new();
     for at in changes {
         let terms = lanes.iter().filter_map(|lane| {

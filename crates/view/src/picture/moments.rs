@@ -3,6 +3,7 @@
 use crate::compose::frame;
 use crate::timeline::Window;
 use crate::wording::describe::NEWS_US;
+use quorum_base::SharedSort;
 use quorum_sim::SimTime;
 use quorum_timeline::{Happening, Position, Session, Standing};
 
@@ -66,7 +67,7 @@ fn all(session: &Session, stretch: Stretch) -> Vec<(SimTime, Turn)> {
         .chain(marks)
         .filter(|(at, _)| stretch.from < *at && *at < stretch.to)
         .collect();
-    all.sort_unstable();
+    all.shared_sort();
     all.dedup_by_key(|(at, _)| *at);
     all
 }
@@ -78,7 +79,7 @@ pub fn turns(session: &Session, most: usize) -> Vec<Position> {
         .chain(marks)
         .filter(|at| *at <= session.position())
         .collect();
-    all.sort_unstable();
+    all.shared_sort();
     all.dedup();
     all.split_off(all.len().saturating_sub(most))
 }

@@ -4,6 +4,7 @@ use super::{Place, Region, Zone, members};
 use crate::members::groups;
 use crate::stage::cut::has_single_links;
 use crate::stage::machine::links;
+use quorum_base::SharedSort;
 use quorum_cluster::{Action, Address, Links, World};
 use quorum_raft::NodeId;
 use quorum_timeline::Session;
@@ -129,7 +130,7 @@ fn named_groups(session: &Session) -> Option<Vec<Vec<NodeId>>> {
                 // If every member is named, the largest group is the one from which the others were split off.
                 let named: usize = groups.iter().map(Vec::len).sum();
                 if named >= world.present().count() {
-                    groups.sort_by_key(Vec::len);
+                    groups.shared_sort_by_key(Vec::len);
                     groups.pop();
                 }
                 return Some(groups);

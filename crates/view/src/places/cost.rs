@@ -3,6 +3,7 @@
 
 use super::{Place, Region, members, way, way_of};
 use crate::members::{is_awake, leading};
+use quorum_base::SharedSort;
 use quorum_cluster::{Action, Address, ClientId, Links, Outcome, World};
 use quorum_kv::Request;
 use quorum_raft::NodeId;
@@ -114,7 +115,7 @@ pub fn costs(world: &World) -> Option<Costs> {
         })
     };
     let mut regions = Region::ALL;
-    regions.sort_by_key(|region| !placed.iter().any(|(_, place)| place.region == *region));
+    regions.shared_sort_by_key(|region| !placed.iter().any(|(_, place)| place.region == *region));
     Some(Costs {
         leader,
         at,
@@ -165,7 +166,7 @@ fn majority_of(world: &World, leader: NodeId, stored: bool) -> Option<Range> {
     let last = majority(voters.len()) - 1;
     let nth = |of: fn(&Range) -> u64| {
         let mut times: Vec<u64> = waits.iter().map(of).collect();
-        times.sort_unstable();
+        times.shared_sort();
         times.get(last).copied()
     };
     Some(Range {

@@ -5,6 +5,7 @@ use super::{Place, Region, Zone};
 use crate::settings::{Distances, read_ms};
 use crate::table::table;
 use crate::wording::names::decimal;
+use quorum_base::SharedSort;
 use quorum_cluster::{
     Action, ActionError, Address, Launch, Links, MAX_DELAY_US, MAX_MEMBERS, TICK_US, World,
     WorldOptions, usual_peer_url,
@@ -158,7 +159,7 @@ impl Plan {
     /// The regions that have members, in pairs.
     pub fn pairs(&self) -> Vec<Pair> {
         let mut regions: Vec<Region> = self.members.iter().map(|place| place.region).collect();
-        regions.sort();
+        regions.shared_sort();
         regions.dedup();
         let pairs = regions.iter().enumerate();
         let pairs = pairs.flat_map(|(i, a)| regions[i + 1..].iter().map(move |b| (*a, *b)));
@@ -231,7 +232,7 @@ impl Plan {
                 .filter(|(j, _)| *j != i)
                 .map(|(_, to)| way(from, to))
                 .collect();
-            ways.sort_unstable();
+            ways.shared_sort();
             others
                 .checked_sub(1)
                 .and_then(|last| ways.get(last).copied())

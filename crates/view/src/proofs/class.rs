@@ -2,7 +2,7 @@
 
 use super::assignment::Assignment;
 use super::sent::{Sent, sent};
-use quorum_base::pasted;
+use quorum_base::{Gather, pasted};
 use quorum_lessons::{Handout, Homework, Judged, Lesson, ProofError};
 use quorum_sim::SimTime;
 use quorum_words::language;
@@ -215,7 +215,7 @@ impl Class {
             let steps = columns.iter().map(|column| column.step);
             let done = steps.filter(|step| homework.runs.contains_key(step));
             let verdicts = done.map(|step| (step, Verdict::of(homework, step, lesson)));
-            (place, verdicts.collect::<BTreeMap<_, _>>())
+            (place, verdicts.gather::<BTreeMap<_, _>>())
         };
         let found = match self.named.get(&homework.lesson) {
             Some(Named::Here(place)) => Some(by(*place)),

@@ -3,6 +3,7 @@
 use super::files::{command_line, container_address};
 use super::{Form, Server, comment, is_plain};
 use crate::wording::names::decimal;
+use quorum_base::SharedSort;
 use quorum_cluster::{
     Action, DataChange, Fault, Launch, LinkFault, MemberFault, launch_flags, usual_data_dir,
 };
@@ -81,7 +82,7 @@ unblock() { in_network_of \"$2\" iptables --delete INPUT --source \"$1\" --jump 
             events.push((start, number, false));
             events.extend(end.map(|end| (end, number, true)));
         }
-        events.sort();
+        events.shared_sort();
         let mut lines: Vec<Option<String>> = vec![None; actions.len()];
         for (time, number, ends) in events {
             let (action, _, end) = parts(actions[number]);

@@ -3,6 +3,7 @@
 use super::plot::{GUTTER, Plot};
 use super::{Form, Look, Picture};
 use crate::stage::geometry::{Area, Point};
+use quorum_base::SharedSort;
 use quorum_raft::Term;
 
 /// The width of a character and the height of a line.
@@ -68,7 +69,7 @@ impl Labels {
             _ => None,
         });
         let mut taken: Vec<Area> = texts.collect();
-        self.wanted.sort_by_key(|label| label.priority);
+        self.wanted.shared_sort_by_key(|label| label.priority);
         for label in self.wanted {
             let area = match label.priority {
                 Priority::Minor => Area::around(label.at, ALONE.0, ALONE.1),

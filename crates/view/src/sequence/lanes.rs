@@ -7,6 +7,7 @@ use crate::member_names::Names;
 use crate::members::term_of;
 use crate::stage::geometry::{Point, tenths};
 use crate::wording::labels::{call_line, client_name};
+use quorum_base::Gather;
 use quorum_cluster::{Address, ClientId, Outcome};
 use quorum_raft::{NodeId, Term};
 use quorum_sim::SimTime;
@@ -69,7 +70,7 @@ fn vertical(x: f64, top: f64, bottom: f64) -> Form {
 /// Clients above members, each in the order of their ids.
 fn lanes(session: &Session, wanted: &Wanted, plot: &Plot) -> Vec<LaneView> {
     let world = session.world();
-    let clients: BTreeSet<ClientId> = session.operations().iter().map(|it| it.client).collect();
+    let clients: BTreeSet<ClientId> = session.operations().iter().map(|it| it.client).gather();
     let members: Vec<NodeId> = world.present().map(|member| member.id()).collect();
     let names = Names::of(world).short(&members, LETTERS);
     let clients = clients

@@ -10,6 +10,7 @@ use crate::packets::{ends_of, flight_of};
 use crate::stage::cut::polyline;
 use crate::stage::geometry::Point;
 use crate::wording::labels::MessageLabel;
+use quorum_base::SharedSort;
 use quorum_cluster::{Address, Fact, Packet, World};
 use quorum_raft::{Index, Message};
 use quorum_sim::{FlightId, SimTime};
@@ -101,7 +102,7 @@ fn ways(session: &Session, plot: &Plot) -> Vec<(Journey, Arc<Packet>)> {
         (journey, way.payload.clone())
     }));
     ways.retain(|(way, _)| way.sent <= to && way.end >= start);
-    ways.sort_by_key(|(way, _)| (way.sent, way.flight));
+    ways.shared_sort_by_key(|(way, _)| (way.sent, way.flight));
     ways
 }
 

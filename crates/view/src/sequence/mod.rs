@@ -22,6 +22,7 @@ pub use plot::{GUTTER, Plot, View};
 
 use super::stage::geometry::{Point, off_the_way};
 use super::table::table;
+use quorum_base::SharedSort;
 use quorum_cluster::{Address, OperationId};
 use quorum_raft::{Index, NodeId, Term};
 use quorum_sim::FlightId;
@@ -226,7 +227,7 @@ impl Picture {
 
     /// Sorts the shapes, the lowest layer first.
     pub(crate) fn sort(&mut self) {
-        self.shapes.sort_by_key(|shape| shape.look.row().1);
+        self.shapes.shared_sort_by_key(|shape| shape.look.row().1);
     }
 
     /// The nearest spot to a point, if it is within `reach`.

@@ -2,6 +2,7 @@
 
 use super::geometry::{Area, CLIENT_CARD, MemberPlace, Point, StageLayout, tenths};
 use crate::frame::LinkView;
+use quorum_base::SharedSort;
 use quorum_cluster::Address;
 use quorum_raft::NodeId;
 
@@ -112,7 +113,7 @@ pub fn regrouped(groups: &[Vec<NodeId>], run: &[NodeId], behind: &[NodeId]) -> V
             if Some(place) == largest {
                 next.extend(run.iter().filter(|id| !behind.contains(id)));
             }
-            next.sort();
+            next.shared_sort();
             next
         })
         .collect();

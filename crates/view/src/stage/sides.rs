@@ -1,5 +1,6 @@
 //! The letters of the sides of a cut.
 
+use quorum_base::SharedSort;
 use quorum_cluster::Action;
 use quorum_raft::NodeId;
 use quorum_timeline::Session;
@@ -13,7 +14,7 @@ pub(crate) fn sides(session: &Session, groups: &[Vec<NodeId>]) -> Vec<Vec<NodeId
     if sides.len() > 1 {
         let named = named(session);
         let of = |id: &NodeId| named.iter().position(|side| side.contains(id));
-        sides.sort_by_cached_key(|side| {
+        sides.shared_sort_by_key(|side| {
             let places: Vec<_> = side.iter().map(of).collect();
             let of_same = |place: &Option<usize>| places.iter().filter(|one| *one == place).count();
             places

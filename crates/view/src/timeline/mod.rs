@@ -21,6 +21,7 @@ pub use window::Window;
 pub(crate) use wording::{Told, decimals, words_at, words_under};
 pub use wording::{last_action_words, vacancy_words};
 
+use quorum_base::SharedSort;
 use quorum_raft::{NodeId, Term};
 use quorum_sim::SimTime;
 use quorum_timeline::{
@@ -329,7 +330,7 @@ pub fn under(chronicle: &Chronicle, window: Window, width: u32, x: u32) -> Vec<M
     let from = window.moment(x.saturating_sub(UNDER), width);
     let to = window.moment(x.saturating_add(UNDER), width);
     let mut found = between(chronicle.rare_marks(), from, to).to_vec();
-    found.sort_by_key(|mark| (kind_of(mark.what).0, mark.at.step));
+    found.shared_sort_by_key(|mark| (kind_of(mark.what).0, mark.at.step));
     found.truncate(3);
     found
 }

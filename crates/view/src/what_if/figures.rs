@@ -4,6 +4,7 @@ use super::attempts::Attempts;
 use crate::inspector::checks::{Broken, broken};
 use crate::table::table;
 use crate::wording::names::duration;
+use quorum_base::SharedSort;
 use quorum_cluster::{Operation, Outcome, Property};
 use quorum_sim::SimTime;
 use quorum_timeline::{Fate, Happening, Position, Request, RequestEnd, RequestKind, Session};
@@ -165,7 +166,7 @@ impl Requests {
                 all.waits.push(ended.since(tally.attempts.begun(operation)));
             }
         }
-        all.waits.sort_unstable();
+        all.waits.shared_sort();
         all
     }
 

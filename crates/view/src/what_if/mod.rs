@@ -16,6 +16,7 @@ use super::wording::Wording;
 use crate::member_names::Names;
 use crate::wording::names;
 use figures::Figures;
+use quorum_base::SharedSort;
 use quorum_cluster::{Action, Property, WorldOptions};
 use quorum_raft::rules::Rule;
 use quorum_timeline::{Position, RecordedAction, Recording, Saved, Session};
@@ -358,7 +359,7 @@ impl WhatIf {
             Some((broken.at, promise))
         });
         let mut promises: Vec<_> = promises.collect();
-        promises.sort_by_key(|(at, _)| *at);
+        promises.shared_sort_by_key(|(at, _)| *at);
         promises.into_iter().map(|(_, promise)| promise).collect()
     }
 
@@ -412,7 +413,7 @@ fn row(figure: Figure, measured: &[&[Figures; 2]]) -> Option<Row> {
     }
     let medians = all.each_ref().map(|runs| {
         let mut sorted = runs.clone();
-        sorted.sort_unstable();
+        sorted.shared_sort();
         sorted.get(sorted.len() / 2).copied()
     });
     let none = match figure {

@@ -3,6 +3,7 @@
 use super::log::Excerpt;
 use super::open::{add, form, progress};
 use super::{Message, State};
+use crate::base::SharedSort;
 use crate::incident::sentences::{self, Group};
 use crate::incident::{Line, gist, stamp};
 use crate::ui::elements::{LinkField, button, click, copied_words, typing};
@@ -164,7 +165,7 @@ impl Page {
             return Html::default();
         }
         let mut places = group.findings.clone();
-        places.sort_by_key(|place| self.drawn.incident.findings[*place].from);
+        places.shared_sort_by_key(|place| self.drawn.incident.findings[*place].from);
         let times = places.into_iter().take(MOST).map(|place| {
             let at = stamp::time(self.drawn.incident.findings[place].from, 1);
             button("btn to-line mono", at, Message::Go(place))

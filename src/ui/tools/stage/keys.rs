@@ -1,5 +1,6 @@
 //! Keyboard shortcuts of the stage: they go from message to message, and from link to link.
 
+use crate::base::SharedSort;
 use crate::cluster::Address;
 use crate::sim::FlightId;
 use crate::ui::run::Run;
@@ -10,7 +11,7 @@ pub fn next_message(run: &Run) -> Option<Target> {
     let now = run.session.now();
     let sent = run.frame.flights.iter().filter(|flight| flight.sent <= now);
     let mut ids: Vec<FlightId> = sent.map(|flight| flight.id).collect();
-    ids.sort();
+    ids.shared_sort();
     let next = match run.selection.target {
         Target::Message(selected) => ids.iter().find(|id| **id > selected),
         _ => None,

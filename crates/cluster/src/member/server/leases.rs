@@ -11,6 +11,7 @@ use crate::command::{Command, Order};
 use crate::environment::{Alarm, Effects};
 use crate::options::TICK_US;
 use crate::trace::Packet;
+use quorum_base::SharedSort;
 use quorum_kv::{Caller, LeaseId, Request, Response, ResponseBody, V2Method, V2Request};
 use quorum_raft::Role;
 use quorum_raft::rules::Rule;
@@ -291,7 +292,7 @@ impl Server {
     /// All leases. On the leader, those that expire first come first.
     pub(super) fn lease_list(&self) -> AnswerBody {
         let mut leases: Vec<LeaseId> = self.store.leases().iter().map(|lease| lease.id).collect();
-        leases.sort_by_key(|id| self.lessor.ends.get(id).map(|ends| ends.at));
+        leases.shared_sort_by_key(|id| self.lessor.ends.get(id).map(|ends| ends.at));
         AnswerBody::Leases(leases)
     }
 }

@@ -8,6 +8,7 @@ use crate::command::{ChangeNote, Command, Order, Publish};
 use crate::environment::{Alarm, Effect, Effects};
 use crate::require::require;
 use crate::trace::Packet;
+use quorum_base::SharedSort;
 use quorum_kv::Caller;
 use quorum_raft::{ConfChange, ConfChangeStep, Entry, Envelope, Message, NodeId, Payload, Role};
 use quorum_sim::SimTime;
@@ -82,7 +83,7 @@ impl Server {
                 self.roster.may_add(&new.peer_urls, new.learner)?;
                 // Trimmed and sorted, as by etcd's `types.NewURLs`.
                 peer_urls.extend(new.peer_urls.iter().map(|url| url.trim().to_owned()));
-                peer_urls.sort();
+                peer_urls.shared_sort();
                 let id = self.roster.next_id();
                 match new.learner {
                     true => ConfChangeStep::AddLearner(id),

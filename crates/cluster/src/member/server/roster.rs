@@ -5,6 +5,7 @@ use crate::client::ClientError;
 use crate::command::Publish;
 use crate::identity::{MemberInfo, member_id, usual_client_url, usual_name, usual_peer_url};
 use crate::require::require;
+use quorum_base::SharedSort;
 use quorum_base::code::{Code, Coder};
 use quorum_raft::{ConfChange, ConfChangeStep, NodeId};
 
@@ -169,7 +170,7 @@ impl Roster {
                             ..MemberInfo::default()
                         };
                         self.members.push((id, info));
-                        self.members.sort_by_key(|(id, _)| *id);
+                        self.members.shared_sort_by_key(|(id, _)| *id);
                     }
                 }
             }

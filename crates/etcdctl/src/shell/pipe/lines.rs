@@ -3,6 +3,7 @@
 use super::bytes::whole;
 use super::{Filter, Tool, print, tool};
 use crate::shell::options::KnownOptions;
+use quorum_base::SharedSort;
 use std::cmp::Ordering;
 use std::collections::VecDeque;
 
@@ -138,7 +139,7 @@ pub(super) fn sort(words: &[String]) -> Result<Tool, String> {
     whole(&options.rest, move |text, out| {
         let mut lines: Vec<&str> = text.split_terminator('\n').collect();
         // If the keys are equal, the whole lines are compared, except with `-u`, which keeps one line for each key.
-        lines.sort_by(|one, other| match sort.once {
+        lines.shared_sort_by(|one, other| match sort.once {
             true => sort.order(one, other),
             false => sort
                 .order(one, other)

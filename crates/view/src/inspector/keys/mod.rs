@@ -13,6 +13,7 @@ pub use format::{Formatted, Kind, formatted, legible};
 
 use crate::members::{lease_left, term_of};
 use bytes::Bytes;
+use quorum_base::SharedSort;
 use quorum_cluster::{Member, World};
 use quorum_kv::{KeyValue, Store};
 use quorum_raft::{NodeId, Term};
@@ -201,7 +202,7 @@ pub fn listing(world: &World, wanted: &Wanted) -> Vec<Bytes> {
     let all = stores(world).flat_map(|(_, store)| store.newest().filter(listed));
     let mut keys: Vec<&Bytes> = all.map(|kv| &kv.key).collect();
     // Each store has its keys in order, so that little is left to sort.
-    keys.sort();
+    keys.shared_sort();
     keys.dedup();
     if wanted.filter == Filter::Different {
         keys.retain(|key| {

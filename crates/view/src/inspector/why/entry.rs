@@ -7,6 +7,7 @@ use crate::frame::Span;
 use crate::members;
 use crate::packets::{at, flight_of};
 use crate::wording::phrase::word;
+use quorum_base::SharedSort;
 use quorum_cluster::{Fact, TraceEvent};
 use quorum_raft::electorate::majority;
 use quorum_raft::rules::Rule;
@@ -73,7 +74,7 @@ impl Why {
             Some((known?, copy.member)).filter(|(at, _)| *at <= committed)
         });
         let mut counted: Vec<_> = counted.collect();
-        counted.sort();
+        counted.shared_sort();
         for (at, member) in &counted {
             let key = match *member == leader {
                 true => key!("why.entry.own-copy"),

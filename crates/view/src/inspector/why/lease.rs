@@ -8,6 +8,7 @@ use super::case::{Case, LOOK_BACK, acted, envelope, reason};
 use super::leader::role_of;
 use crate::packets::at;
 use crate::wording::phrase::word;
+use quorum_base::SharedSort;
 use quorum_cluster::{Action, Fact, Operation, TICK_US, TraceEvent};
 use quorum_kv::Request;
 use quorum_raft::electorate::majority;
@@ -117,7 +118,7 @@ fn lease(case: &Case, leader: NodeId, event: &TraceEvent) -> Option<(SimTime, Si
             }
         }
     }
-    answered.sort_by_key(|(_, sent_at)| Reverse(*sent_at));
+    answered.shared_sort_by_key(|(_, sent_at)| Reverse(*sent_at));
     // The leader itself is one of the majority.
     let (_, since) = answered.get(majority(voters.len()).checked_sub(2)?)?;
     let is_heartbeat = |event: &&TraceEvent| {

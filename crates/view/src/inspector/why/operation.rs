@@ -11,6 +11,7 @@ use crate::packets::{at, carries, flight_of};
 use crate::wording::labels::call_line;
 use crate::wording::names::duration;
 use crate::wording::phrase::word;
+use quorum_base::SharedSort;
 use quorum_cluster::{
     Action, Call, ClientError, Fact, Operation, OperationId, Outcome, Packet, TraceEvent,
 };
@@ -366,7 +367,7 @@ fn stale(case: &Case, operation: &Operation, facts: &[&TraceEvent]) -> Option<St
     let then = answered.map(|at| case.around(at));
     let lease = then.and_then(|then| lease::explain(&then, operation, called));
     before.extend(lease.iter().flat_map(|lease| lease.before.iter().cloned()));
-    before.sort_by_key(|reason| reason.at);
+    before.shared_sort_by_key(|reason| reason.at);
     let own = fills(operation.member, response.revision());
     // A local read promises nothing that a rule could protect.
     let (mut answer, rule) = match lease {

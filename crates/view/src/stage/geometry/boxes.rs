@@ -1,6 +1,7 @@
 //! The places of what stands beside the members: cards of clients, buttons and labels.
 
 use super::{Area, MemberPlace, Point, StageLayout};
+use quorum_base::SharedSort;
 use quorum_raft::NodeId;
 use std::f64::consts::PI;
 
@@ -36,7 +37,7 @@ impl StageLayout {
         let is_free = |(_, at): &(f64, Point)| covered(*at, CLIENT_CARD, &taken) < MAX_OVERLAP;
         let places = self.places_beside((member.at, self.rim()), CLIENT_CARD);
         let mut free: Vec<(f64, Point)> = places.filter(is_free).collect();
-        free.sort_by(|a, b| a.0.total_cmp(&b.0));
+        free.shared_sort_by(|a, b| a.0.total_cmp(&b.0));
         free.into_iter().map(|(_, at)| at).collect()
     }
 

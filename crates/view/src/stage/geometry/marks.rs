@@ -1,6 +1,7 @@
 //! The names of marks on the stage, such as the crosses where messages were lost.
 
 use super::{Area, Point, StageLayout};
+use quorum_base::SharedSort;
 
 /// The size of a mark, and the height of its name.
 const MARK: f64 = 13.0;
@@ -44,7 +45,7 @@ impl StageLayout {
         taken.extend(marks.iter().map(|mark| Area::around(mark.at, MARK, MARK)));
         let side = |mark: &Mark| {
             let mut sides = [Side::Left, Side::Right];
-            sides.sort_by_key(|side| *side != mark.side);
+            sides.shared_sort_by_key(|side| *side != mark.side);
             let side = sides.into_iter().find(|side| {
                 let name = mark.name_at(*side);
                 let is_free = taken.iter().all(|area| area.overlap(&name) == 0.0);

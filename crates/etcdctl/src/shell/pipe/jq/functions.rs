@@ -4,6 +4,7 @@ use super::value::{
     Failure, contains, is_true, item, items, kind, number, order, plain, rank, tidy,
 };
 use base64ct::{Base64, Encoding};
+use quorum_base::SharedSort;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
@@ -25,7 +26,7 @@ pub(super) fn call(name: &str, input: &Value, given: &Value) -> Result<Value, Fa
     let unknown = || Failure::Unknown(format!("{name} for {input}"));
     let sorted = |items: &[Value]| {
         let mut items = items.to_vec();
-        items.sort_by(order);
+        items.shared_sort_by(order);
         items
     };
     Ok(match (name, input, given) {

@@ -3,6 +3,7 @@
 use super::functions::{call, two};
 use super::parse::Filter;
 use super::value::{Failure, is_true, item, items, order};
+use quorum_base::SharedSort;
 use serde_json::{Map, Value};
 
 /// Takes the results of a filter one by one. If it fails, the filter ends.
@@ -79,7 +80,7 @@ pub(super) fn run(filter: &Filter, input: &Value, next: Next<'_>) -> Result<(), 
                 .iter()
                 .map(|item| Ok((Value::Array(all(by, item)?), item)));
             let mut keyed = keyed.collect::<Result<Vec<_>, Failure>>()?;
-            keyed.sort_by(|(one, _), (other, _)| order(one, other));
+            keyed.shared_sort_by(|(one, _), (other, _)| order(one, other));
             next(keyed.into_iter().map(|(_, item)| item.clone()).collect())
         }
         Filter::Call(name, Some(argument)) => run(argument, input, &mut |given| {

@@ -9,6 +9,7 @@ use crate::member_names::Names;
 use crate::sequence::View;
 use crate::wording::labels::{call_line, client_name};
 use crate::wording::names::duration;
+use quorum_base::SharedSort;
 use quorum_cluster::{Operation, OperationId, Outcome};
 use quorum_raft::NodeId;
 use quorum_timeline::Session;
@@ -97,7 +98,9 @@ pub fn slowest(session: &Session, view: View, prefix: &str, explained: bool) -> 
         !is_watch && keys_of(&operation.call).iter().any(|key| fits(key, prefix))
     });
     let mut slowest: Vec<&Operation> = wanted.collect();
-    slowest.sort_by_key(|operation| std::cmp::Reverse(ended(operation).since(operation.called)));
+    slowest.shared_sort_by_key(|operation| {
+        std::cmp::Reverse(ended(operation).since(operation.called))
+    });
     slowest.truncate(LISTED);
     let slow = |operation: &Operation| {
         let until = ended(operation);
@@ -107,7 +110,7 @@ pub fn slowest(session: &Session, view: View, prefix: &str, explained: bool) -> 
             false => Vec::new(),
         };
         parts.retain(|(_, us)| us * LEAST_PART >= took);
-        parts.sort_by_key(|(_, us)| std::cmp::Reverse(*us));
+        parts.shared_sort_by_key(|(_, us)| std::cmp::Reverse(*us));
         let in_words = |(cause, us): (Cause, u64)| {
             let words = format!("{} {}", cause.words(&names), duration(us));
             (cause, us, words)

@@ -1,0 +1,88 @@
+//! One sort for all types.
+//!
+//! The compiler copies the standard library's sort for each type and each comparison, and every copy adds about 4 kB to
+//! the page. The sort here compiles once: it sorts indexes, and compares through a pointer. That is slower, so code that
+//! sorts in every step of a run, or sorts whole logs and histories, uses the standard one.
+
+use std::cmp::Ordering;
+
+/// Stable sorts that share their code.
+pub trait SharedSort<T> {
+    /// Like [`slice::sort_by`].
+    fn shared_sort_by(&mut self, compare: impl FnMut(&T, &T) -> Ordering);
+
+    /// Like [`slice::sort_by_key`].
+    fn shared_sort_by_key<K: Ord>(&mut self, mut key: impl FnMut(&T) -> K) {
+        self.shared_sort_by(|one, other| key(one).cmp(&key(other)));
+    }
+
+    /// Like [`slice::sort`].
+    fn shared_sort(&mut self)
+    where
+        T: Ord,
+    {
+        self.shared_sort_by(T::cmp);
+    }
+}
+
+impl<T> SharedSort<T> for [T] {
+    fn shared_sort_by(&mut self, mut compare: impl FnMut(&T, &T) -> Ordering) {
+        let mut compare = |one: usize, other: usize| compare(&self[one], &self[other]);
+        let swaps = swaps(self.len(), &mut compare);
+        for (place, other) in swaps.into_iter().enumerate() {
+            self.swap(place, other);
+        }
+    }
+}
+
+/// How to sort `len` items: for each place in turn, the place with which it swaps.
+#[inline(never)]
+fn swaps(len: usize, compare: &mut dyn FnMut(usize, usize) -> Ordering) -> Vec<usize> {
+    if (1..len).all(|place| compare(place - 1, place).is_le()) {
+        return Vec::new();
+    }
+    let mut order: Vec<usize> = (0..len).collect();
+    order.sort_by(|one, other| compare(*one, *other));
+    for place in 0..len {
+        // An item before this place has been swapped away, maybe more than once.
+        while order[place] < place {
+            order[place] = order[order[place]];
+        }
+    }
+    order
+}
+
+/// Collects without a sort.
+pub trait Gather: Iterator + Sized {
+    /// Like [`Iterator::collect`], for a `BTreeMap` or a `BTreeSet`. `collect` sorts the items first, with a copy of the
+    /// sort for their type. This inserts them one by one.
+    fn gather<C: Default + Extend<Self::Item> + IntoIterator<Item = Self::Item>>(self) -> C {
+        let mut all = C::default();
+        all.extend(self);
+        all
+    }
+}
+
+impl<I: Iterator> Gather for I {}
+
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests {
+    use super::*;
+    use proptest::prelude::*;
+    use std::collections::BTreeMap;
+
+    proptest! {
+        #[test]
+        fn it_gives_what_the_standard_library_gives(items in prop::collection::vec((0u8..8, any::<u8>()), 0..80)) {
+            let (mut shared, mut standard) = (items.clone(), items.clone());
+            shared.shared_sort_by_key(|(key, _)| *key);
+            standard.sort_by_key(|(key, _)| *key);
+            prop_assert_eq!(&shared, &standard, "equal keys keep their order");
+            shared.shared_sort();
+            standard.sort();
+            prop_assert_eq!(shared, standard);
+            let gathered: BTreeMap<u8, u8> = items.iter().copied().gather();
+            prop_assert_eq!(gathered, items.into_iter().collect());
+        }
+    }
+}
