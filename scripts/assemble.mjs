@@ -1,14 +1,13 @@
 // Puts the page together: esbuild bundles scripts and style sheets, and index.html gets its words, its course and its addresses.
 
-import { createHash } from 'node:crypto';
 import { cp, mkdir, readFile, readdir, writeFile } from 'node:fs/promises';
-import { resolve } from 'node:path';
 
-import { bundled, minified, pack, policy, styled } from './bundle.mjs';
+import { bundled, hash, minified, pack, policy, styled } from './bundle.mjs';
 import { begin, course, list } from './course.mjs';
 import { inEach, languages, say } from './languages.mjs';
 import { inOneFile } from './one-file.mjs';
 import { makePackage } from './package.mjs';
+import { addressesOf, writeProgram } from './program.mjs';
 import { publish, published } from './publish.mjs';
 import { address } from './site/head.mjs';
 import { first, pages } from './site/pages.mjs';
@@ -22,48 +21,6 @@ const next = (language) => {
 /** The page has its texts in every language. This style hides all languages but one. */
 const oneLanguage = languages
   .map(({ tag }) => `html:not(:lang(${tag})) :is(#welcome-page,.loading) [lang=${tag}]`).join(',') + '{display:none}';
-
-/** The fingerprint of something. */
-const hash = (...parts) => parts.reduce((sum, part) => sum.update(part), createHash('sha256')).digest('hex');
-
-/** The program without the names of its functions, a tenth of what is sent: they are the custom section `name`. */
-function withoutNames(program) {
-  const parts = [program.subarray(0, 8)];
-  for (let at = 8, end; at < program.length; at = end) {
-    let [size, digit, from] = [0, 0, at + 1];
-    do size += (program[from] & 127) << (7 * digit++); while (program[from++] & 128);
-    end = from + size;
-    const isNames = program[at] === 0 && program.toString('latin1', from, from + 5) === '\x04name';
-    if (!isNames) parts.push(program.subarray(at, end));
-  }
-  return Buffer.concat(parts);
-}
-
-/**
- * Writes the files of the program, each under a name of its own. Returns their addresses, and the size of the program.
- * `from` is the folder that wasm-bindgen has written.
- */
-async function program(from, into, isRelease) {
-  const add = async (name, end, content) => {
-    const address = `./${name}-${hash(content).slice(0, 16)}.${end}`;
-    await writeFile(`${into}/${address}`, content);
-    if (isRelease) await pack(`${into}/${address}`);
-    return address;
-  };
-  const compiled = await readFile(`${from}/quorum-page_bg.wasm`);
-  const wasm = isRelease ? withoutNames(compiled) : compiled;
-  const addresses = { bytes: wasm.length, wasm: await add('program', 'wasm', wasm) };
-  addresses.style = await add('style', 'css', styled(await bundled({ entryPoints: ['styles/index.css'] })));
-  for (const [name, format] of [['script', 'esm'], ['worker', 'iife']]) {
-    addresses[name] = await add(name, 'js', await bundled({
-      entryPoints: [`start/${name === 'script' ? 'program' : name}.js`],
-      format,
-      alias: { 'quorum-page': resolve(from, 'quorum-page.js') },
-      define: { PROGRAM: JSON.stringify(addresses) },
-    }));
-  }
-  return addresses;
-}
 
 /** index.html with its styles, its scripts, its words and its course. */
 async function welcome(source, addresses, groups, isRelease) {
@@ -94,7 +51,7 @@ async function welcome(source, addresses, groups, isRelease) {
 async function offline(page, addresses, lessons, into) {
   const texts = await Promise.all(lessons.map((file) => readFile(file, 'utf8')));
   const release = hash(page, ...texts).slice(0, 16);
-  const files = [...addresses.filter((address) => typeof address === 'string'), ...lessons.map((file) => `./${published(file)}`)];
+  const files = [...addresses, ...lessons.map((file) => `./${published(file)}`)];
   const define = { RELEASE: JSON.stringify(release), FILES: JSON.stringify(files) };
   await writeFile(`${into}/offline.js`, await bundled({ entryPoints: ['start/offline.js'], define }));
   return release;
@@ -102,12 +59,12 @@ async function offline(page, addresses, lessons, into) {
 
 /**
  * Writes the page into a folder. `page` is the text of index.html, `program` the folder that wasm-bindgen has written.
- * Without `isRelease`, nothing is compressed, and there is no single file with the whole
- * page.
+ * Without `isRelease`, nothing is compressed, and there is no single file with the whole page. Returns the files of the
+ * program: see scripts/program.mjs.
  */
 export async function assemble({ page: source, program: compiled, into, isRelease }) {
   await mkdir(into, { recursive: true });
-  const [addresses, groups] = [await program(compiled, into, isRelease), await course()];
+  const [addresses, groups] = [await writeProgram(compiled, into, isRelease), await course()];
   const folders = groups.flatMap((group) => group.lessons.map(({ name }) => `lessons/${name}`));
   const taught = (await Promise.all(folders.map(async (folder) => (await readdir(folder)).map((file) => `${folder}/${file}`)))).flat();
   const asked = (await readdir('questions', { recursive: true })).filter((file) => file.endsWith('.md')).map((file) => `questions/${file}`);
@@ -126,10 +83,11 @@ export async function assemble({ page: source, program: compiled, into, isReleas
   const named = source.replace(description, '').replace(title, () => tags);
   const page = await welcome(named, addresses, groups, isRelease);
   if (isRelease) await writeFile(`${into}/quorum.html`, await inOneFile(page, addresses, lessons, into));
-  const release = await offline(page, [...scripts, ...Object.values(addresses)], lessons, into);
+  const release = await offline(page, [...scripts, ...addressesOf(addresses)], lessons, into);
   // `trunk serve` adds a script that reloads the page after a change, and a policy would block it.
   const rules = isRelease ? `<meta http-equiv="Content-Security-Policy" content="${policy(page)}" />` : '';
   const head = `${rules}<meta name="release" content="${release}" />`;
   await writeFile(`${into}/index.html`, page.replace('<meta charset="utf-8" />', (charset) => charset + head));
   if (isRelease) await pack(`${into}/index.html`);
+  return addresses;
 }

@@ -1,8 +1,8 @@
 // Builds the page into dist/: cargo compiles the program, wasm-bindgen writes the JavaScript that calls it, and
 // assemble.mjs puts the page together. Only what has changed is compiled again. With --dev, the program compiles in
-// seconds, but is large and slow.
+// seconds, but is large and slow, and has no chunks.
 
-import { readFile, readdir, rename, rm, stat } from 'node:fs/promises';
+import { readFile, rename, rm, stat } from 'node:fs/promises';
 
 import { assemble } from './assemble.mjs';
 import { course } from './course.mjs';
@@ -18,9 +18,9 @@ const program = `target/wasm-bindgen/${folder}`;
 
 async function compile() {
   step(`Compiling the program${isRelease ? ' (some minutes the first time)' : ''}`);
-  await run('cargo', [
-    'build', '--target', target, '--profile', profile, '--no-default-features', '--features', 'browser', '--bin', 'quorum-page',
-  ]);
+  // The relocations tell scripts/bindgen what each function reaches.
+  const kind = isRelease ? ['split', '--', '-C', 'link-arg=--emit-relocs'] : ['browser'];
+  await run('cargo', ['rustc', '--target', target, '--profile', profile, '--bin', 'quorum-page', '--no-default-features', '--features', ...kind]);
 }
 
 async function installTools() {
@@ -29,10 +29,21 @@ async function installTools() {
   await run('cargo', ['build', '--profile', 'tool', '--package', 'quorum-bindgen']);
 }
 
-/** Prints the sizes of the files that a browser loads. */
-async function weigh() {
-  const files = (await readdir('dist')).filter((name) => name.endsWith('.br'));
-  for (const name of files) console.log(`${String((await stat(`dist/${name}`)).size).padStart(9)}  ${name}`);
+/** Prints what a first visit loads until the cluster can be used, packed by brotli. */
+async function weigh({ files, chunks, script, worker, style }) {
+  const kB = async (addresses) => {
+    const sizes = await Promise.all(addresses.map(async (address) => (await stat(`dist/${address}.br`)).size));
+    return String(Math.ceil(sizes.reduce((sum, size) => sum + size) / 1_000)).padStart(6);
+  };
+  const of = (...names) => [...new Set(names.flatMap((name) => chunks[name]))].map((name) => files[name].address);
+  const lesson = ['index.html', style, script, worker, files.program.address];
+  for (const [addresses, what] of [
+    [lesson, 'a lesson, without its text'],
+    [of('translations'), 'more in another language'],
+    [of('console'), 'more with the console'],
+    [[...lesson, ...of('workbench', 'console')], 'the workbench'],
+    [[...lesson, ...of('workbench', 'console', 'incident')], 'the logs of a real cluster'],
+  ]) console.log(`${await kB(addresses)} kB  ${what}`);
 }
 
 await steps(async () => {
@@ -41,11 +52,12 @@ await steps(async () => {
   await groups((await course()).flatMap(({ lessons }) => lessons.map(({ name }) => name)));
   // Most of the time, cargo uses only one processor.
   await Promise.all([compile(), installTools()]);
-  await run('target/tool/quorum-bindgen', [`target/${target}/${folder}/quorum-page.wasm`, program]);
+  await rm(program, { recursive: true, force: true });
+  await run('target/tool/quorum-bindgen', [`target/${target}/${folder}/quorum-page.wasm`, program, ...isRelease ? ['--split'] : []]);
   await rm('dist.new', { recursive: true, force: true });
-  await assemble({ page: await readFile('index.html', 'utf8'), program, into: 'dist.new', isRelease });
+  const written = await assemble({ page: await readFile('index.html', 'utf8'), program, into: 'dist.new', isRelease });
   await rm('dist', { recursive: true, force: true });
   await rename('dist.new', 'dist');
   step('Built dist/');
-  await weigh();
+  if (isRelease) await weigh(written);
 });

@@ -7,6 +7,9 @@ import { brotliCompress, gzip } from 'node:zlib';
 
 import { tools } from './tools.mjs';
 
+/** The fingerprint of something. */
+export const hash = (...parts) => parts.reduce((sum, part) => sum.update(part), createHash('sha256')).digest('hex');
+
 /**
  * The content security policy: nothing from other sites, and only those inline scripts and styles that the build has
  * added.
@@ -39,8 +42,8 @@ export async function pack(file) {
   await Promise.all([writeFile(`${file}.br`, brotli), writeFile(`${file}.gz`, gzipped)]);
 }
 
-/** A worker is told where the program is. */
-const logOverride = { 'empty-import-meta': 'silent' };
+/** A worker is given the program. wasm-bindgen names the loader of the chunks once for each chunk. */
+const logOverride = { 'empty-import-meta': 'silent', 'duplicate-object-key': 'silent' };
 
 // The build installs them before it calls any of these.
 const esbuild = () => tools('esbuild');

@@ -8,8 +8,10 @@ const kinds = { js: 'text/javascript', css: 'text/css', wasm: 'application/wasm'
 export async function inOneFile(page, program, lessons, folder) {
   const within = (text, contents) => Object.entries(contents).reduce((all, [address, content]) => all.replaceAll(address, () => content), text);
   const asData = (address, content) => `data:${kinds[address.split('.').pop()]};base64,${Buffer.from(content).toString('base64')}`;
-  const [wasm, style] = await Promise.all([program.wasm, program.style].map(async (file) => asData(file, await readFile(`${folder}/${file}`))));
-  const script = within(await readFile(`${folder}/${program.script}`, 'utf8'), { [program.wasm]: wasm });
+  const inline = async (address) => [address, asData(address, await readFile(`${folder}/${address}`))];
+  const wasm = await Promise.all(Object.values(program.files).map(({ address }) => inline(address)));
+  const [, style] = await inline(program.style);
+  const script = within(await readFile(`${folder}/${program.script}`, 'utf8'), Object.fromEntries(wasm));
   const text = async (file) => `<script type="text/plain" data-src="${file}">${await readFile(file, 'utf8')}</script>`;
   const texts = await Promise.all(lessons.map(text));
   // No other page is there to lead to. A lesson opens in this one.

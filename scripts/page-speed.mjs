@@ -2,7 +2,7 @@
 // Measures what the built page (dist/) costs in Chromium, beside what a bare animated SVG scene of the same size costs in
 // the same run.
 //
-//   node scripts/page-speed.mjs [SECONDS]
+//   node scripts/page-speed.mjs [SECONDS [FOLDER]]
 //
 // Prints one JSON object per line: frames per second and milliseconds of the main thread per second, for the scene and
 // for a cluster of five that plays under continuous writes, one at a time, with the processor throttled to a quarter
@@ -11,8 +11,10 @@
 // a quiet machine. Then it measures five members with a shop and without; a lesson while somebody reads it, and while it plays; a paused page, one in a
 // hidden tab, one in a frame out of sight, and an empty one; the time until the cluster is visible and can be used; and
 // the memory that playing adds. SECONDS is how long each measurement takes (10); with 0 only the start is measured.
+// FOLDER has another build of the page, whose start is measured in turn with that of dist/ (start-speed.mjs).
 
 import { embed, hide, launch, open, underWrites } from './browser.mjs';
+import { measureStart } from './start-speed.mjs';
 import { serve } from './static-server.mjs';
 
 const seconds = Number(process.argv[2] ?? 10);
@@ -137,37 +139,7 @@ async function session(page, timeDomain = 'timeTicks') {
 const { url, server } = await serve();
 const browser = await launch();
 try {
-  // From the navigation on, throttled, until a cluster is seen: that of the welcome page, and that of the workbench, which can
-  // be used then; and until anything is seen of a page that has nothing but a word.
-  const started = { 'an empty page': [], 'first picture': [], 'the workbench, usable': [] };
-  for (let i = 0; i < 5; i++) {
-    for (const [name, address] of Object.entries({
-      'an empty page': 'data:text/html,<p class="disc">nothing',
-      'first picture': url,
-      'the workbench, usable': `${url}?workbench`,
-    })) {
-      const context = await browser.newContext({ viewport: size });
-      const page = await context.newPage();
-      const cdp = await session(page);
-      await cdp.send('Emulation.setCPUThrottlingRate', { rate: 4 });
-      await page.addInitScript(() => {
-        window.started = new Promise((drawn) => {
-          new MutationObserver((_, observer) => {
-            const member = document.querySelector('.disc');
-            if (!member?.checkVisibility()) return;
-            observer.disconnect();
-            requestAnimationFrame(() => setTimeout(() => drawn(Math.round(performance.now()))));
-          }).observe(document, { subtree: true, childList: true, attributes: true });
-        });
-      });
-      await page.goto(address, { waitUntil: 'commit' });
-      // Not through Playwright: the page would have to read its 330 kB of script while it starts.
-      const { result } = await cdp.send('Runtime.evaluate', { expression: 'started', awaitPromise: true, returnByValue: true });
-      started[name].push(result.value);
-      await context.close();
-    }
-  }
-  for (const [name, runs] of Object.entries(started)) print(`${name}, 4× throttled`, { ms: runs.sort((a, b) => a - b)[2], runs });
+  await measureStart(browser, url, process.argv[3], print);
   if (seconds === 0) process.exit();
 
   const bare = await (await browser.newContext({ viewport: size })).newPage();

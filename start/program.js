@@ -1,23 +1,15 @@
-// Loads the program, shows the progress, and starts it. PROGRAM has its address and its size: scripts/assemble.mjs
-// fills it in.
+// Loads the program, shows the progress, and starts it. PROGRAM has the addresses and the sizes of its files:
+// scripts/program.mjs fills it in.
 
-import start from 'quorum-page';
+import start, { begin } from 'quorum-page';
 
-const line = document.querySelector('.loading');
-const bar = line.querySelector('progress');
+import { filesOf } from './chunks.js';
+import { compiled, modules } from './modules.js';
 
-/** The program while it is loaded, which moves the progress bar. The server need not know its type. */
-function watched(response) {
-  bar.max = PROGRAM.bytes;
-  bar.value = 0;
-  const count = new TransformStream({
-    transform(part, controller) {
-      bar.value += part.length;
-      controller.enqueue(part);
-    },
-  });
-  return new Response(response.body.pipeThrough(count), { headers: { 'content-type': 'application/wasm' } });
-}
+const bar = document.querySelector('.loading progress');
+const script = document.querySelector('link[rel=worker]');
+// src/ui/browser/crew.rs finds them here.
+if (script) script.modules = modules;
 
 // The page's own policy (scripts/assemble.mjs) forbids styles in attributes. As properties they are allowed.
 const { setAttribute } = Element.prototype;
@@ -26,10 +18,12 @@ Element.prototype.setAttribute = function set(name, value) {
   else setAttribute.call(this, name, value);
 };
 
-async function program() {
-  const response = await fetch(PROGRAM.wasm);
-  if (!response.ok) throw new Error(`${response.status} ${response.statusText}`);
-  return WebAssembly.compileStreaming(watched(response));
+/** Loads the files of these chunks, which moves the progress bar. */
+function load(chunks) {
+  const names = filesOf(chunks);
+  bar.max = names.reduce((sum, name) => sum + PROGRAM.files[name].bytes, 0);
+  bar.value = 0;
+  return Promise.all(names.map((name) => compiled(name, (bytes) => { bar.value += bytes; })));
 }
 
 /** How long the page waits for a rehearsal, in milliseconds. */
@@ -40,7 +34,6 @@ const patience = 3_000;
  * `userAgentData`.
  */
 function hire() {
-  const script = document.querySelector('link[rel=worker]');
   try {
     return script && navigator.userAgentData && new Worker(script.href);
   } catch {
@@ -49,7 +42,7 @@ function hire() {
 }
 
 /** Resolves when the start was rehearsed, or could not be. */
-async function rehearse(worker, module) {
+async function rehearse(worker, chunks) {
   await new Promise((done) => {
     worker.onmessage = done;
     worker.onerror = (event) => {
@@ -58,17 +51,19 @@ async function rehearse(worker, module) {
     };
     setTimeout(done, patience);
     const text = document.querySelector('script[data-src]')?.textContent;
-    worker.postMessage({ module, address: location.href, lang: document.documentElement.lang, size: [innerWidth, innerHeight], text });
+    const page = { address: location.href, lang: document.documentElement.lang, size: [innerWidth, innerHeight], text };
+    worker.postMessage([modules, { chunks, page }]);
   });
   worker.terminate();
 }
 
-/** Starts the program, which shows what the address asks for. */
-export async function open() {
+/** Starts the program with these chunks. It shows what the address asks for. */
+export async function open(chunks) {
   const worker = hire();
-  const module = await program();
-  if (worker) await rehearse(worker, module);
-  await start({ module_or_path: module });
+  await load(chunks);
+  if (worker) await rehearse(worker, chunks);
+  await start({ module_or_path: modules.get('program') });
+  if (!await begin(chunks)) throw new Error(chunks.join(', '));
   // The program has read the course from the welcome page. Going back to that page loads it again.
   document.getElementById('welcome-page').remove();
 }

@@ -63,12 +63,12 @@ function stage({ address, lang, size: [width, height], text }) {
 const enough = 12;
 
 /** Resolves after `enough` timers, or when the program waits for somebody to act. */
-export async function rehearse(start, { module, ...page }) {
+export async function rehearse(start, page) {
   const window = stage(page);
   for (const [name, value] of Object.entries(window)) Object.defineProperty(globalThis, name, { value });
   // Every object passes for an element of any kind.
   for (const kind of ['Window', 'Element', 'HTMLElement', 'HTMLDocument']) globalThis[kind] = { [Symbol.hasInstance]: () => true };
-  await start({ module_or_path: module });
+  await start();
   let before;
   do {
     before = turns;

@@ -1,6 +1,7 @@
 // The script of index.html: runs the welcome page, and loads the program when somebody wants more. PROGRAM has the
-// addresses of its files: scripts/assemble.mjs fills it in.
+// addresses of its files: scripts/program.mjs fills it in.
 
+import { filesOf, firstChunks, tools } from './chunks.js';
 import { failed } from './failed.js';
 import { followHost } from './follow.js';
 import { foreshadow } from './foreshadow.js';
@@ -13,16 +14,26 @@ import { say } from './words.js';
 followHost();
 nameFiles(location.href.split(/[?#]/)[0].replace(/[^/]*$/, ''));
 
-const { script, style, wasm } = PROGRAM;
-const needed = [[wasm, 'fetch'], [script, 'script']];
+const { script, style } = PROGRAM;
+const files = (chunks) => filesOf(chunks).map((name) => [PROGRAM.files[name].address, 'fetch']);
+const needed = (chunks) => [...files(chunks), [script, 'script']];
 
-/** Tells the browser to load files of the program. `rel`: at once (`preload`), or when it is idle (`prefetch`). */
-function load(rel, ...files) {
+/**
+ * Tells the browser to load files of the program. `rel`: at once (`preload`), or when it is idle (`prefetch`). Returns the
+ * elements that say so.
+ */
+function load(rel, ...wanted) {
   // A page that is a single file contains them.
-  if (script.startsWith('data:')) return;
-  for (const [href, as] of files) {
-    document.head.append(Object.assign(document.createElement('link'), { rel, href, as, crossOrigin: 'anonymous' }));
-  }
+  if (script.startsWith('data:')) return [];
+  return wanted.map(([href, as]) => (
+    document.head.appendChild(Object.assign(document.createElement('link'), { rel, href, as, crossOrigin: 'anonymous' }))
+  ));
+}
+
+/** Loads what the buttons of the welcome page lead to: first the lessons, then the workbench. */
+function loadAhead() {
+  const [program] = load('prefetch', ...needed(firstChunks().filter((name) => !tools.includes(name))), [style, 'style']);
+  program?.addEventListener('load', () => isWelcome() && load('prefetch', ...files(tools).slice(1)));
 }
 
 /** The style sheet of the program; the one of the welcome page is in index.html. */
@@ -55,9 +66,10 @@ const open = async () => {
     await foreshadow(document.getElementById('foreshadow'), dress());
     // The text appears first, also on a slow connection.
     await painted();
-    load('preload', ...needed);
+    const chunks = firstChunks();
+    load('preload', ...needed(chunks));
     const program = await import(script);
-    await program.open();
+    await program.open(chunks);
   } catch (error) {
     // The program was loaded, but has crashed: index.html says so.
     if (error instanceof WebAssembly.RuntimeError) throw error;
@@ -72,7 +84,7 @@ if (isWelcome()) {
   // The first lines and the cluster are visible before anything else is laid out and loaded.
   seen(() => {
     show(open);
-    seen(() => load('prefetch', ...needed, [style, 'style']));
+    seen(loadAhead);
   });
 } else {
   const wishes = new URLSearchParams(location.search);

@@ -1,14 +1,23 @@
-// A worker: the program without a page. `serve` in src/ui/browser/crew.rs finds its work here, and answers. PROGRAM says where
-// the program is: scripts/assemble.mjs fills it in.
+// A worker: the program without a page. It gets the compiled program from the page, and loads nothing. `serve` in
+// src/ui/browser/crew.rs finds its work here, and answers.
 
-import start from 'quorum-page';
+import start, { begin } from 'quorum-page';
 
+import { modules } from './modules.js';
 import { rehearse } from './rehearsal.js';
 
-onmessage = ({ data }) => {
+async function run(chunks) {
+  await start({ module_or_path: modules.get('program') });
+  if (!await begin(chunks)) throw new Error(chunks.join(', '));
+}
+
+onmessage = ({ data: [given, work] }) => {
+  for (const [name, module] of given) modules.set(name, module);
   // If it fails the page compiles the program itself.
-  if (data.module) return rehearse(start, data).catch(() => {}).then(() => postMessage('done'));
-  globalThis.work = data;
+  if (work.page) return rehearse(() => run(work.chunks), work.page).catch(() => {}).then(() => postMessage('done'));
+  globalThis.work = work;
   // An error has to reach the page, but the worker does not report rejected promises.
-  start({ module_or_path: PROGRAM.wasm }).catch((error) => setTimeout(() => { throw error; }));
+  run(['workbench']).catch((error) => setTimeout(() => { throw error; }));
 };
+// A browser that cannot hand over a compiled program has no workers for us.
+onmessageerror = () => { throw new Error('The program did not arrive.'); };

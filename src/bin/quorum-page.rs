@@ -1,6 +1,14 @@
-//! The page: starts the interface.
+//! The page: starts the interface when `start/program.js` says so.
 
-fn main() {
-    #[cfg(target_arch = "wasm32")]
-    quorum::ui::run();
+/// Starts the interface with these chunks of the program. Returns `false` if one of them could not be loaded.
+#[cfg(target_arch = "wasm32")]
+#[wasm_bindgen::prelude::wasm_bindgen]
+pub async fn begin(chunks: Vec<String>) -> bool {
+    let is_whole = quorum::ui::load(&chunks).await;
+    if is_whole {
+        quorum::ui::run();
+    }
+    is_whole
 }
+
+fn main() {}

@@ -59,10 +59,21 @@ pub mod tools;
 /// Starts the interface in the element with the id `app`. Where there is no page this is a worker, and does its work.
 pub fn run() {
     let Some(window) = web_sys::window() else {
-        return browser::serve(crate::view::aside::work);
+        return browser::serve(pages::chunks::workbench::work);
     };
     let document = window.document();
     if let Some(root) = document.and_then(|document| document.get_element_by_id("app")) {
         yew::Renderer::<app::App>::with_root(root).render();
     }
+}
+
+/// Loads the chunks of the program with these names, before [`run`]. Returns whether all of them are there.
+pub async fn load(names: &[String]) -> bool {
+    for chunk in names.iter().filter_map(|name| run::Chunk::named(name)) {
+        chunk.load().await;
+        if !chunk.is_loaded() {
+            return false;
+        }
+    }
+    true
 }

@@ -10,7 +10,7 @@ impl App {
     /// Reads the parameters of the address. Some apply at once, the others when the run or the lesson is there.
     pub(super) fn read_url_parameters(&mut self) {
         let mut parameters = UrlParameters::read(browser::parameters());
-        let page = &mut self.page;
+        let page = &mut *self.page;
         page.mistakes = std::mem::take(&mut parameters.mistakes);
         page.run.allowed = parameters.allowed.clone();
         if let Some(show) = parameters.show.take() {
@@ -44,7 +44,7 @@ impl App {
     /// Goes between an incident and the run that was made of it, or opens another incident, if the address says so: somebody has
     /// gone back or forward in the browser, or has typed another link. Returns whether it did.
     fn turn_with_address(&mut self) -> bool {
-        let page = &mut self.page;
+        let page = &mut *self.page;
         let wants_incident = browser::parameter("incident").is_some();
         let shows_incident = page.kind.name() == Incident.name();
         let here = page.tools.incident.came_with();

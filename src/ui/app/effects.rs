@@ -65,9 +65,22 @@ impl App {
     /// Schedules the next slice of background work: searches, comparisons, proofs. The page can react to a person in
     /// between.
     pub(super) fn schedule_background(&mut self, ctx: &Context<Self>) {
-        let work = self.page.tools.background();
+        let work = self.page.background();
         if let Some((_, pause_ms)) = work.filter(|_| self.background.is_none()) {
             self.background = Some(later(ctx, pause_ms, AppMessage::Background));
+        }
+    }
+
+    /// Begins to load the chunks of the program that the page wants.
+    pub(super) fn load_chunks(&mut self, ctx: &Context<Self>) {
+        for chunk in self.page.wanted() {
+            if !self.loading.contains(&chunk) {
+                self.loading.push(chunk);
+                ctx.link().send_future(async move {
+                    chunk.load().await;
+                    AppMessage::Arrived(chunk)
+                });
+            }
         }
     }
 
@@ -76,7 +89,7 @@ impl App {
         let Some(host) = self.host.as_ref().filter(|host| host.is_known()) else {
             return;
         };
-        let now = Reported::of(&self.page);
+        let now = Reported::of(self.page);
         for (event, details) in self.reported.until(&now) {
             host.tell(event, details);
         }

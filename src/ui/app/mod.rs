@@ -14,6 +14,7 @@ use super::browser::{
 use super::layout;
 use super::pace::{Clock, Playing, Schedule, Shared, Tick};
 use super::pages::{self, Focus, Lesson, Page, Proofs, Reported, saved_run};
+use super::run::Chunk;
 use super::tools::{self, Message, incident, lesson, proofs, share};
 use crate::timeline::Session;
 use crate::view::settings::Preset;
@@ -40,6 +41,8 @@ pub enum AppMessage {
     Key(KeyboardEvent),
     /// The embedding page asks for something.
     Called(Call),
+    /// Loading a chunk of the program has ended, well or not.
+    Arrived(Chunk),
     /// The background work has to be continued.
     Background,
     /// A screen reader has to read the sentence.
@@ -57,7 +60,10 @@ pub enum AppMessage {
 
 /// The root component.
 pub struct App {
-    page: Page,
+    /// It lives as long as the tab. The code that would drop it reaches into every chunk of the program.
+    page: &'static mut Page,
+    /// The chunks that are on their way.
+    loading: Vec<Chunk>,
     /// The title of the tab.
     title: Option<String>,
     clock: Clock,
@@ -110,7 +116,8 @@ impl Component for App {
         let called = ctx.link().callback(AppMessage::Called);
         tools::serve(ctx.link().callback(AppMessage::Message));
         let mut app = App {
-            page,
+            page: Box::leak(Box::new(page)),
+            loading: Vec::new(),
             title: None,
             clock: Clock::new(ctx.link().callback(AppMessage::Tick), reduced),
             unseen: false,
@@ -174,7 +181,7 @@ impl Component for App {
         }
         app.carry_out();
         app.leave_link();
-        app.preferences = preferences::Keeper::new(&app.page);
+        app.preferences = preferences::Keeper::new(app.page);
         app.follow(true);
         app
     }
@@ -182,7 +189,10 @@ impl Component for App {
     fn update(&mut self, ctx: &Context<Self>, event: AppMessage) -> bool {
         let sentence = self.page.run.side_frame.sentence.clone();
         // Somebody who acts between two frames acts at the moment that they see.
-        if matches!(event, AppMessage::Message(_) | AppMessage::Key(_)) {
+        if matches!(
+            event,
+            AppMessage::Message(_) | AppMessage::Key(_) | AppMessage::Arrived(_)
+        ) {
             self.pass();
         }
         if !matches!(event, AppMessage::Tick(_)) {
@@ -207,6 +217,11 @@ impl Component for App {
                 self.page.call(call);
                 true
             }
+            AppMessage::Arrived(chunk) => {
+                self.loading.retain(|other| *other != chunk);
+                self.page.arrive(chunk);
+                true
+            }
             AppMessage::Address => self.open_address(),
             AppMessage::Prints(prints) => {
                 self.page.print(prints);
@@ -225,7 +240,7 @@ impl Component for App {
             }
             AppMessage::Background => {
                 self.background = None;
-                if let Some((next, _)) = self.page.tools.background() {
+                if let Some((next, _)) = self.page.background() {
                     self.page.update(next);
                 }
                 true
@@ -243,7 +258,7 @@ impl Component for App {
                 true
             }
         };
-        if self.preferences.remember_changes(&self.page) {
+        if self.preferences.remember_changes(self.page) {
             self.page.said = self.page.run.sentence().into();
         }
         if sentence != self.page.run.side_frame.sentence {
@@ -268,6 +283,7 @@ impl Component for App {
         self.clock.has_drawn(&mut self.page.schedule, first);
         self.page.turns.drawn();
         self.measure_later(ctx);
+        self.load_chunks(ctx);
         open_dialog("dialog.help");
         if let Some(title) = self.page.title()
             && self.title.as_ref() != Some(&title)
@@ -372,7 +388,7 @@ impl App {
 
     /// Stores the run in the browser, if it is time.
     fn save(&mut self, ctx: &Context<Self>, now: bool) {
-        let waits = self.autosave_pause.is_some() && !self.autosave.is_behind(&self.page);
+        let waits = self.autosave_pause.is_some() && !self.autosave.is_behind(self.page);
         // The first run is not worth the one of the last visit, if that is not open.
         if self.page.is_embedded
             || self.page.tools.share.progress().is_some()
@@ -382,7 +398,7 @@ impl App {
         {
             return;
         }
-        if let Some(ms) = self.autosave.save(&mut self.page, now) {
+        if let Some(ms) = self.autosave.save(self.page, now) {
             self.autosave_pause = Some(later(ctx, ms, AppMessage::Save(false)));
         }
     }

@@ -4,11 +4,11 @@ use crate::ui::browser::{
     Listener, find, is_framed, mark_root, media_matches, recall, remember, window, write,
 };
 use crate::ui::layout;
-use crate::ui::pages::Page;
+use crate::ui::pages::{Page, chunks};
 use crate::ui::run::{Request, ViewId};
 use crate::ui::tools::Message;
 use crate::ui::tools::lesson::{Met, Progress};
-use crate::words::{Key, Language, key, language, say, speak};
+use crate::words::{Key, Language, key, language, say};
 use std::borrow::Cow;
 use std::cell::Cell;
 use std::rc::Rc;
@@ -96,7 +96,7 @@ pub fn is_first_visit() -> bool {
 pub fn speak_first() {
     let tag = marked("lang");
     if let Some(language) = tag.and_then(|tag| Language::of_tag(&tag)) {
-        speak(language);
+        chunks::translations::speak(language);
     }
     mark_language();
 }

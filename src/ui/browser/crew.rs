@@ -5,11 +5,13 @@ use super::{Listener, find, now_ms, window};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
-use web_sys::js_sys::{Reflect, global};
+use web_sys::js_sys::{Array, Reflect, global};
 use web_sys::{DedicatedWorkerGlobalScope, Event, MessageEvent, Worker};
 
 /// The global variable of a worker that holds its work. `start/worker.js` sets it.
 const WORK: &str = "work";
+/// The property of the link to the worker's script that holds the compiled program. `start/program.js` sets it.
+const MODULES: &str = "modules";
 
 /// Running workers. Dropping this terminates them.
 pub struct Crew {
@@ -38,7 +40,9 @@ impl Crew {
         if !cfg!(target_arch = "wasm32") {
             return None;
         }
-        let script = find("link[rel=worker]")?.get_attribute("href")?;
+        let link = find("link[rel=worker]")?;
+        let script = link.get_attribute("href")?;
+        let modules = Reflect::get(&link, &MODULES.into()).ok()?;
         let mut crew = Crew {
             workers: Vec::new(),
             told: Rc::default(),
@@ -55,7 +59,7 @@ impl Crew {
                 }),
                 Listener::new(&worker, "error", move |_: Event| failed.set(true)),
             ];
-            let begun = worker.post_message(&work.into());
+            let begun = worker.post_message(&Array::of2(&modules, &work.into()));
             crew.workers.push((worker, listeners));
             begun.ok()?;
         }

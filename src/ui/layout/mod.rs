@@ -33,6 +33,8 @@ pub enum Message {
     Print,
     /// Closes the hints of the first visit.
     HintsRead,
+    /// Tries again to load the chunks of the program that have failed.
+    TryAgain,
     /// Changes the language of the page.
     Speak(Language),
     /// Closes what was opened last.

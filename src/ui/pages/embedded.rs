@@ -1,9 +1,9 @@
 //! Inside another page: the stage, the sentence, and the tools that the embedding page asks for.
 
-use super::{Kind, Page, Place};
+use super::{Kind, Page, Place, chunks};
 use crate::ui::elements::button;
 use crate::ui::layout;
-use crate::ui::run::ViewId;
+use crate::ui::run::{Chunk, ViewId};
 use crate::ui::tools::{log, sentence, timeline};
 use crate::words::say;
 use yew::prelude::*;
@@ -35,7 +35,7 @@ impl Kind for Embedded {
                     if shows(ViewId::Log) { <div class="needed">{log::view(run, true, log::Look::Usual)}</div> }
                     if shows(ViewId::Write) { <div class="needed"><div class="write">{page.write()}</div></div> }
                     if shows(ViewId::Console) { <div class="needed"><div class="write">{page.console()}</div></div> }
-                    if shows(ViewId::Branches) { {timeline::view(&page.tools.timeline, run)} }
+                    if shows(ViewId::Branches) { {page.once_loaded(Chunk::Workbench, chunks::workbench::draw_timeline)} }
                     <footer class="transport" aria-label={say!("play.title")}>
                         {timeline::small(run)}
                         {button("btn ghost", say!("embed.full"), layout::Message::Full)}

@@ -1,24 +1,16 @@
 //! The page about the incident of a real cluster: its text beside the stage and the timeline.
 
-use super::{Kind, Page, Place};
+use super::{Kind, Page, Place, chunks};
 use crate::ui::layout::plain_bar;
-use crate::ui::run::{Area, ViewId};
+use crate::ui::run::{Area, Chunk, ViewId};
 use crate::ui::tools::{incident, sentence, timeline};
 use crate::words::{Key, key, say};
 use yew::prelude::*;
 
 pub struct Incident;
 
-impl Kind for Incident {
-    fn name(&self) -> &'static str {
-        "incident"
-    }
-
-    fn classes(&self, _: &Page) -> Classes {
-        classes!("incident-page")
-    }
-
-    fn draw(&self, page: &Page) -> Html {
+impl Incident {
+    pub(super) fn view(page: &Page) -> Html {
         let state = &page.tools.incident;
         let opens = (!state.has_incident()).then_some("opens");
         html! {
@@ -31,6 +23,24 @@ impl Kind for Incident {
                 {page.panels()}
             </>
         }
+    }
+}
+
+impl Kind for Incident {
+    fn name(&self) -> &'static str {
+        "incident"
+    }
+
+    fn classes(&self, _: &Page) -> Classes {
+        classes!("incident-page")
+    }
+
+    fn draw(&self, page: &Page) -> Html {
+        chunks::incident::draw(page)
+    }
+
+    fn needs(&self) -> &'static [Chunk] {
+        Chunk::LOGS
     }
 
     fn place(&self, _: &Page, view: ViewId) -> Place {

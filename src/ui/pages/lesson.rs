@@ -1,15 +1,13 @@
 //! Renders a lesson: its words with the tools of a task, the picture beside them, and the controls of the run.
 
-use super::{Kind, Page, Place};
+use super::{Kind, Page, Place, chunks};
 use crate::lessons::{Part, Phase};
 use crate::raft::NodeId;
 use crate::ui::browser::{close_menu, find, focus};
 use crate::ui::elements::{close_button, marks_button};
 use crate::ui::layout::{brand, language_button, lesson_switch, theme_button};
-use crate::ui::run::{Navigation, Run, ViewId};
-use crate::ui::tools::{
-    Message, inspector, knowledge, lesson, log, sentence, share, stage, timeline,
-};
+use crate::ui::run::{Chunk, Navigation, Run, ViewId};
+use crate::ui::tools::{Message, knowledge, lesson, log, sentence, share, stage, timeline};
 use crate::words::{key, say};
 use yew::prelude::*;
 
@@ -186,7 +184,7 @@ impl Page {
                     }
                     {self.lesson_table(Part::Keys, || lesson::stored(state, run))}
                     {self.lesson_table(Part::Log, || lesson_log(state, run))}
-                    {self.lesson_table(Part::Futures, || inspector::why::futures(&self.tools.inspector.why))}
+                    {self.lesson_table(Part::Futures, || self.once_loaded(Chunk::Workbench, chunks::workbench::draw_futures))}
                 </div>
                 <div class="lesson-tools" data-used={tools.is_some().to_string()}>{marks_button(run.shop.is_some())}{tools.unwrap_or_default()}</div>
                 <div class="lesson-say" data-plays={plays.to_string()}>
@@ -259,7 +257,7 @@ impl Page {
             <section class="lesson-why" id="lesson-why" tabindex="-1" aria-label={title}>
                 <h2 class="visually-hidden">{title}</h2>
                 {close_button("lesson-why-close", close)}
-                {inspector::page(&page.tools.inspector, ViewId::Why, &page.run)}
+                {chunks::workbench::draw_answer(page)}
             </section>
         }
     }

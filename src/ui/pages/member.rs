@@ -1,26 +1,18 @@
 //! *Be this member*: the run of the workbench, as the selected member knows it.
 
-use super::{Kind, Page, Place, Workbench};
+use super::{Kind, Page, Place, Workbench, chunks};
 use crate::raft::NodeId;
 use crate::ui::elements::{click, play_button};
 use crate::ui::layout::{self, brand, language_button, theme_button};
-use crate::ui::run::{Effect, Navigation, ViewId};
+use crate::ui::run::{Chunk, Effect, Navigation, ViewId};
 use crate::ui::tools::{Message, knowledge, timeline};
 use crate::words::say;
 use yew::prelude::*;
 
 pub struct Member;
 
-impl Kind for Member {
-    fn name(&self) -> &'static str {
-        "member"
-    }
-
-    fn classes(&self, _: &Page) -> Classes {
-        classes!("as-member")
-    }
-
-    fn draw(&self, page: &Page) -> Html {
+impl Member {
+    pub(super) fn view(page: &Page) -> Html {
         let (run, state) = (&page.run, &page.tools.knowledge);
         let play = play_button(run.playback.playing, timeline::Message::Play);
         html! {
@@ -41,6 +33,24 @@ impl Kind for Member {
                 {page.panels()}
             </>
         }
+    }
+}
+
+impl Kind for Member {
+    fn name(&self) -> &'static str {
+        "member"
+    }
+
+    fn classes(&self, _: &Page) -> Classes {
+        classes!("as-member")
+    }
+
+    fn draw(&self, page: &Page) -> Html {
+        chunks::workbench::draw_member(page)
+    }
+
+    fn needs(&self) -> &'static [Chunk] {
+        Chunk::TOOLS
     }
 
     fn place(&self, _: &Page, view: ViewId) -> Place {

@@ -3,6 +3,7 @@
 
 mod begin;
 mod calls;
+pub mod chunks;
 mod embedded;
 mod incident;
 mod keys;
@@ -20,6 +21,7 @@ mod title;
 mod turn;
 mod url_parameters;
 mod viewpoint;
+mod waiting;
 mod workbench;
 
 pub use calls::Reported;
@@ -35,7 +37,7 @@ pub use url_parameters::UrlParameters;
 pub use workbench::Workbench;
 
 use crate::raft::NodeId;
-use crate::ui::run::ViewId;
+use crate::ui::run::{Chunk, ViewId};
 use crate::ui::tools::Message;
 use crate::words::Key;
 use yew::{Classes, Html};
@@ -59,6 +61,11 @@ pub trait Kind: Sync {
     fn classes(&self, page: &Page) -> Classes;
 
     fn draw(&self, page: &Page) -> Html;
+
+    /// The chunks of the program without which it cannot be drawn.
+    fn needs(&self) -> &'static [Chunk] {
+        &[]
+    }
 
     /// Where a view is shown when somebody asks for it here.
     fn place(&self, page: &Page, view: ViewId) -> Place;

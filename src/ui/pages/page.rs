@@ -3,7 +3,8 @@
 use super::calls::Calls;
 use super::url_parameters::UrlParameters;
 use super::viewpoint::Viewpoint;
-use super::{Incident, Kind, Lesson, Place, SavedPosition, Workbench};
+use super::waiting::Waiting;
+use super::{Incident, Kind, Lesson, Place, SavedPosition, Workbench, chunks};
 use crate::lessons::is_script;
 use crate::raft::Term;
 use crate::timeline::Session;
@@ -11,12 +12,12 @@ use crate::ui::elements::chart::Gesture;
 use crate::ui::elements::{close_definition, is_in_bar};
 use crate::ui::layout::{self, Area, Layout};
 use crate::ui::pace::{Schedule, Turns};
-use crate::ui::run::{Effect, Navigation, Run, Tool as _, ViewId};
+use crate::ui::run::{Effect, Navigation, Run, Tool as _, Upkeep, ViewId};
 use crate::ui::tools::inspector::why::entry;
 use crate::ui::tools::{Message, Tools, incident, lesson, share};
 use crate::view::commands::Target;
 use crate::view::inspector::why::{Topic, present};
-use crate::words::{Language, speak};
+use crate::words::Language;
 use yew::{AttrValue, Html};
 
 pub struct Page {
@@ -41,6 +42,8 @@ pub struct Page {
     /// Calls of the embedding page.
     pub calls: Calls,
     pub tools: Tools,
+    /// What needs a chunk of the program that is not loaded yet.
+    pub(super) waiting: Waiting,
     /// Which tools are drawn in a frame.
     pub turns: Turns,
     /// What goes on paper, while the browser prints.
@@ -72,6 +75,7 @@ impl Page {
             mistakes: Vec::new(),
             calls: Calls::default(),
             tools: Tools::default(),
+            waiting: Waiting::default(),
             turns: Turns::default(),
             printout: None,
             said: AttrValue::default(),
@@ -86,12 +90,13 @@ impl Page {
     /// Does what a message asks for, and refreshes what has changed by that.
     pub fn update(&mut self, message: Message) {
         let before = self.run.fingerprint();
-        let Some(message) = self.kind.divert(self, message) else {
+        let message = self.kind.divert(self, message);
+        let Some(message) = message.and_then(|message| self.unless_early(message)) else {
             return;
         };
         let message = self.divert(message);
         self.run.playback.touch();
-        match self.tools.update(message, &mut self.run) {
+        match self.update_tool(message) {
             Some(Message::Navigate(navigation)) => self.navigate(navigation),
             Some(Message::Control(control)) => self.run.control(control),
             Some(Message::Layout(message)) => self.arrange(message),
@@ -119,7 +124,7 @@ impl Page {
                     self.left_for_incident = (self.kind, self.run.number);
                     self.turn_to(&Incident);
                     // Nobody has seen the logs that were read before.
-                    self.tools.incident.begin_anew(&mut self.run);
+                    chunks::incident::begin_anew(self);
                     self.effects.push(Effect::Address("?incident".to_owned()));
                 }
                 message
@@ -139,10 +144,14 @@ impl Page {
     pub(super) fn carry_out(&mut self) {
         for effect in std::mem::take(&mut self.run.effects) {
             match effect {
-                Effect::Navigate(navigation) => self.navigate(navigation),
+                Effect::Navigate(navigation) => {
+                    if self.unless_early(navigation.into()).is_some() {
+                        self.navigate(navigation);
+                    }
+                }
                 Effect::Compare(options, seed) => {
                     if self.answer(ViewId::WhatIf) {
-                        self.tools.what_if.begin(&options, seed, &self.run);
+                        chunks::workbench::compare(self, &options, seed);
                     }
                 }
                 Effect::Adopt(session, plays) => {
@@ -155,11 +164,11 @@ impl Page {
                     }
                     self.run.renew();
                     let lesson = std::mem::take(&mut self.tools.lesson);
-                    self.tools.reset();
+                    chunks::keep_up(&mut self.tools, Upkeep::Reset);
                     self.tools.lesson = lesson;
                 }
                 Effect::ShowLesson => self.show_lesson(true),
-                Effect::Watch(incident) => self.show_incident(incident.map(|incident| *incident)),
+                Effect::Watch(incident) => chunks::incident::show(self, incident),
                 Effect::Resume(session) => self.resume(*session),
                 Effect::Type(line) => {
                     self.tools.console.line = line;
@@ -203,10 +212,10 @@ impl Page {
             Navigation::Select(target, by_key) => self.select(target, by_key),
             Navigation::Be => self.be(),
             Navigation::Go(position) => self.run.go(position),
-            Navigation::Why(topic) => self.ask(topic),
+            Navigation::Why(topic) => chunks::workbench::ask(self, topic),
             Navigation::Operation(id) => {
                 if self.answer(ViewId::Operations) {
-                    self.tools.inspector.operations.show(id, &self.run);
+                    chunks::workbench::show_operation(self, id);
                 }
             }
         }
@@ -232,6 +241,14 @@ impl Page {
         self.focus(focus);
         match view {
             ViewId::Cut => self.tools.stage.prepare_cut(&self.run),
+            _ => chunks::workbench::prepare(self, view),
+        }
+        true
+    }
+
+    /// Has a tool of the workbench prepare for a view that has just opened.
+    pub(super) fn prepare(&mut self, view: ViewId) {
+        match view {
             ViewId::Sequence => self.tools.sequence.update(Gesture::Fit, &mut self.run),
             ViewId::Strip => {
                 let window = self.tools.timeline.window(&self.run);
@@ -255,10 +272,9 @@ impl Page {
             }
             _ => {}
         }
-        true
     }
 
-    fn ask(&mut self, mut topic: Option<Topic>) {
+    pub(super) fn ask(&mut self, mut topic: Option<Topic>) {
         if let Some(Topic::Entry(index, Term(0))) = topic {
             topic = entry(index, &self.run);
         }
@@ -309,6 +325,7 @@ impl Page {
                 self.effects.push(Effect::Print);
             }
             layout::Message::Understood => self.mistakes.clear(),
+            layout::Message::TryAgain => self.try_again(),
             layout::Message::HintsRead => self.layout.hints = false,
             layout::Message::Escape => self.escape(),
         }
@@ -333,10 +350,10 @@ impl Page {
     }
 
     fn speak(&mut self, language: Language) {
-        speak(language);
+        chunks::translations::speak(language);
         self.run.notice = None;
         self.run.status = None;
-        self.tools.forget_words();
+        chunks::keep_up(&mut self.tools, Upkeep::ForgetWords);
         self.hidden.forget_words();
         self.tools.lesson.translate(&mut self.run);
         self.carry_out();
@@ -379,7 +396,7 @@ impl Page {
         let is_untouched = self.run.is_untouched();
         let left = self.run.adopt(session, plays);
         self.tools.share.leave(&left, is_untouched);
-        self.tools.reset();
+        chunks::keep_up(&mut self.tools, Upkeep::Reset);
         if [ViewId::Both, ViewId::Strip].contains(&self.layout.stage) {
             self.layout.stage = ViewId::Stage;
         }
@@ -400,7 +417,7 @@ impl Page {
 
     /// Closes what was opened last. The browser itself tells a dialog when it has to close.
     fn escape(&mut self) {
-        if close_definition() {
+        if self.stop_waiting() || close_definition() {
             return;
         }
         if let Some(panel) = self.layout.panel {

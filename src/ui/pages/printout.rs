@@ -2,7 +2,7 @@
 //! the browser prints. Its pictures have fixed sizes, since the browser asks nobody when it lays out the paper.
 
 use super::Kind as _;
-use super::{Lesson, Page};
+use super::{Lesson, Page, chunks};
 use crate::lessons::Part;
 use crate::ui::browser::{home, picture_address};
 use crate::ui::elements::sentence;
@@ -24,14 +24,18 @@ const ENTRIES: (u64, u64) = (4, 10);
 const TURNS: usize = 10;
 
 impl Page {
-    /// Makes the printout, or takes it away. Pages without a run are printed as they are.
+    /// Makes the printout, or takes it away. Pages without a run are printed as they are, and so is every page until the chunk of
+    /// the workbench is there: the browser does not wait.
     pub fn print(&mut self, prints: bool) {
+        self.printout = prints.then(|| chunks::workbench::printout(self)).flatten();
+    }
+
+    pub(super) fn make_printout(&self) -> Option<Html> {
+        if self.kind.name() == Lesson.name() {
+            return self.lesson_printout();
+        }
         let is_run = self.kind.has_run() && self.kind.member(self).is_none();
-        self.printout = match prints {
-            true if self.kind.name() == Lesson.name() => self.lesson_printout(),
-            true if is_run => Some(self.run_printout()),
-            _ => None,
-        };
+        is_run.then(|| self.run_printout())
     }
 
     fn lesson_printout(&self) -> Option<Html> {

@@ -1,8 +1,8 @@
 //! Refreshes what the page shows of the run.
 
-use super::Page;
+use super::{Page, chunks};
 use crate::lessons::Part;
-use crate::ui::run::{Highlights, ViewId};
+use crate::ui::run::{Highlights, Upkeep, ViewId};
 
 impl Page {
     /// Advances the run by this much wall-clock time, or until there is `enough`. Returns how much of the time is left, in
@@ -48,7 +48,7 @@ impl Page {
         let stage = all || view == ViewId::Both || self.run.is_behind(ahead_us);
         if stage {
             self.schedule.is_sequence = view == ViewId::Sequence;
-            self.tools.console.follow(&mut self.run);
+            chunks::console::follow(self);
             self.run.refresh(self.looks_ahead_us());
         }
         let side = all || self.run.is_side_behind() && self.schedule.is_side_due();
@@ -66,9 +66,9 @@ impl Page {
     }
 
     pub(super) fn refresh_tools(&mut self) {
-        self.tools.refresh(&self.run);
+        chunks::keep_up(&mut self.tools, Upkeep::Refresh(&self.run));
         if self.tools.lesson.shows(Part::Futures) {
-            self.tools.inspector.why.refresh_futures(&self.run);
+            chunks::workbench::refresh_futures(self);
         }
         if let Some(member) = self.kind.member(self) {
             let decides = self.tools.lesson.decides(&self.run);

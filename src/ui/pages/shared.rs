@@ -1,12 +1,12 @@
 //! What several pages show.
 
-use super::Page;
 use super::keys::help as keys;
+use super::{Page, chunks};
 use crate::ui::elements::{DefinitionBox, button};
 use crate::ui::layout;
-use crate::ui::run::ViewId;
+use crate::ui::run::{Chunk, ViewId};
 use crate::ui::tools::picture::Seen;
-use crate::ui::tools::{console, embed, help, picture, sequence, share, stage, timeline, write};
+use crate::ui::tools::{embed, help, picture, sequence, share, stage, timeline, write};
 use crate::words::{language, say};
 use yew::prelude::*;
 
@@ -19,7 +19,10 @@ impl Page {
             <>
                 // It comes first, so its pictures find their own patterns, and not those of the hidden page.
                 if let Some(printout) = &self.printout { <article class="printout">{printout.clone()}</article> }
-                <div class={classes!("page", self.kind.classes(self), printed)} {key}>{self.kind.draw(self)}</div>
+                <div class={classes!("page", self.kind.classes(self), printed)} {key}>
+                    if self.is_drawable() { {self.kind.draw(self)} }
+                </div>
+                {self.waiting_note()}
             </>
         }
     }
@@ -29,7 +32,7 @@ impl Page {
     }
 
     pub(super) fn console(&self) -> Html {
-        console::view(&self.tools.console, &self.run)
+        self.once_loaded(Chunk::Console, chunks::console::draw)
     }
 
     pub(super) fn write(&self) -> Html {
@@ -57,18 +60,24 @@ impl Page {
         }
     }
 
+    /// The panel that is open.
+    pub(super) fn panel(&self) -> Html {
+        let (tools, run) = (&self.tools, &self.run);
+        match self.layout.panel {
+            Some(ViewId::Branches) => timeline::branches(&tools.timeline, run),
+            Some(ViewId::Share) => share::panel(&tools.share, picture::buttons(run, self.seen())),
+            Some(ViewId::Embed) => embed::dialog(&tools.embed),
+            Some(ViewId::Help) => help(run.incident.is_none(), run.shop.is_some()),
+            _ => Html::default(),
+        }
+    }
+
     /// Panels, dialogs and hints, which cover everything else.
     pub(super) fn panels(&self) -> Html {
         let (page, tools) = (self, &self.tools);
         html! {
             <>
-                {match page.layout.panel {
-                    Some(ViewId::Branches) => timeline::branches(&tools.timeline, &page.run),
-                    Some(ViewId::Share) => share::panel(&tools.share, picture::buttons(&page.run, page.seen())),
-                    Some(ViewId::Embed) => embed::dialog(&tools.embed),
-                    Some(ViewId::Help) => help(page.run.incident.is_none(), page.run.shop.is_some()),
-                    _ => Html::default(),
-                }}
+                {chunks::workbench::draw_panel(page)}
                 if !page.mistakes.is_empty() { {mistakes(&page.mistakes)} }
                 {share::dialogs(&tools.share)}
                 if page.layout.hints { {hints()} }

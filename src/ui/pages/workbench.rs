@@ -1,10 +1,10 @@
 //! The workbench: everything at once.
 
-use super::{Kind, Page, Place};
+use super::{Kind, Page, Place, chunks};
 use crate::ui::elements::{click, close_button, icon_button, sheet_head, tab};
 use crate::ui::layout::{self, Edge, brand, edge, language_button, lesson_switch, theme_button};
 use crate::ui::pace::Slot;
-use crate::ui::run::{Area, Navigation, ViewId};
+use crate::ui::run::{Area, Chunk, Navigation, ViewId};
 use crate::ui::tools::{
     inspector, log, picture, sentence, sequence, settings, share, stage, timeline, vitals, what_if,
 };
@@ -12,6 +12,34 @@ use crate::words::say;
 use yew::prelude::*;
 
 pub struct Workbench;
+
+impl Workbench {
+    pub(super) fn view(page: &Page) -> Html {
+        let (run, layout, tools) = (&page.run, &page.layout, &page.tools);
+        html! {
+            <>
+                {page.turns.show(Slot::TopBar, || page.top_bar())}
+                <main data-log={layout.log_stands.to_string()} data-inspector={layout.inspector_stands.to_string()}>
+                    if layout.sidebar_open { {page.sidebar()} }
+                    <div class="stagecol">
+                        {page.stages()}
+                        {sentence::view(run, &page.said)}
+                        {log::view(run, layout.sheet == Some(Area::Log), log::Look::Usual)}
+                        {page.turns.show(Slot::Write, || page.dock())}
+                    </div>
+                    {page.turns.show(Slot::Inspector, || page.inspector())}
+                    {log::card(&tools.log)}
+                </main>
+                <footer class="transport" aria-label={say!("play.title")}>
+                    {timeline::transport(&tools.timeline, run, page.sheet_buttons())}
+                    {page.turns.show(Slot::Timeline, || page.timeline())}
+                    {page.turns.show(Slot::Clock, || timeline::clock(run, layout.is_open(ViewId::Branches)))}
+                </footer>
+                {page.panels()}
+            </>
+        }
+    }
+}
 
 impl Kind for Workbench {
     fn name(&self) -> &'static str {
@@ -38,29 +66,11 @@ impl Kind for Workbench {
     }
 
     fn draw(&self, page: &Page) -> Html {
-        let (run, layout, tools) = (&page.run, &page.layout, &page.tools);
-        html! {
-            <>
-                {page.turns.show(Slot::TopBar, || page.top_bar())}
-                <main data-log={layout.log_stands.to_string()} data-inspector={layout.inspector_stands.to_string()}>
-                    if layout.sidebar_open { {page.sidebar()} }
-                    <div class="stagecol">
-                        {page.stages()}
-                        {sentence::view(run, &page.said)}
-                        {log::view(run, layout.sheet == Some(Area::Log), log::Look::Usual)}
-                        {page.turns.show(Slot::Write, || page.dock())}
-                    </div>
-                    {page.turns.show(Slot::Inspector, || page.inspector())}
-                    {log::card(&tools.log)}
-                </main>
-                <footer class="transport" aria-label={say!("play.title")}>
-                    {timeline::transport(&tools.timeline, run, page.sheet_buttons())}
-                    {page.turns.show(Slot::Timeline, || page.timeline())}
-                    {page.turns.show(Slot::Clock, || timeline::clock(run, layout.is_open(ViewId::Branches)))}
-                </footer>
-                {page.panels()}
-            </>
-        }
+        chunks::workbench::draw(page)
+    }
+
+    fn needs(&self) -> &'static [Chunk] {
+        Chunk::TOOLS
     }
 
     fn place(&self, _: &Page, _: ViewId) -> Place {

@@ -3,6 +3,7 @@
 
 mod allowed;
 mod ask;
+mod chunk;
 mod control;
 mod effect;
 mod frame;
@@ -17,6 +18,7 @@ mod view_id;
 pub use allowed::{Allowed, Permission};
 pub(crate) use ask::requests;
 pub use ask::{Navigation, Request, ask};
+pub use chunk::Chunk;
 pub use control::Control;
 pub use effect::Effect;
 pub use frame::SharedFrame;
@@ -24,7 +26,7 @@ pub use highlights::Highlights;
 pub use playback::{Playback, Speed, Wait};
 pub use rush::Goal;
 pub use selection::{AT, LASTS, Selection, read};
-pub use tool::{Priority, Tool, Tracked};
+pub use tool::{Priority, Tool, Tracked, Upkeep};
 pub use view_id::{Area, ViewId, ViewRow};
 
 use super::pace::Shared;
@@ -33,7 +35,7 @@ use crate::raft::{Index, NodeId};
 use crate::sim::SimTime;
 use crate::timeline::{BranchId, Position, Session};
 use crate::view::commands::{self, Target, Way};
-use crate::view::incident::IncidentScene;
+use crate::view::incident::Replay;
 use crate::view::inspector::why::Topic;
 use crate::view::shop::{ShopView, shop_view};
 use crate::view::stage::{LookAhead, look_ahead};
@@ -45,7 +47,7 @@ use std::rc::Rc;
 pub struct Run {
     pub session: Session,
     /// The incident of a real cluster, while that is shown. The run waits below it.
-    pub incident: Option<IncidentScene>,
+    pub incident: Option<Box<dyn Replay>>,
     /// Whether and how fast time passes.
     pub playback: Playback,
     /// How many runs the page has shown before this one.
@@ -156,7 +158,7 @@ impl Run {
         let session = &self.session;
         let branch = (self.number, session.current_branch(), session.edits());
         let shown = (self.selection.clone(), self.question, self.views.clone());
-        let incident = self.incident.as_ref().map(|it| Rc::as_ptr(&it.drawn));
+        let incident = self.incident.as_ref().map(|it| Rc::as_ptr(it.drawn()));
         let position = (self.scene().position(), incident);
         (position, branch, self.playback, shown, language())
     }

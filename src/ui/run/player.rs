@@ -15,14 +15,14 @@ impl Run {
     /// What is shown.
     pub fn scene(&self) -> &dyn Scene {
         match &self.incident {
-            Some(incident) => incident,
+            Some(incident) => &**incident,
             None => &self.session,
         }
     }
 
     pub fn scene_mut(&mut self) -> &mut dyn Scene {
         match &mut self.incident {
-            Some(incident) => incident,
+            Some(incident) => &mut **incident,
             None => &mut self.session,
         }
     }

@@ -1,6 +1,6 @@
 //! What all tools of the page have in common.
 
-use super::Run;
+use super::{Chunk, Run};
 use std::ops::{Deref, DerefMut};
 use yew::Html;
 
@@ -19,6 +19,8 @@ pub enum Priority {
 pub trait Tool: Default {
     type Message;
     const PRIORITY: Priority = Priority::Side;
+    /// Where the code of these functions is. None of them is called before that chunk is loaded.
+    const CHUNK: Chunk = Chunk::Workbench;
 
     /// Does what somebody asks for. What concerns other tools goes through [`Run::ask`].
     fn update(&mut self, message: Self::Message, run: &mut Run);
@@ -57,7 +59,26 @@ pub struct Tracked<T> {
     version: Option<u64>,
 }
 
+/// What the page asks of all its tools at once.
+#[derive(Clone, Copy)]
+pub enum Upkeep<'a> {
+    /// Refresh, if stale.
+    Refresh(&'a Run),
+    /// Prepare for another run.
+    Reset,
+    /// Write all texts again.
+    ForgetWords,
+}
+
 impl<T: Tool> Tracked<T> {
+    pub fn keep_up(&mut self, upkeep: Upkeep) {
+        match upkeep {
+            Upkeep::Refresh(run) => self.refresh(run),
+            Upkeep::Reset => self.reset(),
+            Upkeep::ForgetWords => self.forget_words(),
+        }
+    }
+
     /// Refreshes the tool if it is stale.
     pub fn refresh(&mut self, run: &Run) {
         let version = Some(run.version(T::PRIORITY));

@@ -40,10 +40,11 @@ pub mod write;
 
 use super::layout;
 use super::run::{
-    Area, Control, Navigation, Request, Run, Tool as _, Tracked, ViewId, ViewRow, requests,
+    Area, Chunk, Control, Navigation, Request, Run, Tool as _, Tracked, Upkeep, ViewId, ViewRow,
+    requests,
 };
 use crate::words::key;
-use register::register;
+use register::{is_in, register};
 use std::cell::RefCell;
 use yew::{Callback, Html};
 

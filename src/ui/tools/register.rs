@@ -63,44 +63,47 @@ macro_rules! register {
             $(pub $module: Tracked<$module::State>,)*
         }
 
+        impl Message {
+            /// The chunk with the tool that this message is for.
+            pub fn chunk(&self) -> Chunk {
+                match self {
+                    $(Message::$tool(_) => $own::State::CHUNK,)*
+                    $(Message::$variant(_) => $module::State::CHUNK,)*
+                    _ => Chunk::Lesson,
+                }
+            }
+        }
+
+        /// Each function is for the tools of one chunk, whose number is `C`. So it is compiled without the code of the others.
         impl Tools {
-            /// Has a tool do what a message asks for. Returns the message if it is for no tool.
-            pub fn update(&mut self, message: Message, run: &mut Run) -> Option<Message> {
+            /// Has a tool do what a message asks for. Returns the message if it is for none of them.
+            pub fn update<const C: u8>(&mut self, message: Message, run: &mut Run) -> Option<Message> {
                 match message {
-                    $(Message::$tool(message) => self.$own.update(message, run),)*
-                    $(Message::$variant(message) => self.$module.update(message, run),)*
+                    $(Message::$tool(message) if is_in!($own, C) => self.$own.update(message, run),)*
+                    $(Message::$variant(message) if is_in!($module, C) => self.$module.update(message, run),)*
                     other => return Some(other),
                 }
                 None
             }
 
-            /// Refreshes those that are stale.
-            pub fn refresh(&mut self, run: &Run) {
-                $(self.$own.refresh(run);)*
-                $(self.$module.refresh(run);)*
-            }
-
-            /// Prepares all for another run.
-            pub fn reset(&mut self) {
-                $(self.$own.reset();)*
-                $(self.$module.reset();)*
-            }
-
-            /// Has all write their texts again.
-            pub fn forget_words(&mut self) {
-                $(self.$own.forget_words();)*
-                $(self.$module.forget_words();)*
+            pub fn keep_up<const C: u8>(&mut self, upkeep: Upkeep) {
+                $(if is_in!($own, C) { self.$own.keep_up(upkeep) })*
+                $(if is_in!($module, C) { self.$module.keep_up(upkeep) })*
             }
 
             /// The message that continues the background work, and the pause before it in milliseconds.
-            pub fn background(&self) -> Option<(Message, u32)> {
-                let works = [
-                    $(self.$own.background().map(|(message, ms)| (message.into(), ms)),)*
-                    $(self.$module.background().map(|(message, ms)| (message.into(), ms)),)*
-                ];
-                works.into_iter().flatten().next()
+            pub fn background<const C: u8>(&self) -> Option<(Message, u32)> {
+                $(if is_in!($own, C) && let Some((message, ms)) = self.$own.background() {
+                    return Some((message.into(), ms));
+                })*
+                $(if is_in!($module, C) && let Some((message, ms)) = self.$module.background() {
+                    return Some((message.into(), ms));
+                })*
+                None
             }
+        }
 
+        impl Tools {
             /// Draws a tool of the sidebar.
             pub fn sidebar(&self, view: ViewId, run: &Run) -> Html {
                 match view {
@@ -119,4 +122,11 @@ macro_rules! register {
         }
     };
 }
-pub(super) use register;
+
+/// Whether a tool is in the chunk with this number. The compiler knows the answer.
+macro_rules! is_in {
+    ($module:ident, $chunk:ident) => {
+        (const { $module::State::CHUNK as u8 == $chunk })
+    };
+}
+pub(super) use {is_in, register};

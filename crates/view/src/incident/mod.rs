@@ -16,7 +16,7 @@ mod tests;
 pub use axis::clock;
 pub use moment::frame;
 pub use pace::Pace;
-pub use scene::IncidentScene;
+pub use scene::{IncidentScene, Replay};
 pub use script::{replay, script, simulate};
 pub use sequence::sequence;
 

@@ -31,14 +31,36 @@ impl IncidentScene {
             drawn,
         }
     }
+}
+
+/// How an incident plays. The page holds it by this trait, so it needs none of its code until there is one.
+pub trait Replay: Scene {
+    fn drawn(&self) -> &Rc<DrawnIncident>;
+
+    /// Takes the same incident with other words.
+    fn set_drawn(&mut self, drawn: Rc<DrawnIncident>);
 
     /// How fast it plays, in microseconds of the logs per millisecond, and until when.
-    pub fn pace(&self) -> (f64, SimTime) {
+    fn pace(&self) -> (f64, SimTime);
+
+    /// Plays for this much real time, in microseconds. Returns `false` at the end. `faster`: a factor for the speed.
+    fn pass(&mut self, wall_us: u64, faster: f64) -> bool;
+}
+
+impl Replay for IncidentScene {
+    fn drawn(&self) -> &Rc<DrawnIncident> {
+        &self.drawn
+    }
+
+    fn set_drawn(&mut self, drawn: Rc<DrawnIncident>) {
+        self.drawn = drawn;
+    }
+
+    fn pace(&self) -> (f64, SimTime) {
         self.pace.at(self.now)
     }
 
-    /// Plays for this much real time, in microseconds. Returns `false` at the end. `faster`: a factor for the speed.
-    pub fn pass(&mut self, wall_us: u64, faster: f64) -> bool {
+    fn pass(&mut self, wall_us: u64, faster: f64) -> bool {
         self.seek(self.pace.pass(self.now, wall_us, faster));
         self.now < self.drawn.span().1
     }

@@ -20,7 +20,7 @@ pub use screen::{Printed, Screen, Style};
 use crate::cluster::{Action, World};
 use crate::etcdctl::{LineResult, Reaction, Shell};
 use crate::timeline::BranchId;
-use crate::ui::run::{Permission, Run, Tool};
+use crate::ui::run::{Chunk, Permission, Run, Tool};
 use crate::view::{client_views, text, write::choose_client};
 use crate::words::say;
 use console_command::{ConsoleCommand, client_for};
@@ -77,6 +77,7 @@ pub struct State {
 
 impl Tool for State {
     type Message = Message;
+    const CHUNK: Chunk = Chunk::Console;
 
     fn update(&mut self, message: Message, run: &mut Run) {
         match message {

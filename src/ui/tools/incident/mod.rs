@@ -16,7 +16,7 @@ pub use view::view;
 use crate::incident::{Incident, LONGEST_LINK, Member, Reader, Refusal, mask, ticket};
 use crate::ui::browser::{Piece, Reading, home, today_us};
 use crate::ui::pace::Shared;
-use crate::ui::run::{Effect, Run, Tool};
+use crate::ui::run::{Chunk, Effect, Run, Tool};
 use crate::view::incident::{DrawnIncident, IncidentScene, replay};
 use crate::words::{say, tell};
 use log::Excerpt;
@@ -65,6 +65,7 @@ pub struct State {
 
 impl Tool for State {
     type Message = Message;
+    const CHUNK: Chunk = Chunk::Incident;
 
     fn update(&mut self, message: Message, run: &mut Run) {
         match message {
@@ -315,7 +316,7 @@ impl State {
         self.drawn = Shared::new(DrawnIncident::new(self.shown()));
         (self.link, self.report) = (None, None);
         if let Some(incident) = &mut run.incident {
-            incident.drawn = self.drawn.rc();
+            incident.set_drawn(self.drawn.rc());
         }
     }
 

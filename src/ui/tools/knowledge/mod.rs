@@ -14,7 +14,7 @@ use crate::cluster::TraceEvent;
 use crate::raft::NodeId;
 use crate::sim::SimTime;
 use crate::timeline::BranchId;
-use crate::ui::run::{Run, Tool};
+use crate::ui::run::{Chunk, Run, Tool};
 use crate::view::knowledge::{Knowledge, Mailbox, knowledge, next_moment, vote_moment};
 
 /// From so many members on there is no room for the names of all.
@@ -42,6 +42,7 @@ pub struct State {
 
 impl Tool for State {
     type Message = Message;
+    const CHUNK: Chunk = Chunk::Lesson;
 
     fn update(&mut self, message: Message, run: &mut Run) {
         match message {

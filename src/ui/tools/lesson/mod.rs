@@ -43,7 +43,7 @@ use crate::lessons::{Forward, Guide, Homework, Part, Phase, Text};
 use crate::timeline::{OpenError, Position, Saved, Session};
 use crate::ui::browser::Listed;
 use crate::ui::pace::Shared;
-use crate::ui::run::{Highlights, Priority, Run, Tool};
+use crate::ui::run::{Chunk, Highlights, Priority, Run, Tool};
 use crate::view::lesson::{self as view, Harm, LessonLine, LessonPage, Reign};
 use crate::view::proofs::Assignment;
 use pace::Pace;
@@ -169,6 +169,7 @@ pub struct State {
 
 impl Tool for State {
     type Message = Message;
+    const CHUNK: Chunk = Chunk::Lesson;
     const PRIORITY: Priority = Priority::Stage;
 
     fn update(&mut self, message: Message, run: &mut Run) {

@@ -9,7 +9,7 @@ mod table;
 
 use crate::raft::{Index, Term};
 use crate::ui::pace::{Shared, memo};
-use crate::ui::run::{Run, Tool};
+use crate::ui::run::{Chunk, Run, Tool};
 use crate::view::inspector::why::life;
 use card::Card;
 pub use matrix::{Look, view};
@@ -41,6 +41,7 @@ pub struct State {
 
 impl Tool for State {
     type Message = Message;
+    const CHUNK: Chunk = Chunk::Lesson;
 
     fn update(&mut self, Message::Hover(hovered): Message, _: &mut Run) {
         self.hovered = hovered;

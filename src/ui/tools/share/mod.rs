@@ -13,7 +13,7 @@ use crate::timeline::{
     FILE_ENDING, MAX_TEXT, OpenError, Progress, Replay, Replayer, Saved, Session,
 };
 use crate::ui::browser::read_file;
-use crate::ui::run::{Effect, Navigation, Run, Tool, ViewId, ask};
+use crate::ui::run::{Chunk, Effect, Navigation, Run, Tool, ViewId, ask};
 use crate::view::Wording;
 use crate::view::embed::{Lesson, Subject};
 use crate::words::{say, tell};
@@ -89,6 +89,7 @@ pub struct State {
 
 impl Tool for State {
     type Message = Message;
+    const CHUNK: Chunk = Chunk::Lesson;
 
     fn update(&mut self, message: Message, run: &mut Run) {
         match message {

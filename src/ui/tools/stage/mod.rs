@@ -25,7 +25,7 @@ use crate::cluster::Action;
 use crate::raft::NodeId;
 use crate::ui::pace::{Shared, StillAt};
 use crate::ui::run::{
-    Highlights, Navigation, Permission, Priority, Run, Selection, SharedFrame, Tool, ViewId,
+    Chunk, Highlights, Navigation, Permission, Priority, Run, Selection, SharedFrame, Tool, ViewId,
 };
 use crate::view::commands::{Target, Way};
 use crate::view::shop::ShopView;
@@ -80,6 +80,7 @@ pub struct State {
 
 impl Tool for State {
     type Message = Message;
+    const CHUNK: Chunk = Chunk::Lesson;
     const PRIORITY: Priority = Priority::Stage;
 
     fn update(&mut self, message: Message, run: &mut Run) {

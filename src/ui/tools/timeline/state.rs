@@ -8,7 +8,7 @@ use crate::timeline::{BranchError, BranchId, Landmark, Position};
 use crate::ui::elements::Lens;
 use crate::ui::elements::chart::Gesture;
 use crate::ui::pace::Shared;
-use crate::ui::run::{Effect, Navigation, Permission, Run, Speed, Tool, ViewId};
+use crate::ui::run::{Chunk, Effect, Navigation, Permission, Run, Speed, Tool, ViewId};
 use crate::view::Wording;
 use crate::view::inspector::why::Topic;
 use crate::view::stage::geometry::Point;
@@ -57,6 +57,7 @@ pub struct State {
 
 impl Tool for State {
     type Message = Message;
+    const CHUNK: Chunk = Chunk::Lesson;
 
     fn update(&mut self, message: Message, run: &mut Run) {
         if message.needs_time() && !run.permits(Permission::Time) {

@@ -8,7 +8,7 @@ pub use crate::view::write::Verb;
 use crate::cluster::{Action, OperationId};
 use crate::sim::SimTime;
 use crate::ui::pace::{Shared, memo};
-use crate::ui::run::{Effect, Goal, Run, Tool, ViewId};
+use crate::ui::run::{Chunk, Effect, Goal, Run, Tool, ViewId};
 use crate::view::write::{Answers, choose_client, request, request_error};
 use crate::view::{OutcomeView, client_views};
 use answers::AnswerList;
@@ -53,6 +53,7 @@ impl Default for State {
 
 impl Tool for State {
     type Message = Message;
+    const CHUNK: Chunk = Chunk::Lesson;
 
     fn update(&mut self, message: Message, run: &mut Run) {
         match message {

@@ -1,0 +1,79 @@
+// Writes the files of the program: its chunks, its scripts and its style sheet, each with a fingerprint in its name.
+
+import { existsSync } from 'node:fs';
+import { readFile, writeFile } from 'node:fs/promises';
+import { resolve } from 'node:path';
+
+import { bundled, hash, pack, styled } from './bundle.mjs';
+
+/** The program without the names of its functions, a tenth of what is sent: they are the custom section `name`. */
+function withoutNames(program) {
+  const parts = [program.subarray(0, 8)];
+  for (let at = 8, end; at < program.length; at = end) {
+    let [size, digit, from] = [0, 0, at + 1];
+    do size += (program[from] & 127) << (7 * digit++); while (program[from++] & 128);
+    end = from + size;
+    const isNames = program[at] === 0 && program.toString('latin1', from, from + 5) === '\x04name';
+    if (!isNames) parts.push(program.subarray(at, end));
+  }
+  return Buffer.concat(parts);
+}
+
+/** The names of the files of each chunk, as scripts/bindgen has listed them. A program in one piece has none. */
+async function chunksIn(from) {
+  if (!existsSync(`${from}/chunks.txt`)) return {};
+  const lines = (await readFile(`${from}/chunks.txt`, 'utf8')).split('\n').map((line) => line.split(' '));
+  return Object.fromEntries(lines.map(([name, ...files]) => [name, files]));
+}
+
+/**
+ * The loader that wasm-split writes fetches each file by a fixed name. This plugin of esbuild has it ask start/modules.js
+ * instead, which knows the addresses, and has the modules of a worker.
+ */
+const throughModules = {
+  name: 'chunks',
+  setup: (build) => build.onLoad({ filter: /__wasm_split\.js$/ }, async ({ path }) => {
+    const loader = (await readFile(path, 'utf8'))
+      .replace(/fetch\(new URL\("\.\/(\w+)\.wasm", import\.meta\.url\)\)/g, 'compiled("$1")')
+      .replaceAll('WebAssembly.instantiateStreaming(src,', 'WebAssembly.instantiate(await src,');
+    if (/fetch\(|Streaming/.test(loader)) throw new Error('wasm-split writes another loader now: adapt scripts/program.mjs.');
+    return { contents: `import { compiled } from ${JSON.stringify(resolve('start/modules.js'))};${loader}` };
+  }),
+};
+
+/**
+ * `from` is the folder that scripts/bindgen has written. Returns what start/ knows as PROGRAM: the addresses of `script`, `worker`
+ * and `style`; the `files` of WebAssembly by their names, with `address` and `bytes`; and the files of the `chunks`.
+ */
+export async function writeProgram(from, into, isRelease) {
+  const written = [];
+  const add = async (name, end, content) => {
+    const address = `./${name}-${hash(content).slice(0, 16)}.${end}`;
+    await writeFile(`${into}/${address}`, content);
+    written.push(address);
+    return address;
+  };
+  const program = { files: {}, chunks: await chunksIn(from) };
+  for (const name of new Set(['program', ...Object.values(program.chunks).flat()])) {
+    const compiled = await readFile(`${from}/${name === 'program' ? 'quorum-page_bg' : name}.wasm`);
+    const wasm = isRelease ? withoutNames(compiled) : compiled;
+    // What two chunks have in common is a file of its own.
+    const address = await add(name.replace(/^split_/, '').replace(/^chunk_.*/, 'shared'), 'wasm', wasm);
+    program.files[name] = { address, bytes: wasm.length };
+  }
+  program.style = await add('style', 'css', styled(await bundled({ entryPoints: ['styles/index.css'] })));
+  for (const [name, format] of [['script', 'esm'], ['worker', 'iife']]) {
+    program[name] = await add(name, 'js', await bundled({
+      entryPoints: [`start/${name === 'script' ? 'program' : name}.js`],
+      format,
+      alias: { 'quorum-page': resolve(from, 'quorum-page.js') },
+      define: { PROGRAM: JSON.stringify(program) },
+      plugins: [throughModules],
+    }));
+  }
+  if (isRelease) await Promise.all(written.map((address) => pack(`${into}/${address}`)));
+  return program;
+}
+
+/** The addresses of all files of the program. */
+export const addressesOf = ({ files, script, worker, style }) => [...Object.values(files).map(({ address }) => address), script, worker, style];

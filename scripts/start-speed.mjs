@@ -1,0 +1,84 @@
+// Measures first visits for page-speed.mjs: from the navigation on, with the processor throttled to a quarter.
+
+import { serve } from './static-server.mjs';
+
+const TURNS = 5;
+const laptop = { width: 1440, height: 900 };
+const phone = { width: 390, height: 664 };
+/** Bytes per second, and milliseconds until an answer begins. Slow 4G is that of Lighthouse. */
+const networks = {
+  'slow 4G': { downloadThroughput: 1_600_000 / 8, uploadThroughput: 750_000 / 8, latency: 150 },
+  '4G': { downloadThroughput: 9_000_000 / 8, uploadThroughput: 1_500_000 / 8, latency: 60 },
+};
+/** What is waited for: a member of a cluster, and a button that leads on in a lesson. */
+const marks = { cluster: '.disc', next: '.lesson-foot .forward' };
+
+/** In the page: notes when each of these elements is first drawn. `started` resolves with the cluster. */
+function note(selectors) {
+  const times = {};
+  window.started = new Promise((done) => {
+    new MutationObserver((_, observer) => {
+      for (const [name, selector] of Object.entries(selectors)) {
+        if (name in times || ![...document.querySelectorAll(selector)].some((one) => one.checkVisibility())) continue;
+        times[name] = null;
+        if (name === 'cluster') observer.disconnect();
+        const kB = Math.round(performance.getEntries().reduce((sum, { encodedBodySize = 0 }) => sum + encodedBodySize, 0) / 1_000);
+        requestAnimationFrame(() => setTimeout(() => {
+          times[name] = Math.round(performance.now());
+          if (name === 'cluster') setTimeout(() => done({ ...times, kB }));
+        }));
+      }
+    }).observe(document, { subtree: true, childList: true, attributes: true });
+  });
+}
+
+/** One visit in a fresh profile: the milliseconds until each of the `marks`, and the kB that were loaded until the cluster. */
+async function visit(browser, address, viewport, network) {
+  const context = await browser.newContext({ viewport });
+  const page = await context.newPage();
+  const cdp = await context.newCDPSession(page);
+  await cdp.send('Emulation.setCPUThrottlingRate', { rate: 4 });
+  if (network) {
+    await cdp.send('Network.enable');
+    await cdp.send('Network.emulateNetworkConditions', { offline: false, ...networks[network] });
+  }
+  await page.addInitScript(note, marks);
+  await page.goto(address, { waitUntil: 'commit' });
+  // Not through Playwright: the page would have to read its 330 kB of script while it starts.
+  const { result } = await cdp.send('Runtime.evaluate', { expression: 'started', awaitPromise: true, returnByValue: true });
+  await context.close();
+  return result.value;
+}
+
+const median = (values) => values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)];
+
+/** Prints a line for each kind of visit to the page at `url`. `other`: the folder of a build to compare it with. */
+export async function measureStart(browser, url, other, print) {
+  const before = other && await serve(other);
+  const visits = [
+    ['an empty page', 'data:text/html,<p class="disc">nothing', laptop],
+    ['first picture', '', laptop],
+    ['the workbench, usable', '?workbench', laptop],
+    ...Object.keys(networks).flatMap((network) => [
+      [`a lesson on ${network}`, '?lesson=leader-crashes', phone, network],
+      [`a lesson in Portuguese on ${network}`, '?lesson=leader-crashes&lang=pt', phone, network],
+      [`the workbench on ${network}`, '?workbench', laptop, network],
+    ]),
+  ];
+  for (const [name, address, ...how] of visits) {
+    const [own, others] = [[], []];
+    for (let turn = 0; turn < TURNS; turn++) {
+      own.push(await visit(browser, new URL(address, url).href, ...how));
+      if (before) others.push(await visit(browser, new URL(address, before.url).href, ...how));
+    }
+    const sum = (runs) => ({
+      ms: median(runs.map(({ cluster }) => cluster)),
+      ...runs[0].next && { msToNext: median(runs.map(({ next }) => next)) },
+      kB: runs[0].kB,
+      runs: runs.map(({ cluster }) => cluster),
+    });
+    const ratio = before && Math.round((100 * sum(own).ms) / sum(others).ms) / 100;
+    print(`${name}, 4× throttled`, { ...sum(own), ...before && { other: sum(others), ratio } });
+  }
+  before?.server.close();
+}

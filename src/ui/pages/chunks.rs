@@ -1,0 +1,169 @@
+//! The only ways from the first chunk of the program into the others.
+//!
+//! With the feature `split`, `scripts/bindgen` moves everything that only the functions of a chunk reach into a file of
+//! its own. So a direct call from a lesson to a tool of the workbench works, but every lesson then waits for that code. Call
+//! it through a function here instead. Without the feature, all chunks are there from the start.
+
+use super::{Incident, Member, Page, Proofs, Workbench};
+use crate::cluster::{OperationId, WorldOptions};
+use crate::ui::run::{Chunk, Run, Upkeep, ViewId};
+use crate::ui::tools::{self, Message, Tools};
+use crate::view::inspector::why::Topic;
+use crate::words::Language;
+use std::cell::Cell;
+use yew::Html;
+
+/// Makes a module with these functions. Until its chunk is loaded, they do nothing and return the default.
+macro_rules! chunk {
+    ($module:ident { $($(#[$doc:meta])* fn $name:ident($($value:ident: $kind:ty),*) $(-> $result:ty)? $body:block)* }) => {
+        pub mod $module {
+            use super::*;
+
+            pub(super) struct Code {
+                $($name: fn($($kind),*) $(-> $result)?,)*
+            }
+
+            const CODE: &Code = &Code { $($name: |$($value),*| $body,)* };
+
+            thread_local! {
+                pub(super) static LOADED: Cell<Option<&'static Code>> =
+                    const { Cell::new(if cfg!(feature = "split") { None } else { Some(CODE) }) };
+            }
+
+            #[cfg(feature = "split")]
+            #[wasm_split_helpers::wasm_split($module, fallible)]
+            fn code() -> Result<&'static Code, wasm_split_helpers::SplitLoaderError> {
+                Ok(CODE)
+            }
+
+            pub(super) async fn load() {
+                #[cfg(feature = "split")]
+                LOADED.set(code().await.ok().or(LOADED.get()));
+                #[cfg(not(feature = "split"))]
+                LOADED.set(Some(CODE));
+            }
+
+            $($(#[$doc])* pub fn $name($($value: $kind),*) $(-> $result)? {
+                LOADED.get().map(|code| (code.$name)($($value),*)).unwrap_or_default()
+            })*
+        }
+    };
+}
+
+const LESSON: u8 = Chunk::Lesson as u8;
+const WORKBENCH: u8 = Chunk::Workbench as u8;
+const CONSOLE: u8 = Chunk::Console as u8;
+const INCIDENT: u8 = Chunk::Incident as u8;
+
+chunk! { workbench {
+    fn update(tools: &mut Tools, message: Message, run: &mut Run) { tools.update::<WORKBENCH>(message, run); }
+    fn keep_up(tools: &mut Tools, upkeep: Upkeep) { tools.keep_up::<WORKBENCH>(upkeep) }
+    fn background(tools: &Tools) -> Option<(Message, u32)> { tools.background::<WORKBENCH>() }
+
+    fn draw(page: &Page) -> Html { Workbench::view(page) }
+    fn draw_member(page: &Page) -> Html { Member::view(page) }
+    fn draw_proofs(page: &Page) -> Html { Proofs::view(page) }
+    fn draw_panel(page: &Page) -> Html { page.panel() }
+    fn draw_timeline(page: &Page) -> Html { tools::timeline::view(&page.tools.timeline, &page.run) }
+    fn draw_answer(page: &Page) -> Html { tools::inspector::page(&page.tools.inspector, ViewId::Why, &page.run) }
+    fn draw_futures(page: &Page) -> Html { tools::inspector::why::futures(&page.tools.inspector.why) }
+    fn printout(page: &Page) -> Option<Html> { page.make_printout() }
+
+    fn prepare(page: &mut Page, view: ViewId) { page.prepare(view) }
+    fn ask(page: &mut Page, topic: Option<Topic>) { page.ask(topic) }
+    fn show_operation(page: &mut Page, id: OperationId) { page.tools.inspector.operations.show(id, &page.run) }
+    fn compare(page: &mut Page, options: &WorldOptions, seed: u64) { page.tools.what_if.begin(options, seed, &page.run) }
+    fn refresh_futures(page: &mut Page) { page.tools.inspector.why.refresh_futures(&page.run) }
+    /// Does the work of a web worker.
+    fn work(text: &str, tell: &mut dyn FnMut(String)) { crate::view::aside::work(text, tell) }
+}}
+
+chunk! { console {
+    fn update(tools: &mut Tools, message: Message, run: &mut Run) { tools.update::<CONSOLE>(message, run); }
+    fn keep_up(tools: &mut Tools, upkeep: Upkeep) { tools.keep_up::<CONSOLE>(upkeep) }
+    fn background(tools: &Tools) -> Option<(Message, u32)> { tools.background::<CONSOLE>() }
+
+    fn draw(page: &Page) -> Html { tools::console::view(&page.tools.console, &page.run) }
+    fn follow(page: &mut Page) { page.tools.console.follow(&mut page.run) }
+}}
+
+chunk! { incident {
+    fn update(tools: &mut Tools, message: Message, run: &mut Run) { tools.update::<INCIDENT>(message, run); }
+    fn keep_up(tools: &mut Tools, upkeep: Upkeep) { tools.keep_up::<INCIDENT>(upkeep) }
+    fn background(tools: &Tools) -> Option<(Message, u32)> { tools.background::<INCIDENT>() }
+
+    fn draw(page: &Page) -> Html { Incident::view(page) }
+    fn begin_anew(page: &mut Page) { page.tools.incident.begin_anew(&mut page.run) }
+    fn show(page: &mut Page, scene: Option<Box<dyn crate::view::incident::Replay>>) { page.show_incident(scene) }
+}}
+
+chunk! { translations {
+    fn speak(language: Language) { crate::words::speak(language) }
+}}
+
+impl Chunk {
+    pub fn is_loaded(self) -> bool {
+        match self {
+            Chunk::Lesson => true,
+            Chunk::Workbench => workbench::LOADED.get().is_some(),
+            Chunk::Console => console::LOADED.get().is_some(),
+            Chunk::Incident => incident::LOADED.get().is_some(),
+            Chunk::Translations => translations::LOADED.get().is_some(),
+        }
+    }
+
+    /// Loads it, or fails to: [`Chunk::is_loaded`] tells. Another call tries again.
+    pub async fn load(self) {
+        match self {
+            Chunk::Lesson => {}
+            Chunk::Workbench => workbench::load().await,
+            Chunk::Console => console::load().await,
+            Chunk::Incident => incident::load().await,
+            Chunk::Translations => translations::load().await,
+        }
+    }
+
+    /// Leaves this thread with the first chunk alone, as a lesson begins in a browser.
+    #[cfg(test)]
+    pub fn forget_all() {
+        workbench::LOADED.take();
+        console::LOADED.take();
+        incident::LOADED.take();
+        translations::LOADED.take();
+    }
+}
+
+/// The tools of all chunks that are loaded. The others are still as they began.
+impl Page {
+    /// Has a tool do what a message asks for. Returns the message if it is for no tool.
+    pub(super) fn update_tool(&mut self, message: Message) -> Option<Message> {
+        let (tools, run) = (&mut self.tools, &mut self.run);
+        match message.chunk() {
+            Chunk::Workbench => workbench::update(tools, message, run),
+            Chunk::Console => console::update(tools, message, run),
+            Chunk::Incident => incident::update(tools, message, run),
+            Chunk::Lesson | Chunk::Translations => return tools.update::<LESSON>(message, run),
+        }
+        None
+    }
+
+    /// The message that continues the background work, and the pause before it in milliseconds.
+    pub fn background(&self) -> Option<(Message, u32)> {
+        let tools = &self.tools;
+        let all = [
+            Tools::background::<LESSON>,
+            workbench::background,
+            console::background,
+            incident::background,
+        ];
+        all.into_iter().find_map(|background| background(tools))
+    }
+}
+
+/// Asks it of the tools of all chunks that are loaded.
+pub(super) fn keep_up(tools: &mut Tools, upkeep: Upkeep) {
+    tools.keep_up::<LESSON>(upkeep);
+    workbench::keep_up(tools, upkeep);
+    console::keep_up(tools, upkeep);
+    incident::keep_up(tools, upkeep);
+}

@@ -1,0 +1,34 @@
+//! The chunks of the program: what a browser loads only when it is needed.
+
+/// A chunk of the program. `pages/chunks.rs` says what leads into each.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Chunk {
+    /// What is always there: the engine, the ring, and the rest of what a lesson shows.
+    Lesson,
+    /// All other pages and tools, except for the next two.
+    Workbench,
+    /// The shell with `etcdctl`.
+    Console,
+    /// The reader of logs.
+    Incident,
+    /// All languages except English.
+    Translations,
+}
+
+impl Chunk {
+    /// What the workbench needs.
+    pub const TOOLS: &[Chunk] = &[Chunk::Workbench, Chunk::Console];
+    /// What the page about an incident needs. It leads to the workbench.
+    pub const LOGS: &[Chunk] = &[Chunk::Workbench, Chunk::Console, Chunk::Incident];
+
+    /// The chunk with this name in `start/chunks.js`.
+    pub fn named(name: &str) -> Option<Chunk> {
+        Some(match name {
+            "workbench" => Chunk::Workbench,
+            "console" => Chunk::Console,
+            "incident" => Chunk::Incident,
+            "translations" => Chunk::Translations,
+            _ => return None,
+        })
+    }
+}

@@ -1,0 +1,22 @@
+// Which chunks of the program a page begins with. They are loaded beside the first one. The program asks for the others
+// later: see src/ui/pages/waiting.rs. PROGRAM has the files of each chunk: scripts/program.mjs fills it in.
+
+/** What the workbench needs. */
+export const tools = ['workbench', 'console'];
+
+/** The names of the chunks for what the address asks for. */
+export function firstChunks() {
+  const { search, hash } = location;
+  const wishes = new URLSearchParams(search);
+  const isLesson = hash.startsWith('#l=') || (wishes.has('lesson') && !hash.includes('r='));
+  const shown = wishes.get('show');
+  let names = tools;
+  if (wishes.has('incident')) names = [...tools, 'incident'];
+  else if (wishes.has('proofs')) names = ['workbench'];
+  else if (isLesson) names = [];
+  else if (shown !== null) names = [shown.includes('timeline') && 'workbench', shown.includes('console') && 'console'].filter(Boolean);
+  return document.documentElement.lang === 'en' ? names : [...names, 'translations'];
+}
+
+/** The names of the files of these chunks, after that of the first one. A program in one piece has no others. */
+export const filesOf = (chunks) => [...new Set(['program', ...chunks.flatMap((name) => PROGRAM.chunks[name] ?? [])])];
