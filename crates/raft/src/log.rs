@@ -192,15 +192,16 @@ impl Log {
     }
 
     /// Searches backwards from `index` for the last entry whose term is at most `term`, and stops
-    /// at the first one whose term is not known any more. Two logs may agree there: every entry
-    /// that was skipped has a higher term than the other log can have at its place.
+    /// at the first one whose term is not known any more, or at index 0. Two logs may agree there:
+    /// every entry that was skipped has a higher term than the other log can have at its place.
     pub fn last_with_term_up_to(&self, index: Index, term: Term) -> (Index, Term) {
         let mut at = index.min(self.last_index());
         loop {
             match self.term_at(at) {
-                Some(own) if own > term => at = at.prev(),
-                Some(own) => return (at, own),
-                None => return (at, Term(0)),
+                Some(own) if own <= term => return (at, own),
+                // Index 0 is its own predecessor, and a disk may claim any term for it.
+                Some(_) if at > Index(0) => at = at.prev(),
+                _ => return (at, Term(0)),
             }
         }
     }

@@ -476,7 +476,7 @@ pub enum Nonsense {
     /// The sender acts as the leader of a term that already has another one.
     SecondLeader,
     /// The entries are not contiguous, their terms fall, or one of them is above the term of the
-    /// message.
+    /// message. Or no log can have the index and the term of the snapshot.
     Malformed,
     /// The follower acknowledges entries that the leader does not have.
     BeyondLog,

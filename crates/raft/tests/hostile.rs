@@ -6,7 +6,9 @@ use bytes::Bytes;
 use proptest::prelude::*;
 use quorum_raft::rules::{Rule, Rules};
 use quorum_raft::*;
-use std::sync::Arc;
+use std::sync::{Arc, mpsc};
+use std::thread;
+use std::time::Duration;
 
 fn small() -> impl Strategy<Value = u64> {
     prop_oneof![8 => 0u64..8, 1 => Just(u64::MAX), 1 => Just(u64::MAX - 1)]
@@ -333,6 +335,38 @@ fn a_snapshot_that_leaves_no_room_for_a_log_is_ignored() {
         assert_eq!(nonsense(&solo, 2, Nonsense::Malformed), !taken, "{index}");
         assert_eq!(solo.node.last_index() == Index(index), taken, "{index}");
     }
+}
+
+#[test]
+fn a_snapshot_with_a_term_before_the_log_is_ignored() {
+    // Only these two take a snapshot at index 0: a new member, and one that takes any snapshot.
+    let blank = || started(disk(&[], ConfState::default()), plain());
+    let rules = Rules::all().without(Rule::SnapshotOnlyNewer);
+    let careless = || member_with(&[], Options { rules, ..plain() });
+    for (term, taken) in [(0, true), (1, false)] {
+        for mut solo in [blank(), careless()] {
+            solo.hear(2, 1, snapshot_of(0, term));
+            assert_eq!(solo.node.term_at(Index(0)), Some(Term(0)));
+            assert_eq!(nonsense(&solo, 2, Nonsense::Malformed), !taken, "{term}");
+            assert_eq!(solo.node.conf().voters == [id(1)], taken, "{term}");
+        }
+    }
+}
+
+#[test]
+fn the_search_for_agreement_ends_at_the_beginning_of_the_log() {
+    let (done, answer) = mpsc::channel();
+    // In a thread, so that an endless search fails the test instead of hanging it.
+    thread::spawn(move || {
+        let mut disk = disk(&[2], ConfState::voters((1..=3).map(NodeId)));
+        // Not even index 0 has a term as low as the one that is searched for.
+        disk.prev_term = Term(2);
+        let mut solo = started(disk, plain());
+        solo.hear(2, 2, rejected(1, (1, 1)));
+        done.send(solo.hear(2, 2, append((1, 1), &[], 0)))
+    });
+    let sent = answer.recv_timeout(Duration::from_secs(10));
+    assert_eq!(only(&sent.expect("an answer")), rejected(1, (0, 0)));
 }
 
 #[test]

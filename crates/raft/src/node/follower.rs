@@ -126,7 +126,10 @@ impl Node {
     pub(super) fn handle_snapshot(&mut self, from: NodeId, snapshot: Arc<Snapshot>) {
         let (index, term) = (snapshot.index, snapshot.term);
         // No real log reaches half of all indexes, and the log needs room behind the snapshot.
-        if term > self.term || index.0 > u64::MAX / 2 {
+        let too_far = index.0 > u64::MAX / 2;
+        // All logs agree at index 0, in term 0. With another term there, no entry would ever attach.
+        let false_start = index == Index(0) && term > Term(0);
+        if term > self.term || too_far || false_start {
             return self.nonsense(from, Nonsense::Malformed);
         }
         // Test: install_snapshot_5, snapshot_late
