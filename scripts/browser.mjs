@@ -10,8 +10,8 @@ const { chromium } = tools('playwright-core');
 /** The source of axe, which finds accessibility problems in a page. */
 export const axeSource = () => readFileSync(tools.resolve('axe-core/axe.min.js'), 'utf8');
 
-/** Matches once the program has drawn the page and nothing covers it any more. */
-const drawn = 'body:not(:has(> #loading)) > #app > :not([aria-busy])';
+/** Matches once the program has drawn the page, nothing covers it any more, and no button has to wait for a chunk. */
+const drawn = 'html[data-settled] > body:not(:has(> #loading)) > #app > :not([aria-busy])';
 
 /** The flags that Chromium is started with. */
 export const flags = [

@@ -55,6 +55,9 @@ const painted = () => new Promise((done) => {
   setTimeout(done, document.hidden ? 0 : 1_000);
 });
 
+/** Whether this page took as long to arrive as over a mobile network. */
+const isFar = performance.getEntriesByType('navigation').some(({ requestStart, responseEnd }) => (responseEnd || performance.now()) - requestStart > 100);
+
 /** When the page is stored for offline use, in milliseconds after the start: by then nothing else has to be loaded. */
 const keepsAfter = 10_000;
 const open = async () => {
@@ -63,11 +66,13 @@ const open = async () => {
   line.hidden = false;
   if (!CSS.supports('width: 1cqw')) return failed(new Error(say('old')));
   try {
-    await foreshadow(document.getElementById('foreshadow'), dress());
-    // The text appears first, also on a slow connection.
-    await painted();
     const chunks = firstChunks();
-    load('preload', ...needed(chunks));
+    const preload = () => load('preload', ...needed(chunks));
+    // The text appears first. But the line to a far server would be idle for half a second until then.
+    if (isFar) preload();
+    await foreshadow(document.getElementById('foreshadow'), dress());
+    await painted();
+    if (!isFar) preload();
     const program = await import(script);
     await program.open(chunks);
   } catch (error) {

@@ -1,5 +1,5 @@
-//! Lists the keys of the catalogue with the places of their texts. The compiler looks keys up in each crate anew: if it
-//! read the texts for that, a changed word would take it a minute and a half.
+//! Lists the keys of the catalogue with their places and their texts. The compiler looks keys up in each crate anew: if it
+//! read the file for that, a changed word would take it a minute and a half.
 
 use std::path::Path;
 use std::{env, fs, io};
@@ -17,18 +17,22 @@ fn main() -> io::Result<()> {
     println!("cargo::rerun-if-changed=src/en.txt");
     let english = fs::read_to_string("src/en.txt")?;
     let lines = english.lines().filter(|line| !line.starts_with('#'));
-    let keys = lines.filter_map(|line| Some(line.split_once(" = ")?.0));
-    let mut places: Vec<(String, u16)> = keys.map(str::to_owned).zip(0..).collect();
+    let lines = lines.filter_map(|line| line.split_once(" = "));
+    let names: Vec<&str> = lines.clone().map(|(key, _)| key).collect();
+    let places = lines
+        .zip(0..)
+        .map(|((key, text), place)| (key.to_owned(), (place, text)));
+    let mut places: Vec<(String, (u16, &str))> = places.collect();
     let today = places.clone();
     for (old, new) in RENAMED {
-        let renamed = |(key, place): &(String, u16)| {
-            Some((format!("{old}{}", key.strip_prefix(new)?), *place))
-        };
+        let renamed =
+            |(key, place): &(String, _)| Some((format!("{old}{}", key.strip_prefix(new)?), *place));
         places.extend(today.iter().filter_map(renamed));
     }
     // Sorted, for a binary search. The first of the same name counts.
     places.sort_by(|(one, _), (other, _)| one.cmp(other));
     places.dedup_by(|(one, _), (other, _)| one == other);
     let out = env::var_os("OUT_DIR").expect("cargo sets it");
+    fs::write(Path::new(&out).join("names.txt"), names.join("\n"))?;
     fs::write(Path::new(&out).join("keys.rs"), format!("&{places:?}"))
 }

@@ -11,12 +11,13 @@ pageTest('every story makes the same run as natively', {}, async (page) => {
   const expected = file('hashes.txt').trim().split('\n');
   const stories = expected.map((line) => line.split(' ')[0]).map((name) => [name, file(`${name}.quorum`)]);
   const seen = await page.evaluate((stories) => Promise.all(stories.map(([name, script]) => new Promise((done) => {
-    const worker = new Worker(document.querySelector('link[rel=worker]').href);
+    const { href, modules } = document.querySelector('link[rel=worker]');
+    const worker = new Worker(href);
     worker.onmessage = ({ data }) => {
       worker.terminate();
       done(`${name} ${data}`);
     };
-    worker.postMessage(`play ${script}`);
+    worker.postMessage([modules, `play ${script}`]);
   }))), stories);
   assert.deepEqual(seen, expected);
 });

@@ -50,9 +50,12 @@ test('no frame in a manual is wider than its page', async () => {
 });
 
 test('the program is sent without the names of its functions', async () => {
-  const name = (await readdir(dist)).find((one) => one.endsWith('.wasm'));
-  const program = await WebAssembly.compile(await readFile(path.join(dist, name)));
-  assert.equal(WebAssembly.Module.customSections(program, 'name').length, 0);
+  const names = (await readdir(dist)).filter((one) => one.endsWith('.wasm'));
+  assert.ok(names.length > 0);
+  for (const name of names) {
+    const program = await WebAssembly.compile(await readFile(path.join(dist, name)));
+    assert.equal(WebAssembly.Module.customSections(program, 'name').length, 0, name);
+  }
 });
 
 /**

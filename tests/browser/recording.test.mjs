@@ -301,10 +301,10 @@ pageTest('while the program is loaded, its progress is shown; and that it could 
       if (bar?.max > 1) window.noteLoading(`${bar.value} of ${bar.max}`);
     }).observe(document, { subtree: true, childList: true, attributes: true });
   });
-  const program = page.waitForResponse(/\.wasm$/);
   await page.reload();
   await page.locator('.member').first().waitFor();
-  const { length } = await (await program).body();
+  const length = await page.evaluate(() => performance.getEntriesByType('resource')
+    .filter(({ name }) => name.endsWith('.wasm')).reduce((sum, { decodedBodySize }) => sum + decodedBodySize, 0));
   assert.ok(texts.length > 0 && texts.every((text) => new RegExp(`^\\d+ of ${length}$`).test(text)), `${texts} of ${length}`);
   await page.route('**/*.wasm', (route) => route.abort());
   await page.reload();

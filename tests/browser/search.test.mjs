@@ -31,10 +31,22 @@ pageTest('a condition of the script language is looked for, by a worker', {}, as
   await begin(page);
   await page.getByText('did you mean `lead`?').waitFor();
   await never.fill('2 lead');
-  const worker = page.waitForEvent('worker');
+  // Where a worker fails, the page does the work itself.
+  await page.evaluate(() => {
+    window.heard = new Set();
+    window.Worker = class extends Worker {
+      constructor(script) {
+        super(script);
+        for (const kind of ['message', 'error']) this.addEventListener(kind, () => window.heard.add(kind));
+      }
+    };
+  });
+  const loaded = [];
+  page.context().on('request', (request) => loaded.push(request.url()));
   await begin(page);
-  await worker;
   await page.locator('[data-shortest=true]').waitFor();
+  assert.deepEqual(await page.evaluate(() => [...window.heard]), ['message']);
+  assert.deepEqual(loaded.filter((address) => address.endsWith('.wasm')), [], 'it gets the program from the page');
   assert.match(await page.getByTestId('search-failure').textContent(), /This happened: 2 lead/);
   await page.locator('.search').getByRole('button', { name: 'Watch it' }).click();
   await page.locator('.member[data-role=leader]').nth(1).waitFor();

@@ -45,8 +45,10 @@ class Profiles {
     const keeper = await context.newPage();
     await keeper.route('**/keeper', (route) => route.fulfill({ contentType: 'text/html', body: '<!doctype html><title>Keeper</title>' }));
     await keeper.goto(`${this.site.url}keeper`);
-    const program = readdirSync(`${root}/dist`).find((name) => name.endsWith('.wasm'));
-    await keeper.evaluate(async (address) => { window.program = await WebAssembly.compileStreaming(fetch(address)); }, program);
+    const program = readdirSync(`${root}/dist`).filter((name) => name.endsWith('.wasm'));
+    await keeper.evaluate(async (files) => {
+      window.program = await Promise.all(files.map((address) => WebAssembly.compileStreaming(fetch(address))));
+    }, program);
     return { context, keeper };
   }
 }

@@ -4,7 +4,7 @@ use crate::commands::{self, CommandView, Target, Way};
 use crate::compose::compose;
 use crate::frame::Frame;
 use crate::member_names::Names;
-use crate::sequence::{Picture, View, Wanted, sequence};
+use crate::sequence::View;
 use crate::timeline::{self, TimelineView, Told, Window, last_action_words, timeline};
 use quorum_cluster::OperationId;
 use quorum_sim::SimTime;
@@ -48,9 +48,6 @@ pub trait Scene {
 
     /// The timeline, in a picture of this width.
     fn timeline(&self, window: Window, width: u32) -> TimelineView;
-
-    /// Messages over time.
-    fn messages(&self, wanted: &Wanted) -> Picture;
 
     /// The longest time in which messages can be told apart, in microseconds.
     fn longest_view_us(&self) -> u64 {
@@ -175,10 +172,6 @@ impl Scene for Session {
 
     fn request_words(&self, id: OperationId, now: SimTime) -> Option<String> {
         timeline::request_words(self, id, now)
-    }
-
-    fn messages(&self, wanted: &Wanted) -> Picture {
-        sequence(self, wanted)
     }
 
     fn commands(&self, target: Target, way: Way) -> Vec<CommandView> {

@@ -2,13 +2,14 @@
 //! says what its successor is. The project itself uses none of them.
 #![deprecated(note = "each name in here says what it is called now")]
 
-use super::{Language, Piece, Texts, fill, language, lines, slug, split, translation};
+use super::{Language, Piece, Texts, fill, language, lines, slug, split};
 use std::fmt::Display;
 
-/// Now [`translation`].
+/// Now [`translation`](super::translation).
 #[deprecated(note = "now `words::translation`")]
 pub fn other(key: &str, english: &'static str) -> &'static str {
-    translation(key, english)
+    let own = lines(language().file()).find(|(own, _)| *own == key);
+    own.map_or(english, |(_, text)| text)
 }
 
 /// Translates an English sentence of the engine (an error, a claim of the checks) into this thread's language. A
@@ -16,10 +17,9 @@ pub fn other(key: &str, english: &'static str) -> &'static str {
 ///
 /// Errors and claims have translations of their own now: `view::Wording`.
 pub fn translate(text: &str) -> String {
-    if language() == Language::English {
+    let Some(Texts { by_key: spoken, .. }) = Texts::spoken() else {
         return text.to_owned();
-    }
-    let spoken = &Texts::spoken().by_key;
+    };
     let whole = ["text", "property"].map(|kind| format!("{kind}.{}", slug(text)));
     if let Some(whole) = whole.iter().find_map(|key| spoken.get(&**key)) {
         return (*whole).to_owned();

@@ -2,16 +2,18 @@
 
 use std::cmp::Ordering;
 
-/// The keys in alphabetical order, with the places of their texts. `build.rs` writes them.
-const KEYS: &[(&str, u16)] = include!(concat!(env!("OUT_DIR"), "/keys.rs"));
+/// The keys in alphabetical order, with the places of their lines and their texts. `build.rs` writes them.
+const KEYS: &[(&str, (u16, &str))] = include!(concat!(env!("OUT_DIR"), "/keys.rs"));
+/// A line for each key, in the order of the catalogue.
+pub(super) const NAMES: &str = include_str!(concat!(env!("OUT_DIR"), "/names.txt"));
 
-/// The place of the text with this key.
-pub(super) const fn place(key: &str) -> usize {
+/// The place and the English text of this key.
+pub(super) const fn find(key: &str) -> (u16, &'static str) {
     let (mut from, mut to) = (0, KEYS.len());
     while from < to {
         let middle = from.midpoint(to);
         match compare(KEYS[middle].0, key) {
-            Ordering::Equal => return KEYS[middle].1 as usize,
+            Ordering::Equal => return KEYS[middle].1,
             Ordering::Less => from = middle + 1,
             Ordering::Greater => to = middle,
         }

@@ -27,9 +27,21 @@ macro_rules! languages {
             }
 
             /// The text of the catalogue's file.
-            pub const fn file(self) -> &'static str {
+            pub fn file(self) -> &'static str {
                 match self {
                     $(Language::$language => include_str!(concat!($tag, ".txt")),)*
+                }
+            }
+
+            /// The same, but empty for English: each key holds its English text.
+            pub(crate) fn translation(self) -> &'static str {
+                match self {
+                    $(Language::$language => const {
+                        match Language::$language {
+                            Language::English => "",
+                            _ => include_str!(concat!($tag, ".txt")),
+                        }
+                    },)*
                 }
             }
         }

@@ -34,33 +34,34 @@ use std::collections::BTreeMap;
 use std::fmt::{Display, Write};
 use std::sync::OnceLock;
 
-/// The texts of a language.
+/// The texts of a language other than English.
 struct Texts {
     by_key: BTreeMap<&'static str, &'static str>,
-    /// By the place of the key in English. If the language lacks a text, the English one is here.
-    by_place: Vec<&'static str>,
+    /// By the place of the key in English.
+    by_place: Vec<Option<&'static str>>,
 }
 
-const ENGLISH: &str = Language::English.file();
-
+/// [`speak`] fills these, except for that of English.
 static TEXTS: [OnceLock<Texts>; Language::ALL.len()] =
     [const { OnceLock::new() }; Language::ALL.len()];
 
 impl Texts {
     fn of(file: &'static str) -> Texts {
         let by_key: BTreeMap<_, _> = lines(file).gather();
-        let english = lines(ENGLISH);
-        let by_place = english.map(|(key, english)| *by_key.get(key).unwrap_or(&english));
+        let by_place = keys::NAMES.lines().map(|key| by_key.get(key).copied());
         Texts {
             by_place: by_place.collect(),
             by_key,
         }
     }
 
-    /// The texts of this thread's language.
-    fn spoken() -> &'static Texts {
-        // `speak` has read every other language.
-        TEXTS[language() as usize].get_or_init(|| Texts::of(ENGLISH))
+    /// The texts of this thread's language; `None` in English.
+    fn spoken() -> Option<&'static Texts> {
+        TEXTS[language() as usize].get()
+    }
+
+    fn say(&self, key: Key) -> &'static str {
+        self.by_place[usize::from(key.place)].unwrap_or(key.english)
     }
 }
 
@@ -70,7 +71,9 @@ thread_local! {
 
 /// Sets the language of this thread. Nothing else needs the translations, so the page loads them with this function.
 pub fn speak(language: Language) {
-    TEXTS[language as usize].get_or_init(|| Texts::of(language.file()));
+    if language != Language::English {
+        TEXTS[language as usize].get_or_init(|| Texts::of(language.translation()));
+    }
     LANGUAGE.set(language);
 }
 
@@ -86,14 +89,19 @@ pub fn lines(file: &'static str) -> impl Iterator<Item = (&'static str, &'static
         .filter_map(|line| line.split_once(" = "))
 }
 
-/// A key of the catalogue: the place of its text there.
+/// A key of the catalogue. It holds its English text, so each chunk of the page has only the texts that it says.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Key(u16);
+pub struct Key {
+    /// The place of its line in the catalogue.
+    place: u16,
+    english: &'static str,
+}
 
 impl Key {
     /// The key with this name. This searches all keys, so it should happen at compile time: see `key!`.
     pub const fn named(name: &str) -> Key {
-        Key(place(name) as u16)
+        let (place, english) = keys::find(name);
+        Key { place, english }
     }
 }
 
@@ -135,24 +143,25 @@ macro_rules! placeholder {
 
 /// The text of a key.
 pub fn say(key: Key) -> &'static str {
-    say_at(usize::from(key.0))
+    Texts::spoken().map_or(key.english, |texts| texts.say(key))
 }
 
 /// The place of a key's text in the catalogue, for [`say_at`]. It is found at compile time.
 pub const fn place(key: &str) -> usize {
-    keys::place(key)
+    Key::named(key).place as usize
 }
 
 /// The text at a place of the catalogue.
 pub fn say_at(place: usize) -> &'static str {
-    let texts = &Texts::spoken().by_place;
-    texts.get(place).copied().unwrap_or_default()
+    let name = keys::NAMES.lines().nth(place);
+    name.map_or("", |name| say(Key::named(name)))
 }
 
 /// Translates a text whose English is not in the catalogue, but in a table or a script. The other languages have it
 /// under this key.
 pub fn translation(key: &str, english: &'static str) -> &'static str {
-    Texts::spoken().by_key.get(key).unwrap_or(&english)
+    let translated = Texts::spoken().and_then(|texts| texts.by_key.get(key));
+    translated.unwrap_or(&english)
 }
 
 /// The words of an English text as part of a key: `a-disk-s-write`.
@@ -227,7 +236,7 @@ mod tests {
     #[test]
     fn what_a_language_lacks_is_english_and_the_order_of_its_lines_is_free() {
         let texts = Texts::of("# Esperanto\nwrite.key = ŝlosilo\nwords.test = {n} voĉoj\n");
-        let text = |key| texts.by_place[place(key)];
+        let text = |key| texts.say(Key::named(key));
         assert_eq!(text("words.test"), "{n} voĉoj");
         assert_eq!(text("write.key"), "ŝlosilo");
         assert_eq!(text("write.value"), "value");

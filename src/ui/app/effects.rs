@@ -73,7 +73,7 @@ impl App {
 
     /// Begins to load the chunks of the program that the page wants.
     pub(super) fn load_chunks(&mut self, ctx: &Context<Self>) {
-        for chunk in self.page.wanted() {
+        for chunk in self.page.wanted_chunks() {
             if !self.loading.contains(&chunk) {
                 self.loading.push(chunk);
                 ctx.link().send_future(async move {
@@ -81,6 +81,9 @@ impl App {
                     AppMessage::Arrived(chunk)
                 });
             }
+        }
+        if self.loading.is_empty() && !std::mem::replace(&mut self.has_settled, true) {
+            browser::mark_root("data-settled", "");
         }
     }
 

@@ -64,6 +64,8 @@ pub struct App {
     page: &'static mut Page,
     /// The chunks that are on their way.
     loading: Vec<Chunk>,
+    /// Whether those that come unasked have arrived, or failed.
+    has_settled: bool,
     /// The title of the tab.
     title: Option<String>,
     clock: Clock,
@@ -118,6 +120,7 @@ impl Component for App {
         let mut app = App {
             page: Box::leak(Box::new(page)),
             loading: Vec::new(),
+            has_settled: false,
             title: None,
             clock: Clock::new(ctx.link().callback(AppMessage::Tick), reduced),
             unseen: false,

@@ -6,6 +6,7 @@
 
 use super::{Incident, Member, Page, Proofs, Workbench};
 use crate::cluster::{OperationId, WorldOptions};
+use crate::script::{SCENARIOS, Scenario};
 use crate::ui::run::{Chunk, Run, Upkeep, ViewId};
 use crate::ui::tools::{self, Message, Tools};
 use crate::view::inspector::why::Topic;
@@ -74,6 +75,7 @@ chunk! { workbench {
     fn show_operation(page: &mut Page, id: OperationId) { page.tools.inspector.operations.show(id, &page.run) }
     fn compare(page: &mut Page, options: &WorldOptions, seed: u64) { page.tools.what_if.begin(options, seed, &page.run) }
     fn refresh_futures(page: &mut Page) { page.tools.inspector.why.refresh_futures(&page.run) }
+    fn scenario(name: &str) -> Option<&'static Scenario> { SCENARIOS.iter().find(|scenario| scenario.name == name) }
     /// Does the work of a web worker.
     fn work(text: &str, tell: &mut dyn FnMut(String)) { crate::view::aside::work(text, tell) }
 }}

@@ -1,9 +1,9 @@
 //! Where somebody was in a run. The browser stores it beside the run, so that the page continues there after a reload.
 
-use super::Page;
-use crate::script::SCENARIOS;
+use super::{Page, chunks};
 use crate::sim::SimTime;
 use crate::timeline::{OpenError, Position, Saved};
+use crate::ui::run::Chunk;
 use crate::ui::tools::scenarios::Watched;
 
 /// The position in a run, and how the run was shown.
@@ -84,9 +84,10 @@ impl SavedPosition {
             speed: index(7)?,
             scenario: None,
         };
-        if let Some(name) = words.get(8) {
+        // A lesson has no scenario to continue, and may lack the workbench.
+        if let Some(name) = words.get(8).filter(|_| Chunk::Workbench.is_loaded()) {
             let watched = Watched {
-                scenario: SCENARIOS.iter().find(|scenario| scenario.name == *name)?,
+                scenario: chunks::workbench::scenario(name)?,
                 branch: index(9)?,
                 listing: number(11)? == 1,
             };
@@ -129,6 +130,7 @@ mod tests {
     use super::*;
     use crate::cluster::{Action, WorldOptions};
     use crate::raft::NodeId;
+    use crate::script::SCENARIOS;
     use crate::timeline::{MAX_STEPS, Session};
 
     fn place(step: u64, time: u64) -> Position {

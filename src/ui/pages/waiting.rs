@@ -92,7 +92,7 @@ impl Page {
     }
 
     /// The chunks to load now. If nothing lacks, that is the next one of the workbench: it comes while people read.
-    pub fn wanted(&self) -> Vec<Chunk> {
+    pub fn wanted_chunks(&self) -> Vec<Chunk> {
         let is_due = |chunk: &Chunk| !chunk.is_loaded() && !self.waiting.failed.contains(chunk);
         let needed = self.lacks().into_iter().chain(self.would_show());
         let mut wanted: Vec<Chunk> = needed.filter(is_due).collect();

@@ -9,6 +9,7 @@ use super::Operation;
 use super::problem::Problem;
 use crate::spec::{Input, Output, Relation, Seen, Span, Target};
 use bytes::Bytes;
+use quorum_base::SharedSort;
 
 /// What an operation must find in the store.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -46,7 +47,7 @@ impl Pending {
             .flat_map(|o| [gift(o), want(o).ok().flatten()])
             .flatten()
             .collect();
-        values.sort_unstable();
+        values.shared_sort();
         values.dedup();
         let number = |value: &Bytes| {
             let place = values.binary_search_by(|other| (*other).cmp(value));
@@ -58,7 +59,7 @@ impl Pending {
             Err(Unclear) => Need::Anything,
         };
         let mut unknown: Vec<Need> = problem.unknown.iter().map(need).collect();
-        unknown.sort_unstable();
+        unknown.shared_sort();
         unknown.dedup();
         Pending {
             certain: problem.certain.iter().map(need).collect(),

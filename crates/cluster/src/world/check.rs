@@ -107,7 +107,7 @@ impl World {
                 Some(Fault::Member(member, fault)) => self.existing(member)?.check(fault),
                 Some(Fault::Links(links, fault)) => self.check_links(&links, fault),
                 Some(Fault::Message(flight, fault)) => self.check_message(flight, fault),
-                None => unreachable!("{action:?} is no fault, so it has a line above"),
+                None => unreachable!("what is no fault has a line above"),
             },
         }
     }

@@ -37,8 +37,11 @@ impl IncidentScene {
 pub trait Replay: Scene {
     fn drawn(&self) -> &Rc<DrawnIncident>;
 
-    /// Takes the same incident with other words.
+    /// Takes the same incident with other names.
     fn set_drawn(&mut self, drawn: Rc<DrawnIncident>);
+
+    /// Messages over time.
+    fn messages(&self, wanted: &Wanted) -> Picture;
 
     /// How fast it plays, in microseconds of the logs per millisecond, and until when.
     fn pace(&self) -> (f64, SimTime);
@@ -54,6 +57,16 @@ impl Replay for IncidentScene {
 
     fn set_drawn(&mut self, drawn: Rc<DrawnIncident>) {
         self.drawn = drawn;
+    }
+
+    fn messages(&self, wanted: &Wanted) -> Picture {
+        sequence(
+            &self.drawn,
+            wanted.view,
+            wanted.size,
+            self.now,
+            wanted.member,
+        )
     }
 
     fn pace(&self) -> (f64, SimTime) {
@@ -109,16 +122,6 @@ impl Scene for IncidentScene {
 
     fn timeline(&self, window: Window, width: u32) -> TimelineView {
         self.drawn.timeline(window, width)
-    }
-
-    fn messages(&self, wanted: &Wanted) -> Picture {
-        sequence(
-            &self.drawn,
-            wanted.view,
-            wanted.size,
-            self.now,
-            wanted.member,
-        )
     }
 
     fn longest_view_us(&self) -> u64 {

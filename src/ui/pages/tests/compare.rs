@@ -21,7 +21,7 @@ fn both() -> Page {
 
 /// Finishes all background work.
 fn play(page: &mut Page) {
-    while let Some((next, _)) = page.tools.background() {
+    while let Some((next, _)) = page.background() {
         page.update(next);
     }
 }

@@ -25,7 +25,7 @@ fn page_with_incident() -> Page {
 }
 
 /// Reads the logs of these members.
-fn read(page: &mut Page, members: &[&str]) {
+pub(super) fn read(page: &mut Page, members: &[&str]) {
     let reading = Reading::default();
     page.send(incident::Message::Open(reading.clone(), 1));
     let mut tell = |piece| page.send(incident::Message::Piece(reading.clone(), piece));

@@ -15,10 +15,10 @@ fn the_editor_says_what_the_checker_finds() {
                 ## Do\nWords.\n```do\ngoal value name = joe at all\n```\n```quorum\ncrash infra1\n```\n";
     page.send(lesson::Message::Write(text.to_owned()));
     assert_eq!(page.text(".mistakes"), "");
-    let (check, _) = page.tools.background().unwrap();
+    let (check, _) = page.background().unwrap();
     page.send(check);
     assert!(page.text(".mistakes").contains("does not reach this goal"));
-    assert!(page.tools.background().is_none(), "once is enough");
+    assert!(page.background().is_none(), "once is enough");
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! Tests of what a person can ask of the whole page, without a browser.
 
+mod chunks;
 mod compare;
 mod decision;
 mod drawn;

@@ -113,7 +113,10 @@ impl Tool for State {
         if self.pane.is_measured() && self.made_of != made_of {
             self.made_of = made_of;
             self.made_at = now;
-            self.picture = Some(Shared::new(scene.messages(&wanted)));
+            self.picture = Some(Shared::new(match &run.incident {
+                Some(incident) => incident.messages(&wanted),
+                None => sequence(&run.session, &wanted),
+            }));
         }
     }
 

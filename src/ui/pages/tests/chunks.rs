@@ -1,0 +1,189 @@
+//! A lesson while the other chunks of the program are on their way.
+
+use super::incident::read;
+use super::lesson::learning;
+use super::*;
+use crate::lessons::Phase;
+use crate::ui::run::Chunk;
+use crate::ui::tools::lesson;
+use crate::words::language;
+
+/// A lesson as it begins in a browser: with the first chunk alone.
+fn early(name: &str) -> Page {
+    Chunk::forget_all();
+    learning(name)
+}
+
+impl Page {
+    fn gets(&mut self, chunk: Chunk) {
+        futures::executor::block_on(chunk.load());
+        self.arrive(chunk);
+    }
+
+    fn note(&self) -> Vec<String> {
+        self.drawn().texts(".chunk-note > *")
+    }
+}
+
+const LOADING: [&str; 2] = ["This part of Quorum is loading…", "Cancel"];
+
+#[test]
+fn a_lesson_is_the_same_without_the_other_chunks() {
+    let take = |mut page: Page| {
+        page.send(lesson::Message::Next);
+        page.send(lesson::Message::Answer(1));
+        page.watch(Phase::Stopped);
+        page.send(Time::Play);
+        page.watch(Phase::Doing);
+        page.send(Navigation::Select(Target::Member(NodeId(1)), false));
+        page.send(Control::Switch(Command::Crash, NodeId(1)));
+        page.send(toggle(ViewId::Cut));
+        assert!(page.drawn().has(".cut-panel") && page.drawn().has(".write form"));
+        (
+            page.run.session.trace_hash(),
+            page.text(".page"),
+            page.note(),
+        )
+    };
+    let whole = take(learning("leader-crashes"));
+    assert_eq!(take(early("leader-crashes")), whole);
+}
+
+#[test]
+fn the_workbench_comes_unasked_and_the_rest_does_not() {
+    let mut page = early("leader-crashes");
+    for chunk in [Chunk::Workbench, Chunk::Console] {
+        assert_eq!(page.wanted_chunks(), [chunk], "one after the other");
+        assert!(page.note().is_empty(), "nobody waits");
+        page.gets(chunk);
+    }
+    assert_eq!(page.wanted_chunks(), []);
+}
+
+#[test]
+fn a_button_that_is_pressed_too_early_acts_once_when_its_chunk_is_there() {
+    let mut page = early("leader-crashes");
+    page.send(Navigation::Why(None));
+    page.send(toggle(ViewId::Share));
+    page.send(toggle(ViewId::Share));
+    assert_eq!(page.note(), LOADING);
+    assert!(!page.layout.is_open(ViewId::Share));
+    page.send(lesson::Message::Next);
+    assert_eq!(page.tools.lesson.phase(), Some(Phase::Asking), "it goes on");
+    page.gets(Chunk::Workbench);
+    assert!(page.drawn().has("#share-link"));
+    assert!(!page.layout.is_open(ViewId::Why), "the latest wish counts");
+    assert!(page.note().is_empty());
+}
+
+#[test]
+fn what_a_tool_asks_for_waits_as_a_button_does() {
+    let mut page = early("leader-crashes");
+    page.run.ask(Navigation::Why(None));
+    page.carry_out();
+    assert_eq!(page.note(), LOADING);
+    page.gets(Chunk::Workbench);
+    assert!(page.drawn().has("#lesson-why .why"));
+}
+
+#[test]
+fn the_lesson_stays_until_the_whole_workbench_is_there() {
+    let wishes: [Message; 2] = [
+        layout::Message::ShowLesson(false).into(),
+        Navigation::Open(ViewId::Sequence).into(),
+    ];
+    for wish in wishes {
+        let mut page = early("leader-crashes");
+        page.send(wish);
+        assert_eq!(page.wanted_chunks(), Chunk::TOOLS);
+        page.gets(Chunk::Workbench);
+        assert_eq!(page.kind.name(), "lesson");
+        page.gets(Chunk::Console);
+        assert!(page.drawn().has("#new-cluster"));
+    }
+}
+
+#[test]
+fn a_wish_can_be_taken_back() {
+    let mut page = early("leader-crashes");
+    page.send(toggle(ViewId::Share));
+    page.send(layout::Message::Escape);
+    assert!(page.note().is_empty());
+    page.gets(Chunk::Workbench);
+    assert!(!page.layout.is_open(ViewId::Share));
+}
+
+#[test]
+fn a_chunk_that_has_failed_is_tried_again_only_when_somebody_asks() {
+    let mut page = early("leader-crashes");
+    page.arrive(Chunk::Workbench);
+    page.arrive(Chunk::Console);
+    assert_eq!((page.wanted_chunks(), page.note()), (vec![], vec![]));
+    page.send(toggle(ViewId::Share));
+    assert_eq!(page.wanted_chunks(), [Chunk::Workbench]);
+    page.arrive(Chunk::Workbench);
+    let note = page.note();
+    assert!(note[0].contains("could not be loaded"), "{note:?}");
+    assert_eq!(note[1..], ["Try again", "Cancel"]);
+    assert!(!page.wanted_chunks().contains(&Chunk::Workbench));
+    page.send(layout::Message::TryAgain);
+    assert_eq!(page.wanted_chunks(), [Chunk::Workbench]);
+    assert_eq!(page.note(), LOADING);
+    page.gets(Chunk::Workbench);
+    assert!(page.layout.is_open(ViewId::Share));
+}
+
+#[test]
+fn what_a_step_shows_comes_first_and_has_its_place_meanwhile() {
+    let cases = [
+        ("talk-to-etcd", Chunk::Console, "#console-line"),
+        ("when-certain", Chunk::Workbench, ".future"),
+    ];
+    for (name, chunk, selector) in cases {
+        let mut page = early(name);
+        let waits = (0..6).any(|step| {
+            page.send(lesson::Message::Step(step));
+            page.drawn().has(".chunk-place")
+        });
+        assert!(waits, "{name}");
+        assert_eq!(page.wanted_chunks(), [chunk]);
+        page.gets(chunk);
+        let drawn = page.drawn();
+        assert!(drawn.has(selector) && !drawn.has(".chunk-place"), "{name}");
+    }
+}
+
+#[test]
+fn logs_that_are_dropped_early_are_read_whole() {
+    let members = ["infra1", "infra2", "infra3"];
+    let mut whole = learning("leader-crashes");
+    read(&mut whole, &members);
+    let expected = whole.text(".page");
+
+    let mut page = early("leader-crashes");
+    read(&mut page, &members);
+    assert_eq!((page.kind.name(), page.note().len()), ("lesson", 2));
+    Chunk::LOGS.iter().rev().for_each(|chunk| page.gets(*chunk));
+    assert_eq!(page.text(".page"), expected);
+}
+
+#[test]
+fn another_language_is_spoken_when_its_texts_are_there() {
+    let mut page = early("leader-crashes");
+    page.send(layout::Message::Speak(Language::Portuguese));
+    assert_eq!(language(), Language::English);
+    assert_eq!(page.wanted_chunks(), [Chunk::Translations]);
+    page.gets(Chunk::Translations);
+    assert_eq!(page.text("#lesson-back"), "Voltar");
+}
+
+#[test]
+fn a_run_that_is_opened_early_is_shown_when_the_workbench_is_there() {
+    let link = page(3).run.link().unwrap();
+    let mut page = early("leader-crashes");
+    page.send(tools::share::Message::Open(link));
+    assert_eq!(page.note(), LOADING[..1], "nothing is there to go back to");
+    Chunk::TOOLS.iter().for_each(|chunk| page.gets(*chunk));
+    assert_eq!(page.run.frame.members.len(), 3);
+    assert!(page.drawn().has("#new-cluster") && page.note().is_empty());
+}
