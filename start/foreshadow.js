@@ -1,7 +1,8 @@
 // A preview of the page until the program is loaded: the text of a lesson and the cluster, in the style of the program
-// and where it will draw them. So people can read meanwhile, and nothing moves when the program starts.
+// and where it will draw them. So people can read and go on meanwhile, and nothing moves when the program starts.
 
-import { firstStep } from './lesson.js';
+import { guide } from './guide.js';
+import { handOver } from './hand-over.js';
 import { standIn } from './poster.js';
 import { say } from './words.js';
 
@@ -30,17 +31,11 @@ const bar = () => `<header class="topbar"><span class="brand">${document.querySe
 
 const stage = '<div class="stagewrap"><div class="stage"></div></div>';
 
-const lesson = ({ words, kind }) => `<div class="page lesson ${kind}">${bar()}<main>
-  <section class="words"><div class="lesson-text"><div class="lesson-at">&nbsp;</div>${words}</div></section><div class="lesson-foot"></div>
-  <div class="lesson-picture">${stage}</div><div class="lesson-tools" data-used="false"></div><div class="lesson-say"></div><footer class="transport"></footer>
+const lesson = () => `<div class="page lesson">${bar()}<main>
+  <section class="words"><div class="lesson-text" data-is=".lesson-text"></div><p class="visually-hidden" aria-live="polite"></p></section>
+  <div class="lesson-foot"></div><div class="lesson-picture">${stage}</div><div class="lesson-tools" data-used="false"></div>
+  <div class="lesson-say"></div><footer class="transport"></footer>
 </main></div>`;
-
-/** Gives the answers to a question the room that the picture can spare, as src/ui/tools/lesson/forward.rs does. */
-function shareRoom(element) {
-  const [page, picture, text] = ['main', '.lesson-picture', '.lesson-text'].map((name) => element.querySelector(name));
-  const left = picture.clientHeight - (text.scrollHeight - text.clientHeight);
-  page.style.setProperty('--picture', `${Math.trunc((100 * left) / innerHeight)}cqh`);
-}
 
 /** An embedded cluster. The embedding page says what is shown. */
 const embedded = `<div class="page lesson embedded"><main class="lesson-world">${stage}
@@ -57,31 +52,42 @@ function hints() {
 
 const workbench = () => `<div class="page">${bar()}<main class="stage"></main>${hints()}</div>`;
 
-/** Shows the preview in an element, once `styled`, the style sheet of the program, is loaded. */
+/**
+ * Takes the preview away. The text disappears at once, but the picture a moment later, with `element`: the stage of the program is
+ * empty until its size is known.
+ */
+function leave(element) {
+  const picture = element.querySelector('.poster-ring');
+  if (picture) {
+    const { left, top, width, height } = picture.parentNode.getBoundingClientRect();
+    picture.style.cssText = `position:fixed;left:${left}px;top:${top}px;width:${width}px;height:${height}px`;
+    element.append(picture);
+  }
+  element.firstChild?.remove();
+}
+
+/**
+ * Shows the preview in an element, once `styled`, the style sheet of the program, is loaded. `gone` of the result resolves when the
+ * program has taken over.
+ */
 export async function foreshadow(element, styled) {
+  const gone = handOver(element, () => leave(element));
   const wishes = new URLSearchParams(location.search);
   const name = wishes.get('lesson');
   const isKnown = isQuestion(name) || document.querySelector(`a[data-lesson="${CSS.escape(name ?? '')}"]`);
   const [words] = await Promise.all([isKnown ? text(name).catch(() => '') : '', styled]);
   // The course in index.html has no questions.
   if (isQuestion(name)) document.title = /^title: (.+)/m.exec(words)?.[1] ?? document.title;
-  if (name !== null) element.innerHTML = lesson(firstStep(words));
-  else element.innerHTML = wishes.has('show') ? embedded : workbench();
-  if (element.querySelector('.asks')) shareRoom(element);
-  const stage = element.querySelector('.stage');
-  // Whoever decides as one member does not see the ring.
-  if (!element.querySelector('.decides')) standIn(stage, Number(/^start (\d+) member/m.exec(words)?.[1] ?? 5), name !== null);
-  const picture = stage.firstChild;
-  // When the program has drawn its page, the text disappears at once, but the picture a moment later: the stage is
-  // empty until its size is known.
-  if (picture) {
-    const { left, top, width, height } = stage.getBoundingClientRect();
-    picture.style.cssText = `position:fixed;left:${left}px;top:${top}px;width:${width}px;height:${height}px`;
-    element.append(picture);
-  }
-  const leave = (_, observer) => {
-    observer.disconnect();
-    element.firstChild.remove();
+  // Tab must not lead to the links behind the preview.
+  document.getElementById('welcome-page').inert = true;
+  element.innerHTML = name !== null ? lesson() : wishes.has('show') ? embedded : workbench();
+  const drawRing = (members) => {
+    const stage = element.querySelector('.stage');
+    stage.innerHTML = '';
+    // Whoever decides as one member does not see the ring.
+    if (!element.querySelector('.decides')) standIn(stage, members, name !== null);
   };
-  new MutationObserver(leave).observe(document.getElementById('app'), { childList: true });
+  if (name === null) drawRing(5);
+  else guide(element.firstChild, words, wishes, drawRing);
+  return { gone };
 }

@@ -70,11 +70,12 @@ const open = async () => {
     const preload = () => load('preload', ...needed(chunks));
     // The text appears first. But the line to a far server would be idle for half a second until then.
     if (isFar) preload();
-    await foreshadow(document.getElementById('foreshadow'), dress());
+    const { gone } = await foreshadow(document.getElementById('foreshadow'), dress());
     await painted();
     if (!isFar) preload();
     const program = await import(script);
     await program.open(chunks);
+    await gone;
   } catch (error) {
     // The program was loaded, but has crashed: index.html says so.
     if (error instanceof WebAssembly.RuntimeError) throw error;
@@ -93,17 +94,6 @@ if (isWelcome()) {
   });
 } else {
   const wishes = new URLSearchParams(location.search);
-  const begin = async () => {
-    // Keys that are pressed while the program is loaded are handled afterwards.
-    const keys = [];
-    const note = ({ key, shiftKey, ctrlKey, metaKey, altKey }) => {
-      if (/^(.|Arrow.*)$/.test(key) && !ctrlKey && !metaKey && !altKey) keys.push({ key, shiftKey });
-    };
-    addEventListener('keydown', note);
-    await open();
-    removeEventListener('keydown', note);
-    for (const key of keys) document.body.dispatchEvent(new KeyboardEvent('keydown', { ...key, bubbles: true, cancelable: true }));
-  };
-  if (wishes.has('poster')) showPoster(wishes.get('poster'), wishes.get('lesson'), begin);
-  else begin();
+  if (wishes.has('poster')) showPoster(wishes.get('poster'), wishes.get('lesson'), open);
+  else open();
 }

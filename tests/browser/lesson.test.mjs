@@ -142,6 +142,7 @@ pageTest('the form has what the task asks for, and who presses the wrong button 
   await page.locator('.small-controls .play').click();
   await page.getByTestId('hint').getByText('Click infra5').waitFor();
   await page.goto(new URL('?lesson=majority-commit&step=4', page.url()).href);
+  await isThere(page);
   await heading(page, 'Your turn').waitFor();
   assert.deepEqual(await page.locator('#key, #value').evaluateAll((fields) => fields.map((field) => field.value)), ['colour', 'red']);
 });

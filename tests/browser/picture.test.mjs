@@ -159,7 +159,7 @@ pageTest('a lesson is printed whole and light, from a dark phone too', { address
   assert.deepEqual([discs, ink, cutOff], [15, 'rgb(29, 33, 40)', []]);
   // The browser waits for nobody when it prints.
   await page.goto(new URL('?lesson=pods', page.url()).href);
-  await page.locator('.member[data-member]').first().waitFor();
+  await isThere(page);
   assert.ok((await page.pdf({ format: 'A4' })).toString('latin1').match(/\/Type \/Page\b/g).length > 1, 'seven steps need several sheets');
 });
 

@@ -73,7 +73,7 @@ pageTest('a question opens like a lesson, and its words are there before the pro
   const text = await readFile(new URL('../../questions/two-of-three-down/en.md', import.meta.url), 'utf8');
   await page.route('**/questions/two-of-three-down/en.txt', (route) => route.fulfill({ body: `\n${text}` }));
   await page.goto(`${home}?lesson=questions/two-of-three-down&step=5`);
-  await page.locator('#foreshadow').getByRole('heading', { name: 'All run' }).waitFor();
+  await page.locator('#foreshadow').getByRole('heading', { name: 'What to do now' }).waitFor();
   assert.equal(await page.title(), 'Two of three servers are down. Why does kubectl not answer?');
   go();
   await isThere(page);
