@@ -11,7 +11,7 @@ const phone = { width: 390, height: 664 };
 /** A page that loads no program. The test goes on from there. */
 const address = '?poster';
 const visit = (page, query) => page.goto(new URL(query, page.url()).href, { waitUntil: 'commit' });
-const cluster = (page) => page.locator('#app .stage .member').first().waitFor();
+const cluster = (page) => page.locator('body:not(:has(> #loading)) .stage .member').first().waitFor();
 const later = /\/(workbench|console|shared|incident|translations)-\w+\.wasm$/;
 
 /** Holds back the files with such names until the function that it returns is called. */
@@ -44,20 +44,22 @@ pageTest('a lesson can be used with 0.9 MB, and what needs more says so and foll
   assert.ok(bytes <= 900_000, `A lesson loads ${bytes} bytes. Move code into another chunk: see src/ui/pages/chunks.rs.`);
 
   await page.locator('#lesson-next').click();
-  await page.locator('button.choice').nth(1).click();
+  await page.locator('#app button.choice').nth(1).click();
   await page.getByTestId('reply').waitFor();
-  await page.locator('.say-why').click();
+  await page.locator('.topbar .more').click();
+  await page.locator('#share').click();
   await page.getByRole('status').filter({ hasText: 'is loading' }).waitFor();
   await accessibleInBothThemes(page);
   go();
-  await page.locator('#lesson-why .why').waitFor();
+  await page.locator('#share-link').waitFor();
+  await page.keyboard.press('Escape');
   await isThere(page);
   assert.equal(await page.locator('.chunk-note').count(), 0);
   assert.deepEqual(chunks, ['program', 'workbench', 'console'], 'each once, and neither logs nor translations');
 
   await page.locator('.topbar .more').click();
   await page.locator('#language').click();
-  await page.getByRole('heading', { name: /^E se / }).waitFor();
+  await page.getByRole('heading', { name: 'E se ele cair?', includeHidden: true }).waitFor({ state: 'attached' }).waitFor();
   assert.deepEqual(chunks.slice(3), ['translations']);
 });
 

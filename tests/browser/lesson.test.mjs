@@ -6,6 +6,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 
+import { isThere } from '../../scripts/browser.mjs';
 import { serve } from '../../scripts/static-server.mjs';
 import { root } from '../../scripts/tools.mjs';
 import { accessible, pageTest } from './support.mjs';

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
 
+import { isThere } from '../../scripts/browser.mjs';
 import { root } from '../../scripts/tools.mjs';
 import { cut, member, send, step, stepUntil, until } from './quorum.mjs';
 import { accessible, pageTest } from './support.mjs';
