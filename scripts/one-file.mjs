@@ -16,7 +16,7 @@ export async function inOneFile(page, program, lessons, folder) {
   const texts = await Promise.all(lessons.map(text));
   // No other page is there to lead to. A lesson opens in this one.
   const alone = page.replace(/<(\w+)\b[^<>]*\sdata-page\b[^<>]*>[^]*?<\/\1>/g, '').replace(/href="lessons\/([^"/]+)\/"/g, 'href="?lesson=$1"');
-  // A page that was opened as a file cannot start workers, and nobody adds it to a home screen.
-  const whole = alone.replace(/<link rel="(worker|apple-touch-icon)"[^>]*>/g, '').replace('</head>', () => `${texts.join('')}</head>`);
+  // A page that was opened as a file cannot start workers, contains its program, and nobody adds it to a home screen.
+  const whole = alone.replace(/<link rel="(worker|program|apple-touch-icon)"[^>]*>/g, '').replace('</head>', () => `${texts.join('')}</head>`);
   return within(whole, { [program.script]: asData(program.script, script), [program.style]: style });
 }

@@ -55,9 +55,6 @@ const painted = () => new Promise((done) => {
   setTimeout(done, document.hidden ? 0 : 1_000);
 });
 
-/** Whether this page took as long to arrive as over a mobile network. */
-const isFar = performance.getEntriesByType('navigation').some(({ requestStart, responseEnd }) => (responseEnd || performance.now()) - requestStart > 100);
-
 /** When the page is stored for offline use, in milliseconds after the start: by then nothing else has to be loaded. */
 const keepsAfter = 10_000;
 const open = async () => {
@@ -67,8 +64,9 @@ const open = async () => {
   if (!CSS.supports('width: 1cqw')) return failed(new Error(say('old')));
   try {
     const chunks = firstChunks();
-    const preload = () => load('preload', ...needed(chunks));
-    // The text appears first. But the line to a far server would be idle for half a second until then.
+    // The text appears first, unless index.html has found the server far, and asked for the first chunk.
+    const isFar = document.getElementById('program')?.rel === 'preload';
+    const preload = () => load('preload', ...needed(chunks).slice(isFar ? 1 : 0));
     if (isFar) preload();
     const { gone } = await foreshadow(document.getElementById('foreshadow'), dress());
     await painted();

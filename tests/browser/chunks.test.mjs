@@ -59,7 +59,7 @@ pageTest('a lesson can be used with 0.9 MB, and what needs more says so and foll
 
   await page.locator('.topbar .more').click();
   await page.locator('#language').click();
-  await page.getByRole('heading', { name: 'E se ele cair?', includeHidden: true }).waitFor({ state: 'attached' }).waitFor();
+  await page.getByRole('heading', { name: 'E se ele cair?', includeHidden: true }).waitFor({ state: 'attached' });
   assert.deepEqual(chunks.slice(3), ['translations']);
 });
 
@@ -108,10 +108,15 @@ pageTest('from a far server the program is loaded beside the first words', { add
   await cdp.send('Network.emulateNetworkConditions', { offline: false, latency: 150, downloadThroughput: -1, uploadThroughput: -1 });
   const go = await withhold(page, /\.css$/);
   const program = page.waitForRequest(/\/program-/, { timeout: 20_000 });
+  const chunks = asked(page);
+  await visit(page, '?lesson=leader-crashes&poster');
+  await page.locator('#poster').waitFor();
+  assert.deepEqual(chunks, [], 'a poster loads none');
   await visit(page, '?lesson=leader-crashes');
   await program;
   go();
   await isThere(page);
+  assert.deepEqual(chunks, ['program', 'workbench', 'console']);
 });
 
 pageTest('the welcome page loads ahead what a lesson needs, and then the workbench', { address, soak: true }, async (page) => {
