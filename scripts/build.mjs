@@ -26,7 +26,8 @@ async function compile() {
 async function installTools() {
   await run('scripts/install/node-tools', []);
   if (process.env.SITE) await run('scripts/install/node-tools', ['cards']);
-  await run('cargo', ['build', '--profile', 'tool', '--package', 'quorum-bindgen']);
+  // The program needs both processors at first, and only one in its last minute.
+  await run('nice', ['-n', '19', 'cargo', 'build', '--profile', 'tool', '--package', 'quorum-bindgen']);
 }
 
 /** Prints what a first visit loads until the cluster can be used, packed by brotli. */
