@@ -1,5 +1,5 @@
-// Builds the page into dist/: cargo compiles the program, wasm-bindgen writes the JavaScript that calls it, and
-// assemble.mjs puts the page together. Only what has changed is compiled again. With --dev, the program compiles in
+// Builds the page into dist/: cargo compiles the program, scripts/bindgen cuts it into chunks and writes the JavaScript that calls it,
+// and assemble.mjs puts the page together. Only what has changed is compiled again. With --dev, the program compiles in
 // seconds, but is large and slow, and has no chunks.
 
 import { readFile, rename, rm, stat } from 'node:fs/promises';

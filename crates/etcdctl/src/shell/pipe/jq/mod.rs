@@ -1,5 +1,5 @@
 //! `jq`, with the part of its language that people use after `-w json`. It prints what jq 1.6 prints, but keeps the ids of
-//! members whole, as later versions do. The Rust library for the whole language would add 200 kB to the page.
+//! members whole, as later versions do. The Rust library for the whole language would add 200 kB to the workbench.
 
 mod functions;
 mod parse;
