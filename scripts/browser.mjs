@@ -85,7 +85,11 @@ export async function show(context, url, { width = 1440, height = 900, theme = '
     if (['error', 'warning'].includes(message.type())) page.problems.push(`console.${message.type()}: ${message.text()}`);
   });
   page.on('pageerror', (error) => page.problems.push(`not caught: ${error.message}`));
-  page.on('requestfailed', (request) => page.problems.push(`request failed: ${request.url()}`));
+  page.on('requestfailed', (request) => {
+    // A page that is left gives up the chunks that are still on their way.
+    const isGivenUp = request.url().endsWith('.wasm') && request.failure()?.errorText === 'net::ERR_ABORTED';
+    if (!isGivenUp) page.problems.push(`request failed: ${request.url()}`);
+  });
   await page.goto(url);
   // The welcome page shows its course once its buttons work.
   await page.locator(`#poster, ${drawn}, html:not([data-opens]) .course:not([hidden]), main.page`).first().waitFor();

@@ -35,7 +35,9 @@ const throughModules = {
   setup: (build) => build.onLoad({ filter: /__wasm_split\.js$/ }, async ({ path }) => {
     const loader = (await readFile(path, 'utf8'))
       .replace(/fetch\(new URL\("\.\/(\w+)\.wasm", import\.meta\.url\)\)/g, 'compiled("$1")')
-      .replaceAll('WebAssembly.instantiateStreaming(src,', 'WebAssembly.instantiate(await src,');
+      .replaceAll('WebAssembly.instantiateStreaming(src,', 'WebAssembly.instantiate(await src,')
+      // The browser itself logs a request that has failed. One that ends because the page is left is no error.
+      .replace('console.error(e);', 'if (!(e instanceof TypeError)) console.error(e);');
     if (/fetch\(|Streaming/.test(loader)) throw new Error('wasm-split writes another loader now: adapt scripts/program.mjs.');
     return { contents: `import { compiled } from ${JSON.stringify(resolve('start/modules.js'))};${loader}` };
   }),

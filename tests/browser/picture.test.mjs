@@ -180,7 +180,7 @@ pageTest('every lesson fits on paper', { address: '?lesson=keys', soak: true }, 
   const cutOff = {};
   for (const lesson of readdirSync(`${root}/lessons`).filter((name) => !name.includes('.'))) {
     await page.goto(new URL(`?lesson=${lesson}&lang=pt`, page.url()).href);
-    await page.locator('#app .lesson-text h1').waitFor();
+    await isThere(page);
     const paper = await printed(page);
     if (paper.cutOff.length > 0) cutOff[lesson] = paper.cutOff;
   }
