@@ -68,7 +68,7 @@ pub fn run() {
     }
 }
 
-/// Loads the chunks of the program with these names, before [`run`]. Returns whether all of them are there.
+/// Loads the chunks of the program with these names, before [`run()`]. Returns whether all of them are there.
 pub async fn load(names: &[String]) -> bool {
     for chunk in names.iter().filter_map(|name| run::Chunk::named(name)) {
         chunk.load().await;
