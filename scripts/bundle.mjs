@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import { readFile, writeFile } from 'node:fs/promises';
 import { promisify } from 'node:util';
-import { brotliCompress, gzip } from 'node:zlib';
+import { brotliCompress, brotliDecompress, gzip } from 'node:zlib';
 
 import { tools } from './tools.mjs';
 
@@ -35,10 +35,22 @@ export function policy(page) {
   ].join('; ');
 }
 
+/** The content, packed by brotli. That is slow, so the file `earlier` is taken if it has the same content. */
+async function packed(content, earlier) {
+  try {
+    const known = await readFile(earlier);
+    if (content.equals(await promisify(brotliDecompress)(known))) return known;
+  } catch {
+    // This is the first build, or the file is new.
+  }
+  return promisify(brotliCompress)(content);
+}
+
 /** Writes compressed versions beside a file, which a server can send instead of it. */
 export async function pack(file) {
   const content = await readFile(file);
-  const [brotli, gzipped] = await Promise.all([promisify(brotliCompress)(content), promisify(gzip)(content, { level: 9 })]);
+  const inLastBuild = `${file.replace(/^dist\.new\//, 'dist/')}.br`;
+  const [brotli, gzipped] = await Promise.all([packed(content, inLastBuild), promisify(gzip)(content, { level: 9 })]);
   await Promise.all([writeFile(`${file}.br`, brotli), writeFile(`${file}.gz`, gzipped)]);
 }
 
