@@ -77,7 +77,7 @@ export async function assemble({ page: source, program: compiled, into, isReleas
   await cp('docs/course', `${into}/course`, { recursive: true });
   await cp('start/icon.png', `${into}/icon.png`);
   const site = address(process.env.SITE);
-  const scripts = await pages({ into, isRelease, course: groups, icon: /<link rel="icon"[^>]*>/.exec(source)[0], site });
+  const scripts = await pages({ into, isRelease, course: groups, icon: /<link rel="icon"[^>]*>/.exec(source)[0], site, program: addresses });
 
   const [title, description] = [/<title>Quorum: (.+?)<\/title>/, /<meta name="description" content="([^"]+)"[^>]*>/];
   const tags = await first({ into, site, title: title.exec(source)[1], description: description.exec(source)[1] });

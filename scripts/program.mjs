@@ -77,5 +77,12 @@ export async function writeProgram(from, into, isRelease) {
   return program;
 }
 
+/** The files without which a lesson in this language cannot start: the address of each, and what it is loaded as. */
+export const ofLesson = ({ files, chunks, script, style }, code) => [
+  ...['program', ...(code !== 'en' && chunks.translations) || []].map((name) => [files[name].address, 'fetch']),
+  [script, 'script'],
+  [style, 'style'],
+];
+
 /** The addresses of all files of the program. */
 export const addressesOf = ({ files, script, worker, style }) => [...Object.values(files).map(({ address }) => address), script, worker, style];

@@ -41,8 +41,9 @@ export const script = (name, into) => once(name, async () => {
 /**
  * A page. `path` leads to its folder from the first page of the site (`questions/ports/`), `language` is that of its words, and
  * `body` its HTML below the top bar. `styles` and `runs` name files of start/. `icon` is the link to the icon in index.html.
+ * `ahead` has the files that the browser loads for the next page while people read.
  */
-export async function document({ path, language, title, description, image, site, body, styles, runs, icon, into }) {
+export async function document({ path, language, title, description, image, site, body, styles, runs, icon, into, ahead = [] }) {
   const up = '../'.repeat(path.split('/').length - 1);
   const paths = Object.fromEntries(languages.map((one) => [one.tag, path + end(one)]));
   const say = (key) => language.texts.get(key);
@@ -58,7 +59,7 @@ ${head({ title, description, path: paths[language.tag], languages: paths, image,
 ${icon}
 <script>${await once('early', () => bundled({ entryPoints: ['start/early.js'], format: 'iife' }))}</script>
 <script src="${up}${await script(runs, into)}" defer></script>
-<style>${await sheets(styles)}</style>
+<style>${await sheets(styles)}</style>${ahead.map(([address, as]) => `\n<link rel="prefetch" href="${up}${address.slice(2)}" as="${as}" crossorigin />`).join('')}
 </head>
 <body>
 <header class="bar">

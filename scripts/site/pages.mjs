@@ -4,6 +4,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 
 import { pack } from '../bundle.mjs';
 import { languages } from '../languages.mjs';
+import { ofLesson } from '../program.mjs';
 import { document, end, file, script } from './document.mjs';
 import { head, sitemap } from './head.mjs';
 import { body as lessonBody } from './lesson.mjs';
@@ -23,7 +24,7 @@ async function leadsBack(path, site) {
 }
 
 /** All pages in a language, in the order of a reader: each with its path, and what document.mjs needs. */
-async function all(language, course, site) {
+async function all(language, course, site, program) {
   const say = (key) => language.texts.get(key);
   const groups = await questions(language, course.flatMap((group) => group.lessons.map(({ name }) => name)));
   const lessonTitles = Object.fromEntries(course.flatMap((group) => group.lessons.map(({ name, title }) => [name, title[language.code]])));
@@ -61,6 +62,7 @@ async function all(language, course, site) {
       body: lessonBody(entry, text, { language, group: entry.group, up: '../../', next: order[i + 1] }),
       styles: ['page', 'lesson-page'],
       runs: 'bar',
+      ahead: ofLesson(program, language.code),
     };
   });
   return [list, ...await Promise.all([...asked, ...lessons])];
@@ -83,12 +85,13 @@ export async function first({ into, site, title, description }) {
 
 /**
  * Writes all pages into the folder of the site, and returns the addresses of their scripts. `course` has the groups of lessons as
- * course.mjs reads them, `icon` the link to the icon in index.html, and `site` the address of the site, if it is known.
+ * course.mjs reads them, `icon` the link to the icon in index.html, `site` the address of the site, if it is known, and `program` what
+ * program.mjs has written.
  */
-export async function pages({ into, isRelease, course, icon, site }) {
+export async function pages({ into, isRelease, course, icon, site, program }) {
   const paths = [''];
   for (const language of languages) {
-    for (const { path, picture, ...page } of await all(language, course, site)) {
+    for (const { path, picture, ...page } of await all(language, course, site, program)) {
       await mkdir(`${into}/${path}`, { recursive: true });
       const name = path + file(language);
       const image = await preview(into, path, { ...page, picture }, language, site);

@@ -119,6 +119,20 @@ pageTest('from a far server the program is loaded beside the first words', { add
   assert.deepEqual(chunks, ['program', 'workbench', 'console']);
 });
 
+for (const [name, expected] of [['', ['program']], ['pt.html', ['program', 'translations']]]) {
+  const fresh = { address, alone: true, soak: name !== '' };
+  pageTest(`lessons/keys/${name} loads the program while it is read, and the lesson does not load it again`, fresh, async (page) => {
+    const chunks = asked(page);
+    await visit(page, `lessons/keys/${name}`);
+    await page.waitForLoadState('networkidle');
+    assert.deepEqual(chunks.toSorted(), expected);
+    await page.locator('.intro .try .btn').click();
+    await isThere(page);
+    const again = await page.evaluate(() => performance.getEntriesByType('resource').filter(({ transferSize }) => transferSize > 0).map(({ name }) => name));
+    assert.deepEqual(again.filter((file) => /\/(program|translations|script|style)-/.test(file)), []);
+  });
+}
+
 pageTest('the welcome page loads ahead what a lesson needs, and then the workbench', { address, soak: true }, async (page) => {
   await visit(page, './');
   await page.locator('link[rel=prefetch][href*=console]').waitFor({ state: 'attached' });
