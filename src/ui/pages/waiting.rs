@@ -1,6 +1,6 @@
 //! What happens while a chunk of the program is on its way: what needs it waits, and a note says so. Everything else goes on.
 
-use super::{Page, Place};
+use super::{Embedded, Kind, Page, Place};
 use crate::lessons::Part;
 use crate::ui::elements::button;
 use crate::ui::layout;
@@ -96,7 +96,8 @@ impl Page {
         let is_due = |chunk: &Chunk| !chunk.is_loaded() && !self.waiting.failed.contains(chunk);
         let needed = self.lacks().into_iter().chain(self.would_show());
         let mut wanted: Vec<Chunk> = needed.filter(is_due).collect();
-        if wanted.is_empty() {
+        // An embedded cluster has no way to the workbench.
+        if wanted.is_empty() && self.kind.name() != Embedded.name() {
             wanted.extend(Chunk::TOOLS.iter().copied().find(is_due));
         }
         wanted

@@ -61,6 +61,16 @@ fn the_workbench_comes_unasked_and_the_rest_does_not() {
 }
 
 #[test]
+fn an_embedded_cluster_loads_only_what_it_shows() {
+    Chunk::forget_all();
+    let mut page = page(3);
+    page.turn_to(&Embedded);
+    assert_eq!(page.wanted_chunks(), []);
+    page.layout.show = vec![ViewId::Log, ViewId::Console];
+    assert_eq!(page.wanted_chunks(), [Chunk::Console]);
+}
+
+#[test]
 fn a_button_that_is_pressed_too_early_acts_once_when_its_chunk_is_there() {
     let mut page = early("leader-crashes");
     page.send(Navigation::Why(None));
