@@ -16,6 +16,15 @@ use yew::Html;
 
 /// Makes a module with these functions. Until its chunk is loaded, they do nothing and return the default.
 macro_rules! chunk {
+    // A chunk with tools has three more.
+    ($module:ident with the tools of $chunk:path { $($functions:tt)* }) => {
+        chunk! { $module {
+            fn update(tools: &mut Tools, message: Message, run: &mut Run) { tools.update::<{ $chunk as u8 }>(message, run); }
+            fn keep_up(tools: &mut Tools, upkeep: Upkeep) { tools.keep_up::<{ $chunk as u8 }>(upkeep) }
+            fn background(tools: &Tools) -> Option<(Message, u32)> { tools.background::<{ $chunk as u8 }>() }
+            $($functions)*
+        }}
+    };
     ($module:ident { $($(#[$doc:meta])* fn $name:ident($($value:ident: $kind:ty),*) $(-> $result:ty)? $body:block)* }) => {
         pub mod $module {
             use super::*;
@@ -52,15 +61,8 @@ macro_rules! chunk {
 }
 
 const LESSON: u8 = Chunk::Lesson as u8;
-const WORKBENCH: u8 = Chunk::Workbench as u8;
-const CONSOLE: u8 = Chunk::Console as u8;
-const INCIDENT: u8 = Chunk::Incident as u8;
 
-chunk! { workbench {
-    fn update(tools: &mut Tools, message: Message, run: &mut Run) { tools.update::<WORKBENCH>(message, run); }
-    fn keep_up(tools: &mut Tools, upkeep: Upkeep) { tools.keep_up::<WORKBENCH>(upkeep) }
-    fn background(tools: &Tools) -> Option<(Message, u32)> { tools.background::<WORKBENCH>() }
-
+chunk! { workbench with the tools of Chunk::Workbench {
     fn draw(page: &Page) -> Html { Workbench::view(page) }
     fn draw_member(page: &Page) -> Html { Member::view(page) }
     fn draw_proofs(page: &Page) -> Html { Proofs::view(page) }
@@ -80,20 +82,12 @@ chunk! { workbench {
     fn work(text: &str, tell: &mut dyn FnMut(String)) { crate::view::aside::work(text, tell) }
 }}
 
-chunk! { console {
-    fn update(tools: &mut Tools, message: Message, run: &mut Run) { tools.update::<CONSOLE>(message, run); }
-    fn keep_up(tools: &mut Tools, upkeep: Upkeep) { tools.keep_up::<CONSOLE>(upkeep) }
-    fn background(tools: &Tools) -> Option<(Message, u32)> { tools.background::<CONSOLE>() }
-
+chunk! { console with the tools of Chunk::Console {
     fn draw(page: &Page) -> Html { tools::console::view(&page.tools.console, &page.run) }
     fn follow(page: &mut Page) { page.tools.console.follow(&mut page.run) }
 }}
 
-chunk! { incident {
-    fn update(tools: &mut Tools, message: Message, run: &mut Run) { tools.update::<INCIDENT>(message, run); }
-    fn keep_up(tools: &mut Tools, upkeep: Upkeep) { tools.keep_up::<INCIDENT>(upkeep) }
-    fn background(tools: &Tools) -> Option<(Message, u32)> { tools.background::<INCIDENT>() }
-
+chunk! { incident with the tools of Chunk::Incident {
     fn draw(page: &Page) -> Html { Incident::view(page) }
     fn begin_anew(page: &mut Page) { page.tools.incident.begin_anew(&mut page.run) }
     fn show(page: &mut Page, scene: Option<Box<dyn crate::view::incident::Replay>>) { page.show_incident(scene) }
