@@ -46,7 +46,6 @@ impl Page {
         match message {
             Message::Navigate(Navigation::Open(view) | Navigation::Toggle(view)) => opening(*view),
             Message::Navigate(Navigation::Why(_)) => opening(ViewId::Why),
-            Message::Navigate(Navigation::Operation(_)) => opening(ViewId::Operations),
             Message::Layout(layout::Message::ShowLesson(false)) => Chunk::TOOLS,
             Message::Layout(layout::Message::Speak(language)) if *language != Language::English => {
                 &[Chunk::Translations]
@@ -81,11 +80,11 @@ impl Page {
         needed.flat_map(missing).collect()
     }
 
-    /// The chunks that the step of a lesson, or an embedded cluster, would show something of.
+    /// The chunks that the step of a lesson, or an embedded cluster, would show something of. A lesson gets the workbench anyway.
     fn would_show(&self) -> impl Iterator<Item = Chunk> {
         let (lesson, shown) = (&self.tools.lesson, &self.layout.show);
         let console = lesson.shows(Part::Console) || shown.contains(&ViewId::Console);
-        let workbench = lesson.shows(Part::Futures) || shown.contains(&ViewId::Branches);
+        let workbench = shown.contains(&ViewId::Branches);
         let all = [(console, Chunk::Console), (workbench, Chunk::Workbench)];
         all.into_iter()
             .filter_map(|(shows, chunk)| shows.then_some(chunk))

@@ -68,6 +68,19 @@ fn an_embedded_cluster_loads_only_what_it_shows() {
     assert_eq!(page.wanted_chunks(), []);
     page.layout.show = vec![ViewId::Log, ViewId::Console];
     assert_eq!(page.wanted_chunks(), [Chunk::Console]);
+    page.layout.show = vec![ViewId::Branches];
+    assert_eq!(page.wanted_chunks(), [Chunk::Workbench]);
+}
+
+#[test]
+fn a_message_for_a_tool_waits_for_the_chunk_of_that_tool() {
+    let mut page = early("leader-crashes");
+    page.send(tools::console::Message::Type("etcdctl".into()));
+    page.send(tools::planner::Message::Members(7));
+    assert_eq!(page.wanted_chunks(), [Chunk::Console, Chunk::Workbench]);
+    Chunk::TOOLS.iter().for_each(|chunk| page.gets(*chunk));
+    assert_eq!(page.tools.console.line, "etcdctl");
+    assert_ne!(*page.tools.planner, Default::default());
 }
 
 #[test]
