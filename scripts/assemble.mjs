@@ -40,8 +40,7 @@ async function welcome(source, addresses, groups, isRelease) {
     .replace(/<!-- `trunk` [^]*?-->\s*<link data-trunk[^>]*>/, '')
     .replace('<!-- The languages -->', `<meta name="languages" content="${languages.map(({ tag }) => tag).join(' ')}" />`)
     .replace('<!-- The next language -->', inEach(next))
-    .replace('<!-- The program -->', `<link rel="worker" href="${addresses.worker}" />
-      <link rel="program" id="program" href="${addresses.files.program.address}" as="fetch" crossorigin />`)
+    .replace('<!-- The program -->', `<link rel="worker" href="${addresses.worker}" />`)
     .replace('<!-- The first lesson -->', () => begin(groups))
     .replace('<!-- The course -->', () => list(groups))
     .replace(/<(\w+)([^<>]*) say="([^"]+)"><\/\1>/g, (_, element, attributes, key) => say(key, {}, element, attributes))

@@ -16,7 +16,7 @@ nameFiles(location.href.split(/[?#]/)[0].replace(/[^/]*$/, ''));
 
 const { script, style } = PROGRAM;
 const files = (chunks) => filesOf(chunks).map((name) => [PROGRAM.files[name].address, 'fetch']);
-const needed = (chunks) => [...files(chunks), [script, 'script']];
+const needed = (chunks) => [[script, 'script'], ...files(chunks)];
 
 /**
  * Tells the browser to load files of the program. `rel`: at once (`preload`), or when it is idle (`prefetch`). Returns the
@@ -32,7 +32,7 @@ function load(rel, ...wanted) {
 
 /** Loads what the buttons of the welcome page lead to: first the lessons, then the workbench. */
 function loadAhead() {
-  const [program] = load('prefetch', ...needed(firstChunks().filter((name) => !tools.includes(name))), [style, 'style']);
+  const [, program] = load('prefetch', ...needed(firstChunks().filter((name) => !tools.includes(name))), [style, 'style']);
   program?.addEventListener('load', () => isWelcome() && load('prefetch', ...files(tools).slice(1)));
 }
 
@@ -55,6 +55,9 @@ const painted = () => new Promise((done) => {
   setTimeout(done, document.hidden ? 0 : 1_000);
 });
 
+/** Whether this page took long to come. */
+const isFar = () => performance.getEntriesByType('navigation').some(({ requestStart, responseEnd }) => responseEnd - requestStart > 100);
+
 /** When the page is stored for offline use, in milliseconds after the start: by then nothing else has to be loaded. */
 const keepsAfter = 10_000;
 const open = async () => {
@@ -64,16 +67,16 @@ const open = async () => {
   if (!CSS.supports('width: 1cqw')) return failed(new Error(say('old')));
   try {
     const chunks = firstChunks();
-    // The text appears first, unless index.html has found the server far, and asked for the first chunk.
-    const isFar = document.getElementById('program')?.rel === 'preload';
-    const preload = () => load('preload', ...needed(chunks).slice(isFar ? 1 : 0));
-    if (isFar) preload();
-    const { gone } = await foreshadow(document.getElementById('foreshadow'), dress());
-    await painted();
-    if (!isFar) preload();
+    // The words are asked for first: on one connection, whatever follows the program waits for much of it.
+    const preview = foreshadow(document.getElementById('foreshadow'), dress());
+    // They also appear first. But the line to a far server would be idle for half a second until then.
+    const shown = preview.then(painted);
+    if (!isFar()) await shown;
+    load('preload', ...needed(chunks));
+    await shown;
     const program = await import(script);
     await program.open(chunks);
-    await gone;
+    await (await preview).gone;
   } catch (error) {
     // The program was loaded, but has crashed: index.html says so.
     if (error instanceof WebAssembly.RuntimeError) throw error;

@@ -102,7 +102,7 @@ for (const [query, expected, soak = true] of [
   });
 }
 
-pageTest('from a far server the program is loaded beside the first words', { address }, async (page) => {
+pageTest('from a far server the program is asked for right after the first words', { address }, async (page) => {
   const cdp = await page.context().newCDPSession(page);
   await cdp.send('Network.enable');
   await cdp.send('Network.emulateNetworkConditions', { offline: false, latency: 150, downloadThroughput: -1, uploadThroughput: -1 });
@@ -112,8 +112,11 @@ pageTest('from a far server the program is loaded beside the first words', { add
   await visit(page, '?lesson=leader-crashes&poster');
   await page.locator('#poster').waitFor();
   assert.deepEqual(chunks, [], 'a poster loads none');
+  const order = [];
+  page.on('request', (request) => order.push(...request.url().match(/(?<=\/)(style|script|program)(?=-)|en\.txt/g) ?? []));
   await visit(page, '?lesson=leader-crashes');
   await program;
+  assert.deepEqual(order, ['style', 'en.txt', 'script', 'program']);
   go();
   await isThere(page);
   assert.deepEqual(chunks, ['program', 'workbench', 'console']);
@@ -137,5 +140,5 @@ pageTest('the welcome page loads ahead what a lesson needs, and then the workben
   await visit(page, './');
   await page.locator('link[rel=prefetch][href*=console]').waitFor({ state: 'attached' });
   const names = await page.locator('link[rel=prefetch]').evaluateAll((all) => all.map(({ href }) => /([a-z]+)-\w+\.\w+$/.exec(href)[1]));
-  assert.deepEqual(names.filter((name) => name !== 'shared'), ['program', 'script', 'style', 'workbench', 'console']);
+  assert.deepEqual(names.filter((name) => name !== 'shared'), ['script', 'program', 'style', 'workbench', 'console']);
 });
