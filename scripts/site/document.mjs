@@ -41,7 +41,7 @@ export const script = (name, into) => once(name, async () => {
 /**
  * A page. `path` leads to its folder from the first page of the site (`questions/ports/`), `language` is that of its words, and
  * `body` its HTML below the top bar. `styles` and `runs` name files of start/. `icon` is the link to the icon in index.html.
- * `ahead` has the files that the browser loads for the next page while people read.
+ * `ahead` has the files that the browser loads for the next page while people read: see start/reader.js.
  */
 export async function document({ path, language, title, description, image, site, body, styles, runs, icon, into, ahead = [] }) {
   const up = '../'.repeat(path.split('/').length - 1);
@@ -49,6 +49,7 @@ export async function document({ path, language, title, description, image, site
   const say = (key) => language.texts.get(key);
   const others = languages.filter((one) => one !== language)
     .map((one) => `<a href="${end(one) || './'}" lang="${one.tag}" hreflang="${one.tag}" title="${one.name}">${one.code.toUpperCase()}</a>`);
+  const links = ahead.map(([address, as]) => `<link rel="prefetch" href="${up}${address.slice(2)}" as="${as}" crossorigin />`).join('');
   const page = `<!doctype html>
 <html lang="${language.tag}">
 <head>
@@ -59,7 +60,7 @@ ${head({ title, description, path: paths[language.tag], languages: paths, image,
 ${icon}
 <script>${await once('early', () => bundled({ entryPoints: ['start/early.js'], format: 'iife' }))}</script>
 <script src="${up}${await script(runs, into)}" defer></script>
-<style>${await sheets(styles)}</style>${ahead.map(([address, as]) => `\n<link rel="prefetch" href="${up}${address.slice(2)}" as="${as}" crossorigin />`).join('')}
+<style>${await sheets(styles)}</style>${links && `\n<template id="ahead">${links}</template>`}
 </head>
 <body>
 <header class="bar">

@@ -61,7 +61,7 @@ async function all(language, course, site, program) {
       picture: members(text.members),
       body: lessonBody(entry, text, { language, group: entry.group, up: '../../', next: order[i + 1] }),
       styles: ['page', 'lesson-page'],
-      runs: 'bar',
+      runs: 'reader',
       ahead: ofLesson(program, language.code),
     };
   });
@@ -101,5 +101,5 @@ export async function pages({ into, isRelease, course, icon, site, program }) {
     }
   }
   if (site) await writeFile(`${into}/sitemap.txt`, sitemap(paths, site));
-  return Promise.all(['question', 'list', 'bar'].map(async (name) => `./${await script(name, into)}`));
+  return Promise.all(['question', 'list', 'reader', 'bar'].map(async (name) => `./${await script(name, into)}`));
 }

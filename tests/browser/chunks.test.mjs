@@ -128,6 +128,12 @@ for (const [name, expected] of [['', ['program']], ['pt.html', ['program', 'tran
     const chunks = asked(page);
     await visit(page, `lessons/keys/${name}`);
     await page.waitForLoadState('networkidle');
+    assert.deepEqual(chunks, [], 'only for those who read');
+    const loaded = [...expected, 'script', 'style'].map((file) => (
+      page.waitForEvent('requestfinished', (request) => request.url().includes(`/${file}-`))
+    ));
+    await page.mouse.wheel(0, 200);
+    await Promise.all(loaded);
     assert.deepEqual(chunks.toSorted(), expected);
     await page.locator('.intro .try .btn').click();
     await isThere(page);
