@@ -55,8 +55,11 @@ const painted = () => new Promise((done) => {
   setTimeout(done, document.hidden ? 0 : 1_000);
 });
 
-/** Whether this page took long to come. */
-const isFar = () => performance.getEntriesByType('navigation').some(({ requestStart, responseEnd }) => responseEnd - requestStart > 100);
+/** Whether this page took long to come. Its end may still be on its way. */
+function isFar() {
+  const [timing] = performance.getEntriesByType('navigation');
+  return (timing?.responseEnd || performance.now()) - timing?.requestStart > 100;
+}
 
 /** When the page is stored for offline use, in milliseconds after the start: by then nothing else has to be loaded. */
 const keepsAfter = 10_000;

@@ -39,7 +39,8 @@ test('a chat finds the title, the description and the picture of a page', async 
 
 test('each page of a site with an address has a preview', { tag: '@soak' }, async () => {
   const into = await mkdtemp(path.join(os.tmpdir(), 'quorum-pages-'));
-  await pages({ into, course: await course(), icon: '', site: `${site}/` });
+  const program = { files: { program: { address: './program.wasm' } }, chunks: {}, script: './script.js', style: './style.css' };
+  await pages({ into, course: await course(), icon: '', site: `${site}/`, program });
   const files = (await readdir(into, { recursive: true })).filter((name) => name.endsWith('.html'));
   assert.ok(files.length > 120, `${files.length} pages`);
   for (const file of files) {
