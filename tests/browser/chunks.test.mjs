@@ -122,6 +122,18 @@ pageTest('from a far server the program is asked for right after the first words
   assert.deepEqual(chunks, ['program', 'workbench', 'console']);
 });
 
+pageTest('from a near server the words are drawn before the program is asked for', { address }, async (page) => {
+  // A busy machine makes any server seem far.
+  await page.addInitScript(() => { performance.getEntriesByType = () => [{ requestStart: 5, responseEnd: 15 }]; });
+  const go = await withhold(page, /\.css$/);
+  const words = page.waitForResponse(/en\.txt$/);
+  await visit(page, '?lesson=leader-crashes');
+  await words;
+  assert.equal(await page.locator('link[rel=preload]').count(), 0);
+  go();
+  await isThere(page);
+});
+
 for (const [name, expected] of [['', ['program']], ['pt.html', ['program', 'translations']]]) {
   const fresh = { address, alone: true, soak: name !== '' };
   pageTest(`lessons/keys/${name} loads the program while it is read, and the lesson does not load it again`, fresh, async (page) => {
