@@ -58,7 +58,7 @@ const painted = () => new Promise((done) => {
 /** Whether this page took long to come. Its end may still be on its way. */
 function isFar() {
   const [timing] = performance.getEntriesByType('navigation');
-  return (timing?.responseEnd || performance.now()) - timing?.requestStart > 100;
+  return (timing?.responseEnd || performance.now()) - timing?.requestStart > 50;
 }
 
 /** When the page is stored for offline use, in milliseconds after the start: by then nothing else has to be loaded. */
