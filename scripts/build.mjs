@@ -37,13 +37,15 @@ async function weigh({ files, chunks, script, worker, style }) {
     return String(Math.ceil(sizes.reduce((sum, size) => sum + size) / 1_000)).padStart(6);
   };
   const of = (...names) => [...new Set(names.flatMap((name) => chunks[name]))].map((name) => files[name].address);
-  const lesson = ['index.html', style, script, worker, files.program.address];
+  const core = ['index.html', style, script, worker, files.program.address];
+  const afterLesson = (name) => of(name).filter((address) => !of('lesson').includes(address));
   for (const [addresses, what] of [
-    [lesson, 'a lesson, without its text'],
-    [of('translations'), 'more in another language'],
-    [of('console'), 'more with the console'],
-    [[...lesson, ...of('workbench', 'console')], 'the workbench'],
-    [[...lesson, ...of('workbench', 'console', 'incident')], 'the logs of a real cluster'],
+    [core, 'the playground'],
+    [[...core, ...of('lesson')], 'a lesson, without its text'],
+    [afterLesson('translations'), 'more in another language'],
+    [afterLesson('console'), 'more with the console'],
+    [[...core, ...of('lesson', 'workbench', 'console')], 'the workbench'],
+    [[...core, ...of('lesson', 'workbench', 'console', 'incident')], 'the logs of a real cluster'],
   ]) console.log(`${await kB(addresses)} kB  ${what}`);
 }
 

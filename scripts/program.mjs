@@ -79,7 +79,7 @@ export async function writeProgram(from, into, isRelease) {
 
 /** The files without which a lesson in this language cannot start: the address of each, and what it is loaded as. */
 export const ofLesson = ({ files, chunks, script, style }, code) => [
-  ...['program', ...(code !== 'en' && chunks.translations) || []].map((name) => [files[name].address, 'fetch']),
+  ...[...new Set(['program', ...chunks.lesson ?? [], ...(code !== 'en' && chunks.translations) || []])].map((name) => [files[name].address, 'fetch']),
   [script, 'script'],
   [style, 'style'],
 ];

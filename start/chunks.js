@@ -2,7 +2,7 @@
 // later: see src/ui/pages/waiting.rs. PROGRAM has the files of each chunk: scripts/program.mjs fills it in.
 
 /** What the workbench needs. */
-export const tools = ['workbench', 'console'];
+export const tools = ['lesson', 'workbench', 'console'];
 
 /** The names of the chunks for what the address asks for. */
 export function firstChunks() {
@@ -12,8 +12,8 @@ export function firstChunks() {
   const shown = wishes.get('show');
   let names = tools;
   if (wishes.has('incident')) names = [...tools, 'incident'];
-  else if (wishes.has('proofs')) names = ['workbench'];
-  else if (isLesson) names = [];
+  else if (wishes.has('proofs')) names = isLesson ? ['lesson', 'workbench'] : ['workbench'];
+  else if (isLesson) names = ['lesson'];
   else if (shown !== null) names = [shown.includes('timeline') && 'workbench', shown.includes('console') && 'console'].filter(Boolean);
   return document.documentElement.lang === 'en' ? names : [...names, 'translations'];
 }

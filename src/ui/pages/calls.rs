@@ -1,11 +1,12 @@
 //! The embedding page: it can do what a person can, and is told what happens.
 
-use super::Page;
 use super::url_parameters::seconds;
+use super::{Page, chunks};
 use crate::lessons::Phase;
 use crate::ui::browser::Call;
-use crate::ui::run::{Effect, Speed};
+use crate::ui::run::{Chunk, Effect, Speed};
 use crate::ui::tools::{lesson, share};
+use crate::words::say;
 use serde_json::{Value, json};
 use std::collections::VecDeque;
 
@@ -34,30 +35,62 @@ pub struct Calls {
     opening: Option<(f64, Trouble)>,
 }
 
+impl Calls {
+    /// The chunk that the next call is waiting for, if any.
+    pub(super) fn missing_chunk(&self) -> Option<Chunk> {
+        self.waiting.front().and_then(missing_chunk)
+    }
+}
+
+/// The chunk that a call needs, unless it is loaded.
+fn missing_chunk(call: &Call) -> Option<Chunk> {
+    let needs_lesson = match &call.method[..] {
+        "act" => true,
+        "load" => !is_run(&call.argument),
+        _ => false,
+    };
+    (needs_lesson && !Chunk::Lesson.is_loaded()).then_some(Chunk::Lesson)
+}
+
+/// Whether the argument of `load` is the text of a run, and not the name of a lesson.
+fn is_run(what: &str) -> bool {
+    what.contains("r=") || what.split_whitespace().count() > 1
+}
+
 impl Page {
     /// Takes a call of the embedding page. The answer appears in [`Page::effects`], at once or later.
     pub fn call(&mut self, call: Call) {
+        if missing_chunk(&call).is_some() {
+            self.try_again();
+        }
         self.calls.waiting.push_back(call);
         self.answer_calls();
     }
 
     /// Carries out the waiting calls. While a lesson or a run is loading they wait, since they are about that one.
+    /// A call that needs a missing chunk waits for it, and so do the calls after it. It fails if the chunk cannot be loaded.
     pub fn answer_calls(&mut self) {
         while !self.tools.lesson.is_wanted() && self.tools.share.progress().is_none() {
             if let Some((id, trouble)) = self.calls.opening.take() {
                 let answer = trouble(self).map_or(Ok(Value::Null), |why| Err(why.to_owned()));
                 self.effects.push(Effect::Answer(id, answer));
+            } else if { self.calls.missing_chunk() }.is_some_and(|chunk| !self.has_failed(chunk)) {
+                return;
             } else if let Some(call) = self.calls.waiting.pop_front() {
-                self.answer_call(call.id, &call.method, &call.argument);
+                self.answer_call(&call);
             } else {
                 return;
             }
         }
     }
 
-    fn answer_call(&mut self, id: f64, method: &str, argument: &str) {
+    fn answer_call(&mut self, call: &Call) {
+        let (id, method, argument) = (call.id, &call.method[..], &call.argument[..]);
         let answer = match method {
-            "act" => lesson::run_statement(argument, &mut self.run).map(|()| Value::Null),
+            _ if missing_chunk(call).is_some() => Err(say!("chunk.failed").to_owned()),
+            "act" => {
+                chunks::lesson::run_statement(argument, &mut self.run).map_or(Ok(Value::Null), Err)
+            }
             "load" => return self.open_for(id, argument),
             "connect" => Ok(Value::Null),
             "play" | "pause" => {
@@ -82,7 +115,7 @@ impl Page {
 
     /// Opens a lesson by its name, or a run by its text.
     fn open_for(&mut self, id: f64, what: &str) {
-        if what.contains("r=") || what.split_whitespace().count() > 1 {
+        if is_run(what) {
             self.calls.opening = Some((id, |page| page.tools.share.trouble()));
             self.update(share::Message::Open(what.to_owned()).into());
         } else {

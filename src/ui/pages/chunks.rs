@@ -1,11 +1,12 @@
 //! The only ways from the first chunk of the program into the others.
 //!
 //! With the feature `split`, `scripts/bindgen` moves everything that only the functions of a chunk reach into a file of
-//! its own. So a direct call from a lesson to a tool of the workbench works, but every lesson then waits for that code. Call
-//! it through a function here instead. Without the feature, all chunks are there from the start.
+//! its own. So a direct call from the first chunk to a lesson or a tool of the workbench works, but every page then waits for
+//! that code. Call it through a function here instead. Without the feature, all chunks are there from the start.
 
-use super::{Incident, Member, Page, Proofs, Workbench};
+use super::{Incident, Lesson, Member, Page, Proofs, Workbench};
 use crate::cluster::{OperationId, WorldOptions};
+use crate::raft::NodeId;
 use crate::script::{SCENARIOS, Scenario};
 use crate::ui::run::{Chunk, Run, Upkeep, ViewId};
 use crate::ui::tools::{self, Message, Tools};
@@ -60,7 +61,21 @@ macro_rules! chunk {
     };
 }
 
-const LESSON: u8 = Chunk::Lesson as u8;
+const CORE: u8 = Chunk::Core as u8;
+
+// No lesson can be open until this chunk is loaded, so doing nothing is correct for the functions about the open lesson.
+chunk! { lesson with the tools of Chunk::Lesson {
+    fn draw(page: &Page) -> Html { Lesson::view(page) }
+    /// Advances the open lesson by this much wall-clock time. Returns whether it has changed.
+    fn pass(page: &mut Page, wall_us: u64) -> bool { page.tools.lesson.pass(wall_us, &mut page.run) }
+    fn arrive(page: &mut Page) { page.tools.lesson.arrive(&mut page.run) }
+    fn look(page: &mut Page) { page.tools.lesson.look(&page.run) }
+    fn translate(page: &mut Page) { page.tools.lesson.translate(&mut page.run) }
+    fn reset_other_tools(page: &mut Page) { page.reset_tools_except_lesson() }
+    fn refresh_knowledge(page: &mut Page, member: NodeId) { page.refresh_knowledge(member) }
+    /// Runs a statement of the script language. Returns the error, if there is one.
+    fn run_statement(statement: &str, run: &mut Run) -> Option<String> { tools::lesson::run_statement(statement, run).err() }
+}}
 
 chunk! { workbench with the tools of Chunk::Workbench {
     fn draw(page: &Page) -> Html { Workbench::view(page) }
@@ -100,7 +115,8 @@ chunk! { translations {
 impl Chunk {
     pub fn is_loaded(self) -> bool {
         match self {
-            Chunk::Lesson => true,
+            Chunk::Core => true,
+            Chunk::Lesson => lesson::LOADED.get().is_some(),
             Chunk::Workbench => workbench::LOADED.get().is_some(),
             Chunk::Console => console::LOADED.get().is_some(),
             Chunk::Incident => incident::LOADED.get().is_some(),
@@ -111,7 +127,8 @@ impl Chunk {
     /// Loads it, or fails to: [`Chunk::is_loaded`] tells. Another call tries again.
     pub async fn load(self) {
         match self {
-            Chunk::Lesson => {}
+            Chunk::Core => {}
+            Chunk::Lesson => lesson::load().await,
             Chunk::Workbench => workbench::load().await,
             Chunk::Console => console::load().await,
             Chunk::Incident => incident::load().await,
@@ -119,9 +136,10 @@ impl Chunk {
         }
     }
 
-    /// Leaves this thread with the first chunk alone, as a lesson begins in a browser.
+    /// Leaves this thread with the first chunk alone, as a page begins in a browser.
     #[cfg(test)]
     pub fn forget_all() {
+        lesson::LOADED.take();
         workbench::LOADED.take();
         console::LOADED.take();
         incident::LOADED.take();
@@ -135,10 +153,11 @@ impl Page {
     pub(super) fn update_tool(&mut self, message: Message) -> Option<Message> {
         let (tools, run) = (&mut self.tools, &mut self.run);
         match message.chunk() {
+            Chunk::Lesson => lesson::update(tools, message, run),
             Chunk::Workbench => workbench::update(tools, message, run),
             Chunk::Console => console::update(tools, message, run),
             Chunk::Incident => incident::update(tools, message, run),
-            Chunk::Lesson | Chunk::Translations => return tools.update::<LESSON>(message, run),
+            Chunk::Core | Chunk::Translations => return tools.update::<CORE>(message, run),
         }
         None
     }
@@ -147,7 +166,8 @@ impl Page {
     pub fn background(&self) -> Option<(Message, u32)> {
         let tools = &self.tools;
         let all = [
-            Tools::background::<LESSON>,
+            Tools::background::<CORE>,
+            lesson::background,
             workbench::background,
             console::background,
             incident::background,
@@ -158,7 +178,8 @@ impl Page {
 
 /// Asks it of the tools of all chunks that are loaded.
 pub(super) fn keep_up(tools: &mut Tools, upkeep: Upkeep) {
-    tools.keep_up::<LESSON>(upkeep);
+    tools.keep_up::<CORE>(upkeep);
+    lesson::keep_up(tools, upkeep);
     workbench::keep_up(tools, upkeep);
     console::keep_up(tools, upkeep);
     incident::keep_up(tools, upkeep);

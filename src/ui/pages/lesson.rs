@@ -26,6 +26,39 @@ const MORE: &str = ".topbar .more";
 
 pub struct Lesson;
 
+impl Lesson {
+    pub(super) fn view(page: &Page) -> Html {
+        let (run, state) = (&page.run, &page.tools.lesson);
+        let answers = page.layout.is_open(ViewId::Why);
+        // The order is that of reading, and of the Tab key.
+        html! {
+            <>
+                <header class="topbar">
+                    {brand()}
+                    {lesson::chooser(state)}
+                    {page.lesson_menu()}
+                </header>
+                <main>
+                    <section class={classes!("words", answers.then_some("with-answer"))} aria-label={say!("lesson.face")}>
+                        {lesson::reader(state, page.lesson_tools())}
+                        if answers { {page.lesson_answer()} }
+                        {stage::cut_panel(&page.tools.stage, run)}
+                        {stage::notice(run)}
+                        {lesson::exploring(state)}
+                    </section>
+                    {lesson::foot(state)}
+                    {match Lesson.member(page) {
+                        Some(_) => page.lesson_member(),
+                        None => page.lesson_run(),
+                    }}
+                </main>
+                {log::card(&page.tools.log)}
+                {page.panels()}
+            </>
+        }
+    }
+}
+
 impl Kind for Lesson {
     fn name(&self) -> &'static str {
         "lesson"
@@ -56,34 +89,11 @@ impl Kind for Lesson {
     }
 
     fn draw(&self, page: &Page) -> Html {
-        let (run, state) = (&page.run, &page.tools.lesson);
-        let answers = page.layout.is_open(ViewId::Why);
-        // The order is that of reading, and of the Tab key.
-        html! {
-            <>
-                <header class="topbar">
-                    {brand()}
-                    {lesson::chooser(state)}
-                    {page.lesson_menu()}
-                </header>
-                <main>
-                    <section class={classes!("words", answers.then_some("with-answer"))} aria-label={say!("lesson.face")}>
-                        {lesson::reader(state, page.lesson_tools())}
-                        if answers { {page.lesson_answer()} }
-                        {stage::cut_panel(&page.tools.stage, run)}
-                        {stage::notice(run)}
-                        {lesson::exploring(state)}
-                    </section>
-                    {lesson::foot(state)}
-                    {match self.member(page) {
-                        Some(_) => page.lesson_member(),
-                        None => page.lesson_run(),
-                    }}
-                </main>
-                {log::card(&page.tools.log)}
-                {page.panels()}
-            </>
-        }
+        chunks::lesson::draw(page)
+    }
+
+    fn needs(&self) -> &'static [Chunk] {
+        &[Chunk::Lesson]
     }
 
     /// What the text needs is beside it.
@@ -126,7 +136,7 @@ impl Kind for Lesson {
 
     fn follow(&self, page: &mut Page) {
         page.hold(page.layout.is_open(ViewId::Why));
-        page.tools.lesson.look(&page.run);
+        chunks::lesson::look(page);
     }
 
     fn leads(&self) -> bool {

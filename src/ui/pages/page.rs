@@ -163,9 +163,7 @@ impl Page {
                         self.tools.share.leave(&left, false);
                     }
                     self.run.renew();
-                    let lesson = std::mem::take(&mut self.tools.lesson);
-                    chunks::keep_up(&mut self.tools, Upkeep::Reset);
-                    self.tools.lesson = lesson;
+                    chunks::lesson::reset_other_tools(self);
                 }
                 Effect::ShowLesson => self.show_lesson(true),
                 Effect::Watch(incident) => chunks::incident::show(self, incident),
@@ -200,6 +198,13 @@ impl Page {
         if !self.run.effects.is_empty() {
             self.carry_out();
         }
+    }
+
+    /// Resets the other tools after the open lesson has replaced its run.
+    pub(super) fn reset_tools_except_lesson(&mut self) {
+        let lesson = std::mem::take(&mut self.tools.lesson);
+        chunks::keep_up(&mut self.tools, Upkeep::Reset);
+        self.tools.lesson = lesson;
     }
 
     fn navigate(&mut self, navigation: Navigation) {
@@ -355,7 +360,7 @@ impl Page {
         self.run.status = None;
         chunks::keep_up(&mut self.tools, Upkeep::ForgetWords);
         self.hidden.forget_words();
-        self.tools.lesson.translate(&mut self.run);
+        chunks::lesson::translate(self);
         self.carry_out();
         self.focus(Some("#language"));
     }
@@ -400,7 +405,7 @@ impl Page {
         if [ViewId::Both, ViewId::Strip].contains(&self.layout.stage) {
             self.layout.stage = ViewId::Stage;
         }
-        self.tools.lesson.arrive(&mut self.run);
+        chunks::lesson::arrive(self);
         if self.tools.lesson.is_here() {
             if self.layout.is_open(ViewId::Why) {
                 // The answer was about the run before.

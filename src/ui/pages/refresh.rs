@@ -2,6 +2,7 @@
 
 use super::{Page, chunks};
 use crate::lessons::Part;
+use crate::raft::NodeId;
 use crate::ui::run::{Highlights, Upkeep, ViewId};
 
 impl Page {
@@ -18,7 +19,7 @@ impl Page {
                 self.refresh();
                 self.has_turned = true;
             }
-            if self.run.incident.is_none() && self.tools.lesson.pass(wall_us, &mut self.run) {
+            if self.run.incident.is_none() && chunks::lesson::pass(self, wall_us) {
                 self.carry_out();
                 self.refresh();
                 self.has_turned = true;
@@ -71,16 +72,21 @@ impl Page {
             chunks::workbench::refresh_futures(self);
         }
         if let Some(member) = self.kind.member(self) {
-            let decides = self.tools.lesson.decides(&self.run);
-            let own = decides.filter(|decision| decision.member == member);
-            let arrival = own.and_then(|decision| decision.arrival.as_ref());
-            self.tools.knowledge.look(&self.run, member, arrival);
+            chunks::lesson::refresh_knowledge(self, member);
         }
         match self.run.incident {
             // A lesson is about its own run.
             Some(_) => self.run.highlights.refresh(Highlights::default()),
             None => self.run.highlights = self.tools.lesson.highlights.clone(),
         }
+    }
+
+    /// Refreshes the view of what this member knows.
+    pub(super) fn refresh_knowledge(&mut self, member: NodeId) {
+        let decides = self.tools.lesson.decides(&self.run);
+        let own = decides.filter(|decision| decision.member == member);
+        let arrival = own.and_then(|decision| decision.arrival.as_ref());
+        self.tools.knowledge.look(&self.run, member, arrival);
     }
 
     /// How far the stage looks ahead now, in microseconds.

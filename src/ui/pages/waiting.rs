@@ -1,11 +1,11 @@
 //! What happens while a chunk of the program is on its way: what needs it waits, and a note says so. Everything else goes on.
 
 use super::{Embedded, Kind, Page, Place};
-use crate::lessons::Part;
+use crate::lessons::{Part, is_script};
 use crate::ui::elements::button;
 use crate::ui::layout;
 use crate::ui::run::{Chunk, Navigation, ViewId};
-use crate::ui::tools::Message;
+use crate::ui::tools::{Message, share};
 use crate::words::{Language, say};
 use yew::prelude::*;
 
@@ -47,14 +47,18 @@ impl Page {
             Message::Navigate(Navigation::Open(view) | Navigation::Toggle(view)) => opening(*view),
             Message::Navigate(Navigation::Why(_)) => opening(ViewId::Why),
             Message::Layout(layout::Message::ShowLesson(false)) => Chunk::TOOLS,
+            Message::Layout(layout::Message::ShowLesson(true)) => &[Chunk::Lesson],
+            // `Page::divert` opens a script as a lesson.
+            Message::Share(share::Message::File(Ok(text))) if is_script(text) => &[Chunk::Lesson],
             Message::Layout(layout::Message::Speak(language)) if *language != Language::English => {
                 &[Chunk::Translations]
             }
             _ => match message.chunk() {
+                Chunk::Lesson => &[Chunk::Lesson],
                 Chunk::Workbench => &[Chunk::Workbench],
                 Chunk::Console => &[Chunk::Console],
                 Chunk::Incident => Chunk::LOGS,
-                Chunk::Lesson | Chunk::Translations => &[],
+                Chunk::Core | Chunk::Translations => &[],
             },
         }
     }
@@ -93,7 +97,11 @@ impl Page {
     /// The chunks to load now. If nothing lacks, that is the next one of the workbench: it comes while people read.
     pub fn wanted_chunks(&self) -> Vec<Chunk> {
         let is_due = |chunk: &Chunk| !chunk.is_loaded() && !self.waiting.failed.contains(chunk);
-        let needed = self.lacks().into_iter().chain(self.would_show());
+        let needed = self
+            .lacks()
+            .into_iter()
+            .chain(self.would_show())
+            .chain(self.calls.missing_chunk());
         let mut wanted: Vec<Chunk> = needed.filter(is_due).collect();
         // An embedded cluster has no way to the workbench.
         if wanted.is_empty() && self.kind.name() != Embedded.name() {
@@ -114,6 +122,11 @@ impl Page {
                 None => self.update(message),
             }
         }
+    }
+
+    /// Whether the last attempt to load this chunk has failed.
+    pub(super) fn has_failed(&self, chunk: Chunk) -> bool {
+        self.waiting.failed.contains(&chunk)
     }
 
     pub(super) fn try_again(&mut self) {

@@ -3,7 +3,10 @@
 /// A chunk of the program. `pages/chunks.rs` says what leads into each.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Chunk {
-    /// What is always there: the engine, the ring, and the rest of what a lesson shows.
+    /// The first chunk, which is always loaded: the engine, the timeline's state, the stage, the log matrix, the write form, and
+    /// the code that saves and opens runs.
+    Core,
+    /// Lessons, Markdown, the script language, and the view of one member's knowledge.
     Lesson,
     /// All other pages and tools, except for the next two.
     Workbench,
@@ -17,13 +20,19 @@ pub enum Chunk {
 
 impl Chunk {
     /// What the workbench needs.
-    pub const TOOLS: &[Chunk] = &[Chunk::Workbench, Chunk::Console];
+    pub const TOOLS: &[Chunk] = &[Chunk::Lesson, Chunk::Workbench, Chunk::Console];
     /// What the page about an incident needs. It leads to the workbench.
-    pub const LOGS: &[Chunk] = &[Chunk::Workbench, Chunk::Console, Chunk::Incident];
+    pub const LOGS: &[Chunk] = &[
+        Chunk::Lesson,
+        Chunk::Workbench,
+        Chunk::Console,
+        Chunk::Incident,
+    ];
 
     /// The chunk with this name in `start/chunks.js`.
     pub fn named(name: &str) -> Option<Chunk> {
         Some(match name {
+            "lesson" => Chunk::Lesson,
             "workbench" => Chunk::Workbench,
             "console" => Chunk::Console,
             "incident" => Chunk::Incident,

@@ -69,7 +69,7 @@ macro_rules! register {
                 match self {
                     $(Message::$tool(_) => $own::State::CHUNK,)*
                     $(Message::$variant(_) => $module::State::CHUNK,)*
-                    _ => Chunk::Lesson,
+                    _ => Chunk::Core,
                 }
             }
         }

@@ -1,23 +1,52 @@
-//! A lesson while the other chunks of the program are on their way.
+//! Pages while the other chunks of the program are still loading.
 
 use super::incident::read;
 use super::lesson::learning;
 use super::*;
 use crate::lessons::Phase;
+use crate::ui::browser::Call;
 use crate::ui::run::Chunk;
-use crate::ui::tools::lesson;
+use crate::ui::tools::{lesson, share};
 use crate::words::language;
 
-/// A lesson as it begins in a browser: with the first chunk alone.
+/// A lesson as it begins in a browser: with the first chunk and the lesson chunk.
 fn early(name: &str) -> Page {
     Chunk::forget_all();
+    futures::executor::block_on(Chunk::Lesson.load());
     learning(name)
+}
+
+/// An embedded cluster with a leader, and with only the first chunk.
+fn core_only() -> Page {
+    Chunk::forget_all();
+    let mut page = page(3);
+    page.is_embedded = true;
+    page.turn_to(&Embedded);
+    page.advance(3_000_000);
+    page
 }
 
 impl Page {
     fn gets(&mut self, chunk: Chunk) {
         futures::executor::block_on(chunk.load());
         self.arrive(chunk);
+    }
+
+    fn host_calls(&mut self, method: &str, argument: &str) {
+        self.call(Call {
+            id: 0.0,
+            method: method.to_owned(),
+            argument: argument.to_owned(),
+        });
+    }
+
+    /// Answers the calls that can be answered, and returns the error of each, if any.
+    fn call_errors(&mut self) -> Vec<Option<String>> {
+        self.answer_calls();
+        self.take_effects(|effect| match effect {
+            Effect::Answer(_, answer) => Some(answer.clone().err()),
+            _ => None,
+        })
     }
 
     fn note(&self) -> Vec<String> {
@@ -118,7 +147,7 @@ fn the_lesson_stays_until_the_whole_workbench_is_there() {
     for wish in wishes {
         let mut page = early("leader-crashes");
         page.send(wish);
-        assert_eq!(page.wanted_chunks(), Chunk::TOOLS);
+        assert_eq!(page.wanted_chunks(), [Chunk::Workbench, Chunk::Console]);
         page.gets(Chunk::Workbench);
         assert_eq!(page.kind.name(), "lesson");
         page.gets(Chunk::Console);
@@ -204,9 +233,93 @@ fn another_language_is_spoken_when_its_texts_are_there() {
 fn a_run_that_is_opened_early_is_shown_when_the_workbench_is_there() {
     let link = page(3).run.link().unwrap();
     let mut page = early("leader-crashes");
-    page.send(tools::share::Message::Open(link));
+    page.send(share::Message::Open(link));
     assert_eq!(page.note(), LOADING[..1], "nothing is there to go back to");
     Chunk::TOOLS.iter().for_each(|chunk| page.gets(*chunk));
     assert_eq!(page.run.frame.members.len(), 3);
     assert!(page.drawn().has("#new-cluster") && page.note().is_empty());
+}
+
+#[test]
+fn a_cluster_plays_prints_and_changes_language_without_the_lesson_chunk() {
+    let mut page = core_only();
+    page.layout.show = vec![ViewId::Log, ViewId::Write];
+    page.send(Control::Switch(Command::Crash, NodeId(1)));
+    page.frame_after(100_000);
+    page.print(true);
+    assert!(page.drawn().has(".member[data-role=crashed]") && page.drawn().has(".logrow"));
+    assert!(!page.drawn().has(".printed"), "it is printed as it is");
+    page.send(layout::Message::Speak(Language::Portuguese));
+    page.gets(Chunk::Translations);
+    assert_eq!(language(), Language::Portuguese);
+    assert!(page.title().is_some());
+    assert_eq!((page.wanted_chunks(), page.note()), (vec![], vec![]));
+}
+
+#[test]
+fn a_dropped_lesson_or_script_waits_for_the_lesson_chunk() {
+    let script = "start 2 members\n# They elect a leader.\nwait until leader\n";
+    let text = std::fs::read_to_string("lessons/leader-crashes/en.md").unwrap();
+    let files: [Message; 2] = [
+        share::Message::File(Ok(script.to_owned())).into(),
+        lesson::Message::File(Ok(text)).into(),
+    ];
+    for file in files {
+        let mut page = core_only();
+        page.send(file);
+        assert_eq!(page.note(), LOADING);
+        assert_eq!(page.wanted_chunks(), [Chunk::Lesson]);
+        page.gets(Chunk::Lesson);
+        assert!(page.drawn().has("#lesson-next") && page.note().is_empty());
+    }
+}
+
+#[test]
+fn a_saved_run_opens_without_the_lesson_chunk() {
+    let link = page(5).run.link().unwrap();
+    let mut page = core_only();
+    page.send(share::Message::File(Ok(link.clone())));
+    assert_eq!(page.run.frame.members.len(), 5);
+    page.host_calls("load", &link);
+    assert_eq!(page.call_errors(), [None]);
+    assert_eq!(page.wanted_chunks(), []);
+}
+
+#[test]
+fn act_and_later_calls_wait_for_the_lesson_chunk() {
+    let mut page = core_only();
+    page.host_calls("act", "crash leader");
+    page.host_calls("seek", "soon");
+    assert_eq!(page.call_errors(), []);
+    assert_eq!(page.wanted_chunks(), [Chunk::Lesson]);
+    page.gets(Chunk::Lesson);
+    assert!(matches!(page.call_errors()[..], [None, Some(_)]));
+    assert!(page.drawn().has(".member[data-role=crashed]"));
+}
+
+#[test]
+fn load_is_answered_after_the_lesson_chunk_and_the_lesson_have_arrived() {
+    let mut page = core_only();
+    page.host_calls("load", "leader-crashes");
+    assert_eq!(page.wanted_chunks(), [Chunk::Lesson]);
+    page.gets(Chunk::Lesson);
+    assert_eq!(page.call_errors(), []);
+    page.load();
+    assert_eq!(page.call_errors(), [None]);
+    assert!(page.drawn().has("#lesson-next"));
+}
+
+#[test]
+fn a_call_fails_when_its_chunk_fails_and_the_next_call_retries() {
+    let mut page = core_only();
+    page.host_calls("act", "crash leader");
+    page.host_calls("pause", "");
+    page.arrive(Chunk::Lesson);
+    let errors = page.call_errors();
+    assert!(matches!(&errors[..], [Some(why), None] if why.contains("could not be loaded")));
+    assert_eq!(page.wanted_chunks(), []);
+    page.host_calls("act", "crash leader");
+    assert_eq!(page.wanted_chunks(), [Chunk::Lesson]);
+    page.gets(Chunk::Lesson);
+    assert_eq!(page.call_errors(), [None]);
 }

@@ -41,7 +41,7 @@ pub struct State {
 
 impl Tool for State {
     type Message = Message;
-    const CHUNK: Chunk = Chunk::Lesson;
+    const CHUNK: Chunk = Chunk::Core;
 
     fn update(&mut self, Message::Hover(hovered): Message, _: &mut Run) {
         self.hovered = hovered;

@@ -89,7 +89,7 @@ pub struct State {
 
 impl Tool for State {
     type Message = Message;
-    const CHUNK: Chunk = Chunk::Lesson;
+    const CHUNK: Chunk = Chunk::Core;
 
     fn update(&mut self, message: Message, run: &mut Run) {
         match message {

@@ -80,7 +80,7 @@ pub struct State {
 
 impl Tool for State {
     type Message = Message;
-    const CHUNK: Chunk = Chunk::Lesson;
+    const CHUNK: Chunk = Chunk::Core;
     const PRIORITY: Priority = Priority::Stage;
 
     fn update(&mut self, message: Message, run: &mut Run) {

@@ -57,7 +57,7 @@ pub struct State {
 
 impl Tool for State {
     type Message = Message;
-    const CHUNK: Chunk = Chunk::Lesson;
+    const CHUNK: Chunk = Chunk::Core;
 
     fn update(&mut self, message: Message, run: &mut Run) {
         if message.needs_time() && !run.permits(Permission::Time) {

@@ -53,7 +53,7 @@ impl Default for State {
 
 impl Tool for State {
     type Message = Message;
-    const CHUNK: Chunk = Chunk::Lesson;
+    const CHUNK: Chunk = Chunk::Core;
 
     fn update(&mut self, message: Message, run: &mut Run) {
         match message {
