@@ -34,7 +34,7 @@ macro_rules! chunk {
                 $($name: fn($($kind),*) $(-> $result)?,)*
             }
 
-            const CODE: &Code = &Code { $($name: |$($value),*| $body,)* };
+            pub(super) const CODE: &Code = &Code { $($name: |$($value),*| $body,)* };
 
             thread_local! {
                 pub(super) static LOADED: Cell<Option<&'static Code>> =
@@ -93,6 +93,11 @@ chunk! { workbench with the tools of Chunk::Workbench {
     fn compare(page: &mut Page, options: &WorldOptions, seed: u64) { page.tools.what_if.begin(options, seed, &page.run) }
     fn refresh_futures(page: &mut Page) { page.tools.inspector.why.refresh_futures(&page.run) }
     fn scenario(name: &str) -> Option<&'static Scenario> { SCENARIOS.iter().find(|scenario| scenario.name == name) }
+    /// Makes the whole lesson chunk reachable from this one. It is never called.
+    ///
+    /// wasm-split writes one file for each set of chunks that share code. The workbench and the incident page load the lesson
+    /// chunk anyway, and its code compresses better as one file than as three.
+    fn link_lesson() { std::hint::black_box(lesson::CODE); }
     /// Does the work of a web worker.
     fn work(text: &str, tell: &mut dyn FnMut(String)) { crate::view::aside::work(text, tell) }
 }}
@@ -106,6 +111,8 @@ chunk! { incident with the tools of Chunk::Incident {
     fn draw(page: &Page) -> Html { Incident::view(page) }
     fn begin_anew(page: &mut Page) { page.tools.incident.begin_anew(&mut page.run) }
     fn show(page: &mut Page, scene: Option<Box<dyn crate::view::incident::Replay>>) { page.show_incident(scene) }
+    /// See [`workbench::link_lesson`].
+    fn link_lesson() { std::hint::black_box(lesson::CODE); }
 }}
 
 chunk! { translations {
