@@ -1,11 +1,11 @@
-// The program comes in chunks: a lesson loads the first one, and the others come while people read, or when they ask.
+// The program comes in chunks: a lesson loads the first one and the lesson chunk, and the others come while people read, or when they ask.
 
 import assert from 'node:assert/strict';
-import { readdir, stat } from 'node:fs/promises';
+import { readdir, readFile, stat } from 'node:fs/promises';
 
 import { isThere } from '../../scripts/browser.mjs';
 import { root } from '../../scripts/tools.mjs';
-import { accessibleInBothThemes, pageTest } from './support.mjs';
+import { accessibleInBothThemes, pageTest, test } from './support.mjs';
 
 const phone = { width: 390, height: 664 };
 /** A page that loads no program. The test goes on from there. */
@@ -22,6 +22,13 @@ async function withhold(page, names) {
   return go;
 }
 
+/** Routes the files that a lesson does not start with. It starts with some shared files, which it preloads. */
+const routeLater = (page, handle) => page.route(later, async (route) => {
+  const preloaded = await page.locator('link[rel=preload]').evaluateAll((all) => all.map(({ href }) => href));
+  const url = route.request().url();
+  return url.includes('/shared-') && preloaded.includes(url) ? route.continue() : handle(route);
+});
+
 /** The chunks that the page asks for from now on, without what two of them share. */
 function asked(page) {
   const names = [];
@@ -29,8 +36,10 @@ function asked(page) {
   return names;
 }
 
-pageTest('a lesson can be used with 0.9 MB, and what needs more says so and follows', { address, ...phone }, async (page) => {
-  const go = await withhold(page, later);
+pageTest('a lesson can be used with 980 kB, and what needs more says so and follows', { address, ...phone }, async (page) => {
+  let go;
+  const held = new Promise((done) => { go = done; });
+  await routeLater(page, (route) => held.then(() => route.continue()));
   const chunks = asked(page);
   await visit(page, '?lesson=leader-crashes');
   await cluster(page);
@@ -40,8 +49,8 @@ pageTest('a lesson can be used with 0.9 MB, and what needs more says so and foll
   const files = packed.filter((name) => /^(index|worker)/.test(name) || loaded.includes(name.slice(0, -3)));
   const sizes = await Promise.all([...files, 'lessons/leader-crashes/en.txt'].map(async (name) => (await stat(`${root}/dist/${name}`)).size));
   const bytes = sizes.reduce((sum, size) => sum + size);
-  assert.ok(files.some((name) => name.startsWith('program')), `${files}`);
-  assert.ok(bytes <= 900_000, `A lesson loads ${bytes} bytes. Move code into another chunk: see src/ui/pages/chunks.rs.`);
+  for (const chunk of ['program', 'lesson']) assert.ok(files.some((name) => name.startsWith(chunk)), `${files}`);
+  assert.ok(bytes <= 980_000, `A lesson loads ${bytes} bytes. Move code into another chunk: see src/ui/pages/chunks.rs.`);
 
   await page.locator('#lesson-next').click();
   await page.locator('#app button.choice').nth(1).click();
@@ -55,16 +64,51 @@ pageTest('a lesson can be used with 0.9 MB, and what needs more says so and foll
   await page.keyboard.press('Escape');
   await isThere(page);
   assert.equal(await page.locator('.chunk-note').count(), 0);
-  assert.deepEqual(chunks, ['program', 'workbench', 'console'], 'each once, and neither logs nor translations');
+  assert.deepEqual(chunks, ['program', 'lesson', 'workbench', 'console'], 'each once, and neither logs nor translations');
 
   await page.locator('.topbar .more').click();
   await page.locator('#language').click();
   await page.getByRole('heading', { name: 'E se ele cair?', includeHidden: true }).waitFor({ state: 'attached' });
-  assert.deepEqual(chunks.slice(3), ['translations']);
+  assert.deepEqual(chunks.slice(4), ['translations']);
 });
 
+test('the first chunk stays under 670 kB, without Markdown and the script parser', async () => {
+  const names = (await readdir(`${root}/dist`)).filter((name) => name.endsWith('.wasm'));
+  const first = names.find((name) => name.startsWith('program-'));
+  const { size } = await stat(`${root}/dist/${first}.br`);
+  assert.ok(size <= 670_000, `The first chunk has ${size} bytes. Move code into another chunk: see src/ui/pages/chunks.rs.`);
+  const files = await Promise.all(names.map((name) => readFile(`${root}/dist/${name}`)));
+  // An HTML entity that pulldown-cmark knows, and an error message of the script parser.
+  for (const text of ['DoubleLongLeftRightArrow', 'a script starts one cluster']) {
+    const holders = names.filter((_, i) => files[i].includes(text));
+    assert.ok(holders.length > 0 && !holders.includes(first), `"${text}" is in: ${holders}`);
+  }
+});
+
+for (const [name, text] of [
+  ['script.txt', 'start 2 members\n# They elect a leader.\nwait until leader\n'],
+  ['lesson.md', '---\ntitle: T\nminutes: 1\nlearn: L.\n---\n```quorum\nstart 2 members\n```\n## One\nThey elect a leader.\n'],
+]) {
+  pageTest(`${name} dropped on a page with only the first chunk waits for the lesson chunk`, { address }, async (page) => {
+    const go = await withhold(page, /\/lesson-\w+\.wasm$/);
+    const chunks = asked(page);
+    await visit(page, '?show=log');
+    await isThere(page);
+    assert.deepEqual(chunks, ['program']);
+    const dataTransfer = await page.evaluateHandle(([name, text]) => {
+      const transfer = new DataTransfer();
+      transfer.items.add(new File([text], name));
+      return transfer;
+    }, [name, text]);
+    await page.dispatchEvent('body', 'drop', { dataTransfer });
+    await page.getByRole('status').filter({ hasText: 'is loading' }).waitFor();
+    go();
+    await page.locator('.lesson-text').getByText('They elect a leader.').first().waitFor();
+  });
+}
+
 pageTest('a chunk that could not be loaded is tried again', { address }, async (page) => {
-  await page.route(later, (route) => route.abort());
+  await routeLater(page, (route) => route.abort());
   await visit(page, '?lesson=leader-crashes');
   await isThere(page);
   assert.equal(await page.locator('.chunk-note').count(), 0, 'nobody has missed it yet');
@@ -76,7 +120,7 @@ pageTest('a chunk that could not be loaded is tried again', { address }, async (
   page.problems.length = 0; // The requests that failed are what is tested.
 });
 
-const tools = ['console', 'program', 'workbench'];
+const tools = ['console', 'lesson', 'program', 'workbench'];
 for (const [query, expected, soak = true] of [
   ['?workbench', tools, false],
   ['?incident&lang=pt', [...tools, 'incident', 'translations'], false],
@@ -84,9 +128,9 @@ for (const [query, expected, soak = true] of [
   ['?show=log,write', ['program']],
   ['?show=console', ['console', 'program']],
   ['?show=timeline', ['program', 'workbench']],
-  ['?lesson=keys&lang=pt', ['program', 'translations']],
+  ['?lesson=keys&lang=pt', ['lesson', 'program', 'translations']],
   ['?lesson=keys#r=A', tools],
-  ['#l=A', ['program']],
+  ['#l=A', ['lesson', 'program']],
 ]) {
   pageTest(`what ${query} begins with is loaded side by side`, { address, soak, look: () => {} }, async (page) => {
     const go = await withhold(page, /\.wasm$/);
@@ -119,7 +163,7 @@ pageTest('from a far server the program is asked for right after the first words
   assert.deepEqual(order, ['style', 'en.txt', 'script', 'program']);
   go();
   await isThere(page);
-  assert.deepEqual(chunks, ['program', 'workbench', 'console']);
+  assert.deepEqual(chunks, ['program', 'lesson', 'workbench', 'console']);
 });
 
 pageTest('from a near server the words are drawn before the program is asked for', { address }, async (page) => {
@@ -134,7 +178,7 @@ pageTest('from a near server the words are drawn before the program is asked for
   await isThere(page);
 });
 
-for (const [name, expected] of [['', ['program']], ['pt.html', ['program', 'translations']]]) {
+for (const [name, expected] of [['', ['lesson', 'program']], ['pt.html', ['lesson', 'program', 'translations']]]) {
   const fresh = { address, alone: true, soak: name !== '' };
   pageTest(`lessons/keys/${name} loads the program while it is read, and the lesson does not load it again`, fresh, async (page) => {
     const chunks = asked(page);
@@ -150,7 +194,7 @@ for (const [name, expected] of [['', ['program']], ['pt.html', ['program', 'tran
     await page.locator('.intro .try .btn').click();
     await isThere(page);
     const again = await page.evaluate(() => performance.getEntriesByType('resource').filter(({ transferSize }) => transferSize > 0).map(({ name }) => name));
-    assert.deepEqual(again.filter((file) => /\/(program|translations|script|style)-/.test(file)), []);
+    assert.deepEqual(again.filter((file) => /\/(program|lesson|translations|script|style)-/.test(file)), []);
   });
 }
 
@@ -158,5 +202,5 @@ pageTest('the welcome page loads ahead what a lesson needs, and then the workben
   await visit(page, './');
   await page.locator('link[rel=prefetch][href*=console]').waitFor({ state: 'attached' });
   const names = await page.locator('link[rel=prefetch]').evaluateAll((all) => all.map(({ href }) => /([a-z]+)-\w+\.\w+$/.exec(href)[1]));
-  assert.deepEqual(names.filter((name) => name !== 'shared'), ['script', 'program', 'style', 'workbench', 'console']);
+  assert.deepEqual(names.filter((name) => name !== 'shared'), ['script', 'program', 'style', 'lesson', 'workbench', 'console']);
 });
