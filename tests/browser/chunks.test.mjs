@@ -23,11 +23,13 @@ async function withhold(page, names) {
 }
 
 /** Routes the files that a lesson does not start with. It starts with some shared files, which it preloads. */
-const routeLater = (page, handle) => page.route(later, async (route) => {
-  const preloaded = await page.locator('link[rel=preload]').evaluateAll((all) => all.map(({ href }) => href));
-  const url = route.request().url();
-  return url.includes('/shared-') && preloaded.includes(url) ? route.continue() : handle(route);
-});
+function routeLater(page, handle) {
+  let preloaded;
+  return page.route(later, async (route) => {
+    preloaded ??= page.locator('link[rel=preload][href*=shared-]').evaluateAll((all) => all.map(({ href }) => href));
+    return (await preloaded).includes(route.request().url()) ? route.continue() : handle(route);
+  });
+}
 
 /** The chunks that the page asks for from now on, without what two of them share. */
 function asked(page) {
@@ -103,7 +105,7 @@ for (const [name, text] of [
     await page.dispatchEvent('body', 'drop', { dataTransfer });
     await page.getByRole('status').filter({ hasText: 'is loading' }).waitFor();
     go();
-    await page.locator('.lesson-text').getByText('They elect a leader.').first().waitFor();
+    await page.locator('.lesson-text').getByText('They elect a leader').first().waitFor();
   });
 }
 
