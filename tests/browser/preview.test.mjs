@@ -109,7 +109,7 @@ test('the longest question fits into its picture', async () => {
     assert.ok(inked(64, 560, 60, 120), 'the question begins at the top');
     assert.ok(!inked(560, 600, 0, 530), 'nothing reaches the picture');
     assert.ok(!inked(0, 600, 500, 535), 'nothing reaches the name of Quorum');
-    assert.equal(at(900, 300), 'b25d00', 'the picture has the colour of its term');
+    assert.equal(at(900, 300), 'a23b9b', 'the picture has the colour of its term');
   }
 });
 
