@@ -4,6 +4,7 @@ import { cp, mkdir, readFile, readdir, writeFile } from 'node:fs/promises';
 
 import { bundled, hash, minified, pack, policy, styled } from './bundle.mjs';
 import { begin, course, list } from './course.mjs';
+import { fontUrls, linkFonts, writeFonts } from './fonts.mjs';
 import { inEach, languages, say } from './languages.mjs';
 import { inOneFile } from './one-file.mjs';
 import { makePackage } from './package.mjs';
@@ -27,7 +28,7 @@ async function welcome(source, addresses, groups, isRelease) {
   let page = source;
   const sheets = [...page.matchAll(/<link rel="stylesheet" href="([^"]+)" \/>/g)];
   const styles = await Promise.all(sheets.map(([, sheet]) => readFile(sheet, 'utf8')));
-  const style = `<style>${styled([...styles, oneLanguage].join('\n'))}</style>`;
+  const style = `<style>${linkFonts(styled([...styles, oneLanguage].join('\n')), './')}</style>`;
   sheets.forEach(([link], i) => { page = page.replace(link, () => (i === 0 ? style : '')); });
   // `trunk serve` adds scripts with placeholders that it fills in later, so these scripts must not change.
   for (const [, inline] of isRelease ? page.matchAll(/<script>([^]*?)<\/script>/g) : []) {
@@ -72,6 +73,7 @@ export async function assemble({ page: source, program: compiled, into, isReleas
   const lessons = [...taught, ...asked];
   for (const file of lessons) await publish(file, into);
   await makePackage(into);
+  await writeFonts(into);
   for (const license of ['LICENSE-MIT', 'LICENSE-APACHE']) await cp(license, `${into}/${license}`);
   await cp('docs/course', `${into}/course`, { recursive: true });
   await cp('start/icon.png', `${into}/icon.png`);
@@ -83,7 +85,7 @@ export async function assemble({ page: source, program: compiled, into, isReleas
   const named = source.replace(description, '').replace(title, () => tags);
   const page = await welcome(named, addresses, groups, isRelease);
   if (isRelease) await writeFile(`${into}/quorum.html`, await inOneFile(page, addresses, lessons, into));
-  const release = await offline(page, [...scripts, ...addressesOf(addresses)], lessons, into);
+  const release = await offline(page, [...scripts, ...addressesOf(addresses), ...fontUrls()], lessons, into);
   // `trunk serve` adds a script that reloads the page after a change, and a policy would block it.
   const rules = isRelease ? `<meta http-equiv="Content-Security-Policy" content="${policy(page)}" />` : '';
   const head = `${rules}<meta name="release" content="${release}" />`;

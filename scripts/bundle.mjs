@@ -20,7 +20,7 @@ export function policy(page) {
   return [
     // Firefox allows `prefetch` only by this rule.
     "default-src 'self'",
-    "font-src 'none'",
+    "font-src 'self'",
     "media-src 'none'",
     "object-src 'none'",
     "manifest-src 'none'",

@@ -2,7 +2,9 @@
 
 import { readFile } from 'node:fs/promises';
 
-const kinds = { js: 'text/javascript', css: 'text/css', wasm: 'application/wasm' };
+import { fontUrls, fonts } from './fonts.mjs';
+
+const kinds = { js: 'text/javascript', css: 'text/css', wasm: 'application/wasm', woff2: 'font/woff2' };
 
 /** The page with all that it loads inside: it works from a disk, too. `folder` has the files of the program. */
 export async function inOneFile(page, program, lessons, folder) {
@@ -14,9 +16,12 @@ export async function inOneFile(page, program, lessons, folder) {
   const script = within(await readFile(`${folder}/${program.script}`, 'utf8'), Object.fromEntries(wasm));
   const text = async (file) => `<script type="text/plain" data-src="${file}">${await readFile(file, 'utf8')}</script>`;
   const texts = await Promise.all(lessons.map(text));
+  const fontData = Object.fromEntries(await Promise.all(fontUrls().map(inline)));
+  // The OFL requires its text in every copy of a font, and this file is passed on without the rest of the site.
+  for (const { name, license } of fonts) texts.push(`<script type="text/plain" data-license="${name}">${await readFile(license, 'utf8')}</script>`);
   // No other page is there to lead to. A lesson opens in this one.
   const alone = page.replace(/<(\w+)\b[^<>]*\sdata-page\b[^<>]*>[^]*?<\/\1>/g, '').replace(/href="lessons\/([^"/]+)\/"/g, 'href="?lesson=$1"');
   // A page that was opened as a file cannot start workers, contains its program, and nobody adds it to a home screen.
   const whole = alone.replace(/<link rel="(worker|program|apple-touch-icon)"[^>]*>/g, '').replace('</head>', () => `${texts.join('')}</head>`);
-  return within(whole, { [program.script]: asData(program.script, script), [program.style]: style });
+  return within(whole, { [program.script]: asData(program.script, script), [program.style]: style, ...fontData });
 }

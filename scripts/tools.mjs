@@ -14,3 +14,6 @@ export const tools = installed('node');
 
 /** `require` for those of `scripts/install/node-tools cards`, which are there only when a site is built with SITE. */
 export const cardTools = installed('cards');
+
+/** `require` for the packages of `scripts/install/node-tools fonts`, which only scripts/subset-fonts.mjs needs. */
+export const fontTools = installed('fonts');

@@ -5,6 +5,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 
 import { escaped } from '../../start/escaped.js';
 import { bundled, pack, policy, styled } from '../bundle.mjs';
+import { linkFonts } from '../fonts.mjs';
 import { languages } from '../languages.mjs';
 import { head } from './head.mjs';
 
@@ -60,7 +61,7 @@ ${head({ title, description, path: paths[language.tag], languages: paths, image,
 ${icon}
 <script>${await once('early', () => bundled({ entryPoints: ['start/early.js'], format: 'iife' }))}</script>
 <script src="${up}${await script(runs, into)}" defer></script>
-<style>${await sheets(styles)}</style>${links && `\n<template id="ahead">${links}</template>`}
+<style>${linkFonts(await sheets(styles), up)}</style>${links && `\n<template id="ahead">${links}</template>`}
 </head>
 <body>
 <header class="bar">
