@@ -15,10 +15,23 @@ use std::sync::Arc;
 /// How long a lost message stays in sight, in microseconds of virtual time.
 const LOSS_SHOWN_US: u64 = 25_000;
 
+/// A function that labels a message, given its sender and receiver.
+pub(super) type Labeller<'a> =
+    &'a dyn Fn(&World, (Address, Address), &Packet, &Names) -> MessageLabel;
+
 pub(super) fn under_way(
+    flight: (FlightId, &Flight<Address, Arc<Packet>>),
+    world: &World,
+    names: &Names,
+) -> FlightView {
+    labelled_flight(flight, world, names, &label)
+}
+
+pub(super) fn labelled_flight(
     (id, flight): (FlightId, &Flight<Address, Arc<Packet>>),
     world: &World,
     names: &Names,
+    label: Labeller,
 ) -> FlightView {
     let times = (flight.departs, flight.arrives);
     let label = label(world, (flight.from, flight.to), &flight.payload, names);
@@ -29,7 +42,12 @@ pub(super) fn under_way(
 }
 
 /// A message that only says "I am alive" has an empty label.
-fn label(world: &World, ends: (Address, Address), packet: &Packet, names: &Names) -> MessageLabel {
+pub(super) fn label(
+    world: &World,
+    ends: (Address, Address),
+    packet: &Packet,
+    names: &Names,
+) -> MessageLabel {
     let mut label = names.packet_label(packet);
     if is_quiet(world, ends, packet) {
         label.label.clear();
@@ -38,11 +56,15 @@ fn label(world: &World, ends: (Address, Address), packet: &Packet, names: &Names
 }
 
 pub(super) fn losses(session: &Session, names: &Names) -> Vec<LossView> {
+    labelled_losses(session, names, &label)
+}
+
+pub(super) fn labelled_losses(session: &Session, names: &Names, label: Labeller) -> Vec<LossView> {
     let since = session.now().0.saturating_sub(LOSS_SHOWN_US);
     let recent = session.trace().iter().rev();
     let recent = recent.take_while(|event| event.time.0 >= since);
     let mut losses: Vec<LossView> = recent
-        .filter_map(|event| loss(event, session.world(), names))
+        .filter_map(|event| loss(event, session.world(), names, label))
         .collect();
     losses.reverse();
     // If several were lost on the same link, only the latest has a label: labels on top of each other cannot be read.
@@ -56,7 +78,7 @@ pub(super) fn losses(session: &Session, names: &Names) -> Vec<LossView> {
     losses
 }
 
-fn loss(event: &TraceEvent, world: &World, names: &Names) -> Option<LossView> {
+fn loss(event: &TraceEvent, world: &World, names: &Names, label: Labeller) -> Option<LossView> {
     let Fact::Lost { sent, reason, .. } = &event.fact else {
         return None;
     };

@@ -22,6 +22,7 @@ mod table;
 mod trial;
 
 pub mod aside;
+pub mod auto_speed;
 pub mod certainty;
 pub mod commands;
 pub mod embed;
@@ -33,8 +34,10 @@ pub mod log;
 pub mod picture;
 pub mod places;
 pub mod planner;
+pub mod playground;
 pub mod proofs;
 pub mod real;
+pub mod replication;
 pub mod rules;
 pub mod scenarios;
 pub mod search;

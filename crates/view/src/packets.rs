@@ -1,6 +1,6 @@
 //! Which message a fact or an entry is about.
 
-use quorum_cluster::{Address, Fact, OperationId, Packet, TraceEvent};
+use quorum_cluster::{Address, Fact, OperationId, Packet, TraceEvent, World};
 use quorum_raft::Message;
 use quorum_sim::FlightId;
 use quorum_timeline::Position;
@@ -55,5 +55,30 @@ pub(super) fn vote_of(message: &Message) -> Option<(bool, bool)> {
         Message::PreVoteRequest { .. } => Some((true, true)),
         Message::PreVoteResponse { .. } => Some((false, true)),
         _ => None,
+    }
+}
+
+/// Returns whether a message changes nothing: a heartbeat, an empty append with a commit index that the follower knows,
+/// or an acknowledgement that the leader has counted already.
+pub(super) fn is_routine(world: &World, packet: &Packet) -> bool {
+    let Packet::Raft(envelope) = packet else {
+        return false;
+    };
+    match envelope.message {
+        Message::Heartbeat { .. } | Message::HeartbeatResponse { .. } => true,
+        Message::AppendRequest {
+            ref entries,
+            commit,
+            ..
+        } if entries.is_empty() => {
+            let follower = world.member(envelope.to);
+            follower.is_some_and(|follower| follower.commit_index() >= commit)
+        }
+        Message::AppendAccepted { match_index } => {
+            let leader = world.member(envelope.to).and_then(|it| it.server());
+            let progress = leader.and_then(|server| server.node().progress(envelope.from));
+            progress.is_some_and(|progress| progress.match_index >= match_index)
+        }
+        _ => false,
     }
 }

@@ -106,6 +106,14 @@ impl Member {
         !self.replaced && self.starts > 0
     }
 
+    /// Returns the last entry that its process has applied or, while it is down, had applied when it ended.
+    pub fn applied_index(&self) -> Index {
+        match &self.server {
+            Some(server) => server.node().applied_index(),
+            None => self.applied.min(self.commit_index()),
+        }
+    }
+
     /// The last entry that is known to be committed: to its process or, while it is down, by what its disk says.
     pub fn commit_index(&self) -> Index {
         match &self.server {

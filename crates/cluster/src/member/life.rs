@@ -92,6 +92,7 @@ impl Member {
         self.db_size = ended.as_ref().map_or(self.db_size, Server::db_size);
         if let Some(server) = &ended {
             self.commit = self.commit.max(server.node.commit_index());
+            self.applied = server.node.applied_index();
         }
         let waiting = ended.map(|server| server.inbox);
         let lost_writes = match torn {

@@ -61,6 +61,8 @@ pub struct Member {
     db_size: u64,
     /// The commit index of the process when it ended. It gets written, but nobody waits for that.
     commit: Index,
+    /// The applied index of the process when it ended.
+    applied: Index,
     /// How many times the process has started.
     starts: u64,
     /// Empty between steps; kept to avoid allocations.
@@ -94,6 +96,7 @@ impl Member {
             server: None,
             db_size: 0,
             commit: Index(0),
+            applied: Index(0),
             starts: 0,
             replaced: false,
             ready: Ready::default(),

@@ -247,7 +247,7 @@ pub(crate) fn usual_cuts(layout: &StageLayout, groups: &[Vec<NodeId>]) -> Vec<Cu
 }
 
 /// The maximal runs of neighbours, as positions on the ring.
-fn runs(layout: &StageLayout, group: &[NodeId]) -> Vec<Vec<usize>> {
+pub(super) fn runs(layout: &StageLayout, group: &[NodeId]) -> Vec<Vec<usize>> {
     let count = layout.members.len();
     let inside = |i: usize| group.contains(&layout.members[i % count].id);
     let starts = (0..count).filter(|i| inside(*i) && !inside(i + count - 1));
@@ -328,7 +328,7 @@ pub fn meets_cut(cuts: &[Cut], from: Point, to: Point) -> Option<f64> {
 }
 
 /// Where the segment `a`–`b` crosses `c`–`d`, as a fraction of `a`–`b`.
-fn crossing(a: Point, b: Point, c: Point, d: Point) -> Option<f64> {
+pub(super) fn crossing(a: Point, b: Point, c: Point, d: Point) -> Option<f64> {
     let denominator = (b.x - a.x) * (d.y - c.y) - (b.y - a.y) * (d.x - c.x);
     if denominator == 0.0 {
         return None;

@@ -1,7 +1,7 @@
 //! Looks ahead at what will happen if nobody acts. So the page can draw it at its exact moment, and not at the next
 //! drawing after it.
 
-use crate::flights::under_way;
+use crate::flights::{Labeller, label, labelled_flight};
 use crate::frame::FlightView;
 use crate::member_names::Names;
 use crate::members::nodes;
@@ -26,6 +26,10 @@ const MOST_STEPS: u64 = 400;
 
 /// Looks ahead this many microseconds, or less if too much happens in that time.
 pub fn look_ahead(session: &Session, us: u64) -> LookAhead {
+    look_ahead_labelled(session, us, &label)
+}
+
+pub(crate) fn look_ahead_labelled(session: &Session, us: u64, label: Labeller) -> LookAhead {
     let (mut look_ahead, names) = (LookAhead::default(), Names::of(session.world()));
     let (now, known) = (members(session.world()), progress(session.world()));
     let sent = session.world().flights().map(|(id, _)| id.0 + 1);
@@ -34,7 +38,9 @@ pub fn look_ahead(session: &Session, us: u64) -> LookAhead {
         for flight in world.flights() {
             if flight.0.0 >= next {
                 next = flight.0.0 + 1;
-                look_ahead.flights.push(under_way(flight, world, &names));
+                look_ahead
+                    .flights
+                    .push(labelled_flight(flight, world, &names, label));
             }
         }
         if look_ahead.turn.is_none() && members(world) != now {

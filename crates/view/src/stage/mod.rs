@@ -4,8 +4,9 @@
 pub mod cut;
 mod draft;
 pub mod geometry;
-mod look_ahead;
+pub(crate) mod look_ahead;
 pub(crate) mod machine;
+pub mod regions;
 pub(crate) mod sides;
 pub mod wording;
 

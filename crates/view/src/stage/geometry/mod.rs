@@ -6,12 +6,14 @@
 
 mod boxes;
 mod labels;
+mod large;
 mod layout;
 mod marks;
 mod shop;
 
 pub use boxes::CLIENT_CARD;
 pub use labels::{Course, Shown};
+pub use large::{LargeSizes, MeterSize, is_roomy};
 pub use layout::{LabelPlace, MemberPlace, StageLayout};
 pub use marks::{Mark, NAME_OFF, Side};
 pub use shop::{POD, ShopLayout};

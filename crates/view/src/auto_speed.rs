@@ -1,0 +1,159 @@
+//! Chooses the playback speed from the state of the cluster.
+//!
+//! The cluster keeps etcd's timers, and no single speed shows both a 10 ms message and a 5 s timeout. So playback slows
+//! down for messages that change something, and runs in real time while the cluster waits for a timeout.
+
+use crate::members::{is_awake, nodes};
+use crate::packets::is_routine;
+use crate::replication::reach::reaches_quorum;
+use quorum_cluster::{Action, ClientId, Packet, World};
+use quorum_raft::{Index, Message, Node, NodeId, Payload, Role, Term};
+use quorum_sim::SimTime;
+use quorum_timeline::{Session, Standing};
+
+/// The most steps that [`next_change`] looks ahead.
+const LOOK_AHEAD_STEPS: u64 = 400;
+
+/// A speed that automatic playback chooses.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[non_exhaustive]
+pub enum Tempo {
+    /// A request, a replication message, a vote or a disk write is in flight.
+    SlowMotion,
+    /// Only a timeout can change anything.
+    RealTime,
+    /// Nothing is pending.
+    #[default]
+    Idle,
+}
+
+impl Tempo {
+    /// Returns how many times slower than real time it is.
+    pub fn slowdown(self) -> u32 {
+        match self {
+            Tempo::SlowMotion => 70,
+            Tempo::RealTime => 1,
+            Tempo::Idle => 10,
+        }
+    }
+}
+
+/// The state of the cluster, as far as it decides the speed.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Phase {
+    tempo: Tempo,
+    /// The term and the commit index of each leader.
+    leaders: Vec<(Term, Index)>,
+    /// The members whose pre-votes are a repetition that cannot succeed.
+    repeating: Vec<NodeId>,
+}
+
+impl Phase {
+    /// Returns the phase at the playhead.
+    pub fn of(session: &Session) -> Phase {
+        let world = session.world();
+        let repeating = repeating(session);
+        Phase {
+            tempo: tempo(world, &repeating),
+            leaders: { leaders(world) }
+                .map(|node| (node.term(), node.commit_index()))
+                .collect(),
+            repeating,
+        }
+    }
+
+    pub fn tempo(&self) -> Tempo {
+        self.tempo
+    }
+
+    /// Returns whether a leader was elected or has committed a write between this phase and `later`. Playback holds such a
+    /// moment.
+    pub fn is_decided_in(&self, later: &World) -> bool {
+        let has_news = |leader: &Node| {
+            let Some((_, before)) = self.leaders.iter().find(|it| it.0 == leader.term()) else {
+                return true;
+            };
+            let mut committed = leader.entries(before.next()..=leader.commit_index());
+            committed.any(|entry| entry.payload != Payload::Noop)
+        };
+        leaders(later).any(has_news) && !has_workload(later)
+    }
+}
+
+/// Returns the next moment within `us` microseconds at which playback changes its speed or holds.
+pub fn next_change(session: &Session, us: u64) -> Option<SimTime> {
+    let (phase, mut found) = (Phase::of(session), None);
+    session.look_ahead_within(us, LOOK_AHEAD_STEPS, &mut |world| {
+        let changes =
+            || tempo(world, &phase.repeating) != phase.tempo || phase.is_decided_in(world);
+        if found.is_none() && changes() {
+            found = Some(world.now());
+        }
+    });
+    found
+}
+
+/// Returns whether the action that has just happened leaves a leader that may lose its quorum. Playback then stays slow
+/// for a while, so that there is time to write to that leader before it steps down.
+pub fn needs_grace_period(action: &Action, world: &World) -> bool {
+    match action {
+        Action::Partition { .. } => true,
+        Action::Crash { .. } => leaders(world).any(|leader| !reaches_quorum(world, leader)),
+        _ => false,
+    }
+}
+
+fn leaders(world: &World) -> impl Iterator<Item = &Node> {
+    nodes(world).filter(|node| node.role() == Role::Leader)
+}
+
+fn has_workload(world: &World) -> bool {
+    (0..ClientId::COUNT).any(|id| world.workload_of(ClientId(id)).is_some())
+}
+
+fn tempo(world: &World, repeating: &[NodeId]) -> Tempo {
+    let matters = |packet: &Packet| match packet {
+        Packet::Raft(envelope) => match envelope.message {
+            Message::PreVoteRequest { .. } => !repeating.contains(&envelope.from),
+            Message::PreVoteResponse { .. } => !repeating.contains(&envelope.to),
+            _ => !is_routine(world, packet),
+        },
+        _ => true,
+    };
+    let mut moving = world.flights().filter(|(_, flight)| flight.held.is_none());
+    let mut disks = world.members().filter(|member| is_awake(member));
+    // Under continuous load the speed would change with every request.
+    if has_workload(world)
+        || moving.any(|(_, flight)| matters(&flight.payload))
+        || disks.any(|member| member.disk().next_sync().is_some())
+    {
+        return Tempo::SlowMotion;
+    }
+    // Once all members without a quorum ask for pre-votes, no timeout changes anything.
+    let may_change = |node: &Node| node.role() != Role::PreCandidate || reaches_quorum(world, node);
+    if world.waiting().next().is_some() || !world.takes_writes() && nodes(world).any(may_change) {
+        Tempo::RealTime
+    } else {
+        Tempo::Idle
+    }
+}
+
+/// Returns the members without a quorum, if one of them has already finished a round of pre-votes.
+fn repeating(session: &Session) -> Vec<NodeId> {
+    let world = session.world();
+    let outnumbered = nodes(world).filter(|node| !reaches_quorum(world, node));
+    let outnumbered: Vec<NodeId> = outnumbered.map(Node::id).collect();
+    let network = world.options().network;
+    let round_trip_us = 2 * (network.latency_us + network.jitter_us);
+    let lanes = session.chronicle().lanes().iter();
+    let mut lanes = lanes.filter(|lane| outnumbered.contains(&lane.member));
+    let has_asked = lanes.any(|lane| {
+        let mut past = lane.stretches.iter().rev();
+        past.find(|stretch| stretch.from.step <= session.steps())
+            .is_some_and(|current| {
+                current.standing == Standing::Candidate
+                    && session.now().since(current.from.time) > round_trip_us
+            })
+    });
+    if has_asked { outnumbered } else { Vec::new() }
+}

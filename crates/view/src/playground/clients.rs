@@ -1,0 +1,191 @@
+//! The two clients: the member that each is connected to, and the value in its field.
+
+use super::KEY;
+use super::writes::{Response, Tone, WriteState, WriteView};
+use crate::members::groups;
+use quorum_cluster::{Action, ClientId, World};
+use quorum_kv::Request;
+use quorum_raft::NodeId;
+use quorum_words::{say, tell};
+
+/// Client A, in the left corner, and client B, in the right one.
+pub const CLIENTS: [ClientId; 2] = [ClientId(0), ClientId(1)];
+/// The length limit of a value. It keeps a run small enough for a link.
+pub const MAX_VALUE_CHARS: usize = 1_000;
+
+/// The prefilled values of each client.
+const SUGGESTIONS: [[&str; 6]; 2] = [
+    ["ann", "eve", "max", "liz", "sam", "ida"],
+    ["bob", "kim", "tom", "zoe", "lee", "ben"],
+];
+
+/// The settings of both clients.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Clients {
+    via: [NodeId; 2],
+    /// The text that was typed since the client's last write.
+    typed: [Option<String>; 2],
+}
+
+/// A client, ready to be drawn.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct ClientCard {
+    pub id: ClientId,
+    pub via: NodeId,
+    /// The content of the field.
+    pub value: String,
+    /// The result of the latest write, and its colour.
+    pub response: Option<(Response, Tone)>,
+}
+
+impl ClientCard {
+    /// Returns `A` or `B`.
+    pub fn letter(&self) -> char {
+        letter(self.id)
+    }
+
+    pub fn is_waiting(&self) -> bool {
+        matches!(self.response, Some((Response::Waiting, _)))
+    }
+}
+
+impl WriteView {
+    /// Returns the letter of the client.
+    pub fn letter(&self) -> char {
+        letter(self.client)
+    }
+}
+
+fn letter(client: ClientId) -> char {
+    char::from(b'A'.saturating_add(client.0))
+}
+
+fn slot(client: ClientId) -> usize {
+    usize::from(client == CLIENTS[1])
+}
+
+impl Clients {
+    /// Connects the clients to the two neighbours of the top member, which are nearest to their corners.
+    pub fn new(members: usize) -> Clients {
+        let via = match members {
+            ..=1 => [1, 1],
+            2 => [1, 2],
+            _ => [members as u64, 2],
+        };
+        Clients {
+            via: via.map(NodeId),
+            typed: [None, None],
+        }
+    }
+
+    pub fn via(&self, client: ClientId) -> NodeId {
+        self.via[slot(client)]
+    }
+
+    pub fn connect(&mut self, client: ClientId, member: NodeId) {
+        self.via[slot(client)] = member;
+    }
+
+    pub fn type_value(&mut self, client: ClientId, text: String) {
+        self.typed[slot(client)] = Some(text);
+    }
+
+    /// Connects each client to the member that its pending write went to. A replay can differ from the present settings.
+    pub fn follow_replay(&mut self, writes: &[WriteView]) {
+        let pending = writes
+            .iter()
+            .rev()
+            .filter(|it| it.response == Response::Waiting);
+        for write in pending.filter(|write| CLIENTS.contains(&write.client)) {
+            self.connect(write.client, write.via);
+        }
+    }
+
+    /// Moves a client whose member is down to the nearest running member on the same side, if there is one. It prefers a
+    /// member that the other client does not use.
+    pub fn fail_over(&mut self, world: &World) {
+        for (own, other) in [(0, 1), (1, 0)] {
+            let from = self.via[own];
+            if is_running(world, from) {
+                continue;
+            }
+            let size = world.members().count() as u64;
+            let distance = |id: &NodeId| id.0.abs_diff(from.0).min(size - id.0.abs_diff(from.0));
+            let side = groups(world).into_iter().find(|it| it.contains(&from));
+            let running = side.into_iter().flatten();
+            let nearest = running
+                .filter(|id| is_running(world, *id))
+                .min_by_key(|id| (*id == self.via[other], distance(id)));
+            self.via[own] = nearest.unwrap_or(from);
+        }
+    }
+
+    /// Returns the card of a client. `writes` has the newest first.
+    pub fn card(&self, client: ClientId, writes: &[WriteView]) -> ClientCard {
+        // The first write belongs to the setup.
+        let visitors = &writes[..writes.len().saturating_sub(1)];
+        let own = || visitors.iter().filter(|write| write.client == client);
+        let latest = own().next();
+        let waiting = latest.filter(|write| write.response == Response::Waiting);
+        let suggestion = || {
+            let rounds = (1..).map(|round: u32| {
+                if round == 1 {
+                    String::new()
+                } else {
+                    round.to_string()
+                }
+            });
+            let mut values = rounds
+                .flat_map(|suffix| SUGGESTIONS[slot(client)].map(|name| format!("{name}{suffix}")));
+            values.find(|value| own().all(|write| write.value != *value))
+        };
+        let typed = self.typed[slot(client)].clone();
+        ClientCard {
+            id: client,
+            via: self.via(client),
+            value: typed
+                .or_else(|| Some(waiting?.value.clone()))
+                .or_else(suggestion)
+                .unwrap_or_default(),
+            response: latest.map(|write| {
+                let tone = match (write.response, write.state) {
+                    (Response::Ok(_), _) => Tone::Good,
+                    (Response::Waiting, WriteState::Committed) => Tone::Neutral,
+                    (Response::Waiting, state) => state.tone(),
+                    _ => Tone::Warning,
+                };
+                (write.response, tone)
+            }),
+        }
+    }
+
+    /// Returns the action that writes the value in a client's field.
+    ///
+    /// # Errors
+    /// A sentence that says what to change: the value is empty or too long, or the client reaches no running member.
+    pub fn write(&mut self, card: &ClientCard, world: &World) -> Result<Action, String> {
+        if card.value.trim().is_empty() {
+            return Err(tell!("playground.empty-value", client = card.letter()));
+        }
+        if card.value.chars().count() > MAX_VALUE_CHARS {
+            return Err(tell!("playground.long-value", limit = MAX_VALUE_CHARS));
+        }
+        if world.members().all(|member| member.server().is_none()) {
+            return Err(say!("playground.all-down").to_owned());
+        }
+        if !is_running(world, card.via) {
+            return Err(tell!("playground.side-down", client = card.letter()));
+        }
+        self.typed[slot(card.id)] = None;
+        Ok(Action::Request {
+            client: card.id,
+            member: card.via,
+            request: Request::put(KEY, card.value.clone()),
+        })
+    }
+}
+
+pub(super) fn is_running(world: &World, id: NodeId) -> bool {
+    world.member(id).is_some_and(|it| it.server().is_some())
+}

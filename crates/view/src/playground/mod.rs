@@ -1,0 +1,65 @@
+//! The playground: a cluster with two clients that write one key, and three actions: write, crash and partition.
+//!
+//! This module has everything that the playground shows beside the stage. The stage itself shows a
+//! [`Replication`](crate::replication::Replication).
+
+mod clients;
+mod faults;
+mod rewind;
+mod status;
+#[cfg(test)]
+mod tests;
+mod tour;
+mod writes;
+
+pub use clients::{CLIENTS, ClientCard, Clients, MAX_VALUE_CHARS};
+pub use faults::{CrashButton, crash_button, is_partitioned, partition};
+pub use rewind::{Band, Rewind};
+pub use status::{Status, status};
+pub use tour::{Control, Prompt, TOUR_MEMBERS, TOUR_STEPS, Tour};
+pub use writes::{LossCause, Outcomes, Response, Tone, WriteState, WriteView};
+
+use crate::settings::Preset;
+use quorum_cluster::{Action, World};
+use quorum_kv::Request;
+use quorum_timeline::Session;
+use std::ops::RangeInclusive;
+
+/// The key that both clients write.
+pub const KEY: &str = "name";
+/// The possible numbers of members.
+pub const SIZES: RangeInclusive<usize> = 1..=9;
+
+/// With five members, this seed starts both clients on followers, and the tour's elections need one round each.
+const SEED: u64 = 11;
+const FIRST_VALUE: &str = "joe";
+
+/// Returns a cluster that has elected a leader and replicated a first value. The size is clamped to [`SIZES`].
+pub fn new_cluster(members: usize) -> Session {
+    let members = members.clamp(*SIZES.start(), *SIZES.end());
+    let options = Preset::default().with_members(members);
+    let mut session = Session::new(options, SEED).expect("the default options are valid");
+    let settle = |session: &mut Session| {
+        /// Long enough for all replies to arrive, so that the first frame shows no count in progress.
+        const QUIET_US: u64 = 200_000;
+        while !has_settled(session.world()) && session.step() {}
+        session.advance(QUIET_US);
+    };
+    settle(&mut session);
+    let first = Action::Request {
+        client: CLIENTS[0],
+        member: Clients::new(members).via(CLIENTS[0]),
+        request: Request::put(KEY, FIRST_VALUE),
+    };
+    session.act(first).expect("the first write is valid");
+    settle(&mut session);
+    session
+}
+
+/// Returns whether there is a leader, no client waits, and all running members have applied the leader's whole log.
+fn has_settled(world: &World) -> bool {
+    let leader = crate::members::leading(world);
+    leader.is_some_and(|leader| leader.applied_index() == leader.last_index())
+        && world.is_level()
+        && world.waiting().next().is_none()
+}

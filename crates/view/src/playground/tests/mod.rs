@@ -1,0 +1,103 @@
+//! Tests of the playground's model against the real engine.
+
+mod random;
+mod scenarios;
+
+use super::*;
+use crate::member_names::Names;
+use crate::replication::Replication;
+use quorum_cluster::ClientId;
+use quorum_raft::NodeId;
+
+const A: ClientId = CLIENTS[0];
+const B: ClientId = CLIENTS[1];
+
+/// A playground without a page.
+struct Fixture {
+    session: Session,
+    clients: Clients,
+    outcomes: Outcomes,
+}
+
+impl Fixture {
+    fn new(members: usize) -> Fixture {
+        Fixture {
+            session: new_cluster(members),
+            clients: Clients::new(members),
+            outcomes: Outcomes::default(),
+        }
+    }
+
+    fn writes(&mut self) -> Vec<WriteView> {
+        self.outcomes.writes(&self.session)
+    }
+
+    /// Returns the newest write of this value.
+    fn row(&mut self, value: &str) -> WriteView {
+        let mut writes = self.writes().into_iter();
+        writes.find(|write| write.value == value).unwrap()
+    }
+
+    fn replication(&self) -> Replication {
+        Replication::new(&self.session, KEY, &mut Default::default())
+    }
+
+    fn status(&mut self) -> Status {
+        let writes = self.writes();
+        status(&self.session, &self.replication(), &writes, &self.clients)
+    }
+
+    fn sentence(&mut self) -> String {
+        Names::default().plain(&self.status().sentence)
+    }
+
+    fn card(&mut self, client: ClientId) -> ClientCard {
+        let writes = self.writes();
+        self.clients.card(client, &writes)
+    }
+
+    fn write(&mut self, client: ClientId) -> Result<(), String> {
+        let card = self.card(client);
+        let action = self.clients.write(&card, self.session.world())?;
+        self.act(action);
+        Ok(())
+    }
+
+    fn act(&mut self, action: Action) {
+        self.session.act(action).unwrap();
+        self.clients.fail_over(self.session.world());
+    }
+
+    fn crash(&mut self, member: u64) {
+        let member = NodeId(member);
+        self.act(Action::Crash { member });
+    }
+
+    fn restart(&mut self, member: u64) {
+        let member = NodeId(member);
+        self.act(Action::Restart { member });
+    }
+
+    fn partition(&mut self) {
+        let action = partition(self.session.world(), &mut self.clients).unwrap();
+        self.act(action);
+    }
+
+    #[track_caller]
+    fn step_until(&mut self, condition: impl Fn(&mut Fixture) -> bool) {
+        let deadline = self.session.now().after(20_000_000);
+        while !condition(self) {
+            let has_stepped = self.session.step();
+            assert!(
+                has_stepped && self.session.now() < deadline,
+                "never: {}",
+                self.sentence()
+            );
+        }
+    }
+
+    #[track_caller]
+    fn step_until_state(&mut self, value: &str, state: WriteState) {
+        self.step_until(|it| it.row(value).state == state);
+    }
+}

@@ -1,0 +1,283 @@
+//! A seeded property test: random actions on 1 to 9 members, with the picture checked against the engine after every step.
+//! `QUORUM_PLAYGROUND_RUNS` sets the number of runs.
+
+use super::*;
+use crate::auto_speed::{Phase, Tempo};
+use crate::members::{entry, last_index, nodes};
+use crate::replication::{MeterState, Subject};
+use quorum_cluster::{Member, OperationId};
+use quorum_raft::{Index, Node, Role, Term};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// A xorshift generator.
+struct Random(u64);
+
+impl Random {
+    fn below(&mut self, limit: u64) -> u64 {
+        self.0 ^= self.0 << 13;
+        self.0 ^= self.0 >> 7;
+        self.0 ^= self.0 << 17;
+        (self.0 >> 11) % limit
+    }
+}
+
+/// The truth about a run, gathered from the members' own state after every step.
+#[derive(Default)]
+struct Oracle {
+    /// The writes that were ever in a log, and those below a commit index.
+    appended: BTreeSet<OperationId>,
+    committed: BTreeSet<OperationId>,
+    /// The last value that each member had while it was running.
+    values: BTreeMap<NodeId, Option<String>>,
+    /// The writes that the list has called discarded or lost.
+    given_up: BTreeSet<OperationId>,
+    /// The kinds of states that were seen, to prove that the test reaches them.
+    seen: BTreeSet<String>,
+}
+
+impl Oracle {
+    /// Returns whether a write was committed since the last call.
+    fn observe(&mut self, world: &World) -> bool {
+        let before = self.committed.len();
+        for member in world.members() {
+            for index in (1..=last_index(member).0).map(Index) {
+                if let Some(id) = OperationId::of(&entry(member, index).unwrap().payload) {
+                    self.appended.insert(id);
+                    if index <= member.commit_index() {
+                        self.committed.insert(id);
+                    }
+                }
+            }
+            if let Some(server) = member.server() {
+                let stored = server.store().get(KEY.as_bytes());
+                let value = stored.map(|it| String::from_utf8_lossy(&it.value).into_owned());
+                self.values.insert(member.id(), value);
+            }
+        }
+        self.committed.len() > before
+    }
+
+    fn check(&mut self, fixture: &mut Fixture) {
+        let has_committed = self.observe(fixture.session.world());
+        let (writes, replication) = (fixture.writes(), fixture.replication());
+        let sentence = fixture.sentence();
+        assert!(sentence.ends_with(['.', '*']), "{sentence}");
+        let world = fixture.session.world();
+        let total = world.members().count();
+
+        let says_committed = |meter: &&_| {
+            matches!(
+                meter,
+                crate::replication::Meter {
+                    state: MeterState::Committed,
+                    ..
+                }
+            )
+        };
+        assert!(!has_committed || replication.meters.iter().any(|it| says_committed(&it)));
+        for meter in &replication.meters {
+            self.seen.insert(format!("meter {:?}", meter.state));
+            let node = world.member(meter.member).unwrap().server().unwrap().node();
+            let counted = &meter.tallies[0].counted;
+            let reaches_tick = 2 * counted.len() > total;
+            match meter.subject {
+                Subject::Write {
+                    index, operation, ..
+                } => {
+                    let is_committed = meter.state == MeterState::Committed;
+                    assert_eq!(node.role(), Role::Leader);
+                    assert_eq!(is_committed, node.commit_index() >= index);
+                    assert!(!is_committed || self.committed.contains(&operation));
+                    assert_eq!(
+                        reaches_tick,
+                        is_committed || meter.state == MeterState::EarlierTerm
+                    );
+                    for member in world.members() {
+                        let matched = node.progress(member.id()).unwrap().match_index >= index;
+                        assert_eq!(counted.contains(&member.id()), matched);
+                    }
+                }
+                _ => {
+                    assert_eq!(
+                        meter.state == MeterState::Elected,
+                        node.role() == Role::Leader
+                    );
+                    assert_eq!(reaches_tick, node.role() == Role::Leader);
+                }
+            }
+        }
+
+        for side in &replication.sides {
+            let reached = |from: &NodeId| {
+                let running = nodes(world).map(Node::id);
+                running
+                    .filter(|to| to == from || world.connected(*from, *to))
+                    .count()
+            };
+            assert!(side.members.iter().all(|id| reached(id) == side.running));
+            assert_eq!(side.has_quorum, 2 * side.running > total);
+            self.seen.insert(format!("side {}", side.has_quorum));
+        }
+
+        let latest_term = nodes(world)
+            .filter(|it| it.role() == Role::Leader)
+            .map(Node::term)
+            .max();
+        for value in &replication.values {
+            assert_eq!(value.applied, self.values[&value.member], "{value:?}");
+            let node = nodes(world).find(|node| node.id() == value.member);
+            let leads = node
+                .filter(|node| node.role() == Role::Leader)
+                .map(Node::term);
+            assert!(
+                value.is_stale_leader || leads.is_none_or(|term: Term| Some(term) == latest_term)
+            );
+            if value.is_stale {
+                let entries = node.unwrap().entries(..=node.unwrap().applied_index());
+                let applied: Vec<_> = entries
+                    .filter_map(|it| OperationId::of(&it.payload))
+                    .collect();
+                let mut acknowledged = writes
+                    .iter()
+                    .filter(|it| matches!(it.response, Response::Ok(_)));
+                assert!(acknowledged.any(|write| !applied.contains(&write.operation)));
+                self.seen.insert("stale".to_owned());
+            }
+        }
+
+        for write in &writes {
+            let id = write.operation;
+            assert_eq!(
+                write.state.is_committed(),
+                self.committed.contains(&id),
+                "{write:?}"
+            );
+            match write.state {
+                WriteState::Discarded => assert!(self.appended.contains(&id), "{write:?}"),
+                WriteState::Lost(_) => assert!(!self.appended.contains(&id), "{write:?}"),
+                _ => assert!(!self.given_up.contains(&id), "{write:?}"),
+            }
+            if matches!(write.state, WriteState::Discarded | WriteState::Lost(_)) {
+                self.given_up.insert(id);
+            }
+            self.seen.insert(write.state_text().to_owned());
+        }
+    }
+
+    fn play(&mut self, fixture: &mut Fixture, us: u64) {
+        let until = fixture.session.now().after(us);
+        while fixture
+            .session
+            .world()
+            .next_time()
+            .is_some_and(|next| next <= until)
+        {
+            fixture.session.step();
+            self.check(fixture);
+        }
+        fixture.session.advance(until.since(fixture.session.now()));
+        self.check(fixture);
+    }
+}
+
+fn act_randomly(fixture: &mut Fixture, random: &mut Random, size: u64) {
+    let member = NodeId(1 + random.below(size));
+    let client = CLIENTS[random.below(2) as usize];
+    let world = fixture.session.world();
+    let action = match random.below(14) {
+        0..=5 => return drop(fixture.write(client)),
+        6 => {
+            fixture.clients.connect(client, member);
+            return fixture.clients.fail_over(world);
+        }
+        7 | 8 => match crash_button(&fixture.session) {
+            CrashButton::Crash(member) => Action::Crash { member },
+            CrashButton::Restart(member) => Action::Restart { member },
+            CrashButton::NoLeader => return,
+        },
+        9 if world.member(member).unwrap().server().is_some() => Action::Crash { member },
+        9 => Action::Restart { member },
+        10 | 11 if is_partitioned(world) => Action::Heal,
+        10..=12 => match partition(world, &mut fixture.clients) {
+            Some(action) => action,
+            None => return,
+        },
+        _ => {
+            let mut groups = vec![Vec::new(); 3];
+            (1..=size).for_each(|id| groups[random.below(3) as usize].push(NodeId(id)));
+            groups.retain(|group| !group.is_empty());
+            Action::Partition { groups }
+        }
+    };
+    if world.check(&action).is_ok() {
+        fixture.act(action);
+    }
+}
+
+fn play_run(seed: u64) -> BTreeSet<String> {
+    let size = 1 + seed % 9;
+    println!("seed {seed}, {size} members");
+    let mut random = Random((seed + 1).wrapping_mul(0x9E37_79B9_7F4A_7C15));
+    let (mut fixture, mut oracle) = (Fixture::new(size as usize), Oracle::default());
+    oracle.observe(fixture.session.world());
+    for _ in 0..24 {
+        act_randomly(&mut fixture, &mut random, size);
+        oracle.check(&mut fixture);
+        let longest = [1, 8_000, 30_000, 30_000, 100_000, 2_500_000][random.below(6) as usize];
+        oracle.play(&mut fixture, random.below(longest));
+    }
+    if random.below(2) == 0 {
+        oracle.play(&mut fixture, 5_000_000);
+    }
+
+    // Repair everything: now every write must have its final state.
+    if is_partitioned(fixture.session.world()) {
+        fixture.act(Action::Heal);
+    }
+    let members = fixture.session.world().members();
+    let down = members.filter(|it| it.server().is_none()).map(Member::id);
+    for member in down.collect::<Vec<_>>() {
+        fixture.restart(member.0);
+        oracle.check(&mut fixture);
+    }
+    while !has_settled(fixture.session.world()) {
+        oracle.play(&mut fixture, 200_000);
+    }
+    oracle.play(&mut fixture, 300_000);
+    let writes = fixture.writes();
+    for write in &writes {
+        let id = write.operation;
+        assert_ne!(
+            oracle.committed.contains(&id),
+            oracle.given_up.contains(&id),
+            "{write:?}"
+        );
+    }
+    // A visitor who jumps here has not watched the way.
+    assert_eq!(Outcomes::default().writes(&fixture.session), writes);
+    assert_eq!(Phase::of(&fixture.session).tempo(), Tempo::Idle);
+    assert!(fixture.replication().values.iter().all(|it| !it.is_stale));
+    oracle.seen
+}
+
+#[test]
+fn picture_matches_the_engine_after_every_step_of_random_runs() {
+    let runs = std::env::var("QUORUM_PLAYGROUND_RUNS").map_or(36, |runs| runs.parse().unwrap());
+    let seen: BTreeSet<String> = (0..runs).flat_map(play_run).collect();
+    for kind in [
+        "meter Committed",
+        "meter NoQuorum",
+        "meter Elected",
+        "side true",
+        "side false",
+        "stale",
+        "No majority",
+        "No leader",
+        "Timed out: outcome unknown",
+        "Discarded",
+        "Lost: forwarded to the old leader",
+        "Lost: forwarded to a crashed leader",
+    ] {
+        assert!(seen.contains(kind), "no run reached {kind}: {seen:?}");
+    }
+}

@@ -1,0 +1,418 @@
+//! The situations that a visitor meets, one at a time.
+
+use super::*;
+use crate::auto_speed::{Phase, Tempo, next_change};
+use crate::replication::{self, MeterState, Subject};
+use quorum_cluster::{Links, Workload};
+use quorum_raft::Index;
+
+fn tempo(fixture: &Fixture) -> Tempo {
+    Phase::of(&fixture.session).tempo()
+}
+
+#[test]
+fn new_cluster_of_any_size_has_a_leader_and_the_first_value_everywhere() {
+    for size in SIZES {
+        let mut fixture = Fixture::new(size);
+        let replication = fixture.replication();
+        let values = replication.values.iter().map(|it| it.applied.as_deref());
+        assert_eq!(values.collect::<Vec<_>>(), vec![Some("joe"); size]);
+        assert_eq!(
+            (replication.meters.len(), tempo(&fixture)),
+            (0, Tempo::Idle)
+        );
+        assert!(matches!(
+            crash_button(&fixture.session),
+            CrashButton::Crash(_)
+        ));
+        assert_eq!(
+            (fixture.card(A).value, fixture.card(A).response),
+            ("ann".to_owned(), None)
+        );
+    }
+    let sentence = Fixture::new(5).sentence();
+    assert_eq!(
+        sentence,
+        "infra3 is the leader. 5 of 5 members have name = joe."
+    );
+}
+
+#[test]
+fn meter_fills_in_order_of_arrival_and_disappears_after_the_commit() {
+    let mut fixture = Fixture::new(5);
+    fixture.write(A).unwrap();
+    let (mut captions, mut order, mut labels) = (Vec::new(), Vec::new(), Vec::new());
+    for _ in 0..60 {
+        fixture.session.step();
+        if let [meter] = &fixture.replication().meters[..] {
+            assert!(meter.tallies[0].counted.starts_with(&order));
+            order = meter.tallies[0].counted.clone();
+            captions.push(meter.caption(true));
+        }
+        let flights = replication::flights(&fixture.session, KEY).into_iter();
+        for label in flights.map(|flight| flight.label) {
+            if !label.is_empty() && !labels.contains(&label) {
+                labels.push(label);
+            }
+        }
+    }
+    captions.dedup();
+    let needs = (0..3).map(|n| format!("{n} of 5 · needs 3"));
+    let done = (3..6).map(|n| format!("{n} of 5 · Committed"));
+    assert_eq!(captions, needs.chain(done).collect::<Vec<_>>());
+    assert_eq!(order[0], NodeId(3), "the leader's own disk is first");
+    assert!(
+        !order[1..].is_sorted(),
+        "this seed tells arrival from id order"
+    );
+    assert_eq!(labels, ["ann", "✓", "commit", "OK"]);
+    fixture.session.advance(200_000);
+    assert_eq!(fixture.replication().meters, []);
+}
+
+#[test]
+fn persisted_write_is_a_chip_until_it_is_applied_and_no_follower_is_stale() {
+    let mut fixture = Fixture::new(5);
+    fixture.write(A).unwrap();
+    let mut shown = Vec::new();
+    for _ in 0..60 {
+        let values = fixture.replication().values;
+        assert!(values.iter().all(|value| !value.is_stale));
+        shown.push(values[0].description(KEY));
+        fixture.session.step();
+    }
+    shown.dedup();
+    let chip = "name = joe, ann is in its log, but not applied";
+    assert_eq!(shown, ["name = joe", chip, "name = ann"]);
+}
+
+#[test]
+fn field_keeps_its_value_until_the_response() {
+    let mut fixture = Fixture::new(5);
+    fixture.clients.type_value(A, "日本".to_owned());
+    fixture.write(A).unwrap();
+    fixture.step_until_state("日本", WriteState::Committed);
+    assert!(fixture.card(A).is_waiting() && fixture.card(A).value == "日本");
+    fixture.step_until(|it| !it.card(A).is_waiting());
+    assert_eq!(fixture.card(A).value, "ann");
+    for expected in ["eve", "max", "liz", "sam", "ida", "ann2"] {
+        fixture.write(A).unwrap();
+        fixture.session.advance(200_000);
+        assert_eq!(fixture.card(A).value, expected);
+    }
+}
+
+#[test]
+fn impossible_write_says_what_to_change_and_sends_nothing() {
+    let mut fixture = Fixture::new(3);
+    for (value, error) in [
+        (" ".to_owned(), "Type one"),
+        ("é".repeat(1_001), "Shorten it"),
+    ] {
+        fixture.clients.type_value(A, value);
+        assert!(fixture.write(A).unwrap_err().contains(error));
+    }
+    fixture.clients.type_value(A, "é".repeat(1_000));
+    fixture.partition();
+    let via = fixture.clients.via(A);
+    let side = fixture.replication().side_of(via).unwrap();
+    for member in fixture.replication().sides[side].members.clone() {
+        fixture.crash(member.0);
+    }
+    assert!(
+        fixture
+            .write(A)
+            .unwrap_err()
+            .contains("on the side of client A")
+    );
+    for member in fixture.replication().sides[1 - side].members.clone() {
+        fixture.crash(member.0);
+    }
+    assert!(fixture.write(B).unwrap_err().contains("Restart a member"));
+    assert!(fixture.sentence().starts_with("No member is running"));
+    assert_eq!(fixture.writes().len(), 1);
+}
+
+#[test]
+fn client_of_a_crashed_member_moves_within_its_side() {
+    let mut fixture = Fixture::new(5);
+    fixture.partition();
+    fixture.crash(2);
+    assert_eq!(
+        fixture.clients.via(B),
+        NodeId(3),
+        "infra1 is as near, but on the other side"
+    );
+}
+
+#[test]
+fn partition_button_isolates_any_leader_with_one_client_on_each_side() {
+    for size in 2..=9 {
+        for leader in (1..=size as u64).map(NodeId) {
+            for together in [false, true] {
+                let mut fixture = Fixture::new(size);
+                if let CrashButton::Crash(old) = crash_button(&fixture.session)
+                    && old != leader
+                {
+                    // Followers refuse to vote while they hear from a leader.
+                    let links = Links::Of(old);
+                    fixture.act(Action::CutLinks { links });
+                    fixture.session.advance(1_000_000);
+                    fixture.act(Action::Heal);
+                    fixture.act(Action::TimeOutNow { member: leader });
+                    fixture.session.advance(200_000);
+                }
+                if together {
+                    fixture.clients.connect(A, fixture.clients.via(B));
+                }
+                let leader = fixture.session.world().leader().map(|it| it.id());
+                fixture.partition();
+                let replication = fixture.replication();
+                let side = |member| replication.side_of(member).unwrap();
+                let [a, b] = CLIENTS.map(|client| side(fixture.clients.via(client)));
+                assert_ne!(a, b);
+                if let Some(leader) = leader {
+                    assert_eq!(replication.sides[side(leader)].members.len(), size / 2);
+                }
+                let green = replication.sides.iter().filter(|it| it.has_quorum).count();
+                assert_eq!(green, size % 2);
+            }
+        }
+    }
+    assert_eq!(
+        partition(new_cluster(1).world(), &mut Clients::new(1)),
+        None
+    );
+}
+
+#[test]
+fn sides_are_labelled_by_their_running_members() {
+    let titles = |fixture: &Fixture| -> Vec<String> {
+        let sides = fixture.replication().sides.into_iter();
+        sides
+            .map(|side| format!("{}, {}", side.title(), side.verdict()))
+            .collect()
+    };
+    let mut fixture = Fixture::new(5);
+    fixture.partition();
+    assert_eq!(
+        titles(&fixture),
+        [
+            "Majority: 3 of 5, can commit",
+            "Minority: 2 of 5, cannot commit"
+        ]
+    );
+    fixture.crash(4);
+    assert_eq!(titles(&fixture)[0], "Running: 2 of 5, cannot commit");
+    let mut fixture = Fixture::new(4);
+    fixture.partition();
+    assert_eq!(titles(&fixture), ["Half: 2 of 4, cannot commit"; 2]);
+    let mut fixture = Fixture::new(5);
+    let links = Links::From(NodeId(1));
+    fixture.act(Action::CutLinks { links });
+    assert_eq!(titles(&fixture), [""; 0], "a one-way cut has no sides");
+}
+
+#[test]
+fn writing_on_both_sides_at_once_is_explained_and_never_resent() {
+    let mut fixture = Fixture::new(5);
+    fixture.partition();
+    fixture.write(A).unwrap();
+    fixture.write(B).unwrap();
+    fixture.step_until_state("ann", WriteState::Lost(LossCause::OldLeader(NodeId(3))));
+    assert!(
+        fixture
+            .sentence()
+            .starts_with("infra5 forwarded ann to the old leader")
+    );
+    fixture.step_until(|it| it.row("bob").copies == 2);
+    assert_eq!(fixture.row("bob").state_text(), "No majority");
+    assert_eq!(fixture.replication().meters[0].state, MeterState::NoQuorum);
+
+    fixture.step_until(|it| it.session.world().takes_writes());
+    assert_eq!(fixture.status().retry, Some(A));
+    assert!(
+        fixture
+            .sentence()
+            .ends_with("now leads the majority. **Write again.**")
+    );
+    fixture.session.advance(6_000_000);
+    assert_eq!(
+        fixture.row("bob").state_text(),
+        "Timed out: outcome unknown"
+    );
+    assert_eq!(
+        (fixture.status().retry, fixture.writes().len()),
+        (Some(A), 3)
+    );
+
+    fixture.write(A).unwrap();
+    assert_eq!(fixture.status().retry, None);
+    fixture.step_until(|it| !it.card(A).is_waiting());
+    let stale = fixture
+        .replication()
+        .values
+        .into_iter()
+        .filter(|it| it.is_stale);
+    assert_eq!(stale.map(|it| it.member.0).collect::<Vec<_>>(), [2, 3]);
+
+    fixture.act(Action::Heal);
+    fixture.step_until_state("bob", WriteState::Discarded);
+    let overwritten = fixture.replication().overwritten;
+    let member = fixture.replication().value(overwritten[0].member).cloned();
+    assert!(member.unwrap().unapplied.unwrap().is_discarded);
+    assert_eq!(
+        (overwritten[0].index, overwritten[0].value.as_deref()),
+        (Index(3), Some("bob"))
+    );
+    let rows = replication::value_rows(&fixture.session, KEY, (Index(1), Index(3)), &overwritten);
+    let labels = |member: NodeId| -> Vec<&str> {
+        let cells = rows[member.0 as usize - 1].cells.iter();
+        cells.map(|cell| &cell.label[..]).collect()
+    };
+    assert_eq!(labels(overwritten[0].member), ["no-op", "joe", "bob"]);
+    assert_eq!(labels(NodeId(1)), ["no-op", "joe", "no-op"]);
+    fixture.session.advance(300_000);
+    assert_eq!(fixture.replication().overwritten, []);
+    assert!(
+        fixture
+            .sentence()
+            .starts_with("The logs agree again. bob was never committed")
+    );
+}
+
+#[test]
+fn replaced_leader_is_stale_and_each_side_has_a_meter() {
+    let mut fixture = Fixture::new(5);
+    fixture.partition();
+    fixture.write(B).unwrap();
+    fixture.session.advance(1_000_000);
+    fixture.act(Action::TimeOutNow { member: NodeId(5) });
+    fixture.step_until(|it| it.session.world().takes_writes());
+    let replication = fixture.replication();
+    assert!(replication.value(NodeId(3)).unwrap().is_stale_leader);
+    let captions = replication.meters.iter().map(|meter| meter.caption(true));
+    assert_eq!(
+        captions.collect::<Vec<_>>(),
+        ["3 of 5 · Elected", "2 of 5 · needs 3"]
+    );
+}
+
+#[test]
+fn write_without_a_quorum_commits_after_its_timeout() {
+    let mut fixture = Fixture::new(5);
+    [1, 2, 4]
+        .into_iter()
+        .for_each(|member| fixture.crash(member));
+    assert!(fixture.sentence().starts_with("**No quorum:** 2 of 5"));
+    assert_eq!(
+        crash_button(&fixture.session),
+        CrashButton::Restart(NodeId(4))
+    );
+    fixture.write(A).unwrap();
+    fixture.step_until_state("ann", WriteState::Unknown);
+    fixture.restart(4);
+    fixture.step_until_state("ann", WriteState::CommittedLate);
+    assert_eq!(
+        fixture.row("ann").state_text(),
+        "Committed after the timeout"
+    );
+}
+
+#[test]
+fn election_counts_pre_votes_and_then_votes() {
+    let mut fixture = Fixture::new(5);
+    fixture.crash(3);
+    assert_eq!(
+        crash_button(&fixture.session),
+        CrashButton::Restart(NodeId(3))
+    );
+    assert_eq!(
+        fixture.replication().values[2].applied.as_deref(),
+        Some("joe")
+    );
+    let mut subjects = Vec::new();
+    while !fixture.session.world().takes_writes() {
+        fixture.session.step();
+        subjects.extend(
+            fixture
+                .replication()
+                .meters
+                .into_iter()
+                .map(|it| it.subject),
+        );
+    }
+    subjects.dedup();
+    assert_eq!(subjects, [Subject::PreVotes, Subject::Votes]);
+    assert!(fixture.sentence().contains("has 3 of 5 votes"));
+}
+
+#[test]
+fn tempo_is_slow_for_messages_and_real_time_for_timeouts() {
+    let mut fixture = Fixture::new(5);
+    fixture.write(A).unwrap();
+    let mut holds = 0;
+    while fixture.card(A).is_waiting() {
+        let (phase, now) = (Phase::of(&fixture.session), fixture.session.now());
+        assert_eq!(phase.tempo(), Tempo::SlowMotion);
+        let predicted = next_change(&fixture.session, 100_000).unwrap();
+        fixture.session.step();
+        if phase.is_decided_in(fixture.session.world()) {
+            holds += 1;
+            assert!(now < predicted && predicted == fixture.session.now());
+        }
+    }
+    assert_eq!(holds, 1);
+    fixture.session.advance(20_000);
+    assert_eq!(tempo(&fixture), Tempo::Idle);
+    fixture.crash(3);
+    assert_eq!(tempo(&fixture), Tempo::RealTime);
+}
+
+#[test]
+fn only_the_first_pre_vote_of_a_minority_slows_playback() {
+    let mut fixture = Fixture::new(5);
+    [1, 3, 4]
+        .into_iter()
+        .for_each(|member| fixture.crash(member));
+    let (mut tempos, end) = (Vec::new(), fixture.session.now().after(15_000_000));
+    while fixture.session.now() < end {
+        tempos.push(tempo(&fixture));
+        fixture.session.step();
+    }
+    tempos.dedup();
+    assert_eq!(
+        tempos,
+        [
+            Tempo::RealTime,
+            Tempo::SlowMotion,
+            Tempo::RealTime,
+            Tempo::Idle
+        ]
+    );
+}
+
+#[test]
+fn continuous_load_has_one_speed_and_no_holds() {
+    let mut fixture = Fixture::new(3);
+    let load = Some(Workload::default());
+    fixture.act(Action::SetLoad { client: A, load });
+    for _ in 0..500 {
+        let phase = Phase::of(&fixture.session);
+        fixture.session.step();
+        assert!(
+            phase.tempo() == Tempo::SlowMotion && !phase.is_decided_in(fixture.session.world())
+        );
+    }
+}
+
+#[test]
+fn rewind_track_shows_terms_and_the_outage_between_them() {
+    let mut fixture = Fixture::new(5);
+    fixture.crash(3);
+    fixture.session.advance(3_000_000);
+    let bands = Rewind::of(&fixture.session).bands;
+    let terms = bands.iter().map(|band| band.term.map(|term| term.0));
+    assert_eq!(terms.collect::<Vec<_>>(), [Some(1), Some(2), None]);
+    assert!((bands[2].start + bands[2].length - bands[1].start).abs() < 1e-9);
+}

@@ -1,0 +1,194 @@
+//! The five-step tour. It suggests one action at a time, and a step is done when the run shows its result, in whatever
+//! order the visitor got there.
+
+use super::clients::{CLIENTS, Clients, is_running};
+use super::faults::{CrashButton, crash_button, crashed_as_leader, is_partitioned};
+use super::has_settled;
+use super::writes::{Response, WriteState, WriteView};
+use crate::frame::Span;
+use crate::members::{leading, nodes};
+use crate::replication::reach::reaches_quorum;
+use crate::replication::{MeterState, Replication, truncate};
+use crate::wording::phrase::{phrase, word};
+use quorum_cluster::{Action, ClientId, Member, World};
+use quorum_raft::NodeId;
+use quorum_timeline::Session;
+use quorum_words::{Key, key};
+
+/// The cluster size that the tour's texts assume.
+pub const TOUR_MEMBERS: usize = 5;
+pub const TOUR_STEPS: usize = 5;
+
+const WRITE: usize = 0;
+const FAILOVER: usize = 1;
+const MINORITY_WRITE: usize = 2;
+const MAJORITY_WRITE: usize = 3;
+const HEAL: usize = 4;
+
+/// The visitor's progress.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Tour {
+    done: [bool; TOUR_STEPS],
+    /// Whether a new leader was elected while a crashed one was down.
+    has_failed_over: bool,
+}
+
+/// The suggestion that the tour shows.
+#[derive(Clone, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct Prompt {
+    /// The number of steps before this one; [`TOUR_STEPS`] at the end.
+    pub step: usize,
+    /// Text between two `**` is emphasized, and text between `[` and `]` links to the course.
+    pub text: Vec<Span>,
+    pub highlight: Option<Control>,
+}
+
+/// A button that can be highlighted.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Control {
+    Write(ClientId),
+    Crash,
+    Network,
+}
+
+impl Tour {
+    fn step(&self) -> usize {
+        self.done.iter().take_while(|done| **done).count()
+    }
+
+    pub fn is_finished(&self) -> bool {
+        self.step() == TOUR_STEPS
+    }
+
+    /// Records the results that the run shows at the playhead. `writes` has the newest first.
+    pub fn observe(&mut self, session: &Session, replication: &Replication, writes: &[WriteView]) {
+        let world = session.world();
+        let visitors = &writes[..writes.len().saturating_sub(1)];
+        let succeeded = |write: &WriteView| matches!(write.response, Response::Ok(_));
+        self.done[WRITE] |= visitors.iter().any(succeeded);
+
+        let mut members = world.members().map(Member::id);
+        self.has_failed_over |=
+            working_leader(world).is_some() && members.any(|id| crashed_as_leader(session, id));
+        self.done[FAILOVER] |= self.has_failed_over
+            && world.members().all(|member| member.server().is_some())
+            && world.is_level();
+
+        let partitioned = session.past_actions().find_map(|it| match it.action {
+            Action::Partition { .. } => Some(it.time),
+            _ => None,
+        });
+        if replication.sides.is_empty() {
+            self.done[HEAL] |= self.done[MAJORITY_WRITE] && has_settled(world);
+            return;
+        }
+        let mut during = visitors.iter().filter(|it| Some(it.called) >= partitioned);
+        let is_stuck = |write: &WriteView| {
+            let side = replication
+                .side_of(write.via)
+                .map(|it| &replication.sides[it]);
+            // Either all members of the minority have it, or it cannot even get there.
+            side.is_some_and(|side| match write.state {
+                WriteState::NoMajority => write.copies >= side.running,
+                WriteState::Sending => false,
+                _ => !side.has_quorum,
+            })
+        };
+        self.done[MINORITY_WRITE] |= during.clone().any(is_stuck);
+        self.done[MAJORITY_WRITE] |= during.any(succeeded);
+    }
+
+    /// Returns whether playback should wait for a write, right after the partition of step 3. The old leader would
+    /// otherwise step down within two seconds.
+    pub fn awaits_write(&self, session: &Session) -> bool {
+        let world = session.world();
+        let last = session.last_action().filter(|it| it.time == session.now());
+        self.step() == MINORITY_WRITE
+            && last.is_some_and(|it| matches!(it.action, Action::Partition { .. }))
+            && leading(world).is_some_and(|leader| !reaches_quorum(world, leader))
+    }
+
+    pub fn prompt(
+        &self,
+        session: &Session,
+        replication: &Replication,
+        writes: &[WriteView],
+        clients: &Clients,
+    ) -> Prompt {
+        let world = session.world();
+        let leader = working_leader(world);
+        let can_commit = nodes(world).any(|node| reaches_quorum(world, node));
+        let client_on = |majority: bool| {
+            CLIENTS.into_iter().find(|client| {
+                let via = clients.via(*client);
+                let side = replication.side_of(via).map(|it| &replication.sides[it]);
+                is_running(world, via) && side.is_none_or(|side| side.has_quorum == majority)
+            })
+        };
+        let is_writing = writes.iter().any(|write| {
+            let is_moving = matches!(write.state, WriteState::Sending | WriteState::Replicating);
+            is_moving || write.response == Response::Waiting && write.state.is_committed()
+        }) || replication.meters.iter().any(|it| {
+            self.step() == MINORITY_WRITE
+                && it.state == MeterState::NoQuorum
+                && writes[0].state == WriteState::NoMajority
+        });
+        let write_with =
+            |client: Option<ClientId>| client.filter(|_| !is_writing).map(Control::Write);
+        let (crash, network) = (Some(Control::Crash), Some(Control::Network));
+        let (split, button) = (is_partitioned(world), crash_button(session));
+        let offers_restart = matches!(button, CrashButton::Restart(_));
+        let mut client = None;
+        let (text, highlight): (Key, _) = match self.step() {
+            _ if !can_commit && split => (key!("tour.heal-first"), network),
+            _ if !can_commit => (key!("tour.restart-first"), crash),
+            WRITE => (key!("tour.write"), write_with(leader.and(client_on(true)))),
+            FAILOVER if split => (key!("tour.heal-first"), network),
+            FAILOVER if self.has_failed_over => {
+                (key!("tour.restart"), crash.filter(|_| offers_restart))
+            }
+            FAILOVER if leader.is_none() => (key!("tour.watch-election"), None),
+            FAILOVER => (key!("tour.crash"), crash),
+            MINORITY_WRITE | MAJORITY_WRITE if !split => (key!("tour.partition"), network),
+            MINORITY_WRITE => {
+                client = client_on(false);
+                let text = match (client, leader) {
+                    (None, _) => key!("tour.connect-minority"),
+                    (_, None) => key!("tour.write-minority"),
+                    (_, Some(_)) => key!("tour.write-minority-late"),
+                };
+                (text, write_with(client))
+            }
+            MAJORITY_WRITE if leader.is_none() => (key!("tour.watch-majority"), None),
+            MAJORITY_WRITE => {
+                client = client_on(true);
+                let text = client.map_or(key!("tour.connect-majority"), |_| {
+                    key!("tour.write-majority")
+                });
+                (text, write_with(client))
+            }
+            HEAL => (key!("tour.heal"), network.filter(|_| split)),
+            _ => (key!("tour.end"), None),
+        };
+        let committed = writes.iter().find(|write| write.state.is_committed());
+        let value = truncate(committed.map_or("", |write| &write.value), 8);
+        let letter = client.map(|client| clients.card(client, writes).letter());
+        let fills = [
+            ("value", Span::Code(value)),
+            ("client", word(letter.unwrap_or_default())),
+        ];
+        Prompt {
+            step: self.step(),
+            text: phrase(text, &fills),
+            highlight,
+        }
+    }
+}
+
+/// Returns the leader that reaches a quorum.
+fn working_leader(world: &World) -> Option<NodeId> {
+    let leader = leading(world).filter(|leader| reaches_quorum(world, leader));
+    leader.map(|leader| leader.id())
+}

@@ -1,0 +1,83 @@
+//! Finds the writes of a key in log entries, and the moments at which entries were committed.
+
+use crate::members::{entry, last_index};
+use crate::wording::labels::text;
+use quorum_cluster::{Command, Member, OperationId};
+use quorum_kv::Request;
+use quorum_raft::{Entry, Index, Payload, Term};
+use quorum_sim::SimTime;
+use quorum_timeline::{Happening, Mark, Session};
+
+/// A log entry that writes the key.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct Put {
+    pub operation: OperationId,
+    pub index: Index,
+    pub term: Term,
+    pub value: String,
+}
+
+impl Put {
+    pub fn of(entry: &Entry, key: &str) -> Option<Put> {
+        let Payload::Command(data) = &entry.payload else {
+            return None;
+        };
+        let command = Command::decode(data)?;
+        Some(Put {
+            operation: command.operation,
+            index: entry.index,
+            term: entry.term,
+            value: written_value(command.request()?, key)?,
+        })
+    }
+
+    /// Returns whether the member's log contains this entry. By Log Matching, index and term identify it.
+    pub fn is_in_log_of(&self, member: &Member) -> bool {
+        entry(member, self.index).is_some_and(|entry| entry.term == self.term)
+    }
+}
+
+/// Returns the value that a request writes to the key.
+pub(crate) fn written_value(request: &Request, key: &str) -> Option<String> {
+    match request {
+        Request::Put(put) if put.key == key.as_bytes() => Some(text(&put.value)),
+        _ => None,
+    }
+}
+
+/// Returns the entries of a member's log that are not compacted, newest first.
+pub(crate) fn newest_entries(member: &Member) -> impl Iterator<Item = &Entry> {
+    let indexes = (1..=last_index(member).0).rev();
+    indexes.map_while(|index| entry(member, Index(index)))
+}
+
+/// Returns the writes of the key in a member's log, newest first.
+pub(crate) fn newest_puts<'a>(member: &'a Member, key: &'a str) -> impl Iterator<Item = Put> + 'a {
+    newest_entries(member).filter_map(|entry| Put::of(entry, key))
+}
+
+/// Returns the elections, crashes and commits before the playhead, newest first.
+pub(crate) fn past_marks(session: &Session) -> impl Iterator<Item = &Mark> {
+    let marks = session.chronicle().marks();
+    let past = marks.partition_point(|mark| mark.at.step <= session.steps());
+    marks[..past].iter().rev()
+}
+
+/// Returns each advance of a leader's commit index before the playhead, newest first.
+fn commits(session: &Session) -> impl Iterator<Item = (Index, SimTime)> {
+    past_marks(session).filter_map(|mark| match mark.what {
+        Happening::Committed(index) => Some((index, mark.at.time)),
+        _ => None,
+    })
+}
+
+/// Returns the last index that any leader has committed. Members may know less, since a restart loses the commit index.
+pub(crate) fn committed_index(session: &Session) -> Index {
+    commits(session).next().map_or(Index(0), |(index, _)| index)
+}
+
+/// Returns when the entry at `index` was committed, and the commit index that the leader reached then.
+pub(crate) fn commit_of(session: &Session, index: Index) -> Option<(Index, SimTime)> {
+    let covering = commits(session).take_while(|(reached, _)| *reached >= index);
+    covering.last()
+}

@@ -1,0 +1,116 @@
+//! The log matrix with values in its cells, and the entries that were just overwritten.
+
+use super::entries::Put;
+use crate::frame::{CellState, LogCell, LogRow};
+use crate::log::cell;
+use crate::member_names::Names;
+use crate::members::entry;
+use quorum_cluster::{Fact, Member, TraceEvent};
+use quorum_raft::{Entry, Event, Index, NodeId, Payload, Term};
+use quorum_timeline::{Position, Session};
+use quorum_words::say;
+
+/// The time for which an overwritten entry stays in view, in microseconds: about a second in slow motion.
+const OVERWRITTEN_SHOWN_US: u64 = 14_000;
+
+/// An entry that a member has removed from its log, because it conflicted with the leader's.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Overwritten {
+    pub member: NodeId,
+    pub index: Index,
+    pub term: Term,
+    /// The value that it would have written; `None` for other entries.
+    pub value: Option<String>,
+}
+
+/// The entries that were overwritten a moment ago. Finding them replays part of the run, so they are cached.
+#[derive(Clone, Debug, Default)]
+pub struct Overwrites {
+    /// The positions of the truncations that `entries` was computed for.
+    truncations: Vec<Position>,
+    entries: Vec<Overwritten>,
+}
+
+impl Overwrites {
+    /// Returns the entries that were overwritten just before the playhead.
+    pub(super) fn recent(&mut self, session: &Session, key: &str) -> &[Overwritten] {
+        let recent = session.trace().iter().rev();
+        let truncations: Vec<(Position, NodeId, Index, Index)> = recent
+            .take_while(|event| session.now().since(event.time) <= OVERWRITTEN_SHOWN_US)
+            .filter_map(truncation)
+            .collect();
+        let positions: Vec<Position> = truncations.iter().map(|(at, ..)| *at).collect();
+        if positions != self.truncations {
+            self.truncations = positions;
+            self.entries.clear();
+            for (at, member, from, to) in truncations {
+                let before = Position {
+                    step: at.step - 1,
+                    ..at
+                };
+                session.look_through(before, before, &mut |world| {
+                    let old = (from.0..=to.0).map(Index);
+                    let old = old.filter_map(|index| entry(world.member(member)?, index));
+                    self.entries.extend(old.map(|entry| Overwritten {
+                        member,
+                        index: entry.index,
+                        term: entry.term,
+                        value: Put::of(entry, key).map(|put| put.value),
+                    }));
+                });
+            }
+        }
+        &self.entries
+    }
+}
+
+fn truncation(event: &TraceEvent) -> Option<(Position, NodeId, Index, Index)> {
+    match event.fact {
+        Fact::Learned {
+            member,
+            event: Event::Truncated { from, to },
+        } => Some((crate::packets::at(event), member, from, to)),
+        _ => None,
+    }
+}
+
+/// Returns the columns `first` to `last` of all logs. A cell shows the value that its entry writes to the key, and an
+/// `overwritten` entry keeps its cell.
+pub fn value_rows(
+    session: &Session,
+    key: &str,
+    (first, last): (Index, Index),
+    overwritten: &[Overwritten],
+) -> Vec<LogRow> {
+    let names = Names::of(session.world());
+    let value_cell = |member: &Member, index: Index| {
+        let mut old = overwritten.iter();
+        if let Some(old) = old.find(|old| (old.member, old.index) == (member.id(), index)) {
+            return LogCell {
+                state: CellState::Stored,
+                term: old.term,
+                label: { old.value.clone() }.unwrap_or_else(|| say!("value.no-op").to_owned()),
+            };
+        }
+        let mut cell = cell(member, index, &[], &names);
+        if let Some(label) = entry(member, index).and_then(|entry| label(entry, key)) {
+            cell.label = label;
+        }
+        cell
+    };
+    let row = |member: &Member| LogRow {
+        member: member.id(),
+        cells: (first.0..=last.0)
+            .map(|index| value_cell(member, Index(index)))
+            .collect(),
+    };
+    session.world().present().map(row).collect()
+}
+
+fn label(entry: &Entry, key: &str) -> Option<String> {
+    match entry.payload {
+        Payload::Noop => Some(say!("value.no-op").to_owned()),
+        _ => Put::of(entry, key).map(|put| put.value),
+    }
+}

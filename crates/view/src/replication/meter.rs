@@ -1,0 +1,268 @@
+//! The quorum meter: the acknowledgements that a leader has counted for a write, or the votes of a candidate.
+//!
+//! The counts and the verdict come from the counting member's own state. The trace only supplies the order of arrival.
+
+use super::entries::{Put, commit_of, committed_index, newest_puts, past_marks};
+use super::reach::{is_quorum, reaches_quorum, supporters, voter_sets};
+use crate::frame::Span;
+use crate::members::nodes;
+use crate::wording::phrase::phrase;
+use quorum_base::SharedSort;
+use quorum_cluster::{Fact, OperationId, World};
+use quorum_raft::electorate::majority;
+use quorum_raft::{Ballot, ConfState, Event, Index, Node, NodeId, Role, Term, VoteVerdict};
+use quorum_timeline::{Happening, Session};
+use quorum_words::{key, say, tell};
+use std::cmp::Reverse;
+
+/// The time for which a finished count stays in view, in microseconds.
+const RESULT_SHOWN_US: u64 = 150_000;
+/// The same if the next write is already waiting.
+const RESULT_SHOWN_UNDER_LOAD_US: u64 = 5_000;
+/// The number of trace events that are searched for the order of arrival.
+const TRACE_WINDOW: usize = 3_000;
+
+/// A count towards a quorum.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Meter {
+    /// The leader or candidate that counts, and its term.
+    pub member: NodeId,
+    pub term: Term,
+    pub subject: Subject,
+    /// One tally, or two in a joint configuration.
+    pub tallies: Vec<Tally>,
+    pub state: MeterState,
+}
+
+/// The thing that a meter counts.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Subject {
+    /// The acknowledgements of a write.
+    Write {
+        operation: OperationId,
+        index: Index,
+        value: String,
+    },
+    Votes,
+    PreVotes,
+}
+
+/// The count in one set of voters. Learners are not part of it.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Tally {
+    /// The voters that were counted, in order of arrival.
+    pub counted: Vec<NodeId>,
+    pub voters: usize,
+    pub quorum: usize,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum MeterState {
+    Counting,
+    /// Too few voters are reachable to complete the count.
+    NoQuorum,
+    /// A quorum has the entry, but a leader commits only entries of its own term by counting (paper §5.4.2).
+    EarlierTerm,
+    Committed,
+    Elected,
+}
+
+impl Meter {
+    /// Returns the heading: `ann: acknowledged by`. `shorten` fits the value into the card.
+    pub fn title(&self, shorten: impl Fn(&str) -> String) -> Vec<Span> {
+        let member = [("member", Span::Member(self.member, self.term))];
+        match &self.subject {
+            Subject::Write { value, .. } => phrase(
+                key!("meter.write"),
+                &[("value", Span::Code(shorten(value)))],
+            ),
+            Subject::Votes => phrase(key!("meter.votes"), &member),
+            Subject::PreVotes => phrase(key!("meter.pre-votes"), &member),
+        }
+    }
+
+    /// Returns the count with its verdict: `2 of 5 · needs 3`. Without a heading, it names votes and pre-votes itself.
+    pub fn caption(&self, has_heading: bool) -> String {
+        let count = |it: &Tally| tell!("meter.count", n = it.counted.len(), total = it.voters);
+        let counts: Vec<String> = self.tallies.iter().map(count).collect();
+        let quorums: Vec<String> = { self.tallies.iter() }
+            .map(|tally| tally.quorum.to_string())
+            .collect();
+        let verdict = match (self.state, &self.subject) {
+            (MeterState::Committed, _) => say!("meter.committed").to_owned(),
+            (MeterState::Elected, _) => say!("meter.elected").to_owned(),
+            (MeterState::EarlierTerm, _) => say!("meter.earlier-term").to_owned(),
+            (_, Subject::Votes) if !has_heading => say!("meter.votes-short").to_owned(),
+            (_, Subject::PreVotes) if !has_heading => say!("meter.pre-votes-short").to_owned(),
+            _ => tell!("meter.needs", quorum = quorums.join(" + ")),
+        };
+        format!("{} · {verdict}", counts.join(" + "))
+    }
+}
+
+/// Returns the meter of a group of members that reach each other.
+pub(super) fn meter(session: &Session, key: &str, group: &[NodeId]) -> Option<Meter> {
+    let world = session.world();
+    let in_group = || nodes(world).filter(|node| group.contains(&node.id()));
+    let leaders = in_group().filter(|node| node.role() == Role::Leader);
+    let leader = leaders.max_by_key(|node| node.term());
+    // A pre-vote does not disturb a leader, so it is only shown where there is none.
+    let campaigns = |node: &&Node| match node.role() {
+        Role::Candidate => leader.is_none_or(|leader| leader.term() < node.term()),
+        Role::PreCandidate => leader.is_none(),
+        Role::Follower | Role::Leader => false,
+    };
+    let candidate = in_group().filter(campaigns).max_by_key(|node| {
+        // Members without a quorum repeat their pre-votes in turns. The meter stays with one of them.
+        let votes = reaches_quorum(world, node).then(|| granted(node).len());
+        let next_term = node.term().0 + u64::from(node.role() == Role::PreCandidate);
+        let is_candidate = node.role() == Role::Candidate;
+        (next_term, is_candidate, votes, Reverse(node.id()))
+    });
+    match candidate {
+        Some(candidate) => Some(campaign_meter(session, candidate)),
+        None => leader_meter(session, key, leader?),
+    }
+}
+
+/// Follows the oldest pending write, and shows the result of a count for a moment.
+fn leader_meter(session: &Session, key: &str, leader: &Node) -> Option<Meter> {
+    let member = session.world().member(leader.id())?;
+    // A new leader may not know yet that its predecessor has committed an entry.
+    let committed = committed_index(session);
+    let is_open = |put: &Put| {
+        put.index > leader.commit_index() && (put.term == leader.term() || put.index > committed)
+    };
+    let pending = newest_puts(member, key).take_while(is_open).last();
+    let shown_us = match pending {
+        Some(_) => RESULT_SHOWN_UNDER_LOAD_US,
+        None => RESULT_SHOWN_US,
+    };
+    let is_recent = |at| session.now().since(at) <= shown_us;
+    let newest = newest_puts(member, key).find(|put| put.index <= leader.commit_index());
+    let just_committed = newest.filter(|put| {
+        commit_of(session, put.index).is_some_and(|(reached, at)| {
+            is_recent(at) && leader.term_at(reached) == Some(leader.term())
+        })
+    });
+    let just_elected = past_marks(session)
+        .take_while(|mark| is_recent(mark.at.time))
+        .any(|mark| mark.what == Happening::Elected(leader.id(), leader.term()));
+    match (just_committed, pending) {
+        (Some(put), _) => Some(write_meter(session, leader, put)),
+        _ if just_elected => Some(campaign_meter(session, leader)),
+        (None, pending) => Some(write_meter(session, leader, pending?)),
+    }
+}
+
+/// Returns the members whose acknowledgement of the entry at `index` the leader has counted, including its own disk.
+pub(crate) fn acknowledged(leader: &Node, index: Index) -> Vec<NodeId> {
+    let mut members = leader.conf().members();
+    members.retain(|id| { leader.progress(*id) }.is_some_and(|it| it.match_index >= index));
+    members
+}
+
+/// Returns whether the acknowledgements so far and those that can still come make a quorum.
+pub(crate) fn can_commit(world: &World, leader: &Node, index: Index) -> bool {
+    let possible = [acknowledged(leader, index), supporters(world, leader)];
+    is_quorum(leader.conf(), &possible.concat())
+}
+
+fn write_meter(session: &Session, leader: &Node, put: Put) -> Meter {
+    let mut counted = acknowledged(leader, put.index);
+    let since_appended = events_of(session, leader.id())
+        .take_while(|event| !matches!(event, Event::Appended { first, .. } if *first <= put.index));
+    let newest_first: Vec<NodeId> = since_appended
+        .filter_map(|event| match event {
+            Event::Matched { node, match_index } if *match_index >= put.index => Some(*node),
+            _ => None,
+        })
+        .collect();
+    counted.shared_sort_by_key(|id| newest_first.iter().rev().position(|other| other == id));
+    let state = if leader.commit_index() >= put.index {
+        MeterState::Committed
+    } else if put.term < leader.term() && is_quorum(leader.conf(), &counted) {
+        MeterState::EarlierTerm
+    } else if can_commit(session.world(), leader, put.index) {
+        MeterState::Counting
+    } else {
+        MeterState::NoQuorum
+    };
+    Meter {
+        member: leader.id(),
+        term: leader.term(),
+        subject: Subject::Write {
+            operation: put.operation,
+            index: put.index,
+            value: put.value,
+        },
+        tallies: tallies(leader.conf(), &counted),
+        state,
+    }
+}
+
+/// Counts the votes of a candidate, or those that have just elected a leader.
+fn campaign_meter(session: &Session, node: &Node) -> Meter {
+    let is_pre_vote = node.role() == Role::PreCandidate;
+    let begins =
+        |event: &Event| matches!(event, Event::RoleChanged { role, .. } if *role != Role::Leader);
+    let campaign = events_of(session, node.id()).take_while(|event| !begins(event));
+    let newest_first: Vec<NodeId> = campaign
+        .filter_map(|event| match event {
+            Event::VoteCounted {
+                voter,
+                verdict: VoteVerdict::Granted,
+                pre,
+            } if *pre == is_pre_vote => Some(*voter),
+            _ => None,
+        })
+        .collect();
+    // A leader has dropped its ballots.
+    let (mut counted, state) = match node.role() {
+        Role::Leader => (newest_first.clone(), MeterState::Elected),
+        _ if reaches_quorum(session.world(), node) => (granted(node), MeterState::Counting),
+        _ => (granted(node), MeterState::NoQuorum),
+    };
+    counted.shared_sort_by_key(|id| Reverse(newest_first.iter().position(|other| other == id)));
+    Meter {
+        member: node.id(),
+        term: node.term(),
+        subject: if is_pre_vote {
+            Subject::PreVotes
+        } else {
+            Subject::Votes
+        },
+        tallies: tallies(node.conf(), &counted),
+        state,
+    }
+}
+
+fn granted(candidate: &Node) -> Vec<NodeId> {
+    let ballots = candidate.ballots().into_iter();
+    let granted = ballots.filter(|(_, ballot)| *ballot == Some(Ballot::Granted));
+    granted.map(|(voter, _)| voter).collect()
+}
+
+/// Returns the recent Raft events of a member, newest first.
+fn events_of(session: &Session, id: NodeId) -> impl Iterator<Item = &Event> {
+    let recent = session.trace().iter().rev().take(TRACE_WINDOW);
+    recent.filter_map(move |traced| match &traced.fact {
+        Fact::Learned { member, event } if *member == id => Some(event),
+        _ => None,
+    })
+}
+
+pub(super) fn tallies(conf: &ConfState, counted: &[NodeId]) -> Vec<Tally> {
+    let tally = |voters: &Vec<NodeId>| Tally {
+        counted: { counted.iter().copied() }
+            .filter(|id| voters.contains(id))
+            .collect(),
+        voters: voters.len(),
+        quorum: majority(voters.len()),
+    };
+    voter_sets(conf).map(tally).collect()
+}

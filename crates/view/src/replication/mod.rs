@@ -1,0 +1,78 @@
+//! The replication of one key, as the stage shows it: each member's value, the quorum meters and the sides of a
+//! partition.
+//!
+//! These types complement [`Frame`](crate::Frame), which cannot get new fields because programs construct it.
+
+pub(crate) mod entries;
+mod log;
+mod messages;
+pub(crate) mod meter;
+pub(crate) mod reach;
+mod sides;
+#[cfg(test)]
+mod tests;
+mod text;
+mod values;
+
+pub use log::{Overwrites, Overwritten, value_rows};
+pub use messages::{flights, look_ahead, losses};
+pub use meter::{Meter, MeterState, Subject, Tally};
+pub use sides::Side;
+pub use text::{columns, truncate};
+pub use values::{MemberValue, Unapplied};
+
+use quorum_raft::{NodeId, Role};
+use quorum_timeline::Session;
+
+/// The state of one key's replication at the playhead.
+#[derive(Clone, PartialEq, Debug, Default)]
+#[non_exhaustive]
+pub struct Replication {
+    pub key: &'static str,
+    /// One item per member, in the order of the ids.
+    pub values: Vec<MemberValue>,
+    /// At most one meter per side of the network.
+    pub meters: Vec<Meter>,
+    /// The sides of a partition, largest first. Empty if there is none, or if a cut is one-way or partial.
+    pub sides: Vec<Side>,
+    /// The links that carry heartbeats, as leader and follower.
+    pub heartbeats: Vec<(NodeId, NodeId)>,
+    /// The entries that members have overwritten a moment ago.
+    pub overwritten: Vec<Overwritten>,
+}
+
+impl Replication {
+    /// Computes the state of `key` at the playhead. Pass the same `overwrites` for all frames of a run.
+    pub fn new(session: &Session, key: &'static str, overwrites: &mut Overwrites) -> Replication {
+        let overwritten = overwrites.recent(session, key).to_vec();
+        let world = session.world();
+        let groups = crate::members::groups(world);
+        let leaders = crate::members::nodes(world).filter(|node| node.role() == Role::Leader);
+        let heartbeats = leaders.flat_map(|leader| {
+            let followers = reach::supporters(world, leader).into_iter();
+            let followers = followers.filter(|id| *id != leader.id());
+            followers.map(|follower| (leader.id(), follower))
+        });
+        Replication {
+            key,
+            values: values::values(session, key, &groups, &overwritten),
+            meters: groups
+                .iter()
+                .filter_map(|group| meter::meter(session, key, group))
+                .collect(),
+            sides: sides::sides(world, &groups),
+            heartbeats: heartbeats.collect(),
+            overwritten,
+        }
+    }
+
+    pub fn value(&self, member: NodeId) -> Option<&MemberValue> {
+        self.values.iter().find(|value| value.member == member)
+    }
+
+    /// Returns the position in [`Replication::sides`] of the member's side.
+    pub fn side_of(&self, member: NodeId) -> Option<usize> {
+        let mut sides = self.sides.iter();
+        sides.position(|side| side.members.contains(&member))
+    }
+}

@@ -1,0 +1,78 @@
+//! The sides of a network partition, and whether each has a quorum.
+
+use super::reach::is_quorum;
+use crate::members::is_awake;
+use quorum_cluster::World;
+use quorum_raft::NodeId;
+use quorum_words::{key, say, tell};
+
+/// A group of members that reach each other and no other member.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Side {
+    pub members: Vec<NodeId>,
+    /// Whether its running voters are a quorum.
+    pub has_quorum: bool,
+    /// The number of voters on this side, and of those that are running.
+    pub voters: usize,
+    pub running: usize,
+    /// The number of voters in the cluster.
+    pub total: usize,
+}
+
+impl Side {
+    /// Returns the heading: `Majority: 3 of 5`.
+    pub fn title(&self) -> String {
+        let text = if self.has_quorum {
+            key!("side.majority")
+        } else if 2 * self.voters > self.total {
+            key!("side.too-few")
+        } else if 2 * self.voters == self.total {
+            key!("side.half")
+        } else {
+            key!("side.minority")
+        };
+        tell(text, &[("count", &self.count())])
+    }
+
+    /// Returns the running voters as `3 of 5`.
+    pub fn count(&self) -> String {
+        tell!("meter.count", n = self.running, total = self.total)
+    }
+
+    /// Returns `can commit` or `cannot commit`.
+    pub fn verdict(&self) -> &'static str {
+        if self.has_quorum {
+            say!("side.can-commit")
+        } else {
+            say!("side.cannot-commit")
+        }
+    }
+}
+
+/// Returns a side for each group, or none unless exactly the links between different groups are cut.
+pub(super) fn sides(world: &World, groups: &[Vec<NodeId>]) -> Vec<Side> {
+    let is_clean = |group: &Vec<NodeId>| {
+        group.iter().all(|from| {
+            let mut others = groups.iter().flatten().filter(|to| *to != from);
+            others.all(|to| world.connected(*from, *to) == group.contains(to))
+        })
+    };
+    if groups.len() < 2 || !groups.iter().all(is_clean) {
+        return Vec::new();
+    }
+    let conf = world.conf();
+    let side = |group: &Vec<NodeId>| {
+        let voters = group.iter().copied().filter(|id| conf.is_voter(*id));
+        let is_running = |id: &NodeId| world.member(*id).is_some_and(is_awake);
+        let running: Vec<NodeId> = voters.clone().filter(is_running).collect();
+        Side {
+            members: group.clone(),
+            has_quorum: is_quorum(&conf, &running),
+            voters: voters.count(),
+            running: running.len(),
+            total: conf.voters.len(),
+        }
+    };
+    groups.iter().map(side).collect()
+}

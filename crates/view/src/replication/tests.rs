@@ -1,0 +1,56 @@
+//! Cases that the playground's actions do not reach. `playground/tests` has the others.
+
+use super::*;
+use crate::trial::{ask, elected};
+use quorum_cluster::{Action, WorldOptions};
+use quorum_kv::Request;
+use quorum_raft::ConfState;
+
+#[test]
+fn joint_configuration_has_two_tallies_and_learners_have_no_slot() {
+    let ids = |ids: &[u64]| -> Vec<NodeId> { ids.iter().copied().map(NodeId).collect() };
+    let conf = ConfState {
+        voters_outgoing: ids(&[1, 2, 3]),
+        learners: ids(&[6]),
+        ..ConfState::voters(ids(&[2, 3, 4, 5]))
+    };
+    let counted = ids(&[3, 6, 1, 4]);
+    let meter = Meter {
+        member: NodeId(3),
+        term: quorum_raft::Term(1),
+        subject: Subject::Votes,
+        tallies: meter::tallies(&conf, &counted),
+        state: MeterState::Counting,
+    };
+    assert_eq!(meter.caption(true), "2 of 4 + 2 of 3 · needs 3 + 2");
+    assert!(!reach::is_quorum(&conf, &counted));
+    assert!(reach::is_quorum(&conf, &ids(&[2, 3, 4])));
+}
+
+#[test]
+fn entry_of_an_earlier_term_on_a_majority_is_not_committed() {
+    // With one entry per message, a follower acknowledges the old entry before the new leader's no-op.
+    let mut options = WorldOptions::with_members(3);
+    options.raft.max_bytes_per_message = 1;
+    let (mut session, leader) = elected(options);
+    let followers = (1..=3).map(NodeId).filter(|id| *id != leader);
+    for member in followers.clone() {
+        session.act(Action::Crash { member }).unwrap();
+    }
+    ask(&mut session, 0, leader, Request::put("name", "old"));
+    session.advance(1_000_000);
+    let member = followers.min().unwrap();
+    session.act(Action::Restart { member }).unwrap();
+    let mut captions = Vec::new();
+    for _ in 0..200 {
+        session.step();
+        let meters = Replication::new(&session, "name", &mut Overwrites::default())
+            .meters
+            .into_iter();
+        let writes = meters.filter(|it| matches!(it.subject, Subject::Write { .. }));
+        captions.extend(writes.map(|meter| meter.caption(true)));
+    }
+    captions.dedup();
+    let last = &captions[captions.len() - 2..];
+    assert_eq!(last, ["2 of 3 · earlier term", "2 of 3 · Committed"]);
+}

@@ -1,0 +1,52 @@
+//! Fits a value into a place of limited width.
+
+/// Returns the approximate width of a character in a monospaced font. An exact table would add more to the download than
+/// the labels gain from it.
+fn width(character: char) -> usize {
+    match u32::from(character) {
+        // Combining marks, joiners, variation selectors and skin tones.
+        0x300..=0x36F | 0x200B..=0x200F | 0xFE00..=0xFE0F | 0x1_F3FB..=0x1_F3FF => 0,
+        // Hangul, symbols, CJK, full-width forms and emoji.
+        0x1100..=0x115F | 0x2600..=0xD7FF | 0xF900..=0xFF60 | 0x1_F000.. => 2,
+        _ => 1,
+    }
+}
+
+/// Returns the width of a text in columns of a monospaced font.
+pub fn columns(text: &str) -> usize {
+    // The check mark and the cross of replies are narrow, unlike their neighbours in Unicode.
+    let narrow = text.matches(['✓', '✕']).count();
+    text.chars().map(width).sum::<usize>() - narrow
+}
+
+/// Shortens a text to `limit` columns, with an ellipsis at the end.
+pub fn truncate(text: &str, limit: usize) -> String {
+    if columns(text) <= limit {
+        return text.to_owned();
+    }
+    let mut used = 0;
+    let fits = |character: &char| {
+        used += width(*character);
+        used < limit
+    };
+    text.chars().take_while(fits).chain(['…']).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn truncation_counts_columns_and_keeps_combining_marks() {
+        for (text, shown) in [
+            ("alice", "alice"),
+            ("alexander", "alex…"),
+            ("日本", "日本"),
+            ("日本語", "日本…"),
+            ("jose\u{301}phine", "jose\u{301}…"),
+            ("🙂🙂🙂", "🙂🙂…"),
+        ] {
+            assert_eq!(truncate(text, 5), shown);
+        }
+    }
+}

@@ -1,0 +1,229 @@
+//! The layout with large members, whose circles show a value.
+
+use super::layout::{LabelPlace, MemberPlace, StageLayout};
+use super::{Area, Point, ring_angle};
+use quorum_raft::NodeId;
+
+/// The range of a member's radius, in pixels.
+const LARGEST: f64 = 50.0;
+const SMALLEST: f64 = 12.0;
+/// The smallest radius at which a member has a second line below its name.
+const SMALLEST_WITH_ROLE: f64 = 30.0;
+/// The width of a character in the monospaced font, relative to the font size.
+const CHARACTER: f64 = 0.6;
+
+/// Returns whether a stage of this size has room for second lines: the members' roles, and the headings of meters.
+pub fn is_roomy((width, height): (f64, f64)) -> bool {
+    width >= 640.0 && height >= 400.0
+}
+
+/// The sizes of the parts of a large member, in pixels. Positions are relative to its centre.
+#[derive(Clone, Copy, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct LargeSizes {
+    radius: f64,
+    /// The scale of the crown and the timer.
+    pub decoration: f64,
+    pub name_font: f64,
+    pub name_baseline: f64,
+    pub role_baseline: f64,
+    /// The font size of the chip with an unapplied value, and of messages.
+    pub chip_font: f64,
+}
+
+impl LargeSizes {
+    pub fn new(radius: f64) -> LargeSizes {
+        let zoom = radius / LARGEST;
+        let name_font = (16.0 * zoom).max(if radius < 22.0 { 11.0 } else { 13.0 });
+        let name_baseline = radius + (radius * 0.3).min(7.0) + 3.0 + name_font;
+        LargeSizes {
+            radius,
+            decoration: (1.4 * zoom).max(0.6),
+            name_font,
+            name_baseline,
+            role_baseline: name_baseline + 16.0,
+            chip_font: (15.0 * zoom).max(11.0),
+        }
+    }
+
+    /// Returns the number of columns that fit into the circle.
+    pub fn value_columns(&self) -> usize {
+        ((self.radius * 1.7 / (self.smallest_value_font() * CHARACTER)) as usize).max(3)
+    }
+
+    /// Returns the font size for a value of this width.
+    pub fn value_font(&self, columns: usize) -> f64 {
+        let fitting = self.radius * 1.7 / (columns.max(1) as f64 * CHARACTER);
+        fitting
+            .min(self.radius * 0.56)
+            .max(self.smallest_value_font())
+    }
+
+    fn smallest_value_font(&self) -> f64 {
+        (self.radius * 0.28).max(11.0)
+    }
+
+    /// Returns the size of a chip or a message with a text of this width.
+    pub fn card(&self, columns: usize) -> (f64, f64) {
+        let height = self.chip_font * 1.7;
+        let width = (columns as f64 * CHARACTER + 1.0) * self.chip_font;
+        (width.max(height), height)
+    }
+
+    /// Returns the centre of a chip of this width. `room` is the distance to the right edge of the stage.
+    pub fn chip(&self, width: f64, room: f64) -> Point {
+        let x = self.radius * 0.55 + width / 2.0;
+        Point::new(x.min(room - width / 2.0 - 2.0), -self.radius * 0.8)
+    }
+
+    /// Returns the distance from the centre to the top of the crown.
+    fn top(&self) -> f64 {
+        self.radius + 17.0 * self.decoration
+    }
+
+    fn bottom(&self, label: LabelPlace) -> f64 {
+        match label {
+            LabelPlace::Below => self.role_baseline + 4.0,
+            _ => self.name_baseline + 3.0,
+        }
+    }
+}
+
+/// The sizes of a quorum meter, in pixels.
+#[derive(Clone, Copy, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct MeterSize {
+    pub width: f64,
+    pub height: f64,
+    /// The diameter of a slot, and the gap between two.
+    pub slot: f64,
+    pub gap: f64,
+    /// Whether there is room for a heading above the slots.
+    pub has_heading: bool,
+}
+
+impl StageLayout {
+    /// Places members on a ring with circles as large as possible, clear of the `reserved` areas.
+    pub fn large(ids: &[NodeId], size: (f64, f64), reserved: &[Area]) -> StageLayout {
+        let per_radius = if ids.len() <= 3 { 10.0 } else { 12.6 };
+        let largest = (size.1 / per_radius).min(size.0 / 12.6);
+        let mut radius = largest.clamp(26.0, LARGEST).floor();
+        while radius > SMALLEST {
+            // The ring becomes narrower, and then lower, to get out from under the corners.
+            for margin in [0.0, 15.0, 30.0, 50.0, 75.0] {
+                for aspect in [1.25, 1.1, 1.5, 0.95, 1.9] {
+                    let layout = ring(ids, size, radius, margin, aspect);
+                    if layout.is_clear_of(reserved) {
+                        return layout;
+                    }
+                }
+            }
+            radius -= 2.0;
+        }
+        ring(ids, size, SMALLEST, 0.0, 1.9)
+    }
+
+    pub fn large_sizes(&self) -> LargeSizes {
+        LargeSizes::new(self.radius)
+    }
+
+    /// Returns the size of a quorum meter with this many rows of slots.
+    pub fn meter_size(&self, rows: usize) -> MeterSize {
+        let has_heading = is_roomy((self.width, self.height));
+        let (slot, gap) = match (has_heading, self.members.len()) {
+            (true, ..=5) if self.radius >= 44.0 => (26.0, 5.0),
+            (true, ..=7) => (22.0, 4.0),
+            (true, _) => (19.0, 3.0),
+            (false, ..=6) => (16.0, 3.0),
+            (false, _) => (14.0, 2.0),
+        };
+        let row = self.members.len() as f64 * (slot + gap) + gap;
+        let (padding, least, text) = if has_heading {
+            (24.0, 186.0, 58.0)
+        } else {
+            (12.0, 124.0, 26.0)
+        };
+        MeterSize {
+            width: (row + padding).max(least),
+            height: rows as f64 * (slot + 6.0) + text,
+            slot,
+            gap,
+            has_heading,
+        }
+    }
+
+    /// Returns the areas that a large member covers: circle, label, crown and chip.
+    pub(crate) fn large_areas(&self, member: &MemberPlace) -> [Area; 4] {
+        let (sizes, at, reach) = (self.large_sizes(), member.at, self.timer_radius() + 2.0);
+        let strip = |width: f64, top: f64, bottom: f64| {
+            Area::around(at.moved(0.0, (top + bottom) / 2.0), width, bottom - top)
+        };
+        let label_width = match member.label {
+            LabelPlace::Below => 124.0,
+            _ => sizes.name_font * 3.4,
+        };
+        let (width, height) = sizes.card(4);
+        let chip = sizes.chip(width, self.width - at.x);
+        [
+            Area::around(at, 2.0 * reach, 2.0 * reach),
+            strip(label_width, reach, sizes.bottom(member.label)),
+            strip(24.0 * sizes.decoration, -sizes.top(), -self.radius),
+            Area::around(at.moved(chip.x, chip.y), width, height),
+        ]
+    }
+
+    fn is_clear_of(&self, reserved: &[Area]) -> bool {
+        let mut taken = reserved.to_vec();
+        self.members.iter().all(|member| {
+            let areas = self.large_areas(member);
+            let is_free = |area: &Area| taken.iter().all(|other| area.overlap(other) == 0.0);
+            let is_clear = areas.iter().all(is_free);
+            taken.extend(areas);
+            is_clear
+        })
+    }
+}
+
+/// Fits a ring into the stage, `margin` pixels below its top, and at most `aspect` times as wide as high.
+fn ring(ids: &[NodeId], size: (f64, f64), radius: f64, margin: f64, aspect: f64) -> StageLayout {
+    let ((width, height), sizes) = (size, LargeSizes::new(radius));
+    let (label, side) = if radius >= SMALLEST_WITH_ROLE && is_roomy(size) {
+        (LabelPlace::Below, 70.0)
+    } else {
+        (LabelPlace::Name, radius + 14.0)
+    };
+    let angles = || (0..ids.len()).map(|place| ring_angle(place, ids.len()));
+    let extent = |of: fn(Point) -> f64| angles().map(Point::at_angle).map(of).fold(0.0, f64::max);
+    let (top, bottom) = (sizes.top() + 8.0 + margin, sizes.bottom(label) + 4.0);
+    let (room_x, room_y) = (width / 2.0 - side, (height - top - bottom).max(0.0));
+    let mut centre = Point::new(width / 2.0, top + room_y / 2.0);
+    let axes = match ids.len() {
+        // One or two members stand in a row, above the meter.
+        0..=1 => (0.0, room_y / 5.0),
+        2 => (room_x.min(room_y * 0.5 * aspect), room_y / 2.0),
+        _ => {
+            let span = 1.0 + extent(|at| at.y);
+            let most_x = room_x / extent(|at| at.x.abs());
+            let y = (room_y / span).min(most_x * 1.5);
+            centre.y += y * (1.0 - span / 2.0);
+            (most_x.min(y * aspect), y)
+        }
+    };
+    let mut layout = StageLayout {
+        width,
+        height,
+        centre,
+        axes,
+        radius,
+        members: Vec::new(),
+        controls: 0.0,
+    };
+    let place = |(id, angle): (&NodeId, f64)| MemberPlace {
+        id: *id,
+        at: layout.on_ring(angle, 1.0),
+        angle,
+        label,
+    };
+    layout.members = ids.iter().zip(angles()).map(place).collect();
+    layout
+}

@@ -1,0 +1,369 @@
+//! Divides a stage with large members into the regions of a partition, and finds room in each for its label and its
+//! quorum meter.
+//!
+//! Each run of neighbours on the same side gets a wedge. Its borders lead from a common hub through the gaps between
+//! members to the edge of the stage, so two sides are divided by one line, which is straight where nothing is in its way.
+
+use super::cut::{Cut, crossing, runs};
+use super::geometry::{Area, Point, StageLayout};
+use quorum_base::SharedSort;
+use quorum_raft::NodeId;
+use std::f64::consts::TAU;
+
+/// The part of the stage that belongs to one side.
+#[derive(Clone, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct Region {
+    /// One polygon for each run of neighbours. Empty without a partition.
+    pub polygons: Vec<Vec<Point>>,
+    /// The centre of the side's label; `None` without a partition.
+    pub label: Option<Point>,
+    /// The centre of the side's quorum meter.
+    pub meter: Point,
+}
+
+/// A client's card, and the member at the other end of its wire.
+pub type Wired = (Area, NodeId);
+
+/// Returns the point at which a wire leaves a client's card.
+pub fn wire_start(card: &Area) -> Point {
+    Point::new((card.left + card.right) / 2.0, card.bottom)
+}
+
+/// Returns the size of a side's label.
+fn label_size(layout: &StageLayout) -> (f64, f64) {
+    if layout.meter_size(1).has_heading {
+        (164.0, 40.0)
+    } else {
+        (92.0, 30.0)
+    }
+}
+
+/// Returns the lines between the `sides`, and a region for each side. With fewer than two sides, the whole stage is one
+/// region.
+pub fn divide(
+    layout: &StageLayout,
+    sides: &[Vec<NodeId>],
+    cards: &[Wired],
+) -> (Vec<Cut>, Vec<Region>) {
+    let members = layout.members.iter();
+    let mut taken: Vec<Area> = members.flat_map(|it| layout.large_areas(it)).collect();
+    taken.extend(cards.iter().map(|(card, _)| *card));
+    let meter = layout.meter_size(1);
+    let meter = (meter.width + 8.0, meter.height + 8.0);
+    if sides.len() < 2 {
+        let whole = Region {
+            polygons: Vec::new(),
+            label: None,
+            meter: find_room(layout, meter, layout.centre, &[], &taken),
+        };
+        return (Vec::new(), vec![whole]);
+    }
+
+    let mut wedges: Vec<(usize, Vec<usize>)> = Vec::new();
+    for (side, members) in sides.iter().enumerate() {
+        wedges.extend(runs(layout, members).into_iter().map(|run| (side, run)));
+    }
+    wedges.shared_sort_by_key(|(_, run)| run[0]);
+    let starts: Vec<usize> = wedges.iter().map(|(_, run)| run[0]).collect();
+    let borders = Borders::new(layout, &taken, cards).route(&starts);
+    let (mut cuts, mut polygons) = (Vec::new(), vec![Vec::new(); sides.len()]);
+    for (place, (side, run)) in wedges.iter().enumerate() {
+        let ([hub, gap, exit], [_, next_gap, next_exit]) =
+            (borders[place], borders[(place + 1) % borders.len()]);
+        let points = vec![next_exit, next_gap, hub, gap, exit];
+        polygons[*side].push([points.clone(), corners(layout, exit, next_exit)].concat());
+        if *side > 0 {
+            let behind = run.iter().map(|place| layout.members[*place].id).collect();
+            cuts.push(Cut { points, behind });
+        }
+    }
+
+    // Meters matter more than labels, and the smallest side has the least room, so they choose first.
+    let mut regions: Vec<Region> = Vec::new();
+    for (members, polygons) in sides.iter().zip(polygons).rev() {
+        let middle = centroid(layout, members);
+        let at = find_room(layout, meter, middle, &polygons, &taken);
+        taken.push(Area::around(at, meter.0, meter.1));
+        regions.push(Region {
+            polygons,
+            label: None,
+            meter: at,
+        });
+    }
+    regions.reverse();
+    let label = label_size(layout);
+    for (members, region) in sides.iter().zip(&mut regions) {
+        let is_left = centroid(layout, members).x < layout.centre.x;
+        let corner = Point::new(if is_left { 0.0 } else { layout.width }, layout.height);
+        let at = find_room(layout, label, corner, &region.polygons, &taken);
+        let area = Area::around(at, label.0, label.1);
+        // A label that would cover something is left out. The meter and the status line say the same.
+        if overlap(&area, &taken) < 0.04 * label.0 * label.1 && contains(&region.polygons, at) {
+            taken.push(area);
+            region.label = Some(at);
+        }
+    }
+    (cuts, regions)
+}
+
+/// Returns whether a point is inside one of the polygons.
+pub(crate) fn contains(polygons: &[Vec<Point>], point: Point) -> bool {
+    let outside = Point::new(-10_007.0, -9_001.0);
+    polygons.iter().any(|polygon| {
+        let edges = polygon.iter().zip(polygon.iter().cycle().skip(1));
+        let crossed = edges.filter(|(a, b)| crossing(**a, **b, outside, point).is_some());
+        crossed.count() % 2 == 1
+    })
+}
+
+fn centroid(layout: &StageLayout, members: &[NodeId]) -> Point {
+    let places = members.iter().filter_map(|id| layout.member(*id));
+    let share = 1.0 / members.len() as f64;
+    places.fold(Point::default(), |sum, member| {
+        sum.moved(member.at.x * share, member.at.y * share)
+    })
+}
+
+fn overlap(area: &Area, taken: &[Area]) -> f64 {
+    taken.iter().map(|other| area.overlap(other)).sum()
+}
+
+/// Returns the centre for a box that covers the least, stays inside the `polygons`, and is nearest to `wanted`, in this
+/// order of importance.
+fn find_room(
+    layout: &StageLayout,
+    (width, height): (f64, f64),
+    wanted: Point,
+    polygons: &[Vec<Point>],
+    taken: &[Area],
+) -> Point {
+    const GRID: f64 = 8.0;
+    const COST_OF_CORNER_OUTSIDE: f64 = 250.0;
+    let on_stage = |at: Point| {
+        Point::new(
+            at.x.min(layout.width - width / 2.0).max(width / 2.0),
+            at.y.min(layout.height - height / 2.0).max(height / 2.0),
+        )
+    };
+    let grid = (0..=(layout.width / GRID) as u32).flat_map(|x| {
+        let rows = 0..=(layout.height / GRID) as u32;
+        rows.map(move |y| Point::new(f64::from(x) * GRID, f64::from(y) * GRID))
+    });
+    let mut best = (f64::INFINITY, wanted);
+    for at in [wanted].into_iter().chain(grid).map(on_stage) {
+        let mut cost = at.distance(wanted);
+        if cost < best.0 {
+            cost += 3.0 * overlap(&Area::around(at, width, height), taken);
+        }
+        if cost < best.0 && !polygons.is_empty() {
+            let probes = [(-0.5, -0.5), (0.5, -0.5), (0.5, 0.5), (-0.5, 0.5)];
+            let probes = probes.into_iter().chain([(0.0, 0.0); 4]);
+            let probes = probes.map(|(x, y)| at.moved(x * width, y * height));
+            let outside = probes.filter(|probe| !contains(polygons, *probe));
+            cost += COST_OF_CORNER_OUTSIDE * outside.count() as f64;
+        }
+        if cost < best.0 {
+            best = (cost, at);
+        }
+    }
+    best.1
+}
+
+/// Returns the corners of the stage between two points on its edge, clockwise.
+fn corners(layout: &StageLayout, from: Point, to: Point) -> Vec<Point> {
+    let (width, height) = (layout.width, layout.height);
+    let angle = |at: Point| (at.y - height / 2.0).atan2(at.x - width / 2.0);
+    let turn = |at: Point| (angle(at) - angle(from)).rem_euclid(TAU);
+    let all = [(0.0, 0.0), (width, 0.0), (width, height), (0.0, height)];
+    let mut corners = all.map(|(x, y)| Point::new(x, y)).to_vec();
+    corners.retain(|corner| turn(*corner) < turn(to));
+    corners.shared_sort_by_key(|corner| (turn(*corner) * 1_000.0) as u32);
+    corners
+}
+
+/// Routes the borders between wedges around members, cards and wires.
+struct Borders<'a> {
+    layout: &'a StageLayout,
+    obstacles: &'a [Area],
+    /// Lines that a border should not cross: the clients' wires, and the borders so far.
+    lines: Vec<(Point, Point)>,
+}
+
+impl<'a> Borders<'a> {
+    fn new(layout: &'a StageLayout, obstacles: &'a [Area], cards: &[Wired]) -> Borders<'a> {
+        let wire = |(card, member): &Wired| Some((wire_start(card), layout.member(*member)?.at));
+        Borders {
+            layout,
+            obstacles,
+            lines: cards.iter().filter_map(wire).collect(),
+        }
+    }
+
+    /// Returns the border before each of these places on the ring: its hub, its gap and its exit from the stage.
+    fn route(&mut self, starts: &[usize]) -> Vec<[Point; 3]> {
+        let (hub, gaps) = self.hub_and_gaps(starts);
+        let border = |gap: Point| {
+            let exit = self.exit(hub, gap);
+            self.lines.push((gap, exit));
+            [hub, gap, exit]
+        };
+        gaps.into_iter().map(border).collect()
+    }
+
+    fn hub_and_gaps(&self, starts: &[usize]) -> (Point, Vec<Point>) {
+        const SHIFTS: [f64; 7] = [0.0, -0.06, 0.06, -0.12, 0.12, -0.2, 0.2];
+        let layout = self.layout;
+        let spacing = TAU / layout.members.len() as f64;
+        // A gap lies on the straight line between two neighbours.
+        let depth = (spacing / 2.0).cos().max(0.5);
+        let gaps = |start: usize| {
+            let gap = move |shift: f64| {
+                let at = layout.on_ring(layout.angle_before(start) + shift * spacing, depth);
+                (shift.abs() * 20.0, at)
+            };
+            SHIFTS.into_iter().map(gap)
+        };
+        let &[first, second] = starts else {
+            let gap = |start: &usize| {
+                cheapest(gaps(*start).map(|(cost, at)| (cost + self.cost(layout.centre, at), at)))
+            };
+            return (layout.centre, starts.iter().map(gap).collect());
+        };
+        let pairs = gaps(first).flat_map(|a| gaps(second).map(move |b| (a, b)));
+        let lines = pairs.flat_map(|((cost_a, a), (cost_b, b))| {
+            [0.0, 0.35, 0.7, 1.0].map(|bend| {
+                let hub = a.towards(b, 0.5).towards(layout.centre, bend);
+                let cost = cost_a + cost_b + bend * 12.0 + self.cost(hub, a) + self.cost(hub, b);
+                (cost, [hub, a, b])
+            })
+        });
+        let [hub, a, b] = cheapest(lines);
+        (hub, vec![a, b])
+    }
+
+    /// Continues the line from `hub` through `gap` to the edge of the stage, and turns it if something is in the way.
+    fn exit(&self, hub: Point, gap: Point) -> Point {
+        let layout = self.layout;
+        let straight = (gap.y - hub.y).atan2(gap.x - hub.x);
+        cheapest((-10..=10).map(|tenth: i32| {
+            let direction = Point::at_angle(straight + f64::from(tenth) * 0.16);
+            let until = |at: f64, step: f64, end: f64| {
+                (if step > 0.0 { end - at } else { at }) / step.abs().max(1e-9)
+            };
+            let length = until(gap.x, direction.x, layout.width).min(until(
+                gap.y,
+                direction.y,
+                layout.height,
+            ));
+            let exit = gap.moved(direction.x * length, direction.y * length);
+            (f64::from(tenth.abs()) * 2.0 + self.cost(gap, exit), exit)
+        }))
+    }
+
+    /// Returns about the length of the line that lies on obstacles, plus a penalty for each line that it crosses.
+    fn cost(&self, from: Point, to: Point) -> f64 {
+        const STEP: f64 = 8.0;
+        const COST_OF_CROSSING: f64 = 150.0;
+        let steps = (from.distance(to) / STEP).ceil().max(1.0);
+        let points = (0..=steps as u32).map(|step| from.towards(to, f64::from(step) / steps));
+        let covered = points.filter(|at| self.obstacles.iter().any(|area| area.has(*at)));
+        let lines = self.lines.iter();
+        let crossed = lines.filter(|(a, b)| crossing(from, to, *a, *b).is_some());
+        // A border that passes behind a member would put it on the wrong side.
+        let centre = self.layout.centre;
+        let mut members = self.layout.members.iter();
+        let encloses =
+            members.any(|it| crossing(from, to, it.at, centre.towards(it.at, 50.0)).is_some());
+        let crossings = crossed.count() + if encloses { 100 } else { 0 };
+        covered.count() as f64 * STEP + crossings as f64 * COST_OF_CROSSING
+    }
+}
+
+/// Returns the first candidate with the lowest cost.
+fn cheapest<T: Default>(candidates: impl Iterator<Item = (f64, T)>) -> T {
+    let cheapest = candidates.min_by(|a, b| a.0.total_cmp(&b.0));
+    cheapest.map(|(_, candidate)| candidate).unwrap_or_default()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The stages of a desktop, a laptop, an iframe and a phone, each with the size of a client's card.
+    const STAGES: [((f64, f64), (f64, f64)); 4] = [
+        ((993.0, 620.0), (202.0, 128.0)),
+        ((883.0, 470.0), (202.0, 128.0)),
+        ((540.0, 390.0), (120.0, 82.0)),
+        ((390.0, 340.0), (120.0, 82.0)),
+    ];
+
+    /// Calls `check` for every size of cluster and stage, with the clients' cards.
+    fn for_each_layout(check: impl Fn(&StageLayout, &[Wired])) {
+        for (size, (width, bottom)) in STAGES {
+            for count in 1..=9 {
+                let ids: Vec<NodeId> = (1..=count).map(NodeId).collect();
+                let cards = [0.0, size.0 - width].map(|left| Area {
+                    left,
+                    top: 0.0,
+                    right: left + width,
+                    bottom,
+                });
+                let via = if count > 2 { [count, 2] } else { [1, count] };
+                let wired = [(cards[0], NodeId(via[0])), (cards[1], NodeId(via[1]))];
+                check(&StageLayout::large(&ids, size, &cards), &wired);
+            }
+        }
+    }
+
+    fn covered(layout: &StageLayout, cards: &[Wired], meter: Point) -> f64 {
+        let size = layout.meter_size(1);
+        let members = layout.members.iter().flat_map(|it| layout.large_areas(it));
+        let taken: Vec<Area> = members.chain(cards.iter().map(|it| it.0)).collect();
+        overlap(&Area::around(meter, size.width, size.height), &taken)
+    }
+
+    #[test]
+    fn members_are_readable_and_the_meter_covers_none_of_them() {
+        for_each_layout(|layout, cards| {
+            assert!(layout.radius >= 16.0, "{layout:?}");
+            let (cuts, regions) = divide(layout, &[], cards);
+            assert_eq!(
+                (cuts.len(), covered(layout, cards, regions[0].meter)),
+                (0, 0.0),
+                "{layout:?}"
+            );
+        });
+    }
+
+    #[test]
+    fn every_member_lies_in_the_region_of_its_own_side_only() {
+        for_each_layout(|layout, cards| {
+            let ids: Vec<NodeId> = layout.members.iter().map(|member| member.id).collect();
+            let mut partitions: Vec<Vec<Vec<NodeId>>> = Vec::new();
+            for start in 0..ids.len() {
+                for size in [1, ids.len() / 2]
+                    .into_iter()
+                    .filter(|it| (1..ids.len()).contains(it))
+                {
+                    let mut ring = ids.clone();
+                    ring.rotate_left(start);
+                    partitions.push(vec![ring.split_off(size), ring]);
+                }
+            }
+            if ids.len() >= 4 {
+                let every_third = |rest| ids.iter().copied().filter(move |id| id.0 % 3 == rest);
+                partitions.push((0..3).map(|rest| every_third(rest).collect()).collect());
+            }
+            for sides in partitions {
+                let (_, regions) = divide(layout, &sides, cards);
+                for (side, region) in sides.iter().zip(&regions) {
+                    for member in &layout.members {
+                        let is_inside = contains(&region.polygons, member.at);
+                        assert_eq!(is_inside, side.contains(&member.id), "{sides:?} {layout:?}");
+                    }
+                }
+            }
+        });
+    }
+}

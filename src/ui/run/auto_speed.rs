@@ -1,0 +1,73 @@
+//! The player's automatic mode: advances the run event by event, each at the speed that [`Phase`] chooses.
+
+use super::{Run, Wait};
+use crate::sim::SimTime;
+use crate::ui::pace::LONGEST_FRAME_US;
+use crate::view::auto_speed::{Phase, needs_grace_period, next_change};
+
+/// The time for which playback holds a commit or an election win, in microseconds of wall-clock time.
+const HOLD_US: u64 = 800_000;
+
+impl Run {
+    /// Advances the run by `wall_us` microseconds of wall-clock time, or until there is `enough`. Returns the time left.
+    pub(super) fn pass_automatically(&mut self, wall_us: u64, enough: &dyn Fn() -> bool) -> u64 {
+        let mut left_us = wall_us.min(LONGEST_FRAME_US);
+        while left_us > 0 && self.playback.seems_to_play() && !self.playback.held {
+            if let Wait::Looks(hold_us) = self.playback.wait {
+                self.playback.pass_waiting(left_us);
+                left_us = left_us.saturating_sub(hold_us);
+                continue;
+            }
+            let phase = self.choose_tempo();
+            let until_event = self.next_event().map(|at| at.since(self.session.now()));
+            let (us, spent_us) = self.playback.pass_up_to(left_us, until_event);
+            left_us -= spent_us;
+            self.advance_to(self.session.now().after(us), enough);
+            if phase.is_decided_in(self.session.world()) {
+                self.playback.wait = Wait::Looks(HOLD_US);
+            }
+            if enough() {
+                self.choose_tempo();
+                return left_us;
+            }
+        }
+        self.choose_tempo();
+        0
+    }
+
+    /// Sets the tempo for the state at the playhead, and returns that state.
+    pub(super) fn choose_tempo(&mut self) -> Phase {
+        let (session, phase) = (&self.session, Phase::of(&self.session));
+        let action = session.last_action().filter(|it| it.time == session.now());
+        if action.is_some_and(|it| needs_grace_period(&it.action, session.world())) {
+            self.playback.start_grace_period();
+        }
+        self.playback.set_tempo(phase.tempo());
+        phase
+    }
+
+    /// Returns the time of the next event, or of the next recorded action while the run is replayed.
+    fn next_event(&self) -> Option<SimTime> {
+        let action = self.session.next_action().map(|action| action.time);
+        let event = self.session.world().next_time();
+        event.into_iter().chain(action).min()
+    }
+
+    /// Returns the wall-clock time until the speed changes, in milliseconds, if that is before the next regular frame.
+    pub(super) fn speed_change_ms(&self) -> Option<f64> {
+        /// A bound on the time between two frames, in milliseconds, where the stage does not look ahead.
+        const HORIZON_MS: f64 = 100.0;
+        let rate = self.playback.rate();
+        let scheduled = self
+            .playback
+            .until_change_us()
+            .map(|us| us as f64 / 1_000.0);
+        if rate == 0.0 {
+            return scheduled;
+        }
+        let horizon_us = self.ahead_us.max((HORIZON_MS * rate) as u64);
+        let next = next_change(&self.session, horizon_us);
+        let next = next.map(|at| at.since(self.session.now()) as f64 / rate);
+        next.into_iter().chain(scheduled).min_by(f64::total_cmp)
+    }
+}

@@ -1,0 +1,88 @@
+//! The status line below the stage.
+
+use super::State;
+use crate::cluster::ClientId;
+use crate::ui::elements::{button, sentence};
+use crate::ui::run::{Navigation, Run, ViewId};
+use crate::view::inspector::why::Topic;
+use crate::view::playground::Status;
+use crate::view::{Names, Span};
+use crate::words::say;
+use yew::prelude::*;
+
+/// The least time for which a sentence stays on screen, in microseconds.
+const READING_US: u64 = 1_500_000;
+
+/// The sentence on screen. A newer one waits until it has been there long enough to be read.
+#[derive(Default)]
+pub struct StatusLine {
+    shown: Option<Status>,
+    age_us: u64,
+    latest: Status,
+}
+
+impl StatusLine {
+    /// Offers the present status. `at_once` skips the wait, for a paused run.
+    pub fn offer(&mut self, status: Status, at_once: bool) {
+        self.latest = status;
+        if self.is_outdated() && (at_once || self.shown.is_none() || self.age_us >= READING_US) {
+            (self.shown, self.age_us) = (Some(self.latest.clone()), 0);
+        }
+    }
+
+    /// Counts wall-clock time. Returns whether a newer sentence is due.
+    pub fn pass(&mut self, wall_us: u64) -> bool {
+        self.age_us += wall_us;
+        self.is_outdated() && self.age_us >= READING_US
+    }
+
+    /// Returns the client that the sentence on screen asks to write again, as long as that advice holds.
+    pub fn retry(&self) -> Option<ClientId> {
+        self.shown.as_ref()?.retry.and(self.latest.retry)
+    }
+
+    fn is_outdated(&self) -> bool {
+        self.shown.as_ref().map(|it| &it.sentence) != Some(&self.latest.sentence)
+    }
+}
+
+pub fn status_line(state: &State, run: &Run) -> Html {
+    let (error, status) = (run.notice_at(ViewId::Stage), state.status.shown.as_ref());
+    let status = status.filter(|_| error.is_none());
+    let why = status.map(|it| Navigation::Why(Some(it.topic.unwrap_or(Topic::Leader))));
+    html! {
+        <div class="pg-status">
+            <p>
+                <span role="alert" class="pg-error">{error}</span>
+                <span role="status" data-testid="status">{status.map(|it| marked_up(&it.sentence, &run.frame.names))}</span>
+                {" "}
+                {why.map(|why| button("pg-why", say!("why.page.ask"), why))}
+            </p>
+        </div>
+    }
+}
+
+/// Renders a sentence in which `**` marks emphasis, and brackets a link to the course. Only the catalogue's own words are
+/// read for these marks: a value is a [`Span::Code`].
+pub fn marked_up(spans: &[Span], names: &Names) -> Html {
+    let rendered = spans.iter().map(|span| {
+        let Span::Text(text) = span else {
+            return sentence(std::slice::from_ref(span), names);
+        };
+        let emphasized = |text: &str| -> Html {
+            let parts = text.split("**").enumerate();
+            let parts = parts.map(|(place, part)| match place % 2 {
+                0 => html! { {part.to_owned()} },
+                _ => html! { <b>{part.to_owned()}</b> },
+            });
+            parts.collect()
+        };
+        let parts = text.split(['[', ']']).enumerate();
+        let parts = parts.map(|(place, part)| match place % 2 {
+            0 => emphasized(part),
+            _ => html! { <a href="#course">{part.to_owned()}</a> },
+        });
+        parts.collect()
+    });
+    rendered.collect()
+}

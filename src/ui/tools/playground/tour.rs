@@ -1,0 +1,31 @@
+//! The *Try this* box.
+
+use super::status::marked_up;
+use super::{Message, State};
+use crate::ui::elements::button;
+use crate::ui::run::Run;
+use crate::view::playground::TOUR_STEPS;
+use crate::words::{say, tell};
+use yew::prelude::*;
+
+/// Renders the tour's suggestion, or the button that starts the tour again.
+pub fn tour(state: &State, run: &Run) -> Html {
+    let again = button("btn ghost", say!("tour.again"), Message::RestartTour);
+    let Some(prompt) = &state.prompt else {
+        return html! { <div class="pg-tour-again">{again}</div> };
+    };
+    let progress = tell!(
+        "tour.progress",
+        n = TOUR_STEPS.min(prompt.step + 1),
+        total = TOUR_STEPS
+    );
+    let steps =
+        (0..TOUR_STEPS).map(|step| html! { <i data-done={(step < prompt.step).to_string()}></i> });
+    html! {
+        <section class="pg-tour" aria-label={say!("tour.title")} data-step={prompt.step.to_string()}>
+            <h2>{say!("tour.title")}</h2>
+            <span class="pg-steps" role="img" aria-label={progress}>{for steps}</span>
+            <p role="status">{marked_up(&prompt.text, &run.frame.names)}</p>
+        </section>
+    }
+}

@@ -1,0 +1,71 @@
+//! The list of writes. A click on a row replays the write.
+
+use super::{Message, State};
+use crate::ui::elements::{click, term_style};
+use crate::ui::pace::{Memo, Shared, keyed_memo};
+use crate::ui::run::{Permission, Run};
+use crate::view::Names;
+use crate::view::playground::{KEY, Tone, WriteView};
+use crate::words::{say, tell};
+use yew::prelude::*;
+
+pub fn writes(state: &State, run: &Run) -> Html {
+    let rows = state.writes.iter().map(|write| {
+        let row = Row {
+            write: write.clone(),
+            names: run.frame.names.clone(),
+            may_replay: run.permits(Permission::Time),
+        };
+        keyed_memo(write.operation.0, row)
+    });
+    html! {
+        <section class="pg-writes" aria-label={say!("writes.title")}>
+            <h2>{say!("writes.title")}</h2>
+            <ol>{for rows}</ol>
+        </section>
+    }
+}
+
+/// Returns the name of a tone for the style sheet.
+pub fn tone_name(tone: Tone) -> &'static str {
+    match tone {
+        Tone::Good => "good",
+        Tone::Warning => "warning",
+        _ => "neutral",
+    }
+}
+
+#[derive(PartialEq)]
+struct Row {
+    write: WriteView,
+    names: Shared<Names>,
+    may_replay: bool,
+}
+
+impl Memo for Row {
+    fn view(&self) -> Html {
+        let write = &self.write;
+        let via = self.names.member(write.via);
+        let source = tell!("writes.source", client = write.letter(), member = via);
+        let copies = tell!("writes.copies", n = write.copies, total = write.voters);
+        let dots = (0..write.voters).map(|place| {
+            let has_tick = place + 1 == write.quorum();
+            html! { <i class={classes!((place < write.copies).then_some("filled"), has_tick.then_some("quorum"))}></i> }
+        });
+        html! {
+            <li>
+                <button type="button" class="pg-write" data-tone={tone_name(write.state.tone())} style={write.term.map(term_style)}
+                    title={say!("writes.replay")} disabled={!self.may_replay} onclick={click(Message::Replay(write.called))}>
+                    <span>
+                        <code title={write.value.clone()}>{KEY}{" = "}<bdi>{write.value.clone()}</bdi></code>{" "}
+                        <b class="pg-state">{write.state_text()}</b>{" "}
+                    </span>
+                    <span>
+                        <span class="pg-source">{source}{" · "}{write.response_text()}</span>{" "}
+                        <span class="pg-dots" role="img" aria-label={copies}>{for dots}</span>
+                    </span>
+                </button>
+            </li>
+        }
+    }
+}

@@ -1,0 +1,110 @@
+//! The quorum meter: a card with a slot for each voter, and a tick after the quorum.
+
+use crate::ui::elements::term_style;
+use crate::ui::pace::{Memo, Shared};
+use crate::view::replication::{Meter, MeterState, Replication, Tally, truncate};
+use crate::view::stage::geometry::{MeterSize, Point, tenths, translate};
+use crate::view::{Names, Span};
+use crate::words::say;
+use yew::prelude::*;
+
+/// The width of a value in the heading, in columns.
+const VALUE_COLUMNS: usize = 6;
+
+/// The meter of each region of the stage. A meter that has ended is kept, so that it can fade out.
+#[derive(Default)]
+pub struct Meters(Vec<Option<(Meter, bool)>>);
+
+impl Meters {
+    pub fn refresh(&mut self, replication: &Replication) {
+        let regions = replication.sides.len().max(1);
+        if self.0.len() != regions {
+            self.0 = vec![None; regions];
+        }
+        self.0.iter_mut().flatten().for_each(|it| it.1 = false);
+        // Without sides there is one region, and the meter of the largest group comes first.
+        for meter in replication.meters.iter().rev() {
+            let region = replication.side_of(meter.member).unwrap_or(0);
+            self.0[region] = Some((meter.clone(), true));
+        }
+    }
+
+    /// Returns each meter with the number of its region, and whether it is still counting.
+    pub fn iter(&self) -> impl Iterator<Item = (usize, &Meter, bool)> {
+        let all = self.0.iter().enumerate();
+        all.filter_map(|(region, it)| it.as_ref().map(|(meter, shown)| (region, meter, *shown)))
+    }
+}
+
+#[derive(PartialEq)]
+pub struct MeterCard {
+    pub meter: Meter,
+    pub is_shown: bool,
+    pub at: Point,
+    pub size: MeterSize,
+    pub names: Shared<Names>,
+}
+
+impl Memo for MeterCard {
+    fn view(&self) -> Html {
+        let (meter, size) = (&self.meter, self.size);
+        let state = match meter.state {
+            MeterState::Committed | MeterState::Elected => "reached",
+            MeterState::NoQuorum | MeterState::EarlierTerm => "blocked",
+            _ => "counting",
+        };
+        let (top, bottom) = (-size.height / 2.0, size.height / 2.0);
+        let (heading, caption) = if size.has_heading {
+            (31.0, 11.0)
+        } else {
+            (8.0, 7.0)
+        };
+        let rows = meter.tallies.iter().enumerate().map(|(row, tally)| {
+            let y = top + heading + size.slot / 2.0 + row as f64 * (size.slot + 6.0);
+            slots(tally, size, y)
+        });
+        let title = meter.title(|value| truncate(value, VALUE_COLUMNS));
+        let label = format!("{} {}", self.names.plain(&title), meter.caption(true));
+        let title = title.iter().map(|span| match span {
+            Span::Text(text) => html! { {text.clone()} },
+            Span::Code(value) => html! { <tspan class="meter-value">{value.clone()}</tspan> },
+            Span::Member(id, _) => html! { {self.names.member(*id)} },
+        });
+        html! {
+            <g class={classes!("meter", (!size.has_heading).then_some("small"))} transform={translate(self.at)}
+                style={term_style(meter.term)} data-state={state} data-shown={self.is_shown.to_string()}
+                role="img" aria-label={label} aria-hidden={(!self.is_shown).then_some("true")}>
+                <title>{say!("word.quorum")}</title>
+                <rect class="meter-card" x={tenths(-size.width / 2.0)} y={tenths(top)} width={tenths(size.width)}
+                    height={tenths(size.height)} rx="10" />
+                if size.has_heading { <text class="meter-title" y={tenths(top + 21.0)}>{for title}</text> }
+                {for rows}
+                <text class="meter-caption" y={tenths(bottom - caption)}>{meter.caption(size.has_heading)}</text>
+            </g>
+        }
+    }
+}
+
+/// Renders a row of slots, which fill from the left with the numbers of the members.
+fn slots(tally: &Tally, size: MeterSize, y: f64) -> Html {
+    let (pitch, tick) = (size.slot + size.gap, size.gap + 2.0);
+    let left = -(tally.voters as f64 * pitch - size.gap + tick) / 2.0;
+    let slots = (0..tally.voters).map(|place| {
+        let after_tick = if place < tally.quorum { 0.0 } else { tick };
+        let x = left + place as f64 * pitch + size.slot / 2.0 + after_tick;
+        let member = tally.counted.get(place);
+        html! {
+            <g class="slot" transform={translate(Point::new(x, y))} data-filled={member.is_some().to_string()}>
+                <circle r={tenths(size.slot / 2.0 - 0.5)} />
+                if let Some(member) = member { <text dy="0.36em">{member.to_string()}</text> }
+            </g>
+        }
+    });
+    html! {
+        <>
+            {for slots}
+            <rect class="meter-tick" x={tenths(left + tally.quorum as f64 * pitch)} y={tenths(y - size.slot / 2.0 - 3.0)}
+                width="2" height={tenths(size.slot + 6.0)} />
+        </>
+    }
+}

@@ -1,0 +1,43 @@
+//! The tinted sides of a partition, with their labels.
+
+use super::places::Places;
+use crate::view::replication::Side;
+use crate::view::stage::cut::polyline;
+use crate::view::stage::geometry::translate;
+use crate::view::stage::regions::Region;
+use yew::prelude::*;
+
+fn with_regions<'a>(
+    places: &'a Places,
+    sides: &'a [Side],
+) -> impl Iterator<Item = (&'a Side, &'a Region)> {
+    sides.iter().zip(&places.regions)
+}
+
+/// Renders the tints, which lie behind everything else.
+pub fn tints(places: &Places, sides: &[Side]) -> Html {
+    let tints = with_regions(places, sides).map(|(side, region)| {
+        let polygons = region.polygons.iter();
+        let d: String = polygons.map(|points| polyline(points) + "Z").collect();
+        html! { <path class="side-tint" data-quorum={side.has_quorum.to_string()} {d} /> }
+    });
+    html! { <g>{for tints}</g> }
+}
+
+pub fn labels(places: &Places, sides: &[Side]) -> Html {
+    let is_roomy = places.layout.meter_size(1).has_heading;
+    let labels = with_regions(places, sides).filter_map(|(side, region)| {
+        let (title, class) = if is_roomy {
+            (side.title(), "side-label")
+        } else {
+            (side.count(), "side-label small")
+        };
+        Some(html! {
+            <g {class} transform={translate(region.label?)} data-quorum={side.has_quorum.to_string()}>
+                <text class="side-title" dy="-0.35em">{title}</text>
+                <text class="side-verdict" dy="0.85em">{side.verdict()}</text>
+            </g>
+        })
+    });
+    html! { <g>{for labels}</g> }
+}
