@@ -3,7 +3,7 @@
 import { cp, mkdir, readFile, readdir, writeFile } from 'node:fs/promises';
 
 import { bundled, hash, minified, pack, policy, styled } from './bundle.mjs';
-import { begin, course, list } from './course.mjs';
+import { begin, contents, course, faq, list } from './course.mjs';
 import { fontUrls, linkFonts, writeFonts } from './fonts.mjs';
 import { inEach, languages, say } from './languages.mjs';
 import { inOneFile } from './one-file.mjs';
@@ -21,7 +21,7 @@ const next = (language) => {
 
 /** The page has its texts in every language. This style hides all languages but one. */
 const oneLanguage = languages
-  .map(({ tag }) => `html:not(:lang(${tag})) :is(#welcome-page,.loading) [lang=${tag}]`).join(',') + '{display:none}';
+  .map(({ tag }) => `html:not(:lang(${tag})) :is(#welcome-bar,#first-frame,#welcome-page,.loading) [lang=${tag}]`).join(',') + '{display:none}';
 
 /** index.html with its styles, its scripts, its words and its course. */
 async function welcome(source, addresses, groups, isRelease) {
@@ -36,6 +36,8 @@ async function welcome(source, addresses, groups, isRelease) {
     page = page.replace(inline, () => short);
   }
   const script = await bundled({ entryPoints: ['start/start.js'], define: { PROGRAM: JSON.stringify(addresses) } });
+  const questions = await faq();
+  const frames = Object.fromEntries(await Promise.all(languages.map(async ({ tag }) => [tag, await readFile(`start/first-frame/${tag}.html`, 'utf8')])));
   return page
     .replace('<script src="start/start.js"></script>', () => `<script>${script}</script>`)
     .replace(/<!-- `trunk` [^]*?-->\s*<link data-trunk[^>]*>/, '')
@@ -43,6 +45,9 @@ async function welcome(source, addresses, groups, isRelease) {
     .replace('<!-- The next language -->', inEach(next))
     .replace('<!-- The program -->', `<link rel="worker" href="${addresses.worker}" />`)
     .replace('<!-- The first lesson -->', () => begin(groups))
+    .replace('<!-- The first frame -->', () => inEach(({ tag }) => frames[tag].replace(/^<!--[^]*?-->/, '').replaceAll('>\n<', '><'), 'div'))
+    .replace('<!-- The contents -->', () => contents(groups, questions.count))
+    .replace('<!-- The FAQ -->', () => questions.html)
     .replace('<!-- The course -->', () => list(groups))
     .replace(/<(\w+)([^<>]*) say="([^"]+)"><\/\1>/g, (_, element, attributes, key) => say(key, {}, element, attributes))
     .replace(/\n\s+/g, '\n');

@@ -53,3 +53,35 @@ export function list(groups) {
   };
   return `<p><b>${say('welcome.course')}</b><span>${sum}</span></p>${groups.map(group).join('')}`;
 }
+
+/**
+ * Returns the sentence that counts lessons, puzzles and FAQ pages, as HTML.
+ * @param {{ lessons: unknown[] }[]} groups The groups of the course. The last one has the puzzles.
+ * @param {number} questions
+ * @returns {string}
+ */
+export function contents(groups, questions) {
+  const lessons = groups.slice(0, -1).flatMap((group) => group.lessons).length;
+  // The single file has no FAQ pages.
+  return `${say('welcome.contents', { lessons, puzzles: groups.at(-1).lessons.length })}<i data-page>${say('welcome.contents-faq', { questions })}</i>`;
+}
+
+/**
+ * Returns the list of the FAQ pages as HTML, and their number.
+ * @returns {Promise<{ html: string, count: number }>}
+ */
+export async function faq() {
+  const groups = JSON.parse(await readFile('questions/questions.json', 'utf8'));
+  const item = async ({ name }) => {
+    const titles = await Promise.all(languages.map(async ({ code }) => [code, parts(await textOf(`questions/${name}`, code))[0].title]));
+    return `<li><a href="questions/${name}/">${inAll(Object.fromEntries(titles))}</a></li>`;
+  };
+  const lists = await Promise.all(groups.map(async ({ title, questions }, i) => {
+    const items = await Promise.all(questions.map(item));
+    return `<details${i === 0 ? ' open' : ''}><summary>${inAll(title)}<small>${questions.length}</small></summary><ol>${items.join('')}</ol></details>`;
+  }));
+  return {
+    html: `<p><b>${say('welcome.faq')}</b><a href="questions/">${say('welcome.search')}</a></p>${lists.join('')}`,
+    count: groups.flatMap(({ questions }) => questions).length,
+  };
+}

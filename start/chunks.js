@@ -11,7 +11,8 @@ export function firstChunks() {
   const isLesson = hash.startsWith('#l=') || (wishes.has('lesson') && !hash.includes('r='));
   const shown = wishes.get('show');
   let names = tools;
-  if (wishes.has('incident')) names = [...tools, 'incident'];
+  if (document.documentElement.dataset.playground) names = [];
+  else if (wishes.has('incident')) names = [...tools, 'incident'];
   else if (wishes.has('proofs')) names = isLesson ? ['lesson', 'workbench'] : ['workbench'];
   else if (isLesson) names = ['lesson'];
   else if (shown !== null) names = [shown.includes('timeline') && 'workbench', shown.includes('console') && 'console'].filter(Boolean);

@@ -3,7 +3,7 @@
 
 import start, { begin } from 'quorum-page';
 
-import { filesOf } from './chunks.js';
+import { filesOf, firstChunks } from './chunks.js';
 import { compiled, modules } from './modules.js';
 
 const bar = document.querySelector('.loading progress');
@@ -51,7 +51,9 @@ async function rehearse(worker, chunks) {
     };
     setTimeout(done, patience);
     const text = document.querySelector('script[data-src]')?.textContent;
-    const page = { address: location.href, lang: document.documentElement.lang, size: [innerWidth, innerHeight], text };
+    // The worker's window counts as a frame, in which only this parameter opens the playground.
+    const address = document.documentElement.dataset.playground ? new URL('?playground', location).href : location.href;
+    const page = { address, lang: document.documentElement.lang, size: [innerWidth, innerHeight], text };
     worker.postMessage([modules, { chunks, page }]);
   });
   worker.terminate();
@@ -63,7 +65,9 @@ export async function open(chunks) {
   await load(chunks);
   if (worker) await rehearse(worker, chunks);
   await start({ module_or_path: modules.get('program') });
-  if (!await begin(chunks)) throw new Error(chunks.join(', '));
-  // The program has read the course from the welcome page. Going back to that page loads it again.
-  document.getElementById('welcome-page').remove();
+  // The language may have changed on the home page meanwhile.
+  const isHome = document.documentElement.dataset.playground === 'home';
+  if (!await begin(isHome ? firstChunks() : chunks)) throw new Error(chunks.join(', '));
+  // The program has read the course from the home page. Going back to that page loads it again.
+  for (const id of isHome ? ['first-frame'] : ['first-frame', 'welcome-bar', 'welcome-page']) document.getElementById(id)?.remove();
 }

@@ -1,20 +1,22 @@
-// The script of index.html: runs the welcome page, and loads the program when somebody wants more. PROGRAM has the
+// The script of index.html: makes the home page work, and loads the Wasm module. PROGRAM has the
 // addresses of its files: scripts/program.mjs fills it in.
 
-import { filesOf, firstChunks, tools } from './chunks.js';
+import { filesOf, firstChunks } from './chunks.js';
 import { failed } from './failed.js';
 import { followHost } from './follow.js';
 import { foreshadow } from './foreshadow.js';
 import { nameFiles } from './links.js';
 import { show as showPoster } from './poster.js';
 import { entitle } from './title.js';
-import { isWelcome, show } from './welcome.js';
+import { rememberPresses, show } from './welcome.js';
 import { say } from './words.js';
 
 followHost();
 nameFiles(location.href.split(/[?#]/)[0].replace(/[^/]*$/, ''));
 
 const { script, style } = PROGRAM;
+/** `home`, `alone`, or undefined for any other page: see index.html. */
+const { playground } = document.documentElement.dataset;
 const files = (chunks) => filesOf(chunks).map((name) => [PROGRAM.files[name].address, 'fetch']);
 const needed = (chunks) => [[script, 'script'], ...files(chunks)];
 
@@ -28,12 +30,6 @@ function load(rel, ...wanted) {
   return wanted.map(([href, as]) => (
     document.head.appendChild(Object.assign(document.createElement('link'), { rel, href, as, crossOrigin: 'anonymous' }))
   ));
-}
-
-/** Loads what the buttons of the welcome page lead to: first the lessons, then the workbench. */
-function loadAhead() {
-  const [, program] = load('prefetch', ...needed(firstChunks().filter((name) => !tools.includes(name))), [style, 'style']);
-  program?.addEventListener('load', () => isWelcome() && load('prefetch', ...files(tools).slice(1)));
 }
 
 /** The style sheet of the program; the one of the welcome page is in index.html. */
@@ -64,40 +60,38 @@ function isFar() {
 /** When the page is stored for offline use, in milliseconds after the start: by then nothing else has to be loaded. */
 const keepsAfter = 10_000;
 const open = async () => {
-  entitle();
+  if (!playground) entitle();
   const line = document.getElementById('loading');
   line.hidden = false;
-  if (!CSS.supports('width: 1cqw')) return failed(new Error(say('old')));
   try {
+    if (!CSS.supports('width: 1cqw')) throw new Error(say('old'));
     const chunks = firstChunks();
     // The words are asked for first: on one connection, whatever follows the program waits for much of it.
-    const preview = foreshadow(document.getElementById('foreshadow'), dress());
+    const preview = playground ? Promise.resolve({}) : foreshadow(document.getElementById('foreshadow'), dress());
     // They also appear first. But the line to a far server would be idle for half a second until then.
     const shown = preview.then(painted);
     if (!isFar()) await shown;
     load('preload', ...needed(chunks));
     await shown;
-    const program = await import(script);
+    const [program] = await Promise.all([import(script), dress()]);
     await program.open(chunks);
     await (await preview).gone;
   } catch (error) {
     // The program was loaded, but has crashed: index.html says so.
     if (error instanceof WebAssembly.RuntimeError) throw error;
+    document.documentElement.dataset.failed = '';
     return failed(error);
   }
   seen(() => line.remove());
+  if (playground === 'home' && !navigator.connection?.saveData) load('prefetch', ...files(['lesson']).slice(1));
   // An embedding page decides for itself. Local files and addresses without a certificate have no service workers.
   if (self !== parent || !navigator.serviceWorker || navigator.connection?.saveData) return;
   setTimeout(() => navigator.serviceWorker.register('./offline.js').catch(() => {}), keepsAfter);
 };
-if (isWelcome()) {
-  // The first lines and the cluster are visible before anything else is laid out and loaded.
-  seen(() => {
-    show(open);
-    seen(loadAhead);
-  });
-} else {
-  const wishes = new URLSearchParams(location.search);
-  if (wishes.has('poster')) showPoster(wishes.get('poster'), wishes.get('lesson'), open);
-  else open();
-}
+if (playground) rememberPresses();
+else document.getElementById('first-frame').remove();
+// The playground is visible before the course below it is laid out.
+if (playground === 'home') seen(show);
+const wishes = new URLSearchParams(location.search);
+if (wishes.has('poster')) showPoster(wishes.get('poster'), wishes.get('lesson'), open);
+else open();

@@ -1,28 +1,50 @@
-// The welcome page: its buttons, and the lessons that were done. Everything else is in index.html.
+// The static parts of the home page: the top bar, the first frame, the course and the FAQ. Their HTML is in index.html.
 
-import { play } from './story.js';
 import { changesTheme, remember } from './theme.js';
 import { say } from './words.js';
 
 const root = document.documentElement;
 const at = (id) => document.getElementById(`welcome-${id}`);
 
-/** Whether the welcome page is shown, and not the program: index.html has decided that. */
-export const isWelcome = () => root.dataset.opens === undefined;
+/**
+ * Passes the press of a static button to the app, which takes the last one when it starts: see src/ui/browser/home.rs.
+ * @param {string} name
+ */
+function press(name) {
+  root.dataset.pressed = name;
+  dispatchEvent(new Event('quorum-press'));
+}
 
-/** Makes the welcome page work. `open` starts the program, which shows what the address asks for. */
-export function show(open) {
+/** @param {MouseEvent} event */
+const opensElsewhere = (event) => event.ctrlKey || event.metaKey || event.shiftKey;
+
+/** Handles the buttons with `data-press` in the top bar and in the first frame. */
+export function rememberPresses() {
+  for (const area of [at('bar'), document.getElementById('first-frame')]) {
+    area.addEventListener('click', (event) => {
+      const button = event.target.closest('[data-press]');
+      const isLoading = document.getElementById('first-frame') !== null;
+      // Until there is a run to take along, a link is only a link.
+      if (!button || (button.href && (isLoading || opensElsewhere(event)))) return;
+      event.preventDefault();
+      if (isLoading) {
+        document.querySelector('[data-press][aria-busy]')?.removeAttribute('aria-busy');
+        if (area.id === 'first-frame') button.setAttribute('aria-busy', 'true');
+      }
+      press(button.dataset.press);
+    });
+  }
+}
+
+/** Makes the top bar and the course work. */
+export function show() {
   changesTheme(at('theme'));
   at('language').onclick = ({ currentTarget: button }) => {
     const languages = [...button.children].map(({ lang }) => lang);
     root.lang = languages[(languages.indexOf(root.lang) + 1) % languages.length];
     remember('quorum.language', root.lang);
     leadToPages();
-  };
-  at('pause').onclick = ({ currentTarget: button }) => {
-    const isStill = button.getAttribute('aria-pressed') !== 'true';
-    button.setAttribute('aria-pressed', isStill);
-    button.parentElement.toggleAttribute('data-still', isStill);
+    if (!document.getElementById('first-frame')) press('language');
   };
   leadToPages();
   showProgress();
@@ -35,36 +57,20 @@ export function show(open) {
     at('said').textContent = say(isProgress ? 'opened' : 'no-progress');
     showProgress();
   };
-  document.querySelector('.course').hidden = false;
-  play();
+  for (const list of document.querySelectorAll('.course')) list.hidden = false;
 
-  const here = location.search;
-  let opens = false;
-  const once = () => {
-    if (!opens) open();
-    opens = true;
-  };
-  at('page').addEventListener('click', (event) => {
-    const link = event.target.closest('a[href]');
-    // A lesson opens at once. In a new tab, its page does.
-    const address = link?.getAttribute('href').replace(/^lessons\/([^/]+)\/.*/, '?lesson=$1');
-    if (!address?.startsWith('?') || event.ctrlKey || event.metaKey || event.shiftKey) return;
-    event.preventDefault();
-    if (opens) return;
-    try {
-      history.pushState(null, '', address);
-    } catch {
-      // A page that is a file has no history.
-      location.href = address;
-      return;
-    }
-    link.setAttribute('aria-busy', 'true');
-    once();
-  });
-  // A link to a run was put into the address.
-  addEventListener('hashchange', once);
-  // Back to this page.
-  addEventListener('popstate', () => opens && location.search === here && !location.hash && location.reload());
+  for (const area of [at('bar'), at('page')]) {
+    area.addEventListener('click', (event) => {
+      // A lesson opens at once. In a new tab, its page does.
+      const lesson = /^lessons\/([^/]+)\//.exec(event.target.closest('a[href]')?.getAttribute('href'))?.[1];
+      if (!lesson || opensElsewhere(event)) return;
+      event.preventDefault();
+      location.href = `?lesson=${lesson}`;
+    });
+  }
+  // Back from a lesson, or from the workbench, which has replaced this page in place.
+  addEventListener('pageshow', ({ persisted }) => persisted && at('page') && showProgress());
+  addEventListener('popstate', () => !at('page') && !location.search && /^(#course)?$/.test(location.hash) && location.reload());
 }
 
 /** Has the links to lessons and questions lead to their pages in the language of the reader. */
@@ -87,7 +93,7 @@ function progress() {
 /** Ticks the lessons that were done, and makes the button lead to the next one. */
 function showProgress() {
   const done = new Set(progress().split(' ').filter((one) => one.endsWith(':done')).map((one) => one.slice(0, -5)));
-  const links = [...document.querySelectorAll('.course a')];
+  const links = [...document.querySelectorAll('.course a[data-lesson]')];
   for (const link of links) {
     link.toggleAttribute('data-done', done.has(link.dataset.lesson));
     link.removeAttribute('data-next');
@@ -102,4 +108,15 @@ function showProgress() {
   const { number } = next.dataset;
   for (const words of begin.querySelectorAll('[lang]')) words.textContent = say('next', words.lang).replace('{n}', number);
   document.querySelector('.begin small').textContent = '';
+  // The top bar has the same link, so that a returning student need not scroll.
+  const link = at('continue');
+  link.href = next.getAttribute('href');
+  link.replaceChildren(...['next', 'next-short'].map((key) => {
+    const words = document.createElement('span');
+    words.append(...[...begin.children].map(({ lang }) => (
+      Object.assign(document.createElement('span'), { lang, textContent: say(key, lang).replace('{n}', number) })
+    )));
+    return words;
+  }));
+  link.hidden = false;
 }

@@ -3,6 +3,7 @@
 mod address;
 mod autosave;
 mod effects;
+mod home;
 mod preferences;
 
 use autosave::Autosave;
@@ -16,16 +17,12 @@ use super::pace::{Clock, Playing, Schedule, Shared, Tick};
 use super::pages::{self, Focus, Lesson, Page, Proofs, Reported, saved_run};
 use super::run::Chunk;
 use super::tools::{self, Message, incident, lesson, proofs, share};
-use crate::timeline::Session;
-use crate::view::settings::Preset;
 use gloo_timers::callback::Timeout;
 use serde_json::json;
 use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
 use yew::prelude::*;
 
-/// The cluster of a new visitor: the number of members, and the seed.
-const FIRST: (usize, u64) = (5, 7);
 /// How long after a key press the page looks after a lost focus, in milliseconds.
 const FOCUS_MS: f64 = 500.0;
 /// How long after a change a screen reader reads the sentence, in milliseconds: while the run is paused, and while it
@@ -50,6 +47,8 @@ pub enum AppMessage {
     /// The embedding page has to be told how high this one has to be.
     Measure,
     Address,
+    /// A button of the static home page was pressed.
+    Pressed,
     /// The browser begins to print, or has finished.
     Prints(bool),
     /// The page has become visible or hidden.
@@ -66,6 +65,8 @@ pub struct App {
     loading: Vec<Chunk>,
     /// Whether those that come unasked have arrived, or failed.
     has_settled: bool,
+    /// Whether the static parts of the home page were removed.
+    has_left_home: bool,
     /// The title of the tab.
     title: Option<String>,
     clock: Clock,
@@ -86,7 +87,7 @@ pub struct App {
     /// When a key was last pressed while an element had the focus.
     pressed: f64,
     _sight: SightWatch,
-    _listeners: [Listener; 6],
+    _listeners: [Listener; 7],
     _drops: DropTarget,
 }
 
@@ -96,16 +97,15 @@ impl Component for App {
 
     fn create(ctx: &Context<Self>) -> Self {
         preferences::speak_first();
-        let (members, seed) = FIRST;
-        let first = Session::new(Preset::default().with_members(members), seed);
-        let mut page = Page::new(first.expect("the first cluster is a valid one"));
+        let mut page = home::first_page();
         let reduced = browser::media_matches("(prefers-reduced-motion: reduce)");
         page.schedule = Schedule::watched(reduced);
         preferences::restore(&mut page);
         let link = browser::linked_run();
         let lesson = browser::lesson().filter(|_| link.is_none());
         // A link leads to a moment of a run, which no hint should cover.
-        page.layout.hints = link.is_none() && lesson.is_none() && preferences::is_first_visit();
+        let is_workbench = link.is_none() && lesson.is_none() && !page.is_playground();
+        page.layout.hints = is_workbench && preferences::is_first_visit();
         // A lesson that is shown alone is in no course.
         let alone = browser::parameter("alone");
         page.tools.lesson.is_marked = alone.as_deref() == Some("marked");
@@ -121,6 +121,7 @@ impl Component for App {
             page: Box::leak(Box::new(page)),
             loading: Vec::new(),
             has_settled: false,
+            has_left_home: false,
             title: None,
             clock: Clock::new(ctx.link().callback(AppMessage::Tick), reduced),
             unseen: false,
@@ -155,9 +156,10 @@ impl Component for App {
         if let Some(before) = app.autosave.recall_before() {
             app.page.tools.share.keep_before(before);
         }
-        // These show no run.
+        // These pages do not show the workbench's run.
         let mut others = ["proofs", "incident"].into_iter();
-        let shows_run = !others.any(|name| browser::parameter(name).is_some());
+        let shows_run =
+            !app.page.is_playground() && !others.any(|name| browser::parameter(name).is_some());
         if link.is_none() && lesson.is_none() && kept.is_none() {
             app.page.apply_url_parameters();
         }
@@ -182,8 +184,10 @@ impl Component for App {
             app.page.turn_to(&Lesson);
             app.page.update(lesson::Message::Open(lesson).into());
         }
+        app.handle_press();
         app.carry_out();
         app.leave_link();
+        app.leave_home();
         app.preferences = preferences::Keeper::new(app.page);
         app.follow(true);
         app
@@ -194,7 +198,10 @@ impl Component for App {
         // Somebody who acts between two frames acts at the moment that they see.
         if matches!(
             event,
-            AppMessage::Message(_) | AppMessage::Key(_) | AppMessage::Arrived(_)
+            AppMessage::Message(_)
+                | AppMessage::Key(_)
+                | AppMessage::Arrived(_)
+                | AppMessage::Pressed
         ) {
             self.pass();
         }
@@ -225,6 +232,7 @@ impl Component for App {
                 self.page.arrive(chunk);
                 true
             }
+            AppMessage::Pressed => self.handle_press(),
             AppMessage::Address => self.open_address(),
             AppMessage::Prints(prints) => {
                 self.page.print(prints);
@@ -270,6 +278,7 @@ impl Component for App {
         self.leave_link();
         self.page.answer_calls();
         self.carry_out();
+        self.leave_home();
         self.tell_host();
         self.schedule_background(ctx);
         self.save(ctx, false);
@@ -329,11 +338,16 @@ impl App {
         if self.page.tools.share.progress().is_some() {
             return self.open_more();
         }
+        let rate = self.page.run.rate();
         self.pass();
         if self.clock.goes_on() {
             return false;
         }
         let new = self.page.frame();
+        // During a break the browser would move the messages on at the old speed, and they would then jump back.
+        if self.page.run.playback.is_automatic() && self.page.run.rate() != rate {
+            return true;
+        }
         self.clock.draw_soon(new);
         false
     }
@@ -360,7 +374,12 @@ impl App {
                 let rate = run.rate();
                 let rest_ms = || match self.clock.goes_on() {
                     true => 0,
-                    false => schedule.rest_ms(rate, run.coming()),
+                    false => {
+                        let change_ms = run.next_speed_change_ms().map(|ms| ms.ceil() as u32);
+                        schedule
+                            .rest_ms(rate, run.coming())
+                            .min(change_ms.unwrap_or(u32::MAX))
+                    }
                 };
                 (rate, run.playback.playing.then(rest_ms))
             }
@@ -379,7 +398,8 @@ impl App {
     fn put_off(&mut self, ctx: &Context<Self>) {
         let playing = self.page.run.playback.playing;
         // A screen reader reads the text of the lesson then.
-        if playing && self.page.kind.leads() {
+        // The playground has a live region of its own.
+        if playing && self.page.kind.leads() || self.page.is_playground() {
             return;
         }
         let is_coming = |(_, put_off_playing): &(Timeout, bool)| playing || !put_off_playing;
@@ -394,6 +414,7 @@ impl App {
         let waits = self.autosave_pause.is_some() && !self.autosave.is_behind(self.page);
         // The first run is not worth the one of the last visit, if that is not open.
         if self.page.is_embedded
+            || self.page.is_playground()
             || self.page.tools.share.progress().is_some()
             || self.page.tools.share.has_last_visit()
             || self.page.tools.lesson.is_coming()
@@ -419,6 +440,7 @@ impl App {
         let key = pages::name(&event.key(), event.shift_key(), command);
         let focus = Focus::of(event);
         let message = pages::message(&key, focus, self.page.run.member);
+        let message = message.filter(|_| self.page.kind.has_shortcuts() || key == "Escape");
         // Slides around a frame turn with these.
         let turns = ["PageUp", "PageDown", "Escape"].contains(&&key[..]);
         if let Some(host) = &self.host
@@ -445,7 +467,7 @@ fn later(ctx: &Context<App>, pause_ms: u32, message: AppMessage) -> Timeout {
     Timeout::new(pause_ms, move || link.send_message(message))
 }
 
-fn listeners(link: &yew::html::Scope<App>) -> [Listener; 6] {
+fn listeners(link: &yew::html::Scope<App>) -> [Listener; 7] {
     let window = browser::window();
     let on = |kind, event: fn(web_sys::Event) -> AppMessage| {
         let link = link.clone();
@@ -458,5 +480,6 @@ fn listeners(link: &yew::html::Scope<App>) -> [Listener; 6] {
         on("beforeprint", |_| AppMessage::Prints(true)),
         on("afterprint", |_| AppMessage::Prints(false)),
         on("pagehide", |_| AppMessage::Save(true)),
+        on(browser::PRESS_EVENT, |_| AppMessage::Pressed),
     ]
 }

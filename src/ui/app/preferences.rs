@@ -24,6 +24,7 @@ const HINTS: &str = "quorum.hints";
 const LESSONS: &str = "quorum.lessons";
 const MARKS: &str = "quorum.marks";
 const OWN_LESSON: &str = "quorum.own-lesson";
+const TOUR: &str = "quorum.tour";
 /// Windows with room for more tools beside the stage.
 const ROOMY: &str = "(min-width: 75em) and (min-height: 38.75em)";
 /// Windows with room for the logs below the stage.
@@ -92,10 +93,18 @@ pub fn is_first_visit() -> bool {
     first
 }
 
+pub fn has_finished_tour() -> bool {
+    recall(TOUR).is_some()
+}
+
+/// Returns the language that `<html>` names. The home page's language button changes it.
+pub fn marked_language() -> Option<Language> {
+    Language::of_tag(&marked("lang")?)
+}
+
 /// Sets the language that was chosen, or else that of the browser.
 pub fn speak_first() {
-    let tag = marked("lang");
-    if let Some(language) = tag.and_then(|tag| Language::of_tag(&tag)) {
+    if let Some(language) = marked_language() {
         chunks::translations::speak(language);
     }
     mark_language();
@@ -109,7 +118,7 @@ fn mark_language() {
 }
 
 /// The preferences as the browser stores them: the key of each, and its text.
-type Texts = [(&'static str, Cow<'static, str>); 8];
+type Texts = [(&'static str, Cow<'static, str>); 9];
 
 fn texts(page: &Page) -> Texts {
     let (layout, lesson) = (&page.layout, &page.tools.lesson);
@@ -122,6 +131,15 @@ fn texts(page: &Page) -> Texts {
         (LOG, open(layout.log_stands)),
         (INSPECTOR, open(layout.inspector_stands)),
         (LESSONS, lesson.progress.to_string().into()),
+        (
+            TOUR,
+            if page.tools.playground.has_finished_tour {
+                "done"
+            } else {
+                ""
+            }
+            .into(),
+        ),
         (MARKS, lesson.met.to_text().into()),
         (
             OWN_LESSON,

@@ -97,7 +97,7 @@ impl Host {
 
     /// Sends the height that the frame needs to show everything without scrolling, if that has changed.
     pub fn tell_height(&mut self) {
-        let scrolled = [".lesson-text", ".lesson-world"]
+        let scrolled = [".lesson-text", ".lesson-world", ".playground"]
             .into_iter()
             .filter_map(find);
         let hidden = scrolled.map(|area| area.scroll_height() - area.client_height());

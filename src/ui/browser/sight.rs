@@ -1,6 +1,6 @@
 //! Page visibility.
 
-use super::{IS_PAGE, Listener, document, window};
+use super::{IS_PAGE, Listener, document, find, window};
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -16,8 +16,8 @@ pub struct SightWatch {
 }
 
 impl SightWatch {
-    /// Calls `callback` when the page becomes visible or hidden: its tab is in the background, or it is a frame that is
-    /// scrolled out of view. Browsers do not draw hidden tabs, but they do draw some frames that nobody sees.
+    /// Calls `callback` when the page becomes visible or hidden: its tab is in the background, or it is a frame or the
+    /// playground, and scrolled out of view. Browsers do not draw hidden tabs, but they do draw some frames that nobody sees.
     pub fn new(callback: impl Fn(bool) + 'static) -> SightWatch {
         let callback = Rc::new(callback);
         let scrolled = Rc::new(Cell::new(false));
@@ -30,9 +30,14 @@ impl SightWatch {
             scrolled.set(!last.is_intersecting());
             callback(!document().hidden() && last.is_intersecting());
         });
-        let observer = is_framed().then(|| {
+        let watched = find(if is_framed() {
+            "html"
+        } else {
+            "[data-playground] #app"
+        });
+        let observer = watched.map(|watched| {
             let observer = IntersectionObserver::new(report.as_ref().unchecked_ref()).ok()?;
-            observer.observe(&document().document_element()?);
+            observer.observe(&watched);
             Some(observer)
         });
         SightWatch {

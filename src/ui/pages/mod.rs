@@ -10,6 +10,7 @@ mod keys;
 mod lesson;
 mod member;
 mod page;
+mod playground;
 mod printout;
 mod proofs;
 mod refresh;
@@ -31,6 +32,7 @@ pub use keys::{Focus, message, name};
 pub use lesson::Lesson;
 pub use member::Member;
 pub use page::Page;
+pub use playground::pressed;
 pub use proofs::Proofs;
 pub use saved_position::{SavedPosition, checksum, saved_run};
 pub use url_parameters::UrlParameters;
@@ -92,6 +94,14 @@ pub trait Kind: Sync {
 
     /// What follows everything that somebody does.
     fn follow(&self, _page: &mut Page) {}
+
+    /// Cleans up before another kind of page is shown.
+    fn leave(&self, _page: &mut Page) {}
+
+    /// Whether keyboard shortcuts other than Escape work.
+    fn has_shortcuts(&self) -> bool {
+        true
+    }
 
     /// Whether the text of a lesson leads through the run.
     fn leads(&self) -> bool {

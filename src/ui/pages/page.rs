@@ -121,7 +121,12 @@ impl Page {
             // Logs were dropped on a run.
             Message::Incident(incident::Message::Open(..)) => {
                 if self.kind.has_run() {
-                    self.left_for_incident = (self.kind, self.run.number);
+                    let back = if self.is_playground() {
+                        self.home()
+                    } else {
+                        self.kind
+                    };
+                    self.left_for_incident = (back, self.run.number);
                     self.turn_to(&Incident);
                     // Nobody has seen the logs that were read before.
                     chunks::incident::begin_anew(self);
@@ -164,6 +169,10 @@ impl Page {
                     }
                     self.run.renew();
                     chunks::lesson::reset_other_tools(self);
+                }
+                Effect::Restarted => {
+                    self.layout.close(ViewId::Why);
+                    chunks::keep_up(&mut self.tools, Upkeep::Reset);
                 }
                 Effect::ShowLesson => self.show_lesson(true),
                 Effect::Watch(incident) => chunks::incident::show(self, incident),
@@ -398,7 +407,8 @@ impl Page {
             self.turn_to(self.home());
             self.run.status = status;
         }
-        let is_untouched = self.run.is_untouched();
+        // The playground's run must not displace the workbench's, which is the one that can be reopened.
+        let is_untouched = self.run.is_untouched() || self.is_playground();
         let left = self.run.adopt(session, plays);
         self.tools.share.leave(&left, is_untouched);
         chunks::keep_up(&mut self.tools, Upkeep::Reset);
@@ -428,6 +438,9 @@ impl Page {
         if let Some(panel) = self.layout.panel {
             self.close(panel);
             return;
+        }
+        if self.is_playground() && self.layout.is_open(ViewId::Why) {
+            return self.close(ViewId::Why);
         }
         if self.run.notice.take().is_some() {
             return;

@@ -11,9 +11,14 @@ impl Page {
     pub fn pass_until(&mut self, wall_us: u64, enough: &dyn Fn() -> bool) -> u64 {
         let mut left_us = 0;
         if self.run.rate() > 0.0 || self.run.playback.waits() {
+            let rate = self.run.rate();
             left_us = self.run.pass_until(wall_us, enough);
             let wall_us = wall_us.saturating_sub(left_us);
             self.schedule.pass(wall_us);
+            if self.is_playground() {
+                let has_news = self.tools.playground.pass(wall_us, &mut self.run);
+                self.has_turned |= has_news || self.run.rate() != rate;
+            }
             if !self.run.playback.playing {
                 // The run has stopped by itself, so no later frame looks at it.
                 self.refresh();
@@ -43,6 +48,7 @@ impl Page {
     /// whether there are any.
     fn refresh_due(&mut self, all: bool) -> bool {
         self.run.views = self.layout.views();
+        self.run.update_speed();
         let view = self.layout.stage;
         let ahead_us = self.looks_ahead_us();
         // The other run may go on although this one does not.

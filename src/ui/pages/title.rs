@@ -5,8 +5,11 @@ use crate::words::{key, say, tell};
 
 impl Page {
     /// The title of what is open. It begins with what differs between tabs, since a tab shows only the first words. `None`
-    /// while a lesson is being loaded.
+    /// while a lesson is being loaded, and in the playground, which keeps the title of the site.
     pub fn title(&self) -> Option<String> {
+        if self.is_playground() {
+            return None;
+        }
         let lesson = &self.tools.lesson;
         let name = match (self.kind.title(), lesson.guide()) {
             (Some(title), _) => title,

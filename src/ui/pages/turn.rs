@@ -9,6 +9,9 @@ use crate::view::incident::Replay;
 impl Page {
     /// Shows another kind of page, with the scene that it had. A scene that was hidden stands still at first.
     pub fn turn_to(&mut self, kind: &'static dyn Kind) {
+        if self.kind.name() != kind.name() {
+            self.kind.leave(self);
+        }
         self.kind = kind;
         self.hold(false);
         let panel = self.layout.panel;

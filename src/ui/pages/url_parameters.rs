@@ -25,7 +25,7 @@ pub struct UrlParameters {
 }
 
 /// All known parameters. Some of them are read by other modules.
-const NAMES: [&str; 17] = [
+const NAMES: [&str; 18] = [
     "lesson",
     "step",
     "at",
@@ -40,6 +40,7 @@ const NAMES: [&str; 17] = [
     "poster",
     "title",
     "host",
+    "playground",
     "workbench",
     "proofs",
     "incident",

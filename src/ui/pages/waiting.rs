@@ -103,8 +103,8 @@ impl Page {
             .chain(self.would_show())
             .chain(self.calls.missing_chunk());
         let mut wanted: Vec<Chunk> = needed.filter(is_due).collect();
-        // An embedded cluster has no way to the workbench.
-        if wanted.is_empty() && self.kind.name() != Embedded.name() {
+        // An embedded cluster has no way to the workbench, and compiling it would make the playground stutter.
+        if wanted.is_empty() && self.kind.name() != Embedded.name() && !self.is_playground() {
             wanted.extend(Chunk::TOOLS.iter().copied().find(is_due));
         }
         wanted

@@ -20,6 +20,8 @@ pub enum Effect {
     /// Says that the lesson has put another run in the place of the session. The other tools forget the old one. If somebody had
     /// acted in that, here it is, and it can be restored.
     Replaced(Option<Box<Session>>),
+    /// Says that the playground has started a new cluster. The other tools forget the old one.
+    Restarted,
     /// Shows the lesson alone, if it is beside the workbench.
     ShowLesson,
     /// Shows an incident instead of the run, or the run again.

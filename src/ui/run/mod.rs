@@ -3,6 +3,7 @@
 
 mod allowed;
 mod ask;
+mod auto_speed;
 mod chunk;
 mod control;
 mod effect;
@@ -37,9 +38,10 @@ use crate::timeline::{BranchId, Position, Session};
 use crate::view::commands::{self, Target, Way};
 use crate::view::incident::Replay;
 use crate::view::inspector::why::Topic;
+use crate::view::replication::{self, Overwrites, Replication};
 use crate::view::shop::{ShopView, shop_view};
 use crate::view::stage::{LookAhead, look_ahead};
-use crate::view::{MessageView, Scene, Wording, WritesView, message_view};
+use crate::view::{Frame, MessageView, Scene, Wording, WritesView, message_view};
 use crate::words::{key, language, say, tell};
 use std::rc::Rc;
 
@@ -81,6 +83,11 @@ pub struct Run {
     pub side_frame: SharedFrame,
     /// The shop above the ring, at the same moment as [`Run::frame`].
     pub shop: Option<Shared<ShopView>>,
+    /// The key whose values the stage shows, if any.
+    pub key: Option<&'static str>,
+    /// The replication of that key, at the same moment as [`Run::frame`].
+    pub replication: Option<Shared<Replication>>,
+    overwrites: Overwrites,
     /// What will happen until [`Run::ahead_us`] is over. Its messages are in the frame.
     ahead: LookAhead,
     /// The end of a quiet time, if it is a long one. Until then time passes faster.
@@ -117,6 +124,9 @@ impl Run {
             side_frame: frame.clone(),
             frame,
             shop: shop_view(&session).map(Shared::new),
+            key: None,
+            replication: None,
+            overwrites: Overwrites::default(),
             ahead: LookAhead::default(),
             wakes: None,
             stops_at: None,
@@ -222,10 +232,12 @@ impl Run {
         }
         self.hurry();
         let mut frame = Scene::frame(&self.session);
-        self.ahead = match ahead_us {
-            0 => LookAhead::default(),
-            us => look_ahead(&self.session, us),
+        self.ahead = match (ahead_us, self.key) {
+            (0, _) => LookAhead::default(),
+            (us, None) => look_ahead(&self.session, us),
+            (us, Some(key)) => replication::look_ahead(&self.session, us, key),
         };
+        self.refresh_replication(&mut frame);
         frame.flights.append(&mut self.ahead.flights);
         self.frame.refresh(frame);
         match (&mut self.shop, shop_view(&self.session)) {
@@ -234,6 +246,20 @@ impl Run {
         }
         self.talk_to_majority();
         self.refresh_selection();
+    }
+
+    /// Computes the replication of [`Run::key`], and labels the messages and the log of the frame with its values.
+    fn refresh_replication(&mut self, frame: &mut Frame) {
+        let session = &self.session;
+        let state = self.key.map(|key| {
+            let state = Replication::new(session, key, &mut self.overwrites);
+            let columns = (frame.log.first, frame.log.last);
+            frame.log.rows = replication::value_rows(session, key, columns, &state.overwritten);
+            frame.flights = replication::flights(session, key);
+            frame.losses = replication::losses(session, key);
+            state
+        });
+        Shared::refresh_option(&mut self.replication, state);
     }
 
     /// Sends requests and commands to this member from now on.

@@ -1,6 +1,7 @@
 //! Playback: how much virtual time passes while somebody watches.
 
 use crate::ui::pace::LONGEST_FRAME_US;
+use crate::view::auto_speed::Tempo;
 use crate::words::{say, tell};
 
 /// The speeds, slowest first, as numerator and denominator.
@@ -79,19 +80,12 @@ impl Speed {
 
     /// For example `1/20×`.
     pub fn label(self) -> String {
-        match STEPS[self.0] {
-            (numerator, 1) => format!("{numerator}×"),
-            (numerator, denominator) => format!("{numerator}/{denominator}×"),
-        }
+        label(STEPS[self.0])
     }
 
     /// For a lesson: `20× slower`.
     pub fn words(self) -> String {
-        match STEPS[self.0] {
-            (1, 1) => say!("speed.real").to_owned(),
-            (1, times) => tell!("speed.slower", n = times),
-            (times, _) => tell!("speed.faster", n = times),
-        }
+        words(STEPS[self.0])
     }
 
     /// The same for a screen reader: `1/20 of real time`.
@@ -103,6 +97,41 @@ impl Speed {
                 let part = format!("{numerator}/{denominator}");
                 tell!("speed.part", part = part)
             }
+        }
+    }
+}
+
+fn label(ratio: (u32, u32)) -> String {
+    match ratio {
+        (numerator, 1) => format!("{numerator}×"),
+        (numerator, denominator) => format!("{numerator}/{denominator}×"),
+    }
+}
+
+fn words(ratio: (u32, u32)) -> String {
+    match ratio {
+        (1, 1) => say!("speed.real").to_owned(),
+        (1, times) => tell!("speed.slower", n = times),
+        (times, _) => tell!("speed.faster", n = times),
+    }
+}
+
+/// The time for which automatic playback stays slow after a partition, in microseconds of wall-clock time.
+const GRACE_PERIOD_US: u64 = 4_000_000;
+
+/// The state of automatic speed.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+struct Automatic {
+    tempo: Tempo,
+    /// The rest of the grace period, in which playback does not run in real time, in microseconds.
+    grace_us: u64,
+}
+
+impl Automatic {
+    fn slowdown(self) -> u32 {
+        match self.tempo {
+            Tempo::RealTime if self.grace_us > 0 => Tempo::Idle.slowdown(),
+            tempo => tempo.slowdown(),
         }
     }
 }
@@ -128,6 +157,8 @@ pub struct Playback {
     /// Whether somebody holds the playhead. Then no time passes.
     pub held: bool,
     pub wait: Wait,
+    /// `None` while [`Playback::speed`] applies.
+    automatic: Option<Automatic>,
     /// How many steps faster time passes now because of a quiet time.
     quicker: usize,
     /// How much longer a person may be about to do more, in microseconds of wall-clock time.
@@ -150,8 +181,9 @@ impl Playback {
 
     /// Microseconds of the run per millisecond of wall-clock time; 0 while no time passes.
     pub fn rate(&self) -> f64 {
+        let (numerator, denominator) = self.ratio();
         match self.playing && !self.held && self.wait == Wait::Not {
-            true => self.present().us_per_ms(),
+            true => 1_000.0 * f64::from(numerator) / f64::from(denominator),
             false => 0.0,
         }
     }
@@ -254,8 +286,73 @@ impl Playback {
         Speed::at(quicker.max(self.speed.0))
     }
 
+    /// The speed at this moment, as numerator and denominator.
+    fn ratio(&self) -> (u32, u32) {
+        let automatic = self.automatic.map(|it| (1, it.slowdown()));
+        automatic.unwrap_or(STEPS[self.present().0])
+    }
+
+    /// Returns the speed that the viewer has chosen or that automatic playback uses now: `70× slower`.
+    pub fn present_words(&self) -> String {
+        words(self.automatic.map_or(STEPS[self.speed.0], |_| self.ratio()))
+    }
+
+    /// Returns the same as a factor: `1/70×`.
+    pub fn present_label(&self) -> String {
+        label(self.automatic.map_or(STEPS[self.speed.0], |_| self.ratio()))
+    }
+
+    pub fn is_automatic(&self) -> bool {
+        self.automatic.is_some()
+    }
+
+    /// Switches to automatic speed, until [`Playback::set_speed`] is called.
+    pub fn set_automatic(&mut self) {
+        self.automatic = Some(Automatic::default());
+        (self.quicker, self.carry) = (0, 0);
+    }
+
+    pub(super) fn set_tempo(&mut self, tempo: Tempo) {
+        if let Some(automatic) = &mut self.automatic {
+            automatic.tempo = tempo;
+        }
+    }
+
+    pub(super) fn start_grace_period(&mut self) {
+        if let Some(automatic) = &mut self.automatic {
+            automatic.grace_us = GRACE_PERIOD_US;
+        }
+    }
+
+    /// Returns the wall-clock time until a hold or the grace period ends, in microseconds.
+    pub(super) fn until_change_us(&self) -> Option<u64> {
+        match self.wait {
+            Wait::Looks(us) => Some(us),
+            Wait::Acts => None,
+            Wait::Not => Some(self.automatic?.grace_us).filter(|us| *us > 0),
+        }
+    }
+
+    /// Plays at the automatic speed for at most `wall_us`, and no further than the end of the grace period or `limit_us`
+    /// of virtual time. Returns the virtual and the wall-clock time that have passed, in microseconds.
+    pub(super) fn pass_up_to(&mut self, wall_us: u64, limit_us: Option<u64>) -> (u64, u64) {
+        let slowdown = u64::from(self.ratio().1);
+        // The remainder from a slower tempo is less than a tenth of a millisecond.
+        self.carry %= slowdown;
+        let until_limit = limit_us.map(|us| us.saturating_mul(slowdown).saturating_sub(self.carry));
+        let limits = until_limit.into_iter().chain(self.until_change_us());
+        let spent_us = limits.fold(wall_us, u64::min);
+        if let Some(automatic) = &mut self.automatic {
+            automatic.grace_us = automatic.grace_us.saturating_sub(spent_us);
+        }
+        let total = spent_us + self.carry;
+        self.carry = total % slowdown;
+        (total / slowdown, spent_us)
+    }
+
+    /// Sets a fixed speed.
     pub fn set_speed(&mut self, speed: Speed) {
-        self.speed = speed;
+        (self.speed, self.automatic) = (speed, None);
         (self.carry, self.watched, self.reached) = (0, (0, 0), None);
     }
 }

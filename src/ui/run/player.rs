@@ -62,6 +62,9 @@ impl Run {
         if self.rush.is_some() {
             return u64::from(self.rush_on(enough));
         }
+        if self.playback.is_automatic() {
+            return self.pass_automatically(wall_us, enough);
+        }
         let rate = self.playback.rate();
         if rate == 0.0 {
             self.playback.pass_waiting(wall_us);
@@ -108,6 +111,10 @@ impl Run {
 
     /// Makes time pass faster while no message is on its way and nothing happens, or while the controllers of a shop only wait.
     pub(super) fn hurry(&mut self) {
+        if self.playback.is_automatic() {
+            self.wakes = None;
+            return;
+        }
         let world = self.session.world();
         // Clients that write by themselves are there to be watched, so time does not pass faster.
         let mut clients = (0..ClientId::COUNT).map(ClientId);
@@ -130,6 +137,20 @@ impl Run {
             Some(incident) if rate > 0.0 => incident.pace().0 * self.playback.speed.times(),
             _ => rate,
         }
+    }
+
+    /// Chooses the speed for the state at the playhead, if the speed is automatic.
+    pub fn update_speed(&mut self) {
+        if self.playback.is_automatic() {
+            self.choose_tempo();
+        }
+    }
+
+    /// Returns the milliseconds until automatic playback changes its speed, if it does so soon.
+    pub fn next_speed_change_ms(&self) -> Option<f64> {
+        self.playback
+            .is_automatic()
+            .then(|| self.speed_change_ms())?
     }
 
     /// The length of a quiet time that passes faster, in microseconds.

@@ -23,6 +23,7 @@ pub mod lesson;
 pub mod log;
 pub mod picture;
 pub mod planner;
+pub mod playground;
 pub mod proofs;
 pub mod real;
 mod register;
@@ -48,7 +49,7 @@ use register::{is_in, register};
 use std::cell::RefCell;
 use yew::{Callback, Html};
 
-const INSPECTOR: &str = "#open-inspector, .say-why";
+const INSPECTOR: &str = "#open-inspector, .say-why, .pg-why";
 
 register! {
     sidebar {
@@ -64,6 +65,7 @@ register! {
         Proofs(proofs)
         Incident(incident)
         Stage(stage)
+        Playground(playground)
         Sequence(sequence)
         Knowledge(knowledge)
         Log(log)

@@ -18,13 +18,15 @@ fn Content(props: &ContentProps) -> Html {
     props.html.clone()
 }
 
+pub fn render(html: Html) -> String {
+    let renderer = yew::LocalServerRenderer::<Content>::with_props(ContentProps { html });
+    futures::executor::block_on(renderer.hydratable(false).render())
+}
+
 impl Page {
     /// Draws the whole page, as a browser would show it now.
     pub fn drawn(&self) -> Drawn {
-        let html = self.draw();
-        let renderer = yew::LocalServerRenderer::<Content>::with_props(ContentProps { html });
-        let text = futures::executor::block_on(renderer.hydratable(false).render());
-        Drawn(scraper::Html::parse_fragment(&text))
+        Drawn(scraper::Html::parse_fragment(&render(self.draw())))
     }
 
     /// The text of the first element that the selector finds.

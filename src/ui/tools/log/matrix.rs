@@ -21,6 +21,9 @@ const COLUMN: u32 = 59;
 const WIDE_COLUMN: u32 = 84;
 /// From this width on there is room for the names and five wide columns.
 const ROOM_FOR_WIDE: i32 = 92 + 5 * 84;
+/// The width of the names beside cells with values, and the least width of such a column. The style sheet agrees.
+const VALUE_NAMES: i32 = 50;
+const VALUE_COLUMN: i32 = 54;
 
 #[derive(Properties, PartialEq)]
 struct LogsProps {
@@ -40,6 +43,12 @@ struct LogsProps {
     pub open: bool,
     /// Whether columns are wide where there is room for several of them.
     pub wide: bool,
+    /// Whether the cells show values: see [`values`].
+    #[prop_or_default]
+    pub has_values: bool,
+    /// The cells whose entries were just overwritten.
+    #[prop_or_default]
+    pub overwritten: Vec<(NodeId, Index)>,
 }
 
 /// The columns that exist as elements: positions from the first column on.
@@ -108,6 +117,17 @@ pub fn view(run: &Run, open: bool, look: Look) -> Html {
     }
 }
 
+/// Renders the logs of a run with a [`Run::key`]: larger cells that show its values, and nothing but the names beside them.
+pub fn values(run: &Run) -> Html {
+    let frame = &run.frame;
+    let overwritten = run.replication.iter().flat_map(|it| &it.overwritten);
+    let overwritten: Vec<_> = overwritten.map(|it| (it.member, it.index)).collect();
+    html! {
+        <Logs columns={frame.columns} certain={Index(0)} rows={frame.rows.clone()} members={frame.members.clone()}
+            selected={run.member} asked={run.asked_entry()} spoken={Vec::new()} open=true wide=false has_values=true {overwritten} />
+    }
+}
+
 /// The entries that a lesson speaks of. If it also speaks of one member, it means the entries of that one, and copies of
 /// them.
 fn spoken(run: &Run) -> Vec<(Index, Option<Term>)> {
@@ -164,6 +184,11 @@ impl Component for Logs {
             }
         }
         let column = match ctx.props().wide && room >= ROOM_FOR_WIDE {
+            // Five columns fill the room, or as many as fit.
+            _ if ctx.props().has_values => {
+                let cells = (room - VALUE_NAMES).max(VALUE_COLUMN);
+                (cells / (cells / VALUE_COLUMN).min(5)) as u32
+            }
             true => WIDE_COLUMN,
             false => COLUMN,
         };
@@ -204,10 +229,22 @@ impl Component for Logs {
             </span>
         };
         let (dense, selected) = (props.rows.len() > 6, props.selected);
+        let (class, head) = if props.has_values {
+            let legend = say!("value.log-legend");
+            (
+                "value-log",
+                html! { <><h2>{say!("log.title")}</h2><span class="legend">{legend}</span></> },
+            )
+        } else {
+            (
+                "logs sheet",
+                sheet_head(say!("log.title"), head, Navigation::Close(ViewId::Log)),
+            )
+        };
         html! {
-            <section class={classes!("logs", "sheet", dense.then_some("dense"))} id="sheet-log"
+            <section class={classes!(class, dense.then_some("dense"))} id="sheet-log"
                 style={format!("--column:{}px", self.column)} data-open={props.open.to_string()} aria-label={say!("log.title")}>
-                {sheet_head(say!("log.title"), head, Navigation::Close(ViewId::Log))}
+                {head}
                 <div class="scroller" ref={&self.scroller} tabindex="0" role="group"
                     aria-label={say!("log.title")} onscroll={ctx.link().callback(|_| MatrixMessage::Scrolled)}
                     onclick={cells::click} onmouseover={cells::hover} onfocusin={cells::focus} onmouseleave={cells::leave}
@@ -259,6 +296,10 @@ impl Logs {
                 selected: props.selected == row.member,
                 asked: props.asked,
                 spoken: props.spoken.clone(),
+                has_values: props.has_values,
+                overwritten: { props.overwritten.iter() }
+                    .filter_map(|(member, index)| (*member == row.member).then_some(*index))
+                    .collect(),
             };
             keyed_memo(row.member.0, ends)
         });

@@ -12,7 +12,7 @@ use crate::ui::pace::{Shared, memo};
 use crate::ui::run::{Chunk, Run, Tool};
 use crate::view::inspector::why::life;
 use card::Card;
-pub use matrix::{Look, view};
+pub use matrix::{Look, values, view};
 pub use table::table;
 use yew::prelude::*;
 

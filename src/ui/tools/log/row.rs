@@ -1,10 +1,10 @@
 //! One member's row of the log matrix.
 
 use crate::raft::{Index, Term};
-use crate::ui::elements::{cell_label, cell_state, cell_text, term_style};
+use crate::ui::elements::{cell_label, cell_state, cell_text, role_name, term_style};
 use crate::ui::pace::{Memo, Shared};
 use crate::view::{CellState, LogCell, LogRow, RoleView, names};
-use crate::words::say;
+use crate::words::{say, tell};
 use yew::prelude::*;
 
 /// The style of a row with `count` columns of this width, of which those before `from` are not rendered.
@@ -33,6 +33,10 @@ pub struct Row {
     pub asked: Option<Index>,
     /// The entries that a lesson speaks of, by index and term. Without a term, all with this index.
     pub spoken: Vec<(Index, Option<Term>)>,
+    /// Whether the labels of the cells are values, which are shown as they are.
+    pub has_values: bool,
+    /// The cells whose entries were just overwritten.
+    pub overwritten: Vec<Index>,
 }
 
 impl Memo for Row {
@@ -47,8 +51,7 @@ impl Memo for Row {
         };
         let crashed = (self.role == RoleView::Crashed).then_some("crashed");
         html! {
-            <div class={classes!("logrow", crashed, self.selected.then_some("selected"))} role="row"
-                data-member={self.row.member.to_string()}>
+            <div class={classes!("logrow", crashed, self.selected.then_some("selected"))} role="row" data-role={role_name(self.role)} data-member={self.row.member.to_string()}>
                 <span class="rowname" role="rowheader">
                     <b>{self.name.clone()}</b>{" "}
                     <span class="term" style={term_style(self.term)}>{format!("T{}", self.term)}</span>
@@ -68,10 +71,28 @@ impl Row {
         let is_spoken = has_it
             && spoken.any(|(at, term)| at.0 == index && term.is_none_or(|term| term == cell.term));
         let asked = (is_spoken || self.asked == Some(Index(index))).then_some("asked");
+        let is_overwritten = self.overwritten.contains(&Index(index));
+        let label = match is_overwritten {
+            true => tell!("value.overwritten", index = index, label = cell.label),
+            false => cell_label(index, cell),
+        };
+        let has_value = self.has_values && cell.state != CellState::Snapshot;
+        let text = if has_value {
+            cell.label.clone()
+        } else {
+            cell_text(cell)
+        };
+        let is_no_op = has_value && cell.label == say!("value.no-op");
+        let class = classes!(
+            "cell",
+            asked,
+            is_overwritten.then_some("overwritten"),
+            is_no_op.then_some("no-op")
+        );
         html! {
-            <span class={classes!("cell", asked)} role="gridcell" key={index} style={term_style(cell.term)}
+            <span {class} role="gridcell" key={index} style={term_style(cell.term)}
                 tabindex="-1" data-index={index.to_string()} data-state={cell_state(cell.state)}
-                data-term={cell.term.to_string()} aria-label={cell_label(index, cell)}>{cell_text(cell)}</span>
+                data-term={cell.term.to_string()} aria-label={label}>{text}</span>
         }
     }
 }

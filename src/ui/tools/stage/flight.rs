@@ -1,11 +1,13 @@
 //! Messages on their way, and where they were lost.
 
+use super::value::centred_rect;
 use crate::ui::elements::{click, term_style};
 use crate::ui::pace::{FlightPath, Memo, Moving, Shared, mover};
 use crate::ui::run::Navigation;
 use crate::view::commands::Target;
+use crate::view::replication::columns;
 use crate::view::stage::geometry::{
-    Mark, NAME_OFF, Point, Side, flight_fraction, tenths, translate,
+    LargeSizes, Mark, NAME_OFF, Point, Side, flight_fraction, tenths, translate,
 };
 use crate::view::stage::wording::loss_label;
 use crate::view::{FlightView, LossView, MessageShape};
@@ -23,6 +25,42 @@ pub struct Flight {
     pub label: Option<FlightPath>,
     /// The scale of small shapes, from 0 to 1.
     pub scale: f64,
+}
+
+/// A message on a stage with values: a card that shows its label all the way, or a dot if it has none.
+#[derive(PartialEq)]
+pub struct LargeFlight {
+    pub flight: Shared<FlightView>,
+    pub way: FlightPath,
+    pub sizes: LargeSizes,
+}
+
+impl Memo for LargeFlight {
+    fn view(&self) -> Html {
+        let flight = &self.flight;
+        if flight.label.is_empty() {
+            let dot = mover(
+                "svg",
+                "",
+                Moving::Flight(self.way),
+                html! { <circle r="4" /> },
+            );
+            return html! { <div class="flight dot" style={hue(flight)} aria-hidden="true">{dot}</div> };
+        }
+        let size = self.sizes.card(columns(&flight.label));
+        let (class, corner) = match flight.shape {
+            MessageShape::Request => ("flight request", 5.0),
+            MessageShape::Granted | MessageShape::Refused => ("flight reply", size.1 / 2.0),
+        };
+        let card = html! {
+            <>{centred_rect(size, corner)}<g font-size={tenths(self.sizes.chip_font)}><text dy="0.34em">{flight.label.clone()}</text></g></>
+        };
+        html! {
+            <div {class} style={hue(flight)} role="img" data-flight={flight.id.0.to_string()} aria-label={flight.description.clone()}>
+                {mover("svg", "", Moving::Flight(self.way), card)}
+            </div>
+        }
+    }
 }
 
 /// The size of a card without its label, in pixels.

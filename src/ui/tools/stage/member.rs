@@ -2,16 +2,17 @@
 
 use super::machine;
 use super::places::Places;
+use super::value::{ValueMark, power_button};
 use crate::ui::elements::{click, crown, role_name, term_style, timer};
 use crate::ui::pace::{Memo, Shared};
-use crate::ui::run::{Navigation, ask};
-use crate::view::commands::Target;
+use crate::ui::run::{Control, Navigation, Request, ask};
+use crate::view::commands::{Command, Target};
 use crate::view::stage::geometry::{
     LabelPlace, MemberPlace, Point, StageLayout, ring_angle, tenths, translate,
 };
 use crate::view::stage::wording::member_label;
-use crate::view::{BallotView, MemberView, RoleView};
-use crate::words::say;
+use crate::view::{BallotView, MemberView, RoleView, names};
+use crate::words::{say, tell};
 use yew::prelude::*;
 
 /// The width of the frame around a short name, in pixels.
@@ -31,6 +32,8 @@ pub struct MemberMark {
     pub is_you: bool,
     /// Its side of the cut.
     pub side: Option<char>,
+    /// Its value, if the stage shows values. A click then crashes or restarts it.
+    pub value: Option<ValueMark>,
 }
 
 impl Memo for MemberMark {
@@ -41,13 +44,13 @@ impl Memo for MemberMark {
         let Some(place) = layout.member(member.id) else {
             return Html::default();
         };
+        if let Some(value) = &self.value {
+            return self.with_value(value, place);
+        }
         let select = Navigation::Select(Target::Member(member.id), false);
         let onkeydown = by_key(select, self.selected);
         let select = click(select);
-        let hue = match member.role {
-            RoleView::Crashed => "--term:var(--t0)",
-            _ => term_style(member.term),
-        };
+        let hue = hue(member);
         let number = (radius * 0.5).clamp(11.0, 15.0);
         let with_term = member.ballots.is_empty() && radius >= 20.0 && member.knows_term();
         // The texts are outside the button, whose accessible name has them in words and in another order.
@@ -88,6 +91,13 @@ impl Memo for MemberMark {
     }
 }
 
+fn hue(member: &MemberView) -> &'static str {
+    match member.role {
+        RoleView::Crashed => "--term:var(--t0)",
+        _ => term_style(member.term),
+    }
+}
+
 /// The shape of a member: a circle, or a square for a learner.
 fn disc(learner: bool, class: &'static str, radius: f64) -> Html {
     if !learner {
@@ -98,7 +108,7 @@ fn disc(learner: bool, class: &'static str, radius: f64) -> Html {
     html! { <rect {class} x={start.clone()} y={start} width={side.clone()} height={side} rx="3" /> }
 }
 
-fn by_key(select: Navigation, selected: bool) -> Callback<KeyboardEvent> {
+fn by_key<R: Request + Copy>(select: R, selected: bool) -> Callback<KeyboardEvent> {
     Callback::from(move |event: KeyboardEvent| {
         // On the selected member, the space bar does nothing but play and pause.
         let here = event.key() == "Enter" || (event.key() == " " && !selected);
@@ -123,6 +133,51 @@ fn cross(reach: f64) -> String {
 }
 
 impl MemberMark {
+    /// Renders the member with its value in the circle.
+    fn with_value(&self, mark: &ValueMark, place: &MemberPlace) -> Html {
+        let (member, layout) = (&self.member, &self.places.layout);
+        let (radius, arc, scale) = (
+            layout.radius,
+            layout.timer_radius(),
+            layout.large_sizes().decoration,
+        );
+        let toggle = Control::Switch(Command::Crash, member.id);
+        let action = match member.role {
+            RoleView::Crashed => tell!("value.restart", member = member.name),
+            _ => tell!("value.crash", member = member.name),
+        };
+        let (role, value) = (
+            names::role(member.role, member.term),
+            mark.value.description(mark.key),
+        );
+        let label = format!("{action} ({role}, {value})");
+        let (at, role) = (translate(place.at), role_name(member.role));
+        html! {
+            <>
+                <g class="member" role="button" tabindex="0" transform={at.clone()} style={hue(member)}
+                    data-member={member.id.to_string()} data-role={role} data-term={member.term.to_string()}
+                    data-stale-leader={mark.value.is_stale_leader.to_string()} aria-label={label}
+                    onclick={click(toggle)} onkeydown={by_key(toggle, false)}>
+                    <title>{action}</title>
+                    {disc(member.learner, "focus-ring", arc + 6.0)}
+                    if let Some(running) = member.timer {
+                        <g data-steady={mark.has_steady_timer.to_string()}>
+                            <title>{say!("word.election-timer")}</title>
+                            {timer(running, arc, scale.min(1.4) / 1.4)}
+                        </g>
+                    }
+                    if member.role == RoleView::Leader { {crown(radius - 3.0 * scale, scale)} }
+                    {disc(member.learner, "disc", radius)}
+                    if place.label == LabelPlace::Below { {power_button(radius)} }
+                </g>
+                <g class="member-text" aria-hidden="true" data-of={member.id.to_string()} transform={at} style={hue(member)}
+                    data-role={role} onclick={click(toggle)}>
+                    {mark.view(member, place, layout)}
+                </g>
+            </>
+        }
+    }
+
     /// The name, and a note below it.
     fn label(&self, place: &MemberPlace) -> Html {
         let (member, layout) = (&self.member, &self.places.layout);

@@ -13,21 +13,25 @@ mod keys;
 mod labels;
 mod machine;
 mod member;
+mod meter;
 mod network;
 mod places;
 mod pointer;
 mod ring;
 mod shop;
+mod sides;
 #[cfg(test)]
 mod tests;
+mod value;
 
-use crate::cluster::Action;
+use crate::cluster::{Action, ClientId};
 use crate::raft::NodeId;
 use crate::ui::pace::{Shared, StillAt};
 use crate::ui::run::{
     Chunk, Highlights, Navigation, Permission, Priority, Run, Selection, SharedFrame, Tool, ViewId,
 };
 use crate::view::commands::{Target, Way};
+use crate::view::replication::Replication;
 use crate::view::shop::ShopView;
 use crate::view::stage::CutDraft;
 pub use controls::{notice, tools};
@@ -180,6 +184,49 @@ pub struct RingProps {
     pub notice: Option<String>,
     /// The size of the picture, if it does not have that of its place.
     pub size: Option<(f64, f64)>,
+    /// The additions of [`with_values`].
+    #[prop_or_default]
+    pub values: Option<Values>,
+}
+
+/// The additions to a stage that shows the replication of a key.
+#[derive(Clone, PartialEq)]
+#[non_exhaustive]
+pub struct Values {
+    replication: Shared<Replication>,
+    wires: Vec<Wire>,
+    /// Whether heartbeats are too frequent to watch, so that their links glow instead.
+    has_steady_heartbeats: bool,
+}
+
+/// The connection of a client whose card is in an upper corner, over the stage.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) struct Wire {
+    pub client: ClientId,
+    pub member: NodeId,
+    /// Whether the client waits for a response.
+    pub is_active: bool,
+}
+
+/// Renders the stage with each member's value, the quorum meters and the sides of a partition. A click on a member crashes
+/// or restarts it. The two upper corners stay free for the cards at the ends of the `wires`. Without a `size`, the stage
+/// fills its element.
+pub(crate) fn with_values(run: &Run, wires: Vec<Wire>, size: Option<(f64, f64)>) -> Html {
+    /// The highest rate at which single heartbeats are drawn, in microseconds of the run per millisecond.
+    const FASTEST_HEARTBEATS: f64 = 200.0;
+    let values = run.replication.clone().map(|replication| Values {
+        replication,
+        wires,
+        has_steady_heartbeats: run.rate() > FASTEST_HEARTBEATS,
+    });
+    let props = RingProps {
+        member: NodeId(0),
+        in_lesson: true,
+        size,
+        values,
+        ..live(&State::default(), run)
+    };
+    html! { <Ring ..props /> }
 }
 
 /// Renders the stage, with its controls over the picture. `can_be`: see [`RingProps`].
@@ -237,5 +284,6 @@ fn live(state: &State, run: &Run) -> RingProps {
         cuts: false,
         notice: None,
         size: None,
+        values: None,
     }
 }

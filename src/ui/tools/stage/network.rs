@@ -34,6 +34,8 @@ pub struct Links {
     pub names: Shared<Names>,
     /// The link under the pointer.
     pub hover: Option<Target>,
+    /// The links that carry heartbeats, and whether they glow.
+    pub heartbeats: (Vec<(NodeId, NodeId)>, bool),
 }
 
 impl Memo for Links {
@@ -43,7 +45,14 @@ impl Memo for Links {
         let lines = members.iter().enumerate().flat_map(|(i, a)| {
             members[i + 1..].iter().map(move |b| {
                 let cut = cut::separates(&places.cut_off, a.id, b.id);
-                line(if cut { "link cut" } else { "link" }, a.at, b.at)
+                let (links, glow) = &self.heartbeats;
+                let class = match links.contains(&(a.id, b.id)) || links.contains(&(b.id, a.id)) {
+                    true if *glow => "link heartbeats glow",
+                    true => "link heartbeats",
+                    false if cut => "link cut",
+                    false => "link",
+                };
+                line(class, a.at, b.at)
             })
         });
         let is_explained = |link: &&LinkView| match (link.from, link.to) {
@@ -74,7 +83,7 @@ impl Memo for Links {
     }
 }
 
-fn line(class: &'static str, from: Point, to: Point) -> Html {
+pub fn line(class: &'static str, from: Point, to: Point) -> Html {
     html! {
         <line {class} x1={tenths(from.x)} y1={tenths(from.y)} x2={tenths(to.x)} y2={tenths(to.y)} />
     }
@@ -218,7 +227,7 @@ pub fn cuts(
                     <path class="wall-glow" d={path.clone()} />
                     <path class="wall-line" d={path} />
                 </g>
-                if i == 0 { {label(places, cut, grab)} }
+                if i == 0 && !places.has_values() { {label(places, cut, grab)} }
             </>
         }
     });

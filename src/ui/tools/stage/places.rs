@@ -6,8 +6,12 @@ use crate::cluster::Address;
 use crate::raft::NodeId;
 use crate::ui::pace::{FlightPath, Shared};
 use crate::view::commands::Target;
+use crate::view::replication::columns;
 use crate::view::stage::cut::{self, Cut};
-use crate::view::stage::geometry::{Point, ShopLayout, StageLayout, lane, off_the_way};
+use crate::view::stage::geometry::{
+    Area, Point, ShopLayout, StageLayout, is_roomy, lane, off_the_way,
+};
+use crate::view::stage::regions::{self, Region};
 use crate::view::{FlightView, LinkView};
 
 /// How far a message gets on a cut link that no drawn cut crosses, as a fraction of its path.
@@ -34,30 +38,73 @@ pub struct Places {
     /// The positions of the clients' cards.
     pub clients: Vec<Point>,
     pub cuts: Vec<Cut>,
+    /// The region of each side, or one for the whole stage. Empty unless the stage shows values.
+    pub regions: Vec<Region>,
 }
 
 fn talks_to(props: &RingProps) -> impl Iterator<Item = (Address, NodeId)> {
-    let clients = props.frame.clients.iter();
-    clients.map(|client| (Address::Client(client.id), client.member))
+    let wires = props.values.iter().flat_map(|values| &values.wires);
+    let clients = props
+        .frame
+        .clients
+        .iter()
+        .filter(|_| props.values.is_none());
+    let clients = clients.map(|client| (client.id, client.member));
+    let all = clients.chain(wires.map(|wire| (wire.client, wire.member)));
+    all.map(|(client, member)| (Address::Client(client), member))
 }
 
 fn workers(props: &RingProps) -> Option<usize> {
     props.shop.as_ref().map(|shop| shop.workers.len())
 }
 
+/// Returns the two upper corners that the playground's client cards cover. `styles/playground/clients.css` agrees.
+fn corner_cards((width, height): (f64, f64), zoom: f64) -> [Area; 2] {
+    let (inset, wide, bottom) = if is_roomy((width, height)) {
+        (14.0, 188.0, 128.0)
+    } else {
+        (8.0, 112.0, 82.0)
+    };
+    let [inset, wide, bottom] = [inset, wide, bottom].map(|pixels: f64| pixels / zoom);
+    [inset, width - inset - wide].map(|left| Area {
+        left,
+        top: 0.0,
+        right: left + wide,
+        bottom,
+    })
+}
+
 impl Places {
-    /// Computes all positions.
-    pub fn new(size: (f64, f64), props: &RingProps) -> Places {
+    /// Computes all positions. `zoom` is the factor by which the stage is enlarged on screen.
+    pub fn new(size: (f64, f64), zoom: f64, props: &RingProps) -> Places {
         let talks_to: Vec<_> = talks_to(props).collect();
         let members: Vec<NodeId> = talks_to.iter().map(|(_, member)| *member).collect();
         let shop = workers(props).map(|workers| ShopLayout::new(workers, size, props.in_lesson));
+        let cards = corner_cards(size, zoom);
         let layout = match &shop {
+            _ if props.values.is_some() => StageLayout::large(&props.frame.ids, size, &cards),
             Some(shop) => StageLayout::below_shop(&props.frame.ids, shop, size),
             None if props.in_lesson => StageLayout::of_lesson(&props.frame.ids, size.0, size.1),
             None => StageLayout::new(&props.frame.ids, size.0, size.1),
         };
         let cut_off = cut::cut_off(&props.frame.groups, &props.frame.links);
-        let (cuts, clients) = cut::cuts_and_cards(&layout, &cut_off, &members);
+        let (cuts, clients, regions) = match &props.values {
+            Some(values) => {
+                let sides = values.replication.sides.iter();
+                let sides: Vec<_> = sides.map(|side| side.members.clone()).collect();
+                let wired: Vec<_> = cards.into_iter().zip(members).collect();
+                let (cuts, regions) = regions::divide(&layout, &sides, &wired);
+                (
+                    cuts,
+                    cards.map(|card| regions::wire_start(&card)).to_vec(),
+                    regions,
+                )
+            }
+            None => {
+                let (cuts, clients) = cut::cuts_and_cards(&layout, &cut_off, &members);
+                (cuts, clients, Vec::new())
+            }
+        };
         Places {
             size,
             ids: props.frame.ids.clone(),
@@ -65,6 +112,7 @@ impl Places {
             links: props.frame.links.clone(),
             talks_to,
             cuts,
+            regions,
             clients,
             cut_off,
             shop,
@@ -82,13 +130,19 @@ impl Places {
             && talks_to(props).eq(self.talks_to.iter().copied())
     }
 
+    pub fn has_values(&self) -> bool {
+        !self.regions.is_empty()
+    }
+
     /// The centre of a member or a client, and how far from it messages start and end.
     pub fn actor(&self, actor: Address) -> Option<(Point, f64)> {
         match actor {
             Address::Member(id) => Some((self.layout.member(id)?.at, self.layout.rim())),
             Address::Client(_) => {
                 let i = self.talks_to.iter().position(|(id, _)| *id == actor)?;
-                Some((*self.clients.get(i)?, CARD_RIM))
+                // The position of a corner card is on its edge.
+                let rim = if self.has_values() { 4.0 } else { CARD_RIM };
+                Some((*self.clients.get(i)?, rim))
             }
         }
     }
@@ -117,7 +171,14 @@ impl Places {
 
     /// The path of a message, from the edge of its sender to that of its receiver.
     pub fn way(&self, flight: &FlightView) -> Option<FlightPath> {
-        let (start, end) = self.lane(flight.from, flight.to, flight::BARE)?;
+        let card = match self.has_values() {
+            true => self
+                .layout
+                .large_sizes()
+                .card(columns(&flight.label).min(4)),
+            false => flight::BARE,
+        };
+        let (start, end) = self.lane(flight.from, flight.to, card)?;
         let layout = &self.layout;
         let (start, end) = (
             layout.beyond_names(start, end),

@@ -1,14 +1,18 @@
 //! The picture of the ring: a component that knows its size, and what a pointer is doing on it.
 
-use super::RingProps;
 use super::controls::{action_bar, corner};
-use super::flight::{Flight, Loss};
+use super::flight::{Flight, LargeFlight, Loss};
 use super::labels::Labels;
 use super::member::MemberMark;
-use super::network::{Links, cuts, side_of};
+use super::meter::{MeterCard, Meters};
+use super::network::{Links, cuts, line, side_of};
 use super::places::Places;
 use super::pointer::{Gesture, reach};
-use super::{client::ClientCard, machine, shop};
+use super::value::ValueMark;
+use super::{RingProps, Values};
+use super::{client::ClientCard, machine, shop, sides};
+use crate::cluster::Address;
+use crate::raft::NodeId;
 use crate::ui::browser::{SizeWatch, first_size, media_matches};
 use crate::ui::elements::error;
 use crate::ui::pace::{Shared, keyed_memo, memo};
@@ -47,6 +51,7 @@ pub struct Ring {
     has_shop: bool,
     places: Option<Shared<Places>>,
     labels: Labels,
+    meters: Meters,
     gesture: Option<Gesture>,
     hover: Option<Target>,
     watch: Option<SizeWatch>,
@@ -134,7 +139,7 @@ impl Component for Ring {
         };
         html! {
             // In Safari a stroke would select the names.
-            <div class={classes!("stage", props.bar.then_some("with-bar"), props.shop.is_some().then_some("with-shop"))} ref={&self.node} data-alone={props.highlights.alone.to_string()}
+            <div class={classes!("stage", props.bar.then_some("with-bar"), props.shop.is_some().then_some("with-shop"), props.values.is_some().then_some("with-values"))} ref={&self.node} data-alone={props.highlights.alone.to_string()}
                 onselectstart={|event: Event| event.prevent_default()}>
                 <svg {width} {height} viewBox={view_box} role="group" data-testid="stage"
                     aria-label={props.frame.names.stage_label(&props.frame.vitals, &props.frame.sides)}>
@@ -173,9 +178,11 @@ impl Ring {
         let grown = self.grown();
         let size = (self.size.0 / grown, self.size.1 / grown);
         if measured && !known.is_some_and(|places| places.are_for(size, props)) {
-            self.places = Some(Shared::new(Places::new(size, props)));
+            self.places = Some(Shared::new(Places::new(size, grown, props)));
         }
-        if let Some(places) = &self.places {
+        if let Some(values) = &props.values {
+            self.meters.refresh(&values.replication);
+        } else if let Some(places) = &self.places {
             self.labels.refresh(places, &props.frame.flights);
         }
     }
@@ -222,6 +229,7 @@ impl Ring {
             return drawn;
         }
         let places = self.places.as_ref().filter(|_| self.is_on_ground(event));
+        let places = places.filter(|places| !places.has_values());
         let hover = places.and_then(|places| places.link_at(at, reach(event)));
         let changed = hover != self.hover;
         self.hover = hover;
@@ -237,17 +245,32 @@ impl Ring {
             highlights: props.highlights.clone(),
             names: props.frame.names.clone(),
             hover: self.hover.filter(|_| self.gesture.is_none()),
+            heartbeats: props
+                .values
+                .as_ref()
+                .map_or_else(Default::default, |values| {
+                    (
+                        values.replication.heartbeats.clone(),
+                        values.has_steady_heartbeats,
+                    )
+                }),
         };
+        let sides = props
+            .values
+            .as_ref()
+            .map(|values| &values.replication.sides);
         let grab = link.callback(|(cut, event)| RingMessage::Grab(cut, event));
         html! {
             <>
                 {machine::patterns()}
+                if let Some(sides) = sides { {sides::tints(places, sides)} }
                 {self.ground(ctx)}
                 {shop::view(props, places)}
                 {memo(links)}
                 // A card may have no other place than where a cut is, and must not hide it.
                 <g>{clients(props, places)}</g>
                 {cuts(places, &props.frame.names, props.can_cut.then_some(&grab))}
+                if let Some(sides) = sides { {sides::labels(places, sides)}<g>{self.meters(props, places)}</g> }
                 <g onpointerdown={link.callback(RingMessage::Down)} onpointermove={link.callback(RingMessage::Move)}
                     onpointerup={link.callback(|_| RingMessage::Cancel)}>{members(props, places)}</g>
                 <g>{losses(props, places)}</g>
@@ -271,9 +294,36 @@ impl Ring {
         }
     }
 
+    fn meters(&self, props: &RingProps, places: &Places) -> Html {
+        let cards = self.meters.iter().filter_map(|(region, meter, is_shown)| {
+            let card = MeterCard {
+                meter: meter.clone(),
+                is_shown,
+                at: places.regions.get(region)?.meter,
+                size: places.layout.meter_size(meter.tallies.len()),
+                names: props.frame.names.clone(),
+            };
+            Some(keyed_memo(region as u64, card))
+        });
+        cards.collect()
+    }
+
     /// The messages, above everything else.
     fn flights(&self, props: &RingProps, places: &Places) -> Html {
         let flights = &props.frame.flights;
+        if let Some(values) = &props.values {
+            let is_drawn =
+                |it: &&Shared<FlightView>| !it.label.is_empty() || !values.has_steady_heartbeats;
+            let cards = flights.iter().filter(is_drawn).filter_map(|flight| {
+                let card = LargeFlight {
+                    way: places.way(flight)?,
+                    flight: flight.clone(),
+                    sizes: places.layout.large_sizes(),
+                };
+                Some(keyed_memo(flight.id.0, card))
+            });
+            return cards.collect();
+        }
         let asks = |flight: &Shared<FlightView>| flight.shape == MessageShape::Request;
         let parts = flights.iter().filter_map(|flight| {
             let selected = props.selection.target == Target::Message(flight.id);
@@ -312,13 +362,42 @@ fn members(props: &RingProps, places: &Shared<Places>) -> Html {
             highlighted: is_you || props.highlights.member(member.id),
             is_you,
             side: side_of(&props.frame.sides, member.id),
+            value: { props.values.as_ref() }.and_then(|values| value_mark(values, member.id)),
         };
         keyed_memo(member.id.0, mark)
     });
     members.collect()
 }
 
+fn value_mark(values: &Values, member: NodeId) -> Option<ValueMark> {
+    let replication = &values.replication;
+    let side = replication.side_of(member);
+    let mut heartbeats = replication.heartbeats.iter();
+    Some(ValueMark {
+        key: replication.key,
+        value: replication.value(member)?.clone(),
+        side_has_quorum: side.map(|side| replication.sides[side].has_quorum),
+        has_steady_timer: values.has_steady_heartbeats && heartbeats.any(|(_, to)| *to == member),
+    })
+}
+
 fn clients(props: &RingProps, places: &Shared<Places>) -> Html {
+    if let Some(values) = &props.values {
+        let wires = values.wires.iter().filter_map(|wire| {
+            let (from, _) = places.actor(Address::Client(wire.client))?;
+            let (to, _) = places.actor(Address::Member(wire.member))?;
+            Some(line(
+                if wire.is_active {
+                    "client-wire active"
+                } else {
+                    "client-wire"
+                },
+                from,
+                to,
+            ))
+        });
+        return wires.collect();
+    }
     let clients = props.frame.clients.iter().map(|client| {
         let (client, places) = (client.clone(), places.clone());
         let names = props.frame.names.clone();

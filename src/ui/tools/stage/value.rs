@@ -46,7 +46,7 @@ impl ValueMark {
         let y = font * 0.33 + if has_key { radius * 0.1 } else { 0.0 };
         // With a new key the element is new, and the style sheet moves it in from the place of the chip.
         let value = html! {
-            <text key={full} class="applied" y={tenths(y)} font-size={tenths(font)}>
+            <text key={full} class={classes!("applied", self.value.is_new.then_some("merging"))} y={tenths(y)} font-size={tenths(font)}>
                 if shown != full { <title>{full.to_owned()}</title> }
                 {shown}
             </text>
@@ -110,8 +110,8 @@ impl ValueMark {
         };
         let quorum = self.side_has_quorum.map(|has| has.to_string());
         html! {
-            <g class="member-label" data-quorum={quorum}>
-                <text class="name" y={tenths(sizes.name_baseline)} font-size={tenths(sizes.name_font)}>{member.name.clone()}</text>
+            <g class="member-label" data-quorum={quorum} font-size={tenths(sizes.name_font)}>
+                <text class="name" y={tenths(sizes.name_baseline)}>{member.name.clone()}</text>
                 if place.label == LabelPlace::Below {
                     <text class="note" y={tenths(sizes.role_baseline)}>
                         {role}
