@@ -95,6 +95,22 @@ pageTest('text is painted while the fonts are still loading', { address: faq, al
   await assertWebFonts(page);
 });
 
+pageTest('a lesson requests no font until its style sheet has loaded', { address: faq }, async (page) => {
+  let release;
+  const held = new Promise((done) => { release = done; });
+  await page.route(/\.css$/, (route) => held.then(() => route.continue()));
+  await page.goto(new URL('/?lesson=keys', page.url()).href, { waitUntil: 'commit' });
+  await page.locator('#loading:not([hidden])').waitFor({ state: 'attached' });
+  const statuses = await page.evaluate(() => {
+    document.body.getBoundingClientRect();
+    return [...document.fonts].map(({ status }) => status);
+  });
+  assert.deepEqual(statuses, ['unloaded', 'unloaded']);
+  release();
+  await isThere(page);
+  await assertWebFonts(page);
+});
+
 pageTest('the fonts have tabular figures and no ligatures', { address: faq }, async (page) => {
   await assertWebFonts(page);
   const { widths, ligatures } = await page.evaluate(() => {
