@@ -20,6 +20,19 @@ async function saved(page, name) {
 
 const asAddress = (bytes, type) => `data:image/${type};base64,${bytes.toString('base64')}`;
 
+/**
+ * Adds the page's fonts to a saved SVG, which only names them. The result looks as on a computer that has them installed.
+ * @param {Buffer} svg
+ * @returns {Buffer}
+ */
+function withFonts(svg) {
+  const faces = [['Inter', 'inter'], ['JetBrains Mono', 'jetbrains-mono']].map(([family, name]) => {
+    const data = readFileSync(`${root}/styles/fonts/${name}.woff2`).toString('base64');
+    return `@font-face{font-family:"${family}";font-weight:400 700;src:url(data:font/woff2;base64,${data})}`;
+  });
+  return Buffer.from(svg.toString().replace('</title>', `</title><style>${faces.join('')}text{text-rendering:geometricPrecision}</style>`));
+}
+
 /** The share of the marks on the stage that a saved SVG does not have at the same place, or has in addition. */
 async function unlike(page, svg) {
   await page.evaluate(() => {
@@ -72,7 +85,7 @@ for (const [width, height, theme, soak] of [[1280, 720, 'light', false], [2400, 
     const [wide, high] = [png.readUInt32BE(16), png.readUInt32BE(20)];
     assert.ok(wide >= 1920 && Math.abs(wide / high - size[0] / size[1]) < 0.01, `${wide}×${high} for ${size}`);
     assert.ok(size[0] < width - 200, 'the empty room is left out');
-    const share = await unlike(page, svg);
+    const share = await unlike(page, withFonts(svg));
     assert.ok(share < 0.005, `${share} of the picture differs`);
   });
 }

@@ -60,6 +60,8 @@ impl Page {
     pub fn keep_last_visit(&mut self, code: &str, as_left: Option<&SavedPosition>) {
         let saved = saved_run(code, as_left);
         self.tools.share.keep_last_visit(code.to_owned(), &saved);
+        // The playground's run is in use from the start, so the stored one becomes the run before it at once.
+        self.refresh_tools();
     }
 
     /// Continues the stored run as it was left.

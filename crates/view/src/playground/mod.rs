@@ -42,7 +42,8 @@ pub fn new_cluster(members: usize) -> Session {
     let settle = |session: &mut Session| {
         /// Long enough for all replies to arrive, so that the first frame shows no count in progress.
         const QUIET_US: u64 = 200_000;
-        while !has_settled(session.world()) && session.step() {}
+        let is_busy = |world: &World| !has_settled(world) || world.waiting().next().is_some();
+        while is_busy(session.world()) && session.step() {}
         session.advance(QUIET_US);
     };
     settle(&mut session);
@@ -56,10 +57,8 @@ pub fn new_cluster(members: usize) -> Session {
     session
 }
 
-/// Returns whether there is a leader, no client waits, and all running members have applied the leader's whole log.
+/// Returns whether there is a leader, and all running members have applied its whole log.
 fn has_settled(world: &World) -> bool {
     let leader = crate::members::leading(world);
-    leader.is_some_and(|leader| leader.applied_index() == leader.last_index())
-        && world.is_level()
-        && world.waiting().next().is_none()
+    leader.is_some_and(|leader| leader.applied_index() == leader.last_index()) && world.is_level()
 }

@@ -5,7 +5,7 @@ use quorum_sim::SimTime;
 use quorum_timeline::{Happening, Session};
 
 /// The shortest time that the track stands for, in microseconds. Until the run is that long, it fills the track.
-const SHORTEST_US: u64 = 15_000_000;
+const SHORTEST_US: u64 = 6_000_000;
 
 /// The slider's range, and the history on its track.
 #[derive(Clone, PartialEq, Debug, Default)]

@@ -1,9 +1,9 @@
 //! The status line: one sentence about the event that matters most at the playhead.
 
+use super::KEY;
 use super::clients::{CLIENTS, Clients, is_running};
 use super::faults::crashed_as_leader;
-use super::writes::{LossCause, Response, WriteState, WriteView};
-use super::{KEY, has_settled};
+use super::writes::{LossCause, Response, Tone, WriteState, WriteView};
 use crate::frame::Span;
 use crate::inspector::why::Topic;
 use crate::members::{leading, nodes, term_of};
@@ -28,6 +28,8 @@ pub struct Status {
     pub topic: Option<Topic>,
     /// The client whose write was lost, and would commit if it were sent again.
     pub retry: Option<ClientId>,
+    /// The colour of the emphasized text.
+    pub tone: Tone,
 }
 
 /// Returns the status at the playhead. `writes` has the newest first.
@@ -53,7 +55,10 @@ pub fn status(
         .or_else(|| situation.pending_write())
         .unwrap_or_else(|| match situation.leader {
             Some(leader) => situation.available(leader),
-            None => situation.unavailable(),
+            None => Status {
+                tone: Tone::Warning,
+                ..situation.unavailable()
+            },
         })
 }
 
@@ -89,6 +94,7 @@ impl Situation<'_> {
         ];
         Status {
             topic: Some(Topic::Operation(write.operation)),
+            tone: write.state.tone(),
             ..self.say(text, &[fills, &own].concat())
         }
     }
@@ -152,6 +158,7 @@ impl Situation<'_> {
         };
         Some(Status {
             retry: Some(write.client),
+            tone: Tone::Neutral,
             ..self.say_of(write, text, &[("leader", self.member(leader))])
         })
     }
@@ -184,7 +191,7 @@ impl Situation<'_> {
     fn lost_write(&self) -> Option<Status> {
         let waiting = self.writes.iter();
         let mut waiting = waiting.filter(|write| write.response == Response::Waiting);
-        let explained = waiting.find_map(|write| {
+        waiting.find_map(|write| {
             let (text, leader) = match write.state {
                 WriteState::Lost(LossCause::OldLeader(id)) => (key!("status.lost-old-leader"), id),
                 WriteState::Lost(LossCause::CrashedLeader(id)) => {
@@ -196,8 +203,7 @@ impl Situation<'_> {
                 self.replication.side_of(leader.id()) != self.replication.side_of(write.via)
             });
             is_cut_off.then(|| self.say_of(write, text, &[("leader", self.member(leader))]))
-        });
-        explained
+        })
     }
 
     /// Follows the oldest write that is making progress, or else the newest one that is stuck.
@@ -221,6 +227,8 @@ impl Situation<'_> {
         let is_old_news = self.leader.is_some() && !self.is_latest_action(write);
         let text = match write.state {
             _ if is_old_news => return None,
+            // The general sentence says why.
+            WriteState::NoMajority if self.running() < majority(self.voters) => return None,
             WriteState::NoMajority => key!("status.no-majority"),
             WriteState::NoLeader => key!("status.no-leader"),
             WriteState::MemberDown => key!("status.member-down"),
@@ -285,7 +293,7 @@ impl Situation<'_> {
         let last_action = self.session.last_action().map(|recorded| recorded.action);
         let is_behind = |node: &Node| node.applied_index() < leader.commit_index();
         match last_action {
-            Some(Action::Heal) if !has_settled(self.world) && !self.world.is_level() => {
+            Some(Action::Heal) if !self.world.is_level() => {
                 return self.say(key!("status.healed"), &[leads]);
             }
             Some(Action::Restart { member })

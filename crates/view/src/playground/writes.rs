@@ -88,9 +88,10 @@ pub enum Response {
 }
 
 /// The colour of a state.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
 pub enum Tone {
+    #[default]
     Neutral,
     Good,
     Warning,

@@ -14,7 +14,7 @@ const LEGEND: f64 = 34.0;
 
 /// The hues of the light theme, for term 0 and then in a cycle; `styles/tokens.css` has the same.
 const HUES: [&str; 8] = [
-    "#666c74", "#3b6fd4", "#b25d00", "#0d7d6a", "#a23b9b", "#7c6a00", "#5b55c9", "#b33a5b",
+    "#666c74", "#3b6fd4", "#a23b9b", "#0d7d6a", "#5b55c9", "#b33a5b", "#7c6a00", "#b25d00",
 ];
 const INK: &str = "#1d2128";
 const FAINT: &str = "#5e6572";

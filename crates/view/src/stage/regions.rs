@@ -35,7 +35,7 @@ fn label_size(layout: &StageLayout) -> (f64, f64) {
     if layout.meter_size(1).has_heading {
         (164.0, 40.0)
     } else {
-        (92.0, 30.0)
+        (82.0, 28.0)
     }
 }
 
@@ -55,7 +55,7 @@ pub fn divide(
         let whole = Region {
             polygons: Vec::new(),
             label: None,
-            meter: find_room(layout, meter, layout.centre, &[], &taken),
+            meter: find_room(layout, meter, layout.centre, &[], &taken, &[]),
         };
         return (Vec::new(), vec![whole]);
     }
@@ -72,7 +72,7 @@ pub fn divide(
         let ([hub, gap, exit], [_, next_gap, next_exit]) =
             (borders[place], borders[(place + 1) % borders.len()]);
         let points = vec![next_exit, next_gap, hub, gap, exit];
-        polygons[*side].push([points.clone(), corners(layout, exit, next_exit)].concat());
+        polygons[*side].push([points.clone(), stage_corners(layout, exit, next_exit)].concat());
         if *side > 0 {
             let behind = run.iter().map(|place| layout.members[*place].id).collect();
             cuts.push(Cut { points, behind });
@@ -83,7 +83,14 @@ pub fn divide(
     let mut regions: Vec<Region> = Vec::new();
     for (members, polygons) in sides.iter().zip(polygons).rev() {
         let middle = centroid(layout, members);
-        let at = find_room(layout, meter, middle, &polygons, &taken);
+        let at = find_room(
+            layout,
+            meter,
+            middle,
+            &polygons,
+            &taken,
+            &links(layout, members),
+        );
         taken.push(Area::around(at, meter.0, meter.1));
         regions.push(Region {
             polygons,
@@ -96,10 +103,14 @@ pub fn divide(
     for (members, region) in sides.iter().zip(&mut regions) {
         let is_left = centroid(layout, members).x < layout.centre.x;
         let corner = Point::new(if is_left { 0.0 } else { layout.width }, layout.height);
-        let at = find_room(layout, label, corner, &region.polygons, &taken);
+        let at = find_room(layout, label, corner, &region.polygons, &taken, &[]);
         let area = Area::around(at, label.0, label.1);
         // A label that would cover something is left out. The meter and the status line say the same.
-        if overlap(&area, &taken) < 0.04 * label.0 * label.1 && contains(&region.polygons, at) {
+        if overlap(&area, &taken) < 0.04 * label.0 * label.1
+            && corners_of(at, label)
+                .iter()
+                .all(|it| contains(&region.polygons, *it))
+        {
             taken.push(area);
             region.label = Some(at);
         }
@@ -125,21 +136,40 @@ fn centroid(layout: &StageLayout, members: &[NodeId]) -> Point {
     })
 }
 
+fn links(layout: &StageLayout, members: &[NodeId]) -> Vec<(Point, Point)> {
+    let places: Vec<Point> = members
+        .iter()
+        .filter_map(|id| Some(layout.member(*id)?.at))
+        .collect();
+    let pairs = places.iter().enumerate();
+    pairs
+        .flat_map(|(i, a)| places[..i].iter().map(move |b| (*a, *b)))
+        .collect()
+}
+
+/// Returns the corners of a box, clockwise.
+fn corners_of(centre: Point, (width, height): (f64, f64)) -> [Point; 4] {
+    [(-0.5, -0.5), (0.5, -0.5), (0.5, 0.5), (-0.5, 0.5)]
+        .map(|(x, y)| centre.moved(x * width, y * height))
+}
+
 fn overlap(area: &Area, taken: &[Area]) -> f64 {
     taken.iter().map(|other| area.overlap(other)).sum()
 }
 
-/// Returns the centre for a box that covers the least, stays inside the `polygons`, and is nearest to `wanted`, in this
-/// order of importance.
+/// Returns the centre for a box that covers the least, stays inside the `polygons`, keeps clear of the `links` and is nearest to
+/// `wanted`, in about this order of importance.
 fn find_room(
     layout: &StageLayout,
     (width, height): (f64, f64),
     wanted: Point,
     polygons: &[Vec<Point>],
     taken: &[Area],
+    links: &[(Point, Point)],
 ) -> Point {
+    const COST_OF_LINK: f64 = 170.0;
     const GRID: f64 = 8.0;
-    const COST_OF_CORNER_OUTSIDE: f64 = 250.0;
+    const COST_OF_CORNER_OUTSIDE: f64 = 400.0;
     let on_stage = |at: Point| {
         Point::new(
             at.x.min(layout.width - width / 2.0).max(width / 2.0),
@@ -157,11 +187,16 @@ fn find_room(
             cost += 3.0 * overlap(&Area::around(at, width, height), taken);
         }
         if cost < best.0 && !polygons.is_empty() {
-            let probes = [(-0.5, -0.5), (0.5, -0.5), (0.5, 0.5), (-0.5, 0.5)];
-            let probes = probes.into_iter().chain([(0.0, 0.0); 4]);
-            let probes = probes.map(|(x, y)| at.moved(x * width, y * height));
-            let outside = probes.filter(|probe| !contains(polygons, *probe));
+            let corners = corners_of(at, (width, height));
+            let outside = corners.iter().filter(|it| !contains(polygons, **it));
+            let diagonals = [(corners[0], corners[2]), (corners[1], corners[3])];
+            let crosses = |(a, b): &&(Point, Point)| {
+                diagonals
+                    .iter()
+                    .any(|(c, d)| crossing(*a, *b, *c, *d).is_some())
+            };
             cost += COST_OF_CORNER_OUTSIDE * outside.count() as f64;
+            cost += COST_OF_LINK * f64::from(links.iter().any(|link| crosses(&link)));
         }
         if cost < best.0 {
             best = (cost, at);
@@ -171,7 +206,7 @@ fn find_room(
 }
 
 /// Returns the corners of the stage between two points on its edge, clockwise.
-fn corners(layout: &StageLayout, from: Point, to: Point) -> Vec<Point> {
+fn stage_corners(layout: &StageLayout, from: Point, to: Point) -> Vec<Point> {
     let (width, height) = (layout.width, layout.height);
     let angle = |at: Point| (at.y - height / 2.0).atan2(at.x - width / 2.0);
     let turn = |at: Point| (angle(at) - angle(from)).rem_euclid(TAU);
@@ -257,7 +292,16 @@ impl<'a> Borders<'a> {
                 layout.height,
             ));
             let exit = gap.moved(direction.x * length, direction.y * length);
-            (f64::from(tenth.abs()) * 2.0 + self.cost(gap, exit), exit)
+            // A border that crosses the ray from the centre through a member would put that member on the wrong side.
+            let mut rays = layout
+                .members
+                .iter()
+                .map(|it| layout.centre.towards(it.at, 50.0));
+            let cost = match rays.any(|far| crossing(gap, exit, layout.centre, far).is_some()) {
+                true => f64::INFINITY,
+                false => f64::from(tenth.abs()) * 2.0 + self.cost(gap, exit),
+            };
+            (cost, exit)
         }))
     }
 
@@ -270,13 +314,7 @@ impl<'a> Borders<'a> {
         let covered = points.filter(|at| self.obstacles.iter().any(|area| area.has(*at)));
         let lines = self.lines.iter();
         let crossed = lines.filter(|(a, b)| crossing(from, to, *a, *b).is_some());
-        // A border that passes behind a member would put it on the wrong side.
-        let centre = self.layout.centre;
-        let mut members = self.layout.members.iter();
-        let encloses =
-            members.any(|it| crossing(from, to, it.at, centre.towards(it.at, 50.0)).is_some());
-        let crossings = crossed.count() + if encloses { 100 } else { 0 };
-        covered.count() as f64 * STEP + crossings as f64 * COST_OF_CROSSING
+        covered.count() as f64 * STEP + crossed.count() as f64 * COST_OF_CROSSING
     }
 }
 
@@ -360,7 +398,11 @@ mod tests {
                 for (side, region) in sides.iter().zip(&regions) {
                     for member in &layout.members {
                         let is_inside = contains(&region.polygons, member.at);
-                        assert_eq!(is_inside, side.contains(&member.id), "{sides:?} {layout:?}");
+                        assert_eq!(
+                            is_inside,
+                            side.contains(&member.id),
+                            "{member:?} {sides:?} {region:?}"
+                        );
                     }
                 }
             }

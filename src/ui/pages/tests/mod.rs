@@ -13,6 +13,7 @@ mod lesson;
 mod lesson_files;
 mod member;
 mod pace;
+mod playground;
 mod puzzle;
 mod random;
 mod shop;

@@ -1,6 +1,7 @@
 //! The status line below the stage.
 
 use super::State;
+use super::writes::tone_name;
 use crate::cluster::ClientId;
 use crate::ui::elements::{button, sentence};
 use crate::ui::run::{Navigation, Run, ViewId};
@@ -54,7 +55,7 @@ pub fn status_line(state: &State, run: &Run) -> Html {
         <div class="pg-status">
             <p>
                 <span role="alert" class="pg-error">{error}</span>
-                <span role="status" data-testid="status">{status.map(|it| marked_up(&it.sentence, &run.frame.names))}</span>
+                <span role="status" data-testid="status" data-tone={status.map(|it| tone_name(it.tone))}>{status.map(|it| marked_up(&it.sentence, &run.frame.names))}</span>
                 {" "}
                 {why.map(|why| button("pg-why", say!("why.page.ask"), why))}
             </p>

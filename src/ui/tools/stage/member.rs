@@ -163,7 +163,7 @@ impl MemberMark {
                     if let Some(running) = member.timer {
                         <g data-steady={mark.has_steady_timer.to_string()}>
                             <title>{say!("word.election-timer")}</title>
-                            {timer(running, arc, scale.min(1.4) / 1.4)}
+                            {timer(running, arc, (radius / 50.0).max(0.6))}
                         </g>
                     }
                     if member.role == RoleView::Leader { {crown(radius - 3.0 * scale, scale)} }

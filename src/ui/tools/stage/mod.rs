@@ -26,6 +26,7 @@ mod value;
 
 use crate::cluster::{Action, ClientId};
 use crate::raft::NodeId;
+use crate::sim::SimTime;
 use crate::ui::pace::{Shared, StillAt};
 use crate::ui::run::{
     Chunk, Highlights, Navigation, Permission, Priority, Run, Selection, SharedFrame, Tool, ViewId,
@@ -197,6 +198,8 @@ pub struct Values {
     wires: Vec<Wire>,
     /// Whether heartbeats are too frequent to watch, so that their links glow instead.
     has_steady_heartbeats: bool,
+    /// The playhead, while no time passes.
+    stopped_at: Option<SimTime>,
 }
 
 /// The connection of a client whose card is in an upper corner, over the stage.
@@ -218,6 +221,7 @@ pub(crate) fn with_values(run: &Run, wires: Vec<Wire>, size: Option<(f64, f64)>)
         replication,
         wires,
         has_steady_heartbeats: run.rate() > FASTEST_HEARTBEATS,
+        stopped_at: (run.rate() == 0.0).then(|| run.session.now()),
     });
     let props = RingProps {
         member: NodeId(0),

@@ -172,18 +172,16 @@ impl Places {
     /// The path of a message, from the edge of its sender to that of its receiver.
     pub fn way(&self, flight: &FlightView) -> Option<FlightPath> {
         let card = match self.has_values() {
-            true => self
-                .layout
-                .large_sizes()
-                .card(columns(&flight.label).min(4)),
+            true => self.layout.large_sizes().card(columns(&flight.label)),
             false => flight::BARE,
         };
         let (start, end) = self.lane(flight.from, flight.to, card)?;
         let layout = &self.layout;
-        let (start, end) = (
-            layout.beyond_names(start, end),
-            layout.beyond_names(end, start),
-        );
+        let beyond_names = |from, to| match self.has_values() {
+            true => layout.beyond_large_labels(from, to, card),
+            false => layout.beyond_names(from, to),
+        };
+        let (start, end) = (beyond_names(start, end), beyond_names(end, start));
         let ends = (flight.from, flight.to);
         let mut links = self.links.iter();
         let is_cut = links.any(|link| (link.cut || link.refused) && (link.from, link.to) == ends);

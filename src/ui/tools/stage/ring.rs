@@ -312,8 +312,11 @@ impl Ring {
     fn flights(&self, props: &RingProps, places: &Places) -> Html {
         let flights = &props.frame.flights;
         if let Some(values) = &props.values {
-            let is_drawn =
-                |it: &&Shared<FlightView>| !it.label.is_empty() || !values.has_steady_heartbeats;
+            // Messages that have not left their sender yet would lie on top of each other while a commit is held.
+            let is_drawn = |it: &&Shared<FlightView>| {
+                Some(it.sent) != values.stopped_at
+                    && !(it.label.is_empty() && values.has_steady_heartbeats)
+            };
             let cards = flights.iter().filter(is_drawn).filter_map(|flight| {
                 let card = LargeFlight {
                     way: places.way(flight)?,

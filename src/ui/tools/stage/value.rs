@@ -42,7 +42,7 @@ impl ValueMark {
         let full = self.value.applied.as_deref().unwrap_or("–");
         let shown = truncate(full, sizes.value_columns());
         let font = sizes.value_font(columns(&shown));
-        let has_key = radius > 36.0;
+        let has_key = radius >= 43.0;
         let y = font * 0.33 + if has_key { radius * 0.1 } else { 0.0 };
         // With a new key the element is new, and the style sheet moves it in from the place of the chip.
         let value = html! {

@@ -240,7 +240,8 @@ fn play_run(seed: u64) -> BTreeSet<String> {
         fixture.restart(member.0);
         oracle.check(&mut fixture);
     }
-    while !has_settled(fixture.session.world()) {
+    let is_busy = |world: &World| !has_settled(world) || world.waiting().next().is_some();
+    while is_busy(fixture.session.world()) {
         oracle.play(&mut fixture, 200_000);
     }
     oracle.play(&mut fixture, 300_000);

@@ -38,7 +38,7 @@ impl LargeSizes {
         let name_baseline = radius + (radius * 0.3).min(7.0) + 3.0 + name_font;
         LargeSizes {
             radius,
-            decoration: (1.4 * zoom).max(0.6),
+            decoration: (1.4 * zoom).max((radius / 28.0).min(1.0)),
             name_font,
             name_baseline,
             role_baseline: name_baseline + 16.0,
@@ -170,6 +170,24 @@ impl StageLayout {
             strip(24.0 * sizes.decoration, -sizes.top(), -self.radius),
             Area::around(at.moved(chip.x, chip.y), width, height),
         ]
+    }
+
+    /// Returns the first point on the way from `from` to `to` at which a card covers no member's label, or `from` if there
+    /// is none in the first third.
+    pub fn beyond_large_labels(&self, from: Point, to: Point, card: (f64, f64)) -> Point {
+        const STEPS: u32 = 12;
+        let labels: Vec<Area> = self
+            .members
+            .iter()
+            .map(|it| self.large_areas(it)[1])
+            .collect();
+        let is_free = |at: &Point| {
+            let area = Area::around(*at, card.0, card.1);
+            labels.iter().all(|label| label.overlap(&area) == 0.0)
+        };
+        let mut points =
+            (0..=STEPS).map(|step| from.towards(to, f64::from(step) / f64::from(3 * STEPS)));
+        points.find(is_free).unwrap_or(from)
     }
 
     fn is_clear_of(&self, reserved: &[Area]) -> bool {
