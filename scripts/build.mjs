@@ -30,7 +30,7 @@ async function installTools() {
   await run('nice', ['-n', '19', 'cargo', 'build', '--profile', 'tool', '--package', 'quorum-bindgen']);
 }
 
-/** Prints what a first visit loads until the cluster can be used, packed by brotli. */
+/** Prints what a first visit loads until the cluster can be used, packed by brotli, without the fonts. */
 async function weigh({ files, chunks, script, worker, style }) {
   const kB = async (addresses) => {
     const sizes = await Promise.all(addresses.map(async (address) => (await stat(`dist/${address}.br`)).size));
@@ -40,7 +40,7 @@ async function weigh({ files, chunks, script, worker, style }) {
   const core = ['index.html', style, script, worker, files.program.address];
   const afterLesson = (name) => of(name).filter((address) => !of('lesson').includes(address));
   for (const [addresses, what] of [
-    [core, 'the playground'],
+    [[...core, ...of('playground')], 'the playground'],
     [[...core, ...of('lesson')], 'a lesson, without its text'],
     [afterLesson('translations'), 'more in another language'],
     [afterLesson('console'), 'more with the console'],

@@ -46,6 +46,8 @@
 //! | `[data-testid=incident]`, `incident-progress`, `incident-log`, `incident-clock`; `[data-finding=0]` with the class `logged` or `concluded` | the logs of a real cluster: what happened, a log |
 //! | `#lesson-next` with `data-plays` | the button that leads on in a lesson, and whether it skips a story that plays |
 //! | `html[data-settled]`; `.chunk-note`, `.chunk-place` | the chunks of the program that come unasked are there; what says that one is not |
+//! | `[data-press]`, `[data-testid=status]`, `.pg-tour[data-step]`, `.pg-write`, `.suggested` | the playground: its buttons, status line, tour, writes, and the highlighted button |
+//! | `.meter[data-state][data-shown]`, `.applied`, `.unapplied`, `.stale`, `.side-tint[data-quorum]` | the stage with values |
 //! | `#sheet-log`, `#sheet-write`, `#sheet-member` with `data-open` | parts that are sheets where there is little room |
 
 pub mod app;

@@ -5,7 +5,7 @@ use super::{App, preferences};
 use crate::timeline::Session;
 use crate::ui::browser::{self, PlaygroundUrl};
 use crate::ui::layout;
-use crate::ui::pages::{self, Page};
+use crate::ui::pages::{self, Page, chunks};
 use crate::view::settings::Preset;
 
 /// The workbench's cluster for a new visitor: the number of members, and the seed.
@@ -13,11 +13,14 @@ const FIRST: (usize, u64) = (5, 7);
 
 /// Creates the playground if the URL asks for it, and otherwise the workbench.
 pub(super) fn first_page() -> Page {
-    if let Some(url) = browser::playground_url() {
-        return Page::new_playground(
+    let create = |url| {
+        chunks::playground::create(
             url == PlaygroundUrl::Alone,
             preferences::has_finished_tour(),
-        );
+        )
+    };
+    if let Some(page) = browser::playground_url().and_then(create) {
+        return page;
     }
     let (members, seed) = FIRST;
     let first = Session::new(Preset::default().with_members(members), seed);

@@ -4,7 +4,7 @@
 //! its own. So a direct call from the first chunk to a lesson or a tool of the workbench works, but every page then waits for
 //! that code. Call it through a function here instead. Without the feature, all chunks are there from the start.
 
-use super::{Incident, Lesson, Member, Page, Proofs, Workbench};
+use super::{Incident, Lesson, Member, Page, Playground, Proofs, Workbench};
 use crate::cluster::{OperationId, WorldOptions};
 use crate::raft::NodeId;
 use crate::script::{SCENARIOS, Scenario};
@@ -62,6 +62,15 @@ macro_rules! chunk {
 }
 
 const CORE: u8 = Chunk::Core as u8;
+
+// The playground is created by this chunk, so it cannot be open without it.
+chunk! { playground with the tools of Chunk::Playground {
+    fn create(alone: bool, has_finished_tour: bool) -> Option<Page> { Some(Page::new_playground(alone, has_finished_tour)) }
+    fn draw(page: &Page) -> Html { Playground::view(page) }
+    /// Counts wall-clock time. Returns whether the status line has to change.
+    fn pass(page: &mut Page, wall_us: u64) -> bool { page.tools.playground.pass(wall_us, &mut page.run) }
+    fn resume_after_action(page: &mut Page) -> bool { page.tools.playground.resume_after_action(&mut page.run) }
+}}
 
 // No lesson can be open until this chunk is loaded, so doing nothing is correct for the functions about the open lesson.
 chunk! { lesson with the tools of Chunk::Lesson {
@@ -123,6 +132,7 @@ impl Chunk {
     pub fn is_loaded(self) -> bool {
         match self {
             Chunk::Core => true,
+            Chunk::Playground => playground::LOADED.get().is_some(),
             Chunk::Lesson => lesson::LOADED.get().is_some(),
             Chunk::Workbench => workbench::LOADED.get().is_some(),
             Chunk::Console => console::LOADED.get().is_some(),
@@ -135,6 +145,7 @@ impl Chunk {
     pub async fn load(self) {
         match self {
             Chunk::Core => {}
+            Chunk::Playground => playground::load().await,
             Chunk::Lesson => lesson::load().await,
             Chunk::Workbench => workbench::load().await,
             Chunk::Console => console::load().await,
@@ -146,6 +157,7 @@ impl Chunk {
     /// Leaves this thread with the first chunk alone, as a page begins in a browser.
     #[cfg(test)]
     pub fn forget_all() {
+        playground::LOADED.take();
         lesson::LOADED.take();
         workbench::LOADED.take();
         console::LOADED.take();
@@ -160,6 +172,7 @@ impl Page {
     pub(super) fn update_tool(&mut self, message: Message) -> Option<Message> {
         let (tools, run) = (&mut self.tools, &mut self.run);
         match message.chunk() {
+            Chunk::Playground => playground::update(tools, message, run),
             Chunk::Lesson => lesson::update(tools, message, run),
             Chunk::Workbench => workbench::update(tools, message, run),
             Chunk::Console => console::update(tools, message, run),
@@ -174,6 +187,7 @@ impl Page {
         let tools = &self.tools;
         let all = [
             Tools::background::<CORE>,
+            playground::background,
             lesson::background,
             workbench::background,
             console::background,
@@ -186,6 +200,7 @@ impl Page {
 /// Asks it of the tools of all chunks that are loaded.
 pub(super) fn keep_up(tools: &mut Tools, upkeep: Upkeep) {
     tools.keep_up::<CORE>(upkeep);
+    playground::keep_up(tools, upkeep);
     lesson::keep_up(tools, upkeep);
     workbench::keep_up(tools, upkeep);
     console::keep_up(tools, upkeep);

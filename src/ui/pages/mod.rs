@@ -32,7 +32,7 @@ pub use keys::{Focus, message, name};
 pub use lesson::Lesson;
 pub use member::Member;
 pub use page::Page;
-pub use playground::pressed;
+pub use playground::{Playground, pressed};
 pub use proofs::Proofs;
 pub use saved_position::{SavedPosition, checksum, saved_run};
 pub use url_parameters::UrlParameters;

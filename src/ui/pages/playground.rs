@@ -10,16 +10,8 @@ use yew::prelude::*;
 
 pub struct Playground;
 
-impl Kind for Playground {
-    fn name(&self) -> &'static str {
-        "playground"
-    }
-
-    fn classes(&self, _: &Page) -> Classes {
-        classes!("playground")
-    }
-
-    fn draw(&self, page: &Page) -> Html {
+impl Playground {
+    pub(super) fn view(page: &Page) -> Html {
         let wires = page.tools.playground.cards.iter().map(|card| stage::Wire {
             client: card.id,
             member: card.via,
@@ -32,6 +24,20 @@ impl Kind for Playground {
                 {page.panels()}
             </>
         }
+    }
+}
+
+impl Kind for Playground {
+    fn name(&self) -> &'static str {
+        "playground"
+    }
+
+    fn classes(&self, _: &Page) -> Classes {
+        classes!("playground")
+    }
+
+    fn draw(&self, page: &Page) -> Html {
+        chunks::playground::draw(page)
     }
 
     /// The stage itself stands for the workbench: that is where *Workbench* leads.
@@ -50,7 +56,7 @@ impl Kind for Playground {
     }
 
     fn follow(&self, page: &mut Page) {
-        if page.tools.playground.resume_after_action(&mut page.run) {
+        if chunks::playground::resume_after_action(page) {
             page.layout.close(ViewId::Why);
         }
         page.hold(page.layout.is_open(ViewId::Why));
@@ -72,7 +78,7 @@ impl Kind for Playground {
 impl Page {
     /// Creates the playground, with a cluster that plays at automatic speed. `alone`: whether it is meant for an iframe,
     /// without the tour and the links to other pages.
-    pub fn new_playground(alone: bool, has_finished_tour: bool) -> Page {
+    pub(super) fn new_playground(alone: bool, has_finished_tour: bool) -> Page {
         let mut page = Page::new(new_cluster(TOUR_MEMBERS));
         (page.kind, page.is_embedded) = (&Playground, alone);
         page.run.playback.set_automatic();
@@ -97,9 +103,10 @@ impl Page {
                 {playground::status_line(state, run)}
                 <div class="pg-dock">{playground::actions(state, run)}{playground::transport(state, run)}</div>
                 <div class="pg-side">
-                    if !self.is_embedded { {playground::tour(state, run)} }
+                    {playground::tour(state, run)}
                     {log::values(run)}
                     {playground::writes(state, run)}
+                    if !self.is_embedded { {playground::restart_tour(state)} }
                     {playground::size(run)}
                     if self.layout.is_open(ViewId::Why) { {self.playground_answer()} }
                 </div>

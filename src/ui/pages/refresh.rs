@@ -16,7 +16,7 @@ impl Page {
             let wall_us = wall_us.saturating_sub(left_us);
             self.schedule.pass(wall_us);
             if self.is_playground() {
-                let has_news = self.tools.playground.pass(wall_us, &mut self.run);
+                let has_news = chunks::playground::pass(self, wall_us);
                 self.has_turned |= has_news || self.run.rate() != rate;
             }
             if !self.run.playback.playing {

@@ -54,6 +54,7 @@ impl Page {
                 &[Chunk::Translations]
             }
             _ => match message.chunk() {
+                Chunk::Playground => &[Chunk::Playground],
                 Chunk::Lesson => &[Chunk::Lesson],
                 Chunk::Workbench => &[Chunk::Workbench],
                 Chunk::Console => &[Chunk::Console],

@@ -19,7 +19,10 @@ impl Run {
                 continue;
             }
             let phase = self.choose_tempo();
-            let until_event = self.next_event().map(|at| at.since(self.session.now()));
+            // The playhead can be between two events of the same moment, and time has to pass for the second one to run.
+            let until_event = self
+                .next_event()
+                .map(|at| at.since(self.session.now()).max(1));
             let (us, spent_us) = self.playback.pass_up_to(left_us, until_event);
             left_us -= spent_us;
             self.advance_to(self.session.now().after(us), enough);

@@ -6,6 +6,8 @@ pub enum Chunk {
     /// The first chunk, which is always loaded: the engine, the timeline's state, the stage, the log matrix, the write form, and
     /// the code that saves and opens runs.
     Core,
+    /// The playground's controls, status line, list of writes and tour.
+    Playground,
     /// Lessons, Markdown, the script language, and the view of one member's knowledge.
     Lesson,
     /// All other pages and tools, except for the next two.
@@ -32,6 +34,7 @@ impl Chunk {
     /// The chunk with this name in `start/chunks.js`.
     pub fn named(name: &str) -> Option<Chunk> {
         Some(match name {
+            "playground" => Chunk::Playground,
             "lesson" => Chunk::Lesson,
             "workbench" => Chunk::Workbench,
             "console" => Chunk::Console,

@@ -57,7 +57,7 @@ impl WriteView {
     }
 }
 
-fn letter(client: ClientId) -> char {
+pub(super) fn letter(client: ClientId) -> char {
     char::from(b'A'.saturating_add(client.0))
 }
 

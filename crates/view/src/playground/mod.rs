@@ -5,6 +5,7 @@
 
 mod clients;
 mod faults;
+mod outcomes;
 mod rewind;
 mod status;
 #[cfg(test)]
@@ -14,10 +15,11 @@ mod writes;
 
 pub use clients::{CLIENTS, ClientCard, Clients, MAX_VALUE_CHARS};
 pub use faults::{CrashButton, crash_button, is_partitioned, partition};
+pub use outcomes::Outcomes;
 pub use rewind::{Band, Rewind};
 pub use status::{Status, status};
 pub use tour::{Control, Prompt, TOUR_MEMBERS, TOUR_STEPS, Tour};
-pub use writes::{LossCause, Outcomes, Response, Tone, WriteState, WriteView};
+pub use writes::{LossCause, Response, Tone, WriteState, WriteView};
 
 use crate::settings::Preset;
 use quorum_cluster::{Action, World};

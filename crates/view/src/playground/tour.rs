@@ -1,14 +1,14 @@
 //! The five-step tour. It suggests one action at a time, and a step is done when the run shows its result, in whatever
 //! order the visitor got there.
 
-use super::clients::{CLIENTS, Clients, is_running};
+use super::clients::{CLIENTS, Clients, is_running, letter};
 use super::faults::{CrashButton, crash_button, crashed_as_leader, is_partitioned};
 use super::has_settled;
 use super::writes::{Response, WriteState, WriteView};
 use crate::frame::Span;
 use crate::members::{leading, nodes};
 use crate::replication::reach::reaches_quorum;
-use crate::replication::{MeterState, Replication, truncate};
+use crate::replication::{Replication, truncate};
 use crate::wording::phrase::{phrase, word};
 use quorum_cluster::{Action, ClientId, Member, World};
 use quorum_raft::NodeId;
@@ -127,25 +127,29 @@ impl Tour {
                 is_running(world, via) && side.is_none_or(|side| side.has_quorum == majority)
             })
         };
-        let is_writing = writes.iter().any(|write| {
-            let is_moving = matches!(write.state, WriteState::Sending | WriteState::Replicating);
-            is_moving || write.response == Response::Waiting && write.state.is_committed()
-        }) || replication.meters.iter().any(|it| {
-            self.step() == MINORITY_WRITE
-                && it.state == MeterState::NoQuorum
-                && writes[0].state == WriteState::NoMajority
+        let (split, button) = (is_partitioned(world), crash_button(session));
+        // A visitor who has partitioned the network early gets the steps about the partition first.
+        let step = match self.step() {
+            WRITE | FAILOVER if split => (MINORITY_WRITE..HEAL)
+                .find(|step| !self.done[*step])
+                .unwrap_or(HEAL),
+            step => step,
+        };
+        let is_writing = writes.iter().any(|write| match write.state {
+            WriteState::Sending | WriteState::Replicating => true,
+            WriteState::Committed => write.response == Response::Waiting,
+            WriteState::NoMajority => step == MINORITY_WRITE,
+            _ => false,
         });
         let write_with =
             |client: Option<ClientId>| client.filter(|_| !is_writing).map(Control::Write);
         let (crash, network) = (Some(Control::Crash), Some(Control::Network));
-        let (split, button) = (is_partitioned(world), crash_button(session));
         let offers_restart = matches!(button, CrashButton::Restart(_));
         let mut client = None;
-        let (text, highlight): (Key, _) = match self.step() {
+        let (text, highlight): (Key, _) = match step {
             _ if !can_commit && split => (key!("tour.heal-first"), network),
             _ if !can_commit => (key!("tour.restart-first"), crash),
             WRITE => (key!("tour.write"), write_with(leader.and(client_on(true)))),
-            FAILOVER if split => (key!("tour.heal-first"), network),
             FAILOVER if self.has_failed_over => {
                 (key!("tour.restart"), crash.filter(|_| offers_restart))
             }
@@ -174,10 +178,9 @@ impl Tour {
         };
         let committed = writes.iter().find(|write| write.state.is_committed());
         let value = truncate(committed.map_or("", |write| &write.value), 8);
-        let letter = client.map(|client| clients.card(client, writes).letter());
         let fills = [
             ("value", Span::Code(value)),
-            ("client", word(letter.unwrap_or_default())),
+            ("client", word(client.map(letter).unwrap_or_default())),
         ];
         Prompt {
             step: self.step(),

@@ -23,7 +23,12 @@ pub struct Side {
 impl Side {
     /// Returns the heading: `Majority: 3 of 5`.
     pub fn title(&self) -> String {
-        let text = if self.has_quorum {
+        format!("{}: {}", self.name(), self.count())
+    }
+
+    /// Returns `Majority` only for a side with a quorum.
+    pub fn name(&self) -> &'static str {
+        say(if self.has_quorum {
             key!("side.majority")
         } else if 2 * self.voters > self.total {
             key!("side.too-few")
@@ -31,8 +36,7 @@ impl Side {
             key!("side.half")
         } else {
             key!("side.minority")
-        };
-        tell(text, &[("count", &self.count())])
+        })
     }
 
     /// Returns the running voters as `3 of 5`.

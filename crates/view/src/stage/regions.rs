@@ -35,7 +35,7 @@ fn label_size(layout: &StageLayout) -> (f64, f64) {
     if layout.meter_size(1).has_heading {
         (164.0, 40.0)
     } else {
-        (82.0, 28.0)
+        (58.0, 32.0)
     }
 }
 
@@ -50,12 +50,26 @@ pub fn divide(
     let mut taken: Vec<Area> = members.flat_map(|it| layout.large_areas(it)).collect();
     taken.extend(cards.iter().map(|(card, _)| *card));
     let meter = layout.meter_size(1);
-    let meter = (meter.width + 8.0, meter.height + 8.0);
+    let margin = if meter.has_heading { 12.0 } else { 2.0 };
+    let meter = (meter.width + margin, meter.height + margin);
     if sides.len() < 2 {
+        // The only link of two members runs through the centre.
+        let below = if layout.members.len() == 2 {
+            meter.1
+        } else {
+            0.0
+        };
         let whole = Region {
             polygons: Vec::new(),
             label: None,
-            meter: find_room(layout, meter, layout.centre, &[], &taken, &[]),
+            meter: find_room(
+                layout,
+                meter,
+                layout.centre.moved(0.0, below),
+                &[],
+                &taken,
+                &[],
+            ),
         };
         return (Vec::new(), vec![whole]);
     }
@@ -89,7 +103,7 @@ pub fn divide(
             middle,
             &polygons,
             &taken,
-            &links(layout, members),
+            &links(layout, members, cards),
         );
         taken.push(Area::around(at, meter.0, meter.1));
         regions.push(Region {
@@ -103,7 +117,14 @@ pub fn divide(
     for (members, region) in sides.iter().zip(&mut regions) {
         let is_left = centroid(layout, members).x < layout.centre.x;
         let corner = Point::new(if is_left { 0.0 } else { layout.width }, layout.height);
-        let at = find_room(layout, label, corner, &region.polygons, &taken, &[]);
+        let at = find_room(
+            layout,
+            label,
+            corner,
+            &region.polygons,
+            &taken,
+            &links(layout, members, cards),
+        );
         let area = Area::around(at, label.0, label.1);
         // A label that would cover something is left out. The meter and the status line say the same.
         if overlap(&area, &taken) < 0.04 * label.0 * label.1
@@ -136,15 +157,20 @@ fn centroid(layout: &StageLayout, members: &[NodeId]) -> Point {
     })
 }
 
-fn links(layout: &StageLayout, members: &[NodeId]) -> Vec<(Point, Point)> {
+/// Returns the lines on which messages travel within a side: between its members, and from its clients.
+fn links(layout: &StageLayout, members: &[NodeId], cards: &[Wired]) -> Vec<(Point, Point)> {
     let places: Vec<Point> = members
         .iter()
         .filter_map(|id| Some(layout.member(*id)?.at))
         .collect();
     let pairs = places.iter().enumerate();
-    pairs
-        .flat_map(|(i, a)| places[..i].iter().map(move |b| (*a, *b)))
-        .collect()
+    let pairs = pairs.flat_map(|(i, a)| places[..i].iter().map(move |b| (*a, *b)));
+    pairs.chain(wires(layout, cards)).collect()
+}
+
+fn wires(layout: &StageLayout, cards: &[Wired]) -> Vec<(Point, Point)> {
+    let wire = |(card, member): &Wired| Some((wire_start(card), layout.member(*member)?.at));
+    cards.iter().filter_map(wire).collect()
 }
 
 /// Returns the corners of a box, clockwise.
@@ -167,8 +193,9 @@ fn find_room(
     taken: &[Area],
     links: &[(Point, Point)],
 ) -> Point {
+    const COST_OF_WRONG_SIDE: f64 = 10_000.0;
     const COST_OF_LINK: f64 = 170.0;
-    const GRID: f64 = 8.0;
+
     const COST_OF_CORNER_OUTSIDE: f64 = 400.0;
     let on_stage = |at: Point| {
         Point::new(
@@ -176,9 +203,10 @@ fn find_room(
             at.y.min(layout.height - height / 2.0).max(height / 2.0),
         )
     };
-    let grid = (0..=(layout.width / GRID) as u32).flat_map(|x| {
-        let rows = 0..=(layout.height / GRID) as u32;
-        rows.map(move |y| Point::new(f64::from(x) * GRID, f64::from(y) * GRID))
+    let step = layout.width.max(layout.height) / 100.0;
+    let grid = (0..=(layout.width / step) as u32).flat_map(|x| {
+        let rows = 0..=(layout.height / step) as u32;
+        rows.map(move |y| Point::new(f64::from(x) * step, f64::from(y) * step))
     });
     let mut best = (f64::INFINITY, wanted);
     for at in [wanted].into_iter().chain(grid).map(on_stage) {
@@ -190,13 +218,14 @@ fn find_room(
             let corners = corners_of(at, (width, height));
             let outside = corners.iter().filter(|it| !contains(polygons, **it));
             let diagonals = [(corners[0], corners[2]), (corners[1], corners[3])];
-            let crosses = |(a, b): &&(Point, Point)| {
+            let crosses = |(a, b): &(Point, Point)| {
                 diagonals
                     .iter()
                     .any(|(c, d)| crossing(*a, *b, *c, *d).is_some())
             };
             cost += COST_OF_CORNER_OUTSIDE * outside.count() as f64;
-            cost += COST_OF_LINK * f64::from(links.iter().any(|link| crosses(&link)));
+            cost += COST_OF_WRONG_SIDE * f64::from(!contains(polygons, at));
+            cost += COST_OF_LINK * f64::from(links.iter().any(crosses));
         }
         if cost < best.0 {
             best = (cost, at);
@@ -227,11 +256,10 @@ struct Borders<'a> {
 
 impl<'a> Borders<'a> {
     fn new(layout: &'a StageLayout, obstacles: &'a [Area], cards: &[Wired]) -> Borders<'a> {
-        let wire = |(card, member): &Wired| Some((wire_start(card), layout.member(*member)?.at));
         Borders {
             layout,
             obstacles,
-            lines: cards.iter().filter_map(wire).collect(),
+            lines: wires(layout, cards),
         }
     }
 

@@ -367,6 +367,7 @@ fn workbench_continues_the_run_and_keeps_the_saved_one() {
 #[test]
 fn playground_needs_no_other_chunk_and_respects_url_parameters() {
     Chunk::forget_all();
+    futures::executor::block_on(Chunk::Playground.load());
     let mut visit = Visit::new();
     visit.press("write-a");
     visit.until(".pg-response", "OK");
@@ -384,4 +385,24 @@ fn playground_needs_no_other_chunk_and_respects_url_parameters() {
         page.drawn().attributes(".pg-actions button", "data-press"),
         ["play"]
     );
+}
+
+#[test]
+fn automatic_playback_continues_from_between_two_events_of_one_moment() {
+    let mut page = Page::new_playground(false, true);
+    page.send(Play::Write(CLIENTS[0]));
+    page.send(Play::Write(CLIENTS[1]));
+    let now = page.run.session.now();
+    page.run.session.undo();
+    let turns = std::cell::Cell::new(0);
+    page.pass_until(FRAME_US, &|| turns.replace(turns.get() + 1) > 100);
+    assert!(page.run.session.now() > now);
+}
+
+#[test]
+fn tour_follows_a_visitor_who_partitions_first() {
+    let mut visit = Visit::new();
+    visit.press("network");
+    let presses = visit.follow_tour(1.0);
+    assert_eq!(presses, ["write-b", "write-a", "network", "crash", "crash"]);
 }

@@ -23,7 +23,7 @@ const WIDE_COLUMN: u32 = 84;
 const ROOM_FOR_WIDE: i32 = 92 + 5 * 84;
 /// The width of the names beside cells with values, and the least width of such a column. The style sheet agrees.
 const VALUE_NAMES: i32 = 52;
-const VALUE_COLUMN: i32 = 54;
+const VALUE_COLUMN: i32 = 44;
 
 #[derive(Properties, PartialEq)]
 struct LogsProps {

@@ -10,7 +10,7 @@ mod writes;
 pub use clients::client_cards;
 pub use controls::{actions, size, transport};
 pub use status::status_line;
-pub use tour::tour;
+pub use tour::{restart_tour, tour};
 pub use writes::writes;
 
 use crate::cluster::{Action, ClientId};
@@ -95,7 +95,7 @@ impl Default for State {
 
 impl Tool for State {
     type Message = Message;
-    const CHUNK: Chunk = Chunk::Core;
+    const CHUNK: Chunk = Chunk::Playground;
     const PRIORITY: Priority = Priority::Stage;
 
     fn update(&mut self, message: Message, run: &mut Run) {

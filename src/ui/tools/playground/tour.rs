@@ -8,11 +8,19 @@ use crate::view::playground::TOUR_STEPS;
 use crate::words::{say, tell};
 use yew::prelude::*;
 
-/// Renders the tour's suggestion, or the button that starts the tour again.
+/// Renders the button that starts the tour, unless the tour is in progress.
+pub fn restart_tour(state: &State) -> Html {
+    html! {
+        if state.prompt.as_ref().is_none_or(|prompt| prompt.step == TOUR_STEPS) {
+            <div class="pg-tour-again">{button("btn ghost", say!("tour.again"), Message::RestartTour)}</div>
+        }
+    }
+}
+
+/// Renders the tour's suggestion, while the tour is shown.
 pub fn tour(state: &State, run: &Run) -> Html {
-    let again = button("btn ghost", say!("tour.again"), Message::RestartTour);
     let Some(prompt) = &state.prompt else {
-        return html! { <div class="pg-tour-again">{again}</div> };
+        return Html::default();
     };
     let progress = tell!(
         "tour.progress",

@@ -61,7 +61,7 @@ impl Memo for Row {
                         <b class="pg-state">{write.state_text()}</b>{" "}
                     </span>
                     <span>
-                        <span class="pg-source">{source}{" · "}{write.response_text()}</span>{" "}
+                        <span class="pg-source">{source}<span>{" · "}{write.response_text()}</span></span>{" "}
                         <span class="pg-dots" role="img" aria-label={copies}>{for dots}</span>
                     </span>
                 </button>

@@ -175,16 +175,22 @@ impl Places {
             true => self.layout.large_sizes().card(columns(&flight.label)),
             false => flight::BARE,
         };
-        let (start, end) = self.lane(flight.from, flight.to, card)?;
+        let (start, full_end) = self.lane(flight.from, flight.to, card)?;
         let layout = &self.layout;
         let beyond_names = |from, to| match self.has_values() {
             true => layout.beyond_large_labels(from, to, card),
             false => layout.beyond_names(from, to),
         };
-        let (start, end) = (beyond_names(start, end), beyond_names(end, start));
+        let (start, end) = (beyond_names(start, full_end), beyond_names(full_end, start));
         let ends = (flight.from, flight.to);
         let mut links = self.links.iter();
         let is_cut = links.any(|link| (link.cut || link.refused) && (link.from, link.to) == ends);
+        // The cut may lie behind a name, where other messages end early.
+        let end = if is_cut && self.has_values() {
+            full_end
+        } else {
+            end
+        };
         let stop = match is_cut {
             true => cut::meets_cut(&self.cuts, start, end).unwrap_or(CUT_AT),
             false => 1.0,

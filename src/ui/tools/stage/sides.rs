@@ -27,15 +27,15 @@ pub fn tints(places: &Places, sides: &[Side]) -> Html {
 pub fn labels(places: &Places, sides: &[Side]) -> Html {
     let is_roomy = places.layout.meter_size(1).has_heading;
     let labels = with_regions(places, sides).filter_map(|(side, region)| {
-        let (title, class) = if is_roomy {
-            (side.title(), "side-label")
+        let (title, detail, class) = if is_roomy {
+            (side.title(), side.verdict().to_owned(), "side-label")
         } else {
-            (side.count(), "side-label small")
+            (side.name().to_owned(), side.count(), "side-label small")
         };
         Some(html! {
             <g {class} transform={translate(region.label?)} data-quorum={side.has_quorum.to_string()}>
                 <text class="side-title" dy="-0.35em">{title}</text>
-                <text class="side-verdict" dy="0.85em">{side.verdict()}</text>
+                <text class="side-verdict" dy="0.85em">{detail}</text>
             </g>
         })
     });

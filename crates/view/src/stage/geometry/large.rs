@@ -107,11 +107,17 @@ impl StageLayout {
     pub fn large(ids: &[NodeId], size: (f64, f64), reserved: &[Area]) -> StageLayout {
         let per_radius = if ids.len() <= 3 { 10.0 } else { 12.6 };
         let largest = (size.1 / per_radius).min(size.0 / 12.6);
-        let mut radius = largest.clamp(26.0, LARGEST).floor();
+        let mut radius = largest.clamp(22.0, LARGEST).floor();
+        // On a small stage, the meters of a partition need the whole width.
+        let aspects = if is_roomy(size) {
+            [1.25, 1.1, 1.5, 0.95, 1.9]
+        } else {
+            [1.6, 1.9, 1.25, 1.1, 0.95]
+        };
         while radius > SMALLEST {
             // The ring becomes narrower, and then lower, to get out from under the corners.
             for margin in [0.0, 15.0, 30.0, 50.0, 75.0] {
-                for aspect in [1.25, 1.1, 1.5, 0.95, 1.9] {
+                for aspect in aspects {
                     let layout = ring(ids, size, radius, margin, aspect);
                     if layout.is_clear_of(reserved) {
                         return layout;
@@ -141,7 +147,7 @@ impl StageLayout {
         let (padding, least, text) = if has_heading {
             (24.0, 186.0, 58.0)
         } else {
-            (12.0, 124.0, 26.0)
+            (10.0, 120.0, 26.0)
         };
         MeterSize {
             width: (row + padding).max(least),

@@ -1,0 +1,241 @@
+//! Finds the state of each write from the members' logs, the messages in flight and the trace.
+
+use super::KEY;
+use super::writes::{LossCause, Response, WriteState, WriteView};
+use crate::members::{entry, last_index, nodes, stored_index};
+use crate::replication::entries::{Put, commit_of, committed_index, newest_entries, written_value};
+use crate::replication::meter::{acknowledged, can_commit};
+use crate::replication::reach::reaches_quorum;
+use quorum_cluster::{
+    Address, ClientError, Fact, LossReason, Member, Operation, OperationId, Outcome, Packet, World,
+};
+use quorum_raft::{Event, Index, Message, Node, NodeId, Role};
+use quorum_timeline::Session;
+
+/// The number of writes in the list.
+const LISTED: usize = 100;
+
+/// The writes of one branch that can never be committed. Finding out why reads the trace, so the result is cached.
+#[derive(Clone, Debug, Default)]
+pub struct Outcomes {
+    /// The write, a step at which its failure was known, and its state from then on.
+    failed: Vec<(OperationId, u64, WriteState)>,
+}
+
+impl Outcomes {
+    /// Returns the writes before the playhead, newest first. Another branch needs another `Outcomes`.
+    pub fn writes(&mut self, session: &Session) -> Vec<WriteView> {
+        let (world, logs) = (session.world(), Logs::of(session));
+        let voters = world.conf().voters;
+        let view = |operation: &Operation| {
+            let value = written_value(operation.request()?, KEY)?;
+            let put = logs.puts.iter().find(|put| put.operation == operation.id);
+            let state = self.state(session, &logs, operation, put);
+            let is_failed = matches!(state, WriteState::Discarded | WriteState::Lost(_));
+            let put = put.filter(|_| !is_failed);
+            let mut copies = put.map_or_else(Vec::new, |put| copies(world, put));
+            copies.retain(|id| voters.contains(id));
+            Some(WriteView {
+                operation: operation.id,
+                client: operation.client,
+                via: operation.member,
+                value,
+                called: operation.called,
+                state,
+                response: Response::of(operation),
+                copies: copies.len(),
+                voters: voters.len(),
+                term: put.map(|put| put.term),
+            })
+        };
+        let newest = session.operations().iter().rev().take(LISTED);
+        newest.filter_map(view).collect()
+    }
+
+    fn state(
+        &mut self,
+        session: &Session,
+        logs: &Logs,
+        operation: &Operation,
+        put: Option<&Put>,
+    ) -> WriteState {
+        let (id, world, step) = (operation.id, session.world(), session.steps());
+        let mut failed = self.failed.iter();
+        if let Some((.., state)) = failed.find(|(other, since, _)| *other == id && *since <= step) {
+            return *state;
+        }
+        let state = match (put, &operation.returned) {
+            (_, Some((_, Outcome::Answered(_)))) => return WriteState::Committed,
+            (Some(put), returned) if logs.is_committed(put) => {
+                let at = commit_of(session, put.index).map(|(_, at)| at);
+                return match returned {
+                    Some((gave_up, _)) if at > Some(*gave_up) => WriteState::CommittedLate,
+                    _ => WriteState::Committed,
+                };
+            }
+            // A running member has yet to overwrite its copy, which is worth watching.
+            (Some(put), _) if logs.rules_out(put) && holders(world, put).next().is_none() => {
+                WriteState::Discarded
+            }
+            (Some(put), None) => return in_log(world, put),
+            (Some(_), Some(_)) => return WriteState::Unknown,
+            (None, returned) => match before_log(world, id) {
+                Some(state) if returned.is_none() => return state,
+                Some(_) => return WriteState::Unknown,
+                None => failure(session, operation),
+            },
+        };
+        self.failed.push((id, step, state));
+        state
+    }
+}
+
+/// The writes in the logs of all members and in the appends between them.
+struct Logs<'a> {
+    puts: Vec<Put>,
+    committed: Index,
+    /// The member with the most up-to-date log, which contains every committed entry.
+    reference: Option<&'a Member>,
+}
+
+impl<'a> Logs<'a> {
+    fn of(session: &'a Session) -> Logs<'a> {
+        let world = session.world();
+        let last = |member: &&Member| {
+            let index = last_index(member);
+            let snapshot = member.stored().snapshot.term;
+            (entry(member, index).map_or(snapshot, |it| it.term), index)
+        };
+        let reference = world.members().max_by_key(last);
+        let term_in_reference = |index| Some(entry(reference?, index)?.term);
+        // By Log Matching, another log equals the reference up to the last entry that both have.
+        let diverging = world.members().flat_map(|member| {
+            newest_entries(member).take_while(|it| term_in_reference(it.index) != Some(it.term))
+        });
+        let in_flight = world.flights().flat_map(|(_, it)| match &*it.payload {
+            Packet::Raft(envelope) => match &envelope.message {
+                Message::AppendRequest { entries, .. } => &entries[..],
+                _ => &[],
+            },
+            _ => &[],
+        });
+        let entries = reference.into_iter().flat_map(newest_entries);
+        let entries = entries.chain(diverging).chain(in_flight);
+        Logs {
+            puts: entries.filter_map(|entry| Put::of(entry, KEY)).collect(),
+            committed: committed_index(session),
+            reference,
+        }
+    }
+
+    fn is_committed(&self, put: &Put) -> bool {
+        put.index <= self.committed && self.reference.is_some_and(|it| put.is_in_log_of(it))
+    }
+
+    /// Returns whether the committed log leaves no place for an uncommitted entry: its index is taken, or its term is over.
+    fn rules_out(&self, put: &Put) -> bool {
+        let last = self.reference.and_then(|it| entry(it, self.committed));
+        put.index <= self.committed || last.is_some_and(|last| last.term > put.term)
+    }
+}
+
+/// Returns the running members that have the entry.
+fn holders<'a>(world: &'a World, put: &'a Put) -> impl Iterator<Item = &'a Node> {
+    nodes(world).filter(|node| node.term_at(put.index) == Some(put.term))
+}
+
+/// Returns the leader of the highest term among the members that have the entry.
+fn counting_leader<'a>(world: &'a World, put: &'a Put) -> Option<&'a Node> {
+    let leaders = holders(world, put).filter(|node| node.role() == Role::Leader);
+    leaders.max_by_key(|node| node.term())
+}
+
+fn copies(world: &World, put: &Put) -> Vec<NodeId> {
+    if let Some(leader) = counting_leader(world, put).filter(|it| it.term() == put.term) {
+        return acknowledged(leader, put.index);
+    }
+    let has_it = |member: &&Member| put.is_in_log_of(member) && put.index <= stored_index(member);
+    world.members().filter(has_it).map(Member::id).collect()
+}
+
+/// Returns the state of an uncommitted write that has a log entry.
+fn in_log(world: &World, put: &Put) -> WriteState {
+    let awaits_election =
+        || !world.takes_writes() && holders(world, put).any(|node| reaches_quorum(world, node));
+    match counting_leader(world, put) {
+        Some(leader) if can_commit(world, leader, put.index) => WriteState::Replicating,
+        None if awaits_election() => WriteState::NoLeader,
+        _ => WriteState::NoMajority,
+    }
+}
+
+/// Returns the state of a write without a log entry; `None` if it will never get one.
+fn before_log(world: &World, id: OperationId) -> Option<WriteState> {
+    let in_flight =
+        |is_it: &dyn Fn(&Packet) -> bool| world.flights().any(|(_, it)| is_it(&it.payload));
+    let is_refusal = |packet: &Packet| {
+        let refused = ClientError::ConnectionRefused;
+        matches!(packet, Packet::Response { operation, result: Err(error) } if *operation == id && *error == refused)
+    };
+    let is_unsent = |node: &Node| {
+        let mut unsent = node.unsent().iter().cloned();
+        unsent.any(|envelope| Packet::Raft(envelope).asks_for(id))
+    };
+    if in_flight(&|packet| packet.asks_for(id)) || nodes(world).any(is_unsent) {
+        Some(WriteState::Sending)
+    } else if world.next_try(id).is_some() || in_flight(&is_refusal) {
+        Some(WriteState::MemberDown)
+    } else {
+        world.is_under_way(id).then_some(WriteState::NoLeader)
+    }
+}
+
+/// Reads from the trace how a write has ended that no log has and no message carries.
+fn failure(session: &Session, operation: &Operation) -> WriteState {
+    let last_chance = operation.called.after(session.options().request_timeout_us);
+    let events = session.trace().between(operation.called, last_chance);
+    let mut state = WriteState::Lost(LossCause::Other);
+    let mut receiver = None;
+    for event in events {
+        match &event.fact {
+            Fact::Delivered { to, packet, .. } if packet.asks_for(operation.id) => {
+                receiver = Some(*to);
+                state = WriteState::Lost(LossCause::Other);
+            }
+            Fact::Sent { packet, .. } if packet.asks_for(operation.id) => receiver = None,
+            Fact::Held { operation: id, .. } if *id == operation.id => {
+                state = WriteState::Lost(LossCause::NoLeader);
+            }
+            Fact::Lost {
+                from: Address::Member(_),
+                to: Address::Member(leader),
+                packet,
+                reason,
+                ..
+            } if packet.asks_for(operation.id) => {
+                state = WriteState::Lost(match reason {
+                    LossReason::Cut => LossCause::OldLeader(*leader),
+                    LossReason::ReceiverCrashed => LossCause::CrashedLeader(*leader),
+                    _ => LossCause::Other,
+                });
+            }
+            // The receiver has neither forwarded the write nor given up on it, so it has appended it as the leader.
+            Fact::Learned {
+                member,
+                event: Event::Appended { .. },
+            } if receiver == Some(Address::Member(*member)) => return WriteState::Discarded,
+            Fact::Crashed { member, .. }
+            | Fact::Learned {
+                member,
+                event: Event::Dropped { .. },
+            } if receiver == Some(Address::Member(*member))
+                && state != WriteState::Lost(LossCause::NoLeader) =>
+            {
+                receiver = None
+            }
+            Fact::Returned { operation: id, .. } if *id == operation.id => receiver = None,
+            _ => {}
+        }
+    }
+    state
+}
