@@ -27,12 +27,12 @@ try {
       const instantiate = WebAssembly[name];
       WebAssembly[name] = async (...all) => {
         const made = await instantiate.apply(WebAssembly, all);
-        window.programMemory = (made.instance ?? made).exports.memory;
+        window.programMemory ??= (made.instance ?? made).exports.memory;
         return made;
       };
     }
   });
-  await page.goto(url);
+  await page.goto(`${url}?workbench`);
   await underWrites(page, 5);
   const cdp = await page.context().newCDPSession(page);
   const began = Date.now();
