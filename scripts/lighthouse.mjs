@@ -27,7 +27,7 @@ async function look(address) {
 
 try {
   for (const address of process.argv.length > 2 ? process.argv.slice(2) : ['', 'questions/two-of-three-down/', '?lesson=leader-crashes', '?workbench']) {
-    console.log(`\n${address || 'The first page'}`);
+    console.log(`\n${address || 'The home page'}`);
     await look(address);
   }
 } finally {

@@ -3,6 +3,7 @@
 // the same run.
 //
 //   node scripts/page-speed.mjs [SECONDS [FOLDER]]
+//   node scripts/page-speed.mjs playground [FOLDER]
 //
 // Prints one JSON object per line: frames per second and milliseconds of the main thread per second, for the scene and
 // for a cluster of five that plays under continuous writes, one at a time, with the processor throttled to a quarter
@@ -12,12 +13,18 @@
 // hidden tab, one in a frame out of sight, and an empty one; the time until the cluster is visible and can be used; and
 // the memory that playing adds. SECONDS is how long each measurement takes (10); with 0 only the start is measured.
 // FOLDER has another build of the page, whose start is measured in turn with that of dist/ (start-speed.mjs).
+//
+// `playground` measures the figures of docs/page.md instead: the load times, and the playground's response times and frame
+// rate (playground-speed.mjs). Only the home page's first paint and a lesson are then compared with FOLDER.
+// QUORUM_TURNS=1 measures each of these once, to check that the script works.
 
 import { embed, hide, launch, open, underWrites } from './browser.mjs';
+import { measurePlayground } from './playground-speed.mjs';
 import { measureStart } from './start-speed.mjs';
 import { serve } from './static-server.mjs';
 
-const seconds = Number(process.argv[2] ?? 10);
+const isPlayground = process.argv[2] === 'playground';
+const seconds = isPlayground ? 0 : Number(process.argv[2] ?? 10);
 const size = { width: 1440, height: 900 };
 
 // As many moving parts as the stage of five members has while it is busy: ten links, five members with their timers,
@@ -139,7 +146,8 @@ async function session(page, timeDomain = 'timeTicks') {
 const { url, server } = await serve();
 const browser = await launch();
 try {
-  await measureStart(browser, url, process.argv[3], print);
+  await measureStart(browser, url, process.argv[3], print, isPlayground);
+  if (isPlayground) await measurePlayground(browser, url, print);
   if (seconds === 0) process.exit();
 
   const bare = await (await browser.newContext({ viewport: size })).newPage();

@@ -2,7 +2,7 @@
 
 import { serve } from './static-server.mjs';
 
-const TURNS = 5;
+const TURNS = Number(process.env.QUORUM_TURNS ?? 5);
 const laptop = { width: 1440, height: 900 };
 const phone = { width: 390, height: 664 };
 /** Bytes per second, and milliseconds until an answer begins. Slow 4G is that of Lighthouse. */
@@ -12,6 +12,8 @@ const networks = {
 };
 /** What is waited for: a member of a cluster, and a button that leads on in a lesson. */
 const marks = { cluster: '.disc', next: '.lesson-foot .forward' };
+/** The home page shows a static copy of the playground first, so this waits for the app's own button. */
+const playgroundMarks = { cluster: 'body:not(:has(#first-frame)) #app [data-press=write-a]' };
 
 /** In the page: notes when each of these elements is first drawn. `started` resolves with the cluster. */
 function note(selectors) {
@@ -32,8 +34,18 @@ function note(selectors) {
   });
 }
 
+/** In the page: resolves with the time of the first contentful paint, in milliseconds. */
+function firstPaint() {
+  return new Promise((done) => {
+    new PerformanceObserver((list) => {
+      const [paint] = list.getEntriesByName('first-contentful-paint');
+      if (paint) done(Math.round(paint.startTime));
+    }).observe({ type: 'paint', buffered: true });
+  });
+}
+
 /** One visit in a fresh profile: the milliseconds until each of the `marks`, and the kB that were loaded until the cluster. */
-async function visit(browser, address, viewport, network) {
+async function visit(browser, address, viewport, network, selectors = marks) {
   const context = await browser.newContext({ viewport });
   const page = await context.newPage();
   const cdp = await context.newCDPSession(page);
@@ -42,24 +54,30 @@ async function visit(browser, address, viewport, network) {
     await cdp.send('Network.enable');
     await cdp.send('Network.emulateNetworkConditions', { offline: false, ...networks[network] });
   }
-  await page.addInitScript(note, marks);
+  await page.addInitScript(note, selectors);
   await page.goto(address, { waitUntil: 'commit' });
   // Not through Playwright: the page would have to read its 330 kB of script while it starts.
-  const { result } = await cdp.send('Runtime.evaluate', { expression: 'started', awaitPromise: true, returnByValue: true });
+  const expression = `started.then(async (times) => ({ ...times, paint: await (${firstPaint})() }))`;
+  const { result } = await cdp.send('Runtime.evaluate', { expression, awaitPromise: true, returnByValue: true });
   await context.close();
   return result.value;
 }
 
 const median = (values) => values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)];
 
-/** Prints a line for each kind of visit to the page at `url`. `other`: the folder of a build to compare it with. */
-export async function measureStart(browser, url, other, print) {
+/**
+ * Prints a line for each kind of visit to the page at `url`. `other`: the folder of a build to compare it with.
+ * `isBrief` skips the workbench without a network, and compares only the first picture and the lesson in English.
+ */
+export async function measureStart(browser, url, other, print, isBrief = false) {
   const before = other && await serve(other);
   const visits = [
     ['an empty page', 'data:text/html,<p class="disc">nothing', laptop],
     ['first picture', '', laptop],
-    ['the workbench, usable', '?workbench', laptop],
+    ...isBrief ? [] : [['the workbench, usable', '?workbench', laptop]],
     ...Object.keys(networks).flatMap((network) => [
+      [`first picture on ${network}`, '', phone, network],
+      [`the playground on ${network}`, '', phone, network, playgroundMarks],
       [`a lesson on ${network}`, '?lesson=leader-crashes', phone, network],
       [`a lesson in Portuguese on ${network}`, '?lesson=leader-crashes&lang=pt', phone, network],
       [`the workbench on ${network}`, '?workbench', laptop, network],
@@ -67,18 +85,21 @@ export async function measureStart(browser, url, other, print) {
   ];
   for (const [name, address, ...how] of visits) {
     const [own, others] = [[], []];
+    // The other build may have no playground.
+    const compares = before && (isBrief ? /^(first picture|a lesson on)/.test(name) : !how.includes(playgroundMarks));
     for (let turn = 0; turn < TURNS; turn++) {
       own.push(await visit(browser, new URL(address, url).href, ...how));
-      if (before) others.push(await visit(browser, new URL(address, before.url).href, ...how));
+      if (compares) others.push(await visit(browser, new URL(address, before.url).href, ...how));
     }
     const sum = (runs) => ({
       ms: median(runs.map(({ cluster }) => cluster)),
       ...runs[0].next && { msToNext: median(runs.map(({ next }) => next)) },
+      msToFirstPaint: median(runs.map(({ paint }) => paint)),
       kB: runs[0].kB,
       runs: runs.map(({ cluster }) => cluster),
     });
-    const ratio = before && Math.round((100 * sum(own).ms) / sum(others).ms) / 100;
-    print(`${name}, 4× throttled`, { ...sum(own), ...before && { other: sum(others), ratio } });
+    const ratio = compares && Math.round((100 * sum(own).ms) / sum(others).ms) / 100;
+    print(`${name}, 4× throttled`, { ...sum(own), ...compares && { other: sum(others), ratio } });
   }
   before?.server.close();
 }
