@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// Takes the pictures of the README and of docs/ from seeded runs of the built page (dist/), so that they never age.
+// Takes the pictures of docs/ from seeded runs of the built page (dist/), so that they never age.
 //
 //   scripts/pictures [FILTER]          builds the page first if it has changed
 //   node scripts/pictures.mjs [FILTER]

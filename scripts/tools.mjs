@@ -17,3 +17,6 @@ export const cardTools = installed('cards');
 
 /** `require` for the packages of `scripts/install/node-tools fonts`, which only scripts/subset-fonts.mjs needs. */
 export const fontTools = installed('fonts');
+
+/** `require` for the packages of `scripts/install/node-tools animation`, which only scripts/animation.mjs needs. */
+export const animationTools = installed('animation');
