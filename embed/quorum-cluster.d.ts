@@ -34,7 +34,12 @@ export interface QuorumStep {
   asking: number;
 }
 
-/** `<quorum-cluster>`: a cluster in a page. Each method rejects with an error that says what to change. */
+/**
+ * `<quorum-cluster>`: a cluster in a page. Each method rejects with an error that says what to change.
+ *
+ * `<quorum-cluster playground>` shows the playground, without its tour and top bar. The attributes `speed`, `play`, `at`,
+ * `allow`, `theme` and `lang` apply to it. `lesson`, `recording` and `show` take precedence over `playground`.
+ */
 export class QuorumCluster extends HTMLElement {
   play(): Promise<void>;
   pause(): Promise<void>;
