@@ -49,7 +49,7 @@ pageTest('a lesson can be used with 980 kB, and what needs more says so and foll
   const packed = (await readdir(`${root}/dist`)).filter((name) => name.endsWith('.br'));
   // Chromium also starts a worker, except in these tests.
   const files = packed.filter((name) => /^(index|worker)/.test(name) || loaded.includes(name.slice(0, -3)));
-  const sizes = await Promise.all([...files, 'lessons/leader-crashes/en.txt'].map(async (name) => (await stat(`${root}/dist/${name}`)).size));
+  const sizes = await Promise.all([...files, ...loaded.filter((name) => name.endsWith('.woff2')), 'lessons/leader-crashes/en.txt'].map(async (name) => (await stat(`${root}/dist/${name}`)).size));
   const bytes = sizes.reduce((sum, size) => sum + size);
   for (const chunk of ['program', 'lesson']) assert.ok(files.some((name) => name.startsWith(chunk)), `${files}`);
   assert.ok(bytes <= 980_000, `A lesson loads ${bytes} bytes. Move code into another chunk: see src/ui/pages/chunks.rs.`);
@@ -74,14 +74,14 @@ pageTest('a lesson can be used with 980 kB, and what needs more says so and foll
   assert.deepEqual(chunks.slice(4), ['translations']);
 });
 
-test('the first chunk stays under 670 kB, without Markdown and the script parser', async () => {
+test('the first chunk stays under 670 kB, without Markdown, the script parser and the playground', async () => {
   const names = (await readdir(`${root}/dist`)).filter((name) => name.endsWith('.wasm'));
   const first = names.find((name) => name.startsWith('program-'));
   const { size } = await stat(`${root}/dist/${first}.br`);
   assert.ok(size <= 670_000, `The first chunk has ${size} bytes. Move code into another chunk: see src/ui/pages/chunks.rs.`);
   const files = await Promise.all(names.map((name) => readFile(`${root}/dist/${name}`)));
-  // An HTML entity that pulldown-cmark knows, and an error message of the script parser.
-  for (const text of ['DoubleLongLeftRightArrow', 'a script starts one cluster']) {
+  // An HTML entity that pulldown-cmark knows, an error message of the script parser, and a step of the tour.
+  for (const text of ['DoubleLongLeftRightArrow', 'a script starts one cluster', 'How many members must store it']) {
     const holders = names.filter((_, i) => files[i].includes(text));
     assert.ok(holders.length > 0 && !holders.includes(first), `"${text}" is in: ${holders}`);
   }
@@ -200,9 +200,13 @@ for (const [name, expected] of [['', ['lesson', 'program']], ['pt.html', ['lesso
   });
 }
 
-pageTest('the welcome page loads ahead what a lesson needs, and then the workbench', { address, soak: true }, async (page) => {
+pageTest('the playground starts with its own chunk only, and then prefetches what a lesson needs', { address }, async (page) => {
   await visit(page, './');
-  await page.locator('link[rel=prefetch][href*=console]').waitFor({ state: 'attached' });
-  const names = await page.locator('link[rel=prefetch]').evaluateAll((all) => all.map(({ href }) => /([a-z]+)-\w+\.\w+$/.exec(href)[1]));
-  assert.deepEqual(names.filter((name) => name !== 'shared'), ['script', 'program', 'style', 'lesson', 'workbench', 'console']);
+  await page.locator('#app .member').first().waitFor();
+  const links = async (rel) => {
+    await page.locator(`link[rel=${rel}]`).first().waitFor({ state: 'attached' });
+    const names = await page.locator(`link[rel=${rel}]`).evaluateAll((all) => all.map(({ href }) => /([a-z]+)-\w+\.\w+$/.exec(href)[1]));
+    return names.filter((name) => name !== 'shared');
+  };
+  assert.deepEqual([await links('preload'), await links('prefetch')], [['script', 'program', 'playground'], ['lesson']]);
 });

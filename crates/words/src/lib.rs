@@ -12,7 +12,7 @@
 //! [`translation`].)
 //!
 //! The words that are on the page before the program has loaded are here, too: `index.html` says
-//! `<p say="welcome.about"></p>`.
+//! `<p say="welcome.tagline"></p>`.
 //!
 //! **A lesson** is translated in a file beside its `en.md`, named by the first part of the tag: `lessons/keys/pt.md`.
 //! Titles of groups are in `lessons/course.json`.

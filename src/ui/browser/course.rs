@@ -1,4 +1,4 @@
-//! The course, as the welcome page lists it.
+//! The course, as the home page lists it.
 
 use super::document;
 use wasm_bindgen::JsCast;

@@ -19,7 +19,7 @@ pub fn plain_bar(dark: bool) -> Html {
     }
 }
 
-/// The name of the product, which is a link to the welcome page.
+/// The name of the product, which is a link to the home page.
 pub fn brand() -> Html {
     html! { <a class="brand" href={home()}>{logo()}{say!("top.brand")}</a> }
 }

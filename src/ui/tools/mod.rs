@@ -49,7 +49,7 @@ use register::{is_in, register};
 use std::cell::RefCell;
 use yew::{Callback, Html};
 
-const INSPECTOR: &str = "#open-inspector, .say-why, .pg-why";
+const INSPECTOR: &str = "#open-inspector, .say-why";
 
 register! {
     sidebar {

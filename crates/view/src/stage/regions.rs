@@ -10,14 +10,18 @@ use quorum_base::SharedSort;
 use quorum_raft::NodeId;
 use std::f64::consts::TAU;
 
+/// The sizes of a side's label in pixels: with its verdict, and without.
+const FULL_LABEL: (f64, f64) = (150.0, 44.0);
+const SHORT_LABEL: (f64, f64) = (58.0, 32.0);
+
 /// The part of the stage that belongs to one side.
 #[derive(Clone, PartialEq, Debug)]
 #[non_exhaustive]
 pub struct Region {
     /// One polygon for each run of neighbours. Empty without a partition.
     pub polygons: Vec<Vec<Point>>,
-    /// The centre of the side's label; `None` without a partition.
-    pub label: Option<Point>,
+    /// The centre of the side's label, and whether there is room for its verdict. `None` if there is no room at all.
+    pub label: Option<(Point, bool)>,
     /// The centre of the side's quorum meter.
     pub meter: Point,
 }
@@ -28,15 +32,6 @@ pub type Wired = (Area, NodeId);
 /// Returns the point at which a wire leaves a client's card.
 pub fn wire_start(card: &Area) -> Point {
     Point::new((card.left + card.right) / 2.0, card.bottom)
-}
-
-/// Returns the size of a side's label.
-fn label_size(layout: &StageLayout) -> (f64, f64) {
-    if layout.meter_size(1).has_heading {
-        (164.0, 40.0)
-    } else {
-        (58.0, 32.0)
-    }
 }
 
 /// Returns the lines between the `sides`, and a region for each side. With fewer than two sides, the whole stage is one
@@ -113,27 +108,25 @@ pub fn divide(
         });
     }
     regions.reverse();
-    let label = label_size(layout);
+    let is_roomy = layout.meter_size(1).has_heading;
+    let sizes = &[FULL_LABEL, SHORT_LABEL][usize::from(!is_roomy)..];
     for (members, region) in sides.iter().zip(&mut regions) {
         let is_left = centroid(layout, members).x < layout.centre.x;
         let corner = Point::new(if is_left { 0.0 } else { layout.width }, layout.height);
-        let at = find_room(
-            layout,
-            label,
-            corner,
-            &region.polygons,
-            &taken,
-            &links(layout, members, cards),
-        );
-        let area = Area::around(at, label.0, label.1);
+        let (polygons, links) = (&region.polygons, links(layout, members, cards));
         // A label that would cover something is left out. The meter and the status line say the same.
-        if overlap(&area, &taken) < 0.04 * label.0 * label.1
-            && corners_of(at, label)
+        let found = sizes.iter().find_map(|&size| {
+            let at = find_room(layout, size, corner, polygons, &taken, &links);
+            let area = Area::around(at, size.0, size.1);
+            let is_inside = corners_of(at, (size.0 - 2.0, size.1 - 2.0))
                 .iter()
-                .all(|it| contains(&region.polygons, *it))
-        {
+                .all(|it| contains(polygons, *it));
+            (is_inside && overlap(&area, &taken) < 0.04 * size.0 * size.1)
+                .then_some((at, area, size))
+        });
+        if let Some((at, area, size)) = found {
             taken.push(area);
-            region.label = Some(at);
+            region.label = Some((at, size == FULL_LABEL));
         }
     }
     (cuts, regions)
@@ -215,7 +208,8 @@ fn find_room(
             cost += 3.0 * overlap(&Area::around(at, width, height), taken);
         }
         if cost < best.0 && !polygons.is_empty() {
-            let corners = corners_of(at, (width, height));
+            // A box at the edge of the stage touches the polygon's outline.
+            let corners = corners_of(at, (width - 2.0, height - 2.0));
             let outside = corners.iter().filter(|it| !contains(polygons, **it));
             let diagonals = [(corners[0], corners[2]), (corners[1], corners[3])];
             let crosses = |(a, b): &(Point, Point)| {
@@ -356,10 +350,11 @@ fn cheapest<T: Default>(candidates: impl Iterator<Item = (f64, T)>) -> T {
 mod tests {
     use super::*;
 
-    /// The stages of a desktop, a laptop, an iframe and a phone, each with the size of a client's card.
-    const STAGES: [((f64, f64), (f64, f64)); 4] = [
+    /// The stages of a desktop, a laptop, a tablet, an iframe and a phone, each with the size of a client's card.
+    const STAGES: [((f64, f64), (f64, f64)); 5] = [
         ((993.0, 620.0), (202.0, 128.0)),
         ((883.0, 470.0), (202.0, 128.0)),
+        ((706.0, 526.0), (202.0, 128.0)),
         ((540.0, 390.0), (120.0, 82.0)),
         ((390.0, 340.0), (120.0, 82.0)),
     ];
@@ -399,6 +394,26 @@ mod tests {
                 (0, 0.0),
                 "{layout:?}"
             );
+        });
+    }
+
+    #[test]
+    fn both_sides_of_five_members_have_a_label_and_a_free_meter() {
+        for_each_layout(|layout, cards| {
+            for minority in [[2, 3], [4, 5]]
+                .into_iter()
+                .filter(|_| layout.members.len() == 5)
+            {
+                let (minority, majority) =
+                    (1..=5).map(NodeId).partition(|id| minority.contains(&id.0));
+                for region in divide(layout, &[majority, minority], cards).1 {
+                    assert!(
+                        region.label.is_some() && contains(&region.polygons, region.meter),
+                        "{layout:?}"
+                    );
+                    assert!(covered(layout, cards, region.meter) < 100.0, "{layout:?}");
+                }
+            }
         });
     }
 

@@ -406,3 +406,13 @@ fn tour_follows_a_visitor_who_partitions_first() {
     let presses = visit.follow_tour(1.0);
     assert_eq!(presses, ["write-b", "write-a", "network", "crash", "crash"]);
 }
+
+#[test]
+fn first_action_replaces_the_opening_sentence_at_once() {
+    let mut page = Page::new_playground(false, false);
+    page.send(Play::CrashOrRestart);
+    assert!(
+        page.text(STATUS)
+            .starts_with("The leader, infra3, has crashed")
+    );
+}

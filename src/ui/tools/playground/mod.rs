@@ -142,7 +142,7 @@ impl State {
         run.key = Some(KEY);
         self.clients = Clients::new(run.session.options().members);
         self.tour = with_tour.then(Tour::default);
-        self.status = StatusLine::default();
+        self.status = StatusLine::of_new_cluster();
         self.edits = (run.number, run.session.edits());
     }
 

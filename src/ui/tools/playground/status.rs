@@ -23,10 +23,20 @@ pub struct StatusLine {
 }
 
 impl StatusLine {
+    /// Returns the line of a new cluster. Its first sentence only describes the picture, so the first action replaces it at once.
+    pub fn of_new_cluster() -> StatusLine {
+        StatusLine {
+            age_us: READING_US,
+            ..StatusLine::default()
+        }
+    }
+
     /// Offers the present status. `at_once` skips the wait, for a paused run.
     pub fn offer(&mut self, status: Status, at_once: bool) {
         self.latest = status;
-        if self.is_outdated() && (at_once || self.shown.is_none() || self.age_us >= READING_US) {
+        if self.shown.is_none() {
+            self.shown = Some(self.latest.clone());
+        } else if self.is_outdated() && (at_once || self.age_us >= READING_US) {
             (self.shown, self.age_us) = (Some(self.latest.clone()), 0);
         }
     }
@@ -57,7 +67,7 @@ pub fn status_line(state: &State, run: &Run) -> Html {
                 <span role="alert" class="pg-error">{error}</span>
                 <span role="status" data-testid="status" data-tone={status.map(|it| tone_name(it.tone))}>{status.map(|it| marked_up(&it.sentence, &run.frame.names))}</span>
                 {" "}
-                {why.map(|why| button("pg-why", say!("why.page.ask"), why))}
+                {why.map(|why| button("say-why pg-why", say!("why.page.ask"), why))}
             </p>
         </div>
     }

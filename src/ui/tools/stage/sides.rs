@@ -25,15 +25,15 @@ pub fn tints(places: &Places, sides: &[Side]) -> Html {
 }
 
 pub fn labels(places: &Places, sides: &[Side]) -> Html {
-    let is_roomy = places.layout.meter_size(1).has_heading;
     let labels = with_regions(places, sides).filter_map(|(side, region)| {
-        let (title, detail, class) = if is_roomy {
+        let (at, is_full) = region.label?;
+        let (title, detail, class) = if is_full {
             (side.title(), side.verdict().to_owned(), "side-label")
         } else {
             (side.name().to_owned(), side.count(), "side-label small")
         };
         Some(html! {
-            <g {class} transform={translate(region.label?)} data-quorum={side.has_quorum.to_string()}>
+            <g {class} transform={translate(at)} data-quorum={side.has_quorum.to_string()}>
                 <text class="side-title" dy="-0.35em">{title}</text>
                 <text class="side-verdict" dy="0.85em">{detail}</text>
             </g>
