@@ -49,6 +49,17 @@ impl Run {
         phase
     }
 
+    /// Removes the future messages that are sent when the speed changes, or later. The browser would start them at the
+    /// present speed, so they would flash up just before a hold.
+    pub(super) fn drop_flights_after_speed_change(&mut self) {
+        if self.playback.is_automatic()
+            && !self.ahead.flights.is_empty()
+            && let Some(change) = next_change(&self.session, self.ahead_us)
+        {
+            self.ahead.flights.retain(|flight| flight.sent < change);
+        }
+    }
+
     /// Returns the time of the next event, or of the next recorded action while the run is replayed.
     fn next_event(&self) -> Option<SimTime> {
         let action = self.session.next_action().map(|action| action.time);

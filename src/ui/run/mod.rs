@@ -237,6 +237,7 @@ impl Run {
             (us, None) => look_ahead(&self.session, us),
             (us, Some(key)) => replication::look_ahead(&self.session, us, key),
         };
+        self.drop_flights_after_speed_change();
         self.refresh_replication(&mut frame);
         frame.flights.append(&mut self.ahead.flights);
         self.frame.refresh(frame);

@@ -7,13 +7,14 @@ use super::writes::{LossCause, Response, Tone, WriteState, WriteView};
 use crate::frame::Span;
 use crate::inspector::why::Topic;
 use crate::members::{leading, nodes, term_of};
+use crate::replication::entries::past_marks;
 use crate::replication::reach::reaches_quorum;
 use crate::replication::{Meter, MeterState, Replication, Subject, truncate};
 use crate::wording::phrase::{phrase, word};
 use quorum_cluster::{Action, ClientId, Member, World};
 use quorum_raft::electorate::majority;
 use quorum_raft::{Node, NodeId, Role};
-use quorum_timeline::Session;
+use quorum_timeline::{Happening, Session};
 use quorum_words::{Key, key};
 
 /// The width of a value in a sentence, in columns.
@@ -30,6 +31,8 @@ pub struct Status {
     pub retry: Option<ClientId>,
     /// The colour of the emphasized text.
     pub tone: Tone,
+    /// Whether the sentence only describes a cluster in which nothing is happening.
+    pub is_steady: bool,
 }
 
 /// Returns the status at the playhead. `writes` has the newest first.
@@ -172,9 +175,7 @@ impl Situation<'_> {
         let is_candidate =
             |node: &&Node| node.role() == Role::Candidate && node.term() == meter.term;
         let text = match (meter.state, &meter.subject) {
-            (MeterState::Elected, _) if self.writes.first()?.state == WriteState::Sending => {
-                return None;
-            }
+            (MeterState::Elected, _) if self.has_acted_since_election() => return None,
             (MeterState::Elected, _) => key!("status.elected"),
             (_, Subject::PreVotes) => key!("status.pre-vote"),
             _ if nodes(self.world).filter(is_candidate).count() > 1 => key!("status.rivals"),
@@ -185,6 +186,13 @@ impl Situation<'_> {
             ("term", word(meter.term)),
         ];
         Some(self.say(text, &fills))
+    }
+
+    fn has_acted_since_election(&self) -> bool {
+        let acted = self.session.last_action().map(|action| action.step);
+        let elected =
+            past_marks(self.session).find(|mark| matches!(mark.what, Happening::Elected(..)));
+        acted > elected.map(|mark| mark.at.step)
     }
 
     /// Explains a write that a member has forwarded to a leader that it cannot reach.
@@ -329,7 +337,10 @@ impl Situation<'_> {
         } else {
             key!("status.healthy")
         };
-        self.say(text, &fills)
+        Status {
+            is_steady: true,
+            ..self.say(text, &fills)
+        }
     }
 
     /// Returns the newest discarded write among those of the partition that has just healed.

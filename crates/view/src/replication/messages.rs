@@ -1,5 +1,5 @@
 //! Labels messages by their part in replication: a write travels as its value, and an acknowledgement as a check mark.
-//! Heartbeats, and replies that tell the leader nothing new, have no label.
+//! Heartbeats, commit notifications, and replies that tell the leader nothing new, have no label.
 
 use super::entries::{Put, written_value};
 use super::text::truncate;
@@ -67,9 +67,8 @@ fn short_label(packet: &Packet, key: &str) -> Option<String> {
         VoteVerdict::Refused(_) => "✕",
     };
     Some(match message {
-        Message::AppendRequest { entries, .. } if entries.is_empty() => {
-            say!("flight.commit").to_owned()
-        }
+        // The new commit index. Labels would cover the leader and the meter at the moment of the commit.
+        Message::AppendRequest { entries, .. } if entries.is_empty() => String::new(),
         Message::AppendRequest { entries, .. } | Message::Propose { entries } => {
             entries_label(entries, key)?
         }

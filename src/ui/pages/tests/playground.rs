@@ -125,9 +125,17 @@ fn write_through_a_follower_takes_three_to_five_seconds_with_a_hold_at_the_commi
         let committed = visit.page.run.session.position();
         visit.wait(0.7);
         assert_eq!(visit.page.run.session.position(), committed);
-        assert!(
-            visit.drawn.all(".flight.request").is_empty(),
-            "they would cover the leader"
+        let sent = visit
+            .page
+            .run
+            .frame
+            .flights
+            .iter()
+            .filter(|it| it.sent == committed.time);
+        assert_eq!(
+            visit.drawn.all(".flight").len() + sent.count(),
+            visit.page.run.frame.flights.len(),
+            "those that have not left would cover the leader"
         );
         let seconds = to_commit + 0.7 + visit.until(".pg-response", "OK");
         assert!((3.0..=5.0).contains(&seconds), "{seconds}");
@@ -415,4 +423,30 @@ fn first_action_replaces_the_opening_sentence_at_once() {
         page.text(STATUS)
             .starts_with("The leader, infra3, has crashed")
     );
+}
+
+#[test]
+fn messages_of_a_new_leader_are_not_drawn_ahead_of_the_hold() {
+    let mut page = Page::new_playground(false, true);
+    page.schedule = Schedule::watched(false);
+    page.send(Play::CrashOrRestart);
+    while page.run.frame.vitals.leader.is_none() {
+        assert!(page.run.frame.flights.iter().all(|it| it.label != "no-op"));
+        page.frame_after(FRAME_US);
+    }
+    assert!(page.run.frame.flights.iter().any(|it| it.label == "no-op"));
+}
+
+#[test]
+fn action_soon_after_a_commit_or_an_election_gets_its_own_sentence() {
+    let mut visit = Visit::new();
+    visit.press("write-a");
+    visit.until(".pg-response", "OK");
+    visit.wait(2.0);
+    visit.press("crash");
+    assert!(visit.drawn.text(STATUS).contains("has crashed"));
+    visit.until(STATUS, "it is the leader");
+    visit.wait(2.0);
+    visit.press("crash");
+    assert!(visit.drawn.text(STATUS).contains("has restarted"));
 }

@@ -6,13 +6,16 @@ use crate::cluster::ClientId;
 use crate::ui::elements::{button, sentence};
 use crate::ui::run::{Navigation, Run, ViewId};
 use crate::view::inspector::why::Topic;
-use crate::view::playground::Status;
+use crate::view::playground::{Status, Tone};
 use crate::view::{Names, Span};
 use crate::words::say;
 use yew::prelude::*;
 
 /// The least time for which a sentence stays on screen, in microseconds.
 const READING_US: u64 = 1_500_000;
+/// The same for a commit, if nothing has happened since. A visitor's next action often comes a moment after the commit, and
+/// its sentence should not have to wait for one that says nothing new.
+const COMMIT_SHOWN_US: u64 = 8_000_000;
 
 /// The sentence on screen. A newer one waits until it has been there long enough to be read.
 #[derive(Default)]
@@ -36,7 +39,7 @@ impl StatusLine {
         self.latest = status;
         if self.shown.is_none() {
             self.shown = Some(self.latest.clone());
-        } else if self.is_outdated() && (at_once || self.age_us >= READING_US) {
+        } else if self.is_outdated() && (at_once || self.was_read()) {
             (self.shown, self.age_us) = (Some(self.latest.clone()), 0);
         }
     }
@@ -44,12 +47,22 @@ impl StatusLine {
     /// Counts wall-clock time. Returns whether a newer sentence is due.
     pub fn pass(&mut self, wall_us: u64) -> bool {
         self.age_us += wall_us;
-        self.is_outdated() && self.age_us >= READING_US
+        self.is_outdated() && self.was_read()
     }
 
     /// Returns the client that the sentence on screen asks to write again, as long as that advice holds.
     pub fn retry(&self) -> Option<ClientId> {
         self.shown.as_ref()?.retry.and(self.latest.retry)
+    }
+
+    fn was_read(&self) -> bool {
+        let is_commit = self.shown.as_ref().is_some_and(|it| it.tone == Tone::Good);
+        self.age_us
+            >= if is_commit && self.latest.is_steady {
+                COMMIT_SHOWN_US
+            } else {
+                READING_US
+            }
     }
 
     fn is_outdated(&self) -> bool {

@@ -65,7 +65,7 @@ fn meter_fills_in_order_of_arrival_and_disappears_after_the_commit() {
         !order[1..].is_sorted(),
         "this seed tells arrival from id order"
     );
-    assert_eq!(labels, ["ann", "✓", "commit", "OK"]);
+    assert_eq!(labels, ["ann", "✓", "OK"]);
     fixture.session.advance(200_000);
     assert_eq!(fixture.replication().meters, []);
 }
