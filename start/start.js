@@ -80,7 +80,10 @@ const open = async () => {
     // The program was loaded, but has crashed: index.html says so.
     if (error instanceof WebAssembly.RuntimeError) throw error;
     document.documentElement.dataset.failed = '';
-    return failed(error);
+    failed(error);
+    // The first frame stays, and is the main landmark.
+    if (playground) line.removeAttribute('role');
+    return;
   }
   seen(() => line.remove());
   if (playground === 'home' && !navigator.connection?.saveData) load('prefetch', ...files(['lesson']).slice(1));

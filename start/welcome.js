@@ -39,6 +39,8 @@ export function rememberPresses() {
 /** Makes the top bar and the course work. */
 export function show() {
   changesTheme(at('theme'));
+  // The workbench's theme button toggles the theme that the app knows of: see src/ui/app/preferences.rs.
+  at('theme').addEventListener('click', () => dispatchEvent(new Event('quorum-theme')));
   at('language').onclick = ({ currentTarget: button }) => {
     const languages = [...button.children].map(({ lang }) => lang);
     root.lang = languages[(languages.indexOf(root.lang) + 1) % languages.length];
@@ -58,6 +60,9 @@ export function show() {
     showProgress();
   };
   for (const list of document.querySelectorAll('.course')) list.hidden = false;
+  // The browser has scrolled to the fragment while the lists were hidden, and the page was too short for that.
+  const isNewVisit = performance.getEntriesByType('navigation')[0]?.type === 'navigate';
+  if (location.hash === '#course' && isNewVisit) document.getElementById('course').scrollIntoView();
 
   for (const area of [at('bar'), at('page')]) {
     area.addEventListener('click', (event) => {
