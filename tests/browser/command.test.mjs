@@ -6,6 +6,7 @@ import { cp, mkdir, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 
+import { isThere } from '../../scripts/browser.mjs';
 import { addresses } from '../../scripts/server/addresses.mjs';
 import { serve } from '../../scripts/static-server.mjs';
 import { root } from '../../scripts/tools.mjs';
@@ -34,7 +35,9 @@ async function teaches(page, source, folder) {
   const env = { ...process.env, npm_config_cache: path.join(folder, 'cache'), npm_config_offline: 'true' };
   await serving(['npx', '--yes', source, '--port', '0', '--private'], { cwd: folder, env }, async (url) => {
     await page.goto(`${url}?lesson=keys`);
-    await page.locator('.member').first().waitFor();
+    // The lesson loads more chunks after it is drawn. Stopping the server before they arrive would fail their requests.
+    await isThere(page);
+    await page.locator('#app .member').first().waitFor();
     for (const name of ['icon.png', 'course/', 'questions/']) assert.equal((await fetch(url + name)).status, 200, name);
   });
   await rm(folder, { recursive: true });
