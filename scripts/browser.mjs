@@ -91,8 +91,7 @@ export async function show(context, url, { width = 1440, height = 900, theme = '
     if (!isGivenUp) page.problems.push(`request failed: ${request.url()}`);
   });
   await page.goto(url);
-  // The welcome page shows its course once its buttons work.
-  await page.locator(`#poster, ${drawn}, html:not([data-opens]) .course:not([hidden]), main.page`).first().waitFor();
+  await page.locator(`#poster, ${drawn}, main.page`).first().waitFor();
   return page;
 }
 

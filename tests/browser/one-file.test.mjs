@@ -58,7 +58,8 @@ pageTest('one file leads to no page that is not there', {}, async (page) => {
   await openAlone(page, '');
   const hrefs = await page.locator('a[href]').evaluateAll((all) => all.map((one) => one.getAttribute('href')));
   assert.ok(hrefs.includes('?lesson=leader-crashes'));
-  assert.deepEqual(hrefs.filter((href) => !/^(\?|https:)/.test(href)), []);
+  assert.deepEqual(hrefs.filter((href) => !/^(\?|https:|#course$)/.test(href)), []);
+  assert.equal(await page.locator('#course').count(), 1);
   assert.equal(await page.locator('[data-page]').count(), 0);
   await page.getByRole('link', { name: 'Start the first lesson' }).click();
   await page.locator('#lesson-next').waitFor();

@@ -18,10 +18,3 @@ export async function holdPlayer(page) {
 
 /** Lets so many milliseconds pass in the picture. */
 export const pass = (page, ms) => page.evaluate((ms) => window.later(ms), ms);
-
-/** Lets time pass until an element has this text, and no longer. */
-export const passUntil = (page, selector, text) => page.waitForFunction(([selector, text]) => {
-  const isThere = () => document.querySelector(selector).textContent.includes(text);
-  for (let ticks = 0; ticks < 100 && !isThere(); ticks++) window.later(1);
-  return isThere();
-}, [selector, text]);

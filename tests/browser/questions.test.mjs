@@ -160,7 +160,7 @@ pageTest('on a phone, what is found stands right below the field in which somebo
 pageTest('the first page speaks the language that was chosen for a question', { address: 'questions/two-of-three-down/' }, async (page) => {
   await page.getByRole('link', { name: 'PT', exact: true }).click();
   await page.getByRole('link', { name: 'O curso' }).click();
-  await page.getByRole('link', { name: 'Todas as perguntas' }).waitFor();
+  await page.getByRole('link', { name: 'Buscar no FAQ' }).waitFor();
 });
 
 pageTest('a lesson has its words, and starts', { address: 'lessons/leader-crashes/', width: 390, height: 664 }, async (page) => {

@@ -1,11 +1,11 @@
-// The welcome page, which stands in index.html: it is there before the program, and leads to it.
+// The static parts of index.html: the course below the playground, and what is shown until the module has loaded.
+// The playground has its own file: playground.test.mjs.
 
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 
 import { isThere } from '../../scripts/browser.mjs';
 import { course } from '../../scripts/course.mjs';
-import { holdPlayer, pass, passUntil } from './player.mjs';
 import { accessibleInBothThemes, pageTest } from './support.mjs';
 
 /** The address of the welcome page. */
@@ -15,8 +15,8 @@ pageTest('without the program there are the first words, a cluster and the cours
   const visitor = await page.context().newPage();
   await visitor.route('**/*.wasm', (route) => route.abort());
   await visitor.goto(page.url());
-  await visitor.getByRole('heading', { level: 2 }).waitFor();
-  assert.equal(await visitor.locator('.disc').count(), 5);
+  await visitor.getByRole('heading', { name: 'Learn it step by step' }).waitFor();
+  assert.equal(await visitor.locator('.disc:visible').count(), 5);
   await visitor.getByRole('link', { name: 'Start the first lesson' }).waitFor();
   const lessons = (await course()).flatMap((group) => group.lessons);
   assert.equal(await visitor.locator('[data-lesson]').count(), lessons.length);
@@ -34,7 +34,7 @@ pageTest('the button starts the first lesson, and Back leads to the welcome page
   await page.getByRole('heading', { name: 'Kubernetes writes things down' }).waitFor();
   assert.match(page.url(), /\?lesson=keys$/);
   await page.goBack();
-  await page.getByRole('link', { name: /Start the first lesson|Go on/ }).waitFor();
+  await page.getByRole('link', { name: /Start the first lesson|Continue with/ }).waitFor();
 });
 
 pageTest('a click opens a lesson at once, and in a new tab its page opens, in the language of the reader', { address: '', locale: 'pt-BR' }, async (page) => {
@@ -87,7 +87,8 @@ pageTest('a question opens like a lesson, and its words are there before the pro
 pageTest('theme and language are those of the program, too', { address }, async (page) => {
   await page.locator('#welcome-theme').click();
   await page.locator('#welcome-language').click();
-  await page.getByRole('link', { name: 'Explorar livremente' }).click();
+  await page.locator('#welcome-bar a[href="?workbench"]').click();
+  await page.getByTestId('clock').waitFor();
   await isThere(page);
   const root = await page.evaluate(() => [document.documentElement.dataset.theme, document.documentElement.lang]);
   assert.deepEqual(root, ['dark', 'pt-BR']);
@@ -96,8 +97,8 @@ pageTest('theme and language are those of the program, too', { address }, async 
 pageTest('whoever has done lessons goes on with the next one', { address }, async (page) => {
   await page.evaluate(() => localStorage.setItem('quorum.lessons', 'keys:done one-member:2'));
   await page.reload();
-  await page.getByRole('link', { name: 'Go on with lesson 2' }).waitFor();
-  assert.equal(await page.locator('[data-done]').count(), 1);
+  await page.locator('#course').getByRole('link', { name: 'Continue with lesson 2' }).waitFor();
+  assert.equal(await page.locator('[data-done][data-lesson]').count(), 1);
 });
 
 pageTest('whoever has done lessons keeps them when a new one comes between them, and is led to that', { address }, async (page) => {
@@ -105,9 +106,31 @@ pageTest('whoever has done lessons keeps them when a new one comes between them,
   const known = lessons.slice(0, 8).filter((name) => name !== 'talk-to-etcd');
   await page.evaluate((done) => localStorage.setItem('quorum.lessons', done), known.map((name) => `${name}:done`).join(' '));
   await page.reload();
-  await page.getByRole('link', { name: 'Go on with lesson 5' }).waitFor();
-  const done = await page.locator('[data-done]').evaluateAll((all) => all.map((one) => one.dataset.lesson));
+  await page.locator('#course').getByRole('link', { name: 'Continue with lesson 5' }).waitFor();
+  const done = await page.locator('[data-done][data-lesson]').evaluateAll((all) => all.map((one) => one.dataset.lesson));
   assert.deepEqual(done, known);
+});
+
+pageTest('saved progress can be opened in another browser, and any other file is rejected', { address }, async (page) => {
+  await page.evaluate(() => localStorage.setItem('quorum.lessons', 'keys:done one-member:2'));
+  const [download] = await Promise.all([page.waitForEvent('download'), page.locator('#welcome-save').click()]);
+  const buffer = await readFile(await download.path());
+  await page.evaluate(() => localStorage.clear());
+  await page.reload();
+  await isThere(page);
+  const open = (buffer) => page.locator('#welcome-open').setInputFiles({ name: 'progress.txt', mimeType: 'text/plain', buffer });
+  await open(Buffer.from('A shopping list'));
+  await page.locator('#welcome-said:not(:empty)').waitFor();
+  assert.equal(await page.evaluate(() => localStorage.getItem('quorum.lessons')), null);
+  await open(buffer);
+  await page.locator('#welcome-bar').getByRole('link', { name: 'Continue with lesson 2' }).waitFor();
+  assert.equal(await page.locator('[data-done][data-lesson]').count(), 1);
+});
+
+pageTest('without JavaScript the home page lists the course and shows no playground', { address: 'questions/', javaScriptEnabled: false, alone: true, look: () => {} }, async (page) => {
+  await page.goto(new URL('../', page.url()).href);
+  assert.equal(await page.getByRole('link', { name: 'Start the first lesson' }).getAttribute('href'), 'lessons/keys/');
+  assert.equal(await page.locator('.pg:visible').count(), 0);
 });
 
 pageTest('in a frame of another page the program is there at once', { address }, async (page) => {
@@ -116,7 +139,7 @@ pageTest('in a frame of another page the program is there at once', { address },
     frame.style = 'width: 800px; height: 500px';
     document.body.append(frame);
   });
-  await page.frameLocator('iframe').locator('.member').first().waitFor();
+  await page.frameLocator('iframe').locator('#app .member').first().waitFor();
 });
 
 /** Makes all marks known: on a phone, the explanation of new ones would take room once the program is loaded. */
@@ -204,39 +227,3 @@ for (const address of ['?workbench', '?lesson=leader-crashes']) {
     assert.ok(here.length * 5 < compiled.length, `${here.length} of ${compiled.length} functions were compiled in the page`);
   });
 }
-
-const member = (page, number) => page.getByRole('button', { name: `infra${number}` });
-const says = (page, text) => passUntil(page, '#welcome-says', text);
-
-pageTest('the leader of the first picture crashes, and another one is elected', { address: '?' }, async (page) => {
-  await holdPlayer(page);
-  await says(page, 'infra3 has crashed');
-  await says(page, 'infra4 has waited long enough');
-  await says(page, 'infra4 leads');
-  assert.equal(await member(page, 3).getAttribute('data-role'), 'crashed');
-  assert.equal(await member(page, 4).getAttribute('data-role'), 'leader');
-});
-
-pageTest('a click crashes any member of the first picture, without the program', { address: '?', alone: true }, async (page) => {
-  await holdPlayer(page);
-  await page.context().route('**/*.wasm', (route) => route.abort());
-  await member(page, 1).click();
-  await says(page, 'The others are a majority');
-  await member(page, 2).focus();
-  await page.keyboard.press('Enter');
-  assert.equal(await member(page, 2).getAttribute('data-role'), 'crashed');
-  await member(page, 5).click();
-  await says(page, 'three of five');
-  await says(page, 'All five run again');
-  await says(page, 'infra4 leads');
-  page.problems.length = 0; // The program is kept away.
-});
-
-pageTest('nothing moves in the first picture where nothing shall, and a click crashes a member there, too', { address: '?', reducedMotion: 'reduce' }, async (page) => {
-  await holdPlayer(page);
-  await pass(page, 8_000);
-  assert.match(await page.locator('#welcome-says').textContent(), /infra3 leads/);
-  await member(page, 3).click();
-  await says(page, 'infra4 leads');
-  assert.equal(await page.locator('.flight').count(), 0);
-});

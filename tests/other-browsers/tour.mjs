@@ -23,9 +23,12 @@ export async function tour(browser, home) {
   };
 
   await browser.open(home);
-  await until(browser, one('.one.leads'), 'the first page');
-  await press(one('.one.leads'), 'its leader');
-  await until(browser, one('.one[data-role=crashed]'), 'the crash on the first page');
+  await press(one('#app [data-press=write-a]'), 'the playground');
+  await until(browser, `${one('#app .pg-response')}.textContent.includes('OK')`, 'the answer to the first write');
+  await press(one('#app .member[data-role=leader]'), "the playground's leader");
+  await until(browser, one('#app .member[data-role=crashed]'), 'the crash in the playground');
+  await press(one('#app [data-press=network]'), 'the button that partitions');
+  await until(browser, one('#app .side-tint'), 'the partition in the playground');
   // In a browser that lacks a colour function, everything is black.
   const colours = await browser.evaluate(`[getComputedStyle(${one('.begin .btn')}).backgroundColor, getComputedStyle(document.body).color].join()`);
   if (/rgba\(0, 0, 0, 0\)/.test(colours)) throw new Error(`the page has no colours: ${colours}`);
