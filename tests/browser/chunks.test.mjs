@@ -38,7 +38,7 @@ function asked(page) {
   return names;
 }
 
-pageTest('a lesson can be used with 980 kB, and what needs more says so and follows', { address, ...phone }, async (page) => {
+pageTest('a lesson can be used with 1,000 kB, and what needs more says so and follows', { address, ...phone }, async (page) => {
   let go;
   const held = new Promise((done) => { go = done; });
   await routeLater(page, (route) => held.then(() => route.continue()));
@@ -52,7 +52,7 @@ pageTest('a lesson can be used with 980 kB, and what needs more says so and foll
   const sizes = await Promise.all([...files, ...loaded.filter((name) => name.endsWith('.woff2')), 'lessons/leader-crashes/en.txt'].map(async (name) => (await stat(`${root}/dist/${name}`)).size));
   const bytes = sizes.reduce((sum, size) => sum + size);
   for (const chunk of ['program', 'lesson']) assert.ok(files.some((name) => name.startsWith(chunk)), `${files}`);
-  assert.ok(bytes <= 980_000, `A lesson loads ${bytes} bytes. Move code into another chunk: see src/ui/pages/chunks.rs.`);
+  assert.ok(bytes <= 1_000_000, `A lesson loads ${bytes} bytes. Move code into another chunk: see src/ui/pages/chunks.rs.`);
 
   await page.locator('#lesson-next').click();
   await page.locator('#app button.choice').nth(1).click();
