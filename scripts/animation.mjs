@@ -24,7 +24,7 @@ const FRAME_MS = 50;
 /** The time for which the last frame is shown before the animation repeats. */
 const REST_MS = 800;
 const FRAMES = (DURATION_MS - REST_MS) / FRAME_MS + 1;
-/** How much faster the recording plays than the page. */
+/** The speed of the recording, relative to the page. */
 const SPEED = 1.3;
 const WINDOW = { width: 1024, height: 620, deviceScaleFactor: 1.5 };
 

@@ -40,6 +40,7 @@ impl Tempo {
 
 /// The state of the cluster, as far as it decides the speed.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
 pub struct Phase {
     tempo: Tempo,
     /// The term and the commit index of each leader.

@@ -9,6 +9,7 @@ pub const PRESS_EVENT: &str = "quorum-press";
 
 /// The way in which a URL asks for the playground. The first script of `index.html` decides the same.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
 pub enum PlaygroundUrl {
     /// With the top bar and the course around it.
     Home,

@@ -8,6 +8,7 @@ use crate::view::playground::{CLIENTS, TOUR_MEMBERS, new_cluster};
 use crate::words::say;
 use yew::prelude::*;
 
+#[non_exhaustive]
 pub struct Playground;
 
 impl Playground {

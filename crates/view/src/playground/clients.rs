@@ -21,6 +21,7 @@ const SUGGESTIONS: [[&str; 6]; 2] = [
 
 /// The settings of both clients.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
 pub struct Clients {
     via: [NodeId; 2],
     /// The text that was typed since the client's last write.

@@ -17,6 +17,7 @@ const LISTED: usize = 100;
 
 /// The writes of one branch that can never be committed. Finding out why reads the trace, so the result is cached.
 #[derive(Clone, Debug, Default)]
+#[non_exhaustive]
 pub struct Outcomes {
     /// The write, a step at which its failure was known, and its state from then on.
     failed: Vec<(OperationId, u64, WriteState)>,

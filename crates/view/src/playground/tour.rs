@@ -27,6 +27,7 @@ const HEAL: usize = 4;
 
 /// The visitor's progress.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[non_exhaustive]
 pub struct Tour {
     done: [bool; TOUR_STEPS],
     /// Whether a new leader was elected while a crashed one was down.

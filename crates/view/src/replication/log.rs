@@ -26,6 +26,7 @@ pub struct Overwritten {
 
 /// The entries that were overwritten a moment ago. Finding them replays part of the run, so they are cached.
 #[derive(Clone, Debug, Default)]
+#[non_exhaustive]
 pub struct Overwrites {
     /// The positions of the truncations that `entries` was computed for.
     truncations: Vec<Position>,

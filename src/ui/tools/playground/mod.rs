@@ -30,6 +30,7 @@ use status::StatusLine;
 const ERROR_SHOWN_US: u64 = 5_000_000;
 
 #[derive(Clone, PartialEq, Debug)]
+#[non_exhaustive]
 pub enum Message {
     Write(ClientId),
     /// The text in a client's field has changed.
@@ -54,6 +55,7 @@ pub enum Message {
     SetSpeed(Option<Speed>),
 }
 
+#[non_exhaustive]
 pub struct State {
     clients: Clients,
     /// The tour, while it is shown.
