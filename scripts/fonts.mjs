@@ -50,3 +50,12 @@ export async function writeFonts(into) {
  * @returns {string}
  */
 export const linkFonts = (css, toRoot) => fonts.reduce((text, font) => text.replace(`fonts/${font.name}.woff2`, toRoot + hashedName(font)), css);
+
+/**
+ * Returns the links that preload the fonts. A page of text needs them: it would otherwise reflow just after its first paint.
+ * @param {string} toRoot The path from the page to the site's root.
+ * @returns {string}
+ */
+export const preloadFonts = (toRoot) => (
+  fonts.map((font) => `<link rel="preload" href="${toRoot}${hashedName(font)}" as="font" crossorigin />`).join('')
+);

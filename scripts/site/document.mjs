@@ -5,7 +5,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 
 import { escaped } from '../../start/escaped.js';
 import { bundled, pack, policy, styled } from '../bundle.mjs';
-import { linkFonts } from '../fonts.mjs';
+import { linkFonts, preloadFonts } from '../fonts.mjs';
 import { languages } from '../languages.mjs';
 import { head } from './head.mjs';
 
@@ -59,6 +59,7 @@ export async function document({ path, language, title, description, image, site
 <meta name="color-scheme" content="light dark" />
 ${head({ title, description, path: paths[language.tag], languages: paths, image, site })}
 ${icon}
+${preloadFonts(up)}
 <script>${await once('early', () => bundled({ entryPoints: ['start/early.js'], format: 'iife' }))}</script>
 <script src="${up}${await script(runs, into)}" defer></script>
 <style>${linkFonts(await sheets(styles), up)}</style>${links && `\n<template id="ahead">${links}</template>`}

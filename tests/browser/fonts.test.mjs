@@ -95,6 +95,12 @@ pageTest('text is painted while the fonts are still loading', { address: faq, al
   await assertWebFonts(page);
 });
 
+pageTest('a page of text preloads the fonts, and loads each only once', { address: faq }, async (page) => {
+  await page.evaluate(() => document.fonts.ready);
+  const requests = await page.evaluate(() => performance.getEntriesByType('resource').filter(({ name }) => name.endsWith('.woff2')).map(({ initiatorType }) => initiatorType));
+  assert.deepEqual(requests, ['link', 'link']);
+});
+
 pageTest('a lesson requests no font until its style sheet has loaded', { address: faq }, async (page) => {
   let release;
   const held = new Promise((done) => { release = done; });
