@@ -26,7 +26,7 @@ const REST_MS = 800;
 const FRAMES = (DURATION_MS - REST_MS) / FRAME_MS + 1;
 /** The speed of the recording, relative to the page. */
 const SPEED = 1.3;
-const WINDOW = { width: 1024, height: 620, deviceScaleFactor: 1.5 };
+const WINDOW = { width: 1160, height: 660, deviceScaleFactor: 1.25 };
 
 /**
  * Plays the scene, and returns its frames as PNG images.
