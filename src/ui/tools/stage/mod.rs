@@ -185,7 +185,7 @@ pub struct RingProps {
     pub notice: Option<String>,
     /// The size of the picture, if it does not have that of its place.
     pub size: Option<(f64, f64)>,
-    /// The additions of [`with_values`].
+    /// The additions of `with_values`.
     #[prop_or_default]
     pub values: Option<Values>,
 }
