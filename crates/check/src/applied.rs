@@ -123,13 +123,10 @@ fn with_version(before: u64, version: &KeyValue) -> u64 {
         version,
         lease,
     } = version;
-    let mut bytes = [0; 32];
     let numbers = [create_revision.0, mod_revision.0, *version, lease.0 as u64];
-    for (place, number) in bytes.chunks_exact_mut(8).zip(numbers) {
-        place.copy_from_slice(&number.to_le_bytes());
-    }
+    let bytes = numbers.map(u64::to_le_bytes);
     let texts = xxh3_64_with_seed(value, xxh3_64_with_seed(key, before));
-    xxh3_64_with_seed(&bytes, texts)
+    xxh3_64_with_seed(bytes.as_flattened(), texts)
 }
 
 impl First {

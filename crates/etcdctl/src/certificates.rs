@@ -143,7 +143,7 @@ pub(super) fn kubeadm(
                 machine: env.machine().0,
                 expired: false,
             });
-            let changes = Some(change).filter(|_| expired && is_served);
+            let changes = (expired && is_served).then_some(change);
             Ok(changes.into_iter().collect())
         }
         _ => Err("usage: kubeadm certs check-expiration, or kubeadm certs renew all".to_owned()),

@@ -46,9 +46,8 @@ pub fn client_views(session: &Session) -> Vec<ClientView> {
         let ended = operation.returned.as_ref().map(|(at, _)| *at);
         if client.pending == 0 && client.last.is_none() {
             client.member = operation.member;
-            client.operation = Some(operation)
-                .filter(|_| ended.is_none_or(|at| session.now().since(at) <= ANSWER_SHOWN_US))
-                .map(operation_view);
+            let is_shown = ended.is_none_or(|at| session.now().since(at) <= ANSWER_SHOWN_US);
+            client.operation = is_shown.then(|| operation_view(operation));
         }
         match ended {
             None => client.pending += 1,

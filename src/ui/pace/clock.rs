@@ -145,7 +145,7 @@ impl Clock {
             return;
         };
         // From here on, wall-clock time counts for the run.
-        self.passed = Some(wall).filter(|_| playing.rate > 0.0 || playing.waits);
+        self.passed = (playing.rate > 0.0 || playing.waits).then_some(wall);
         if self.next.is_none() {
             let (tell, since) = (self.tell.clone(), (now_ms() - wall) as u32);
             let frame = move || tell.emit(Tick::Frame);

@@ -38,10 +38,14 @@ mod as_in_bash {
 
     /// The tables, each with a test for the tools that it was recorded with.
     const TABLES: [(&str, &str); 3] = [
-        ("shell.txt", "command -v jq && command -v hexdump"),
+        ("shell.txt", "test $(jq --version) = jq-1.6 && type hexdump"),
         ("jq.txt", "test $(jq --version) = jq-1.6"),
-        ("runbooks.txt", "date --version | grep GNU"),
+        ("runbooks.txt", "true"),
     ];
+
+    /// A command that succeeds with bash 5 and GNU tools. macOS has bash 3.2 and BSD tools, which print other things.
+    const IS_GNU: &str =
+        "((BASH_VERSINFO >= 5)) && date --version | grep GNU && sed --version | grep GNU";
 
     fn file(table: &str) -> PathBuf {
         let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../tests/etcdctl");
@@ -109,7 +113,7 @@ mod as_in_bash {
         let script: String = all
             .map(|(typed, _)| format!("{typed}\nprintf '\\001%d\\001' $?\n"))
             .collect();
-        let script = format!("{{ {tools}; }} > /dev/null || exit 77\n{script}");
+        let script = format!("{{ {IS_GNU} && {tools}; }} > /dev/null || exit 77\n{script}");
         std::fs::write(folder.join(".script"), script).unwrap();
         let path = std::env::var_os("PATH").unwrap_or_default();
         let ran = Command::new("bash")
@@ -126,9 +130,8 @@ mod as_in_bash {
         };
         let said = String::from_utf8(ran.stdout).unwrap();
         let parts: Vec<&str> = said.split('\u{1}').collect();
-        let found = parts
-            .chunks_exact(2)
-            .map(|part| written(part[0].to_owned(), part[1]));
+        let pairs = parts.as_chunks().0.iter();
+        let found = pairs.map(|&[output, status]| written(output.to_owned(), status));
         let found: Vec<String> = found.collect();
         assert_eq!(found.len(), entries.len(), "{said}");
         if std::env::var_os("UPDATE_GOLDEN").is_some() {

@@ -76,9 +76,9 @@ pub fn played(scenario: &Scenario) -> Played {
     let numbers: Vec<u64> = numbers.map_while(|number| number.parse().ok()).collect();
     let mut end = Position::START;
     let mut positions: Vec<Position> = Vec::new();
-    for pair in numbers.chunks_exact(2) {
-        end.step += pair[0];
-        end.time.0 += pair[1];
+    for [steps, time_us] in numbers.as_chunks().0 {
+        end.step += steps;
+        end.time.0 += time_us;
         positions.push(end);
     }
     let steps = statements(scenario.script).zip(positions);

@@ -290,7 +290,7 @@ impl Dice {
             term: Term(self.below(5)),
             at: (9, 9),
         };
-        log::Message::Hover(Some(hovered).filter(|_| self.coin()))
+        log::Message::Hover(self.coin().then_some(hovered))
     }
 
     fn write(&mut self) -> write::Message {
@@ -333,7 +333,7 @@ impl Dice {
             20 => Time::Zoom(self.between(-4, 5)),
             21 | 22 => Time::Switch(branch),
             23 => Time::Rename(branch, self.text()),
-            24 => Time::AskDelete(Some(branch).filter(|_| self.coin())),
+            24 => Time::AskDelete(self.coin().then_some(branch)),
             25 => Time::Delete(branch),
             26 => Time::Request(self.coin()),
             _ => Time::Compare(branch),
@@ -363,14 +363,14 @@ impl Dice {
             0 => keys::Message::Prefix(self.text()),
             1 => keys::Message::Filter(self.pick(&[Filter::Present, Filter::Deleted])),
             2 => keys::Message::Scroll(self.size(200), self.size(30)),
-            3 => keys::Message::Open(Some(self.text().into()).filter(|_| self.coin())),
+            3 => keys::Message::Open(self.coin().then(|| self.text().into())),
             _ => keys::Message::Move(self.pick(&[isize::MIN, -1, 1, 10, isize::MAX])),
         }
     }
 
     fn places(&mut self) -> places::Message {
         let region = self.pick(&Region::ALL);
-        let zone = Some(self.pick(&Zone::ALL)).filter(|_| self.coin());
+        let zone = self.coin().then(|| self.pick(&Zone::ALL));
         let asks = [
             places::Message::Switch(region, zone),
             places::Message::From(region),
@@ -448,7 +448,7 @@ impl Dice {
         match self.below(17) {
             0 => settings::Message::Members(self.text()),
             1 => settings::Message::Seed(self.text()),
-            2 => settings::Message::FreshSeed(Some(self.below(99)).filter(|_| self.coin())),
+            2 => settings::Message::FreshSeed(self.coin().then(|| self.below(99))),
             3 => settings::Message::Preset(self.pick(&Preset::ALL)),
             4 => settings::Message::Reset(self.pick(Section::ALL)),
             5 => settings::Message::Rule(self.pick(&Rule::ALL)),
@@ -456,7 +456,7 @@ impl Dice {
             7..10 => settings::Message::Start,
             12 | 13 => {
                 let arrangement = self.pick(&Arrangement::ALL);
-                settings::Message::Arrange(Some(arrangement).filter(|_| self.below(4) > 0))
+                settings::Message::Arrange((self.below(4) > 0).then_some(arrangement))
             }
             14 => {
                 let (one, other) = (self.pick(&Region::ALL), self.pick(&Region::ALL));

@@ -139,7 +139,7 @@ fn spoken(run: &Run) -> Vec<(Index, Option<Term>)> {
     let term = |index: Index| {
         let place = index.0.checked_sub(frame.columns.0.0)?;
         let cell = row?.cells.get(place as usize)?;
-        Some(cell.term).filter(|_| cell.state != CellState::Missing)
+        (cell.state != CellState::Missing).then_some(cell.term)
     };
     let entries = run.highlights.entries().into_iter();
     entries.map(|index| (index, term(index))).collect()

@@ -241,7 +241,7 @@ impl Ring {
         let (props, link) = (ctx.props(), ctx.link());
         let links = Links {
             places: places.clone(),
-            selected: Some(props.selection.target).filter(|_| props.bar),
+            selected: props.bar.then_some(props.selection.target),
             highlights: props.highlights.clone(),
             names: props.frame.names.clone(),
             hover: self.hover.filter(|_| self.gesture.is_none()),
