@@ -1,13 +1,29 @@
 // A server for the files of the built page: for `make run`, the tests, and the command of the npm package.
 
 import { once } from 'node:events';
+import { existsSync } from 'node:fs';
 import { createServer } from 'node:http';
+import path from 'node:path';
 
 /** A file that has a hash in its name never changes. */
 const hashed = /-[0-9a-f]{16}\.\w+$/;
 
 /** Without a wish for a port, the first free one of these is taken, or else any. */
 const usualPorts = Array.from({ length: 20 }, (_, i) => 8080 + i);
+
+/**
+ * Checks whether a URL path names a folder with an index.html.
+ * @param {string} folder
+ * @param {string} pathname
+ */
+function hasIndex(folder, pathname) {
+  try {
+    const index = path.join(folder, decodeURI(pathname), 'index.html');
+    return index.startsWith(path.join(folder, path.sep)) && existsSync(index);
+  } catch {
+    return false;
+  }
+}
 
 /**
  * A server for `folder` that does not listen yet. Files that also exist as .br or .gz are sent compressed.
@@ -27,9 +43,10 @@ export function fileServer(sirv, folder) {
     },
   });
   return createServer((request, response) => {
+    let search;
     try {
       // After this, the path cannot lead out of the folder.
-      request.url = new URL(request.url, 'http://localhost').pathname;
+      ({ pathname: request.url, search } = new URL(request.url, 'http://localhost'));
     } catch {
       response.writeHead(400).end();
       return;
@@ -37,6 +54,11 @@ export function fileServer(sirv, folder) {
     // A browser with a window asks for it when a page names no icon, as those around a frame in the tests.
     if (request.url === '/favicon.ico') {
       response.writeHead(204).end();
+      return;
+    }
+    // Without its slash, the relative links of a folder's page would resolve against the parent folder.
+    if (!request.url.endsWith('/') && hasIndex(folder, request.url)) {
+      response.writeHead(302, { location: `./${path.posix.basename(request.url)}/${search}` }).end();
       return;
     }
     // No browser asks for parts of these files, and parts that make no sense would end the server.

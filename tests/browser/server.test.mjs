@@ -25,6 +25,10 @@ test.beforeAll(async () => {
     await writeFile(`${dist}${name}.gz`, gzipSync(`gzip ${name}`));
     await writeFile(`${dist}${name}.br`, brotliCompressSync(`brotli ${name}`));
   }
+  for (const name of ['/questions', '/questions/a b']) {
+    await mkdir(dist + name);
+    await writeFile(`${dist}${name}/index.html`, name);
+  }
   site = await serve(dist);
 });
 
@@ -74,4 +78,15 @@ test('odd addresses get an answer, and nothing outside of the folder', async () 
     assert.ok(status === 404 || status === 400 || body.toString() === 'plain /index.html', `${target}: ${status} ${body}`);
   }
   for (const range of ['bytes=9-2', 'bytes=x', 'bytes=99-']) assert.equal((await ask(program, { range })).status, 200);
+});
+
+test('a folder without its slash is redirected, and keeps its query', async () => {
+  for (const [target, location] of [['/questions', '/questions/'], ['/questions?lang=pt', '/questions/?lang=pt'], ['/questions/a%20b', '/questions/a%20b/']]) {
+    const { status, headers } = await ask(target);
+    assert.equal(status, 302, target);
+    assert.equal(new URL(headers.location, new URL(target, site.url)).href, new URL(location, site.url).href);
+    assert.equal((await ask(location)).status, 200, location);
+  }
+  assert.equal((await ask('/index.html')).status, 200);
+  assert.equal((await ask('/questions/nothing')).status, 404);
 });
