@@ -41,9 +41,7 @@ pub fn divide(
     sides: &[Vec<NodeId>],
     cards: &[Wired],
 ) -> (Vec<Cut>, Vec<Region>) {
-    let members = layout.members.iter();
-    let mut taken: Vec<Area> = members.flat_map(|it| layout.large_areas(it)).collect();
-    taken.extend(cards.iter().map(|(card, _)| *card));
+    let mut taken = occupied(layout, cards);
     let meter = layout.meter_size(1);
     let margin = if meter.has_heading { 12.0 } else { 2.0 };
     let meter = (meter.width + margin, meter.height + margin);
@@ -69,24 +67,7 @@ pub fn divide(
         return (Vec::new(), vec![whole]);
     }
 
-    let mut wedges: Vec<(usize, Vec<usize>)> = Vec::new();
-    for (side, members) in sides.iter().enumerate() {
-        wedges.extend(runs(layout, members).into_iter().map(|run| (side, run)));
-    }
-    wedges.shared_sort_by_key(|(_, run)| run[0]);
-    let starts: Vec<usize> = wedges.iter().map(|(_, run)| run[0]).collect();
-    let borders = Borders::new(layout, &taken, cards).route(&starts);
-    let (mut cuts, mut polygons) = (Vec::new(), vec![Vec::new(); sides.len()]);
-    for (place, (side, run)) in wedges.iter().enumerate() {
-        let ([hub, gap, exit], [_, next_gap, next_exit]) =
-            (borders[place], borders[(place + 1) % borders.len()]);
-        let points = vec![next_exit, next_gap, hub, gap, exit];
-        polygons[*side].push([points.clone(), stage_corners(layout, exit, next_exit)].concat());
-        if *side > 0 {
-            let behind = run.iter().map(|place| layout.members[*place].id).collect();
-            cuts.push(Cut { points, behind });
-        }
-    }
+    let (cuts, polygons) = outlines(layout, sides, &taken, cards);
 
     // Meters matter more than labels, and the smallest side has the least room, so they choose first.
     let mut regions: Vec<Region> = Vec::new();
@@ -130,6 +111,40 @@ pub fn divide(
         }
     }
     (cuts, regions)
+}
+
+/// Returns the areas of the members and of the clients' cards.
+fn occupied(layout: &StageLayout, cards: &[Wired]) -> Vec<Area> {
+    let members = layout.members.iter().flat_map(|it| layout.large_areas(it));
+    members.chain(cards.iter().map(|(card, _)| *card)).collect()
+}
+
+/// Returns the lines between two or more `sides`, which avoid the `taken` areas, and the polygons of each side.
+fn outlines(
+    layout: &StageLayout,
+    sides: &[Vec<NodeId>],
+    taken: &[Area],
+    cards: &[Wired],
+) -> (Vec<Cut>, Vec<Vec<Vec<Point>>>) {
+    let mut wedges: Vec<(usize, Vec<usize>)> = Vec::new();
+    for (side, members) in sides.iter().enumerate() {
+        wedges.extend(runs(layout, members).into_iter().map(|run| (side, run)));
+    }
+    wedges.shared_sort_by_key(|(_, run)| run[0]);
+    let starts: Vec<usize> = wedges.iter().map(|(_, run)| run[0]).collect();
+    let borders = Borders::new(layout, taken, cards).route(&starts);
+    let (mut cuts, mut polygons) = (Vec::new(), vec![Vec::new(); sides.len()]);
+    for (place, (side, run)) in wedges.iter().enumerate() {
+        let ([hub, gap, exit], [_, next_gap, next_exit]) =
+            (borders[place], borders[(place + 1) % borders.len()]);
+        let points = vec![next_exit, next_gap, hub, gap, exit];
+        polygons[*side].push([points.clone(), stage_corners(layout, exit, next_exit)].concat());
+        if *side > 0 {
+            let behind = run.iter().map(|place| layout.members[*place].id).collect();
+            cuts.push(Cut { points, behind });
+        }
+    }
+    (cuts, polygons)
 }
 
 /// Returns whether a point is inside one of the polygons.
@@ -379,8 +394,7 @@ mod tests {
 
     fn covered(layout: &StageLayout, cards: &[Wired], meter: Point) -> f64 {
         let size = layout.meter_size(1);
-        let members = layout.members.iter().flat_map(|it| layout.large_areas(it));
-        let taken: Vec<Area> = members.chain(cards.iter().map(|it| it.0)).collect();
+        let taken = occupied(layout, cards);
         overlap(&Area::around(meter, size.width, size.height), &taken)
     }
 
@@ -437,10 +451,10 @@ mod tests {
                 partitions.push((0..3).map(|rest| every_third(rest).collect()).collect());
             }
             for sides in partitions {
-                let (_, regions) = divide(layout, &sides, cards);
+                let (_, regions) = outlines(layout, &sides, &occupied(layout, cards), cards);
                 for (side, region) in sides.iter().zip(&regions) {
                     for member in &layout.members {
-                        let is_inside = contains(&region.polygons, member.at);
+                        let is_inside = contains(region, member.at);
                         assert_eq!(
                             is_inside,
                             side.contains(&member.id),

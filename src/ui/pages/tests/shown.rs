@@ -20,10 +20,14 @@ impl Page {
     /// Lets the run go on until this holds of what is drawn.
     #[track_caller]
     pub(super) fn until(&mut self, mut holds: impl FnMut(&Drawn) -> bool) {
+        let mut drawn_at = None;
         for _ in 0..2_000 {
-            if holds(&self.drawn()) {
+            // Drawing is slow, so it waits for the next event.
+            let steps = Some(self.run.session.steps());
+            if drawn_at != steps && holds(&self.drawn()) {
                 return;
             }
+            drawn_at = steps;
             self.advance(5_000);
         }
         panic!("it does not happen within ten seconds");
