@@ -1,8 +1,8 @@
 // Starts headless Chromium and opens the built page: used by scripts/shoot.mjs and the browser tests.
 
-import { accessSync, constants, readFileSync } from 'node:fs';
-import path from 'node:path';
+import { readFileSync } from 'node:fs';
 
+import { findBrowser } from './find-browser.mjs';
 import { tools } from './tools.mjs';
 
 const { chromium } = tools('playwright-core');
@@ -24,26 +24,8 @@ export const flags = [
   '--disable-sync',
 ];
 
-/** HEADLESS_SHELL, CHROMIUM, or the first of Chromium's usual names on PATH. The headless shell starts faster. */
-export function executable() {
-  const candidates = [process.env.HEADLESS_SHELL, process.env.CHROMIUM].filter(Boolean);
-  for (const name of ['chromium-headless-shell', 'chromium', 'chromium-browser', 'google-chrome']) {
-    for (const folder of process.env.PATH.split(path.delimiter)) candidates.push(path.join(folder, name));
-  }
-  const found = candidates.find((file) => {
-    try {
-      accessSync(file, constants.X_OK);
-      return true;
-    } catch {
-      return false;
-    }
-  });
-  if (!found) throw new Error('Chromium is not installed: run scripts/setup test, or set CHROMIUM.');
-  return found;
-}
-
 export function launch(...more) {
-  return chromium.launch({ executablePath: executable(), headless: true, args: [...flags, ...more] });
+  return chromium.launch({ executablePath: findBrowser(), headless: true, args: [...flags, ...more] });
 }
 
 /**

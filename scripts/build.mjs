@@ -2,35 +2,53 @@
 // and assemble.mjs puts the page together. Only what has changed is compiled again. With --dev, the program compiles in
 // seconds, but is large and slow, and has no chunks.
 
-import { readFile, rename, rm, stat } from 'node:fs/promises';
+import { readFile, readdir, rename, rm, stat, writeFile } from 'node:fs/promises';
+import { resolve } from 'node:path';
 
 import { assemble } from './assemble.mjs';
 import { course } from './course.mjs';
+import { fingerprint } from './fingerprint.mjs';
 import { address } from './site/head.mjs';
 import { groups } from './site/questions.mjs';
-import { run, step, steps } from './steps.mjs';
+import { commandStage, Stage } from './stages.mjs';
+import { steps } from './steps.mjs';
 
 const isRelease = !process.argv.includes('--dev');
 const target = 'wasm32-unknown-unknown';
 /** The profile of Cargo.toml, and the folder that cargo makes for it. */
 const [profile, folder] = isRelease ? ['page', 'page'] : ['dev', 'debug'];
 const program = `target/wasm-bindgen/${folder}`;
+const [wasm, bindgen] = [`target/${target}/${folder}/quorum-page.wasm`, 'target/tool/quorum-bindgen'];
+/** The fingerprint of the last build's inputs and output. */
+const stamp = 'target/dist.stamp';
+const env = { RUSTC_WORKSPACE_WRAPPER: resolve('scripts/rustc/cap-lints') };
+
+/** @param {string} name */
+const log = (name) => `target/build-logs/${name}.log`;
 
 async function compile() {
-  step(`Compiling the program${isRelease ? ' (some minutes the first time)' : ''}`);
+  await commandStage('Install the WebAssembly target', log('wasm-target'), ['scripts/install/wasm-target'], { isOptional: true });
   // The relocations tell scripts/bindgen what each function reaches.
   const kind = isRelease ? ['split', '--', '-C', 'link-arg=--emit-relocs'] : ['browser'];
-  await run('cargo', ['rustc', '--target', target, '--profile', profile, '--bin', 'quorum-page', '--no-default-features', '--features', ...kind]);
+  const cargo = ['cargo', 'rustc', '--target', target, '--profile', profile, '--bin', 'quorum-page', '--no-default-features', '--features', ...kind];
+  await commandStage('Compile the app', log('app'), cargo, { env });
 }
 
 async function installTools() {
-  await run('scripts/install/node-tools', []);
-  if (process.env.SITE) await run('scripts/install/node-tools', ['cards']);
+  await commandStage('Install the npm packages', log('npm'), ['scripts/install/node-tools'], { isOptional: true });
+  if (process.env.SITE) await commandStage('Install the preview tools', log('cards'), ['scripts/install/node-tools', 'cards'], { isOptional: true });
   // The program needs both processors at first, and only one in its last minute.
-  await run('nice', ['-n', '19', 'cargo', 'build', '--profile', 'tool', '--package', 'quorum-bindgen']);
+  const cargo = ['nice', '-n', '19', 'cargo', 'build', '--profile', 'tool', '--package', 'quorum-bindgen'];
+  await commandStage('Compile wasm-bindgen', log('bindgen'), cargo, { env });
 }
 
-/** Prints what a first visit loads until the cluster can be used, packed by brotli, without the fonts. */
+/** Returns the fingerprint of everything that may affect dist/. New top-level files count, so that none can be forgotten. */
+async function inputFingerprint() {
+  const sources = (await readdir('.')).filter((name) => !/^(\..*|target|tests|node_modules|dist|dist\.new)$/.test(name));
+  return `${fingerprint([...sources, wasm, bindgen])} ${process.env.SITE ?? ''}`;
+}
+
+/** Lists what a first visit loads until the cluster can be used, packed by brotli, without the fonts. */
 async function weigh({ files, chunks, script, worker, style }) {
   const kB = async (addresses) => {
     const sizes = await Promise.all(addresses.map(async (address) => (await stat(`dist/${address}.br`)).size));
@@ -39,6 +57,7 @@ async function weigh({ files, chunks, script, worker, style }) {
   const of = (...names) => [...new Set(names.flatMap((name) => chunks[name]))].map((name) => files[name].address);
   const core = ['index.html', style, script, worker, files.program.address];
   const afterLesson = (name) => of(name).filter((address) => !of('lesson').includes(address));
+  let table = '';
   for (const [addresses, what] of [
     [[...core, ...of('playground')], 'the playground'],
     [[...core, ...of('lesson')], 'a lesson, without its text'],
@@ -46,7 +65,8 @@ async function weigh({ files, chunks, script, worker, style }) {
     [afterLesson('console'), 'more with the console'],
     [[...core, ...of('lesson', 'workbench', 'console')], 'the workbench'],
     [[...core, ...of('lesson', 'workbench', 'console', 'incident')], 'the logs of a real cluster'],
-  ]) console.log(`${await kB(addresses)} kB  ${what}`);
+  ]) table += `${await kB(addresses)} kB  ${what}\n`;
+  return table;
 }
 
 await steps(async () => {
@@ -55,12 +75,17 @@ await steps(async () => {
   await groups((await course()).flatMap(({ lessons }) => lessons.map(({ name }) => name)));
   // Most of the time, cargo uses only one processor.
   await Promise.all([compile(), installTools()]);
+  const inputs = await inputFingerprint();
+  if (`${inputs} ${fingerprint(['dist'])}` === await readFile(stamp, 'utf8').catch(() => '')) return;
+  await rm(stamp, { force: true });
   await rm(program, { recursive: true, force: true });
-  await run('target/tool/quorum-bindgen', [`target/${target}/${folder}/quorum-page.wasm`, program, ...isRelease ? ['--split'] : []]);
+  await commandStage('Generate the bindings', log('bindings'), [bindgen, wasm, program, ...isRelease ? ['--split'] : []]);
+  const assembling = new Stage('Assemble dist/', log('sizes'));
   await rm('dist.new', { recursive: true, force: true });
   const written = await assemble({ page: await readFile('index.html', 'utf8'), program, into: 'dist.new', isRelease });
   await rm('dist', { recursive: true, force: true });
   await rename('dist.new', 'dist');
-  step('Built dist/');
-  if (isRelease) await weigh(written);
+  if (isRelease) await writeFile(assembling.log, await weigh(written));
+  await writeFile(stamp, `${inputs} ${fingerprint(['dist'])}`);
+  assembling.end('ok');
 });

@@ -1,16 +1,16 @@
-# Sourced by the scripts: where things are, and how a step reports itself.
+# Shared by all scripts: paths, messages and the check of the prerequisites.
 #
-# QUORUM_TOOLS  folder of the tools that the set-up installs (default: .tools in the repository);
-#               several checkouts on one machine can share one.
+# The scripts behind `make run` and `make test` must work with macOS's bash 3.2 and BSD tools (tests/tooling checks that).
+#
+# QUORUM_TOOLS  folder for the installed tools (default: .tools in the repository). Several checkouts can share one.
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 export QUORUM_TOOLS=${QUORUM_TOOLS:-$root/.tools}
-export QUORUM_STARTED=${QUORUM_STARTED:-$(date +%s)}
 export PATH="$QUORUM_TOOLS/bin:$QUORUM_TOOLS/node/node_modules/.bin:$PATH"
 
-# Says what begins now, and how long everything has taken so far.
+# Announces a step. Within a stage of scripts/stages.mjs, this becomes its progress text.
 step() {
-    printf '[%4d s] %s\n' "$(($(date +%s) - QUORUM_STARTED))" "$*"
+    printf '==> %s\n' "$*"
 }
 
 # fail WHAT WHAT_TO_DO: ends the script.
@@ -19,6 +19,30 @@ fail() {
     exit 1
 }
 
-# What a person installs: everything else is installed by scripts/install.
-command -v cargo > /dev/null || fail "cargo is not on PATH." "Install Rust 1.95 or newer with rustup (https://rustup.rs)."
-command -v npm > /dev/null || fail "npm is not on PATH." "Install Node 20 or newer, with npm."
+# with_timeout SECONDS COMMAND…: a replacement for GNU timeout.
+with_timeout() {
+    node -e '
+        const [seconds, program, ...args] = process.argv.slice(1);
+        process.exit(require("node:child_process").spawnSync(program, args, { stdio: "inherit", timeout: seconds * 1000 }).status ?? 1);
+    ' "$@"
+}
+
+# is_at_least VERSION MINIMUM: compares the major and minor numbers.
+is_at_least() {
+    local major minor least_major least_minor rest
+    IFS=. read -r major minor rest <<< "$1"
+    IFS=. read -r least_major least_minor rest <<< "$2"
+    ((major > least_major || (major == least_major && minor >= least_minor)))
+}
+
+# The prerequisites. scripts/install installs everything else.
+tested_rust=$(sed -n 's/^rust-version = "\(.*\)"$/\1/p' "$root/Cargo.toml")
+command -v cargo > /dev/null || fail "Rust is not installed, or cargo is not on PATH." "Install Rust $tested_rust or newer with rustup (https://rustup.rs)."
+rust_version=$(rustc --version 2> /dev/null | cut -d ' ' -f 2) || fail "rustc does not start." "Run 'rustup default stable'."
+is_at_least "$rust_version" "$tested_rust" || fail "Rust $rust_version is older than $tested_rust." "Run 'rustup update stable && rustup default stable'."
+node_version=$(node --version 2> /dev/null | tr -d v) || fail "Node is not installed." "Install Node 20.19 or newer, with npm."
+is_at_least "$node_version" 20.0 || fail "Node $node_version is older than 20." "Install Node 20.19 or newer, with npm."
+command -v npm > /dev/null || fail "npm is not installed." "Install it: some systems package it apart from Node."
+# On macOS, cc exists without the developer tools, but fails.
+cc --version > /dev/null 2>&1 || fail "Rust needs a C compiler to link, and there is no working cc on PATH." \
+    "Run 'xcode-select --install' on macOS, 'sudo apt install build-essential' on Debian and Ubuntu, or 'sudo dnf install gcc' on Fedora."

@@ -5,7 +5,8 @@ import { mkdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { promisify } from 'node:util';
 
-import { executable, flags } from './browser.mjs';
+import { flags } from './browser.mjs';
+import { findBrowser } from './find-browser.mjs';
 import { serve } from './static-server.mjs';
 
 const report = 'target/lighthouse';
@@ -17,7 +18,7 @@ async function look(address) {
   await promisify(execFile)(program, [
     url + address, '--quiet', '--no-enable-error-reporting', '--output=json', '--output=html', `--output-path=${report}`,
     `--chrome-flags=--headless ${flags.join(' ')}`,
-  ], { env: { ...process.env, CHROME_PATH: executable() } });
+  ], { env: { ...process.env, CHROME_PATH: findBrowser() } });
   const { categories, audits } = JSON.parse(await readFile(`${report}.report.json`, 'utf8'));
   for (const { title, score } of Object.values(categories)) console.log(`${String(Math.round(score * 100)).padStart(5)}  ${title}`);
   for (const name of ['first-contentful-paint', 'speed-index', 'largest-contentful-paint', 'total-blocking-time', 'cumulative-layout-shift']) {

@@ -2,10 +2,6 @@
 
 import { spawn } from 'node:child_process';
 
-const started = Number(process.env.QUORUM_STARTED ?? Date.now() / 1_000) * 1_000;
-/** Says what begins now, and how long everything has taken so far. */
-export const step = (text) => console.log(`[${String(Math.round((Date.now() - started) / 1_000)).padStart(4)} s] ${text}`);
-
 /** An error that says what to do. */
 export class Failure extends Error {
   constructor(what, toDo) {

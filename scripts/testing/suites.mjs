@@ -1,0 +1,148 @@
+// The table of all test suites.
+
+import { spawnSync } from 'node:child_process';
+import { readdirSync } from 'node:fs';
+import path from 'node:path';
+
+import { hasRustWarnings } from '../stages.mjs';
+import { lintJavaScript, typeCheckJavaScript } from './javascript.mjs';
+import { ofCargo, ofCheck, ofLint, ofNodeTest, ofPlaywright } from './outcome.mjs';
+import { checkPublicApi } from './public-api.mjs';
+
+/** @import { Stage } from '../stages.mjs' */
+/** @import { Outcome } from './outcome.mjs' */
+
+/**
+ * @typedef {object} Suite
+ * @property {string} name
+ * @property {'first' | 'rust' | 'web' | 'last'} lane The suites of a lane run in order. `rust` and `web` run concurrently.
+ * @property {boolean} [isDefault] Whether `make test` runs it.
+ * @property {string} [needs] An earlier suite that builds what this one uses.
+ * @property {(stage: Stage) => Promise<Outcome>} run
+ */
+
+const { QUORUM_LINTS, QUORUM_RUST: rust, QUORUM_TESTED_RUST: testedRust } = process.env;
+const isTestedRust = Boolean(rust?.startsWith(`${testedRust}.`));
+/** Lints are errors only in CI, and Rust's only with the tested version: each release adds lints and may format differently. */
+const deniesLints = QUORUM_LINTS === 'deny';
+const deniesRustLints = deniesLints && isTestedRust;
+
+const HUNG_TEST_SECONDS = 120;
+const wasm = ['--target', 'wasm32-unknown-unknown', '--no-default-features'];
+const hasClippy = spawnSync('clippy-driver', ['--version']).status === 0;
+
+/** The environment of all native builds, so that they share their artifacts. */
+const env = {
+  // Incremental compilation is slower here.
+  CARGO_INCREMENTAL: '0',
+  // A panic names its line without debug info too.
+  CARGO_PROFILE_DEV_DEBUG: 'false',
+  RUSTC_WORKSPACE_WRAPPER: path.resolve('scripts/rustc', hasClippy ? 'clippy' : 'cap-lints'),
+};
+const compileTests = ['cargo', 'test', '--tests', '--no-run'];
+
+/**
+ * Returns a cargo option that runs test binaries through a Node script. Unlike the environment variable, it allows spaces in paths.
+ * @param {string} script
+ * @param {string[]} args
+ */
+const runner = (script, ...args) => `--config=target.'cfg(all())'.runner=${JSON.stringify([process.execPath, path.resolve(script), ...args])}`;
+
+/**
+ * Returns a progress function that counts the lines that match.
+ * @param {RegExp} pattern
+ */
+function countTests(pattern) {
+  let count = 0;
+  return (/** @type {string} */ line) => (pattern.test(line) ? `${++count} tests` : undefined);
+}
+
+/**
+ * @param {string[]} command
+ * @returns {Suite['run']}
+ */
+const check = (...command) => async (stage) => ofCheck(await stage.run(command, { env }));
+
+/**
+ * @param {string[]} args
+ * @returns {Suite['run']}
+ */
+const cargoTest = (...args) => async (stage) => ofCargo(await stage.run(['cargo', 'test', ...args], { env, progress: countTests(/^test .* \.\.\. /) }));
+
+/**
+ * @param {string[]} filter
+ * @returns {Suite['run']}
+ */
+const browserTests = (...filter) => async (stage) => ofPlaywright(
+  await stage.run(['playwright', 'test', '--config', 'tests/browser', ...filter], { progress: countTests(/^ +(✓|✘|ok|x) +\d+ /) }),
+);
+
+/**
+ * Returns a suite that reports the lints of a cargo command. An error that is not a lint always fails.
+ * @param {string[]} command
+ * @param {{ needsClippy?: boolean }} [options]
+ * @returns {Suite['run']}
+ */
+const rustLints = (command, { needsClippy = true } = {}) => async (stage) => {
+  if (needsClippy && !hasClippy) return skipped("clippy is not installed: run 'rustup component add clippy'");
+  const result = await stage.run(command, { env });
+  if (!result.ok) return ofCheck(result);
+  return ofLint({ ...result, ok: !hasRustWarnings(result.output) }, { isError: deniesRustLints, log: stage.log });
+};
+
+/**
+ * Returns the outcome of a check that this toolchain cannot run.
+ * @param {string} reason
+ * @returns {Outcome}
+ */
+const skipped = (reason) => ({ passed: 0, failed: Number(deniesRustLints), isWarning: true, note: reason, details: reason });
+
+/** @type {Suite[]} */
+export const suites = [
+  { name: 'lock-file', lane: 'first', isDefault: true, run: check('cargo', 'fetch', '--locked') },
+
+  { name: 'compile', lane: 'rust', isDefault: true, run: check(...compileTests) },
+  // Cargo repeats the warnings of crates that are up to date.
+  { name: 'clippy', lane: 'rust', isDefault: true, needs: 'compile', run: rustLints(compileTests) },
+  {
+    name: 'native', lane: 'rust', isDefault: true, needs: 'compile',
+    run: cargoTest('--tests', '--no-fail-fast', runner('scripts/testing/watchdog.mjs', String(HUNG_TEST_SECONDS))),
+  },
+  { name: 'chaos', lane: 'rust', isDefault: true, needs: 'compile', run: check('scripts/chaos', 'some') },
+  { name: 'chaos-soak', lane: 'rust', needs: 'compile', run: check('scripts/chaos') },
+
+  {
+    name: 'format', lane: 'web', isDefault: true,
+    run: async (stage) => ofLint(await stage.run(['cargo', 'fmt', '--check']), { isError: deniesRustLints, log: stage.log }),
+  },
+  { name: 'js-lint', lane: 'web', isDefault: true, run: async (stage) => ofLint(await lintJavaScript(stage), { isError: deniesLints, log: stage.log }) },
+  { name: 'js-types', lane: 'web', isDefault: true, run: async (stage) => ofCheck(await typeCheckJavaScript(stage)) },
+  {
+    name: 'tooling', lane: 'web', isDefault: true,
+    run: async (stage) => {
+      const files = readdirSync('tests/tooling').filter((name) => name.endsWith('.test.mjs')).map((name) => `tests/tooling/${name}`);
+      return ofNodeTest(await stage.run(['node', '--test', '--test-reporter=spec', `--test-timeout=${HUNG_TEST_SECONDS * 1_000}`, ...files]));
+    },
+  },
+  { name: 'page', lane: 'web', isDefault: true, run: async (stage) => ofCheck(await stage.run(['scripts/build'])) },
+  { name: 'browser', lane: 'web', isDefault: true, needs: 'page', run: browserTests('--grep-invert', '@ci|@soak') },
+
+  { name: 'browser-ci', lane: 'last', needs: 'page', run: browserTests('--grep', '@ci') },
+  { name: 'browser-soak', lane: 'last', needs: 'page', run: browserTests('--grep', '@soak') },
+  { name: 'documentation', lane: 'last', run: rustLints(['cargo', 'doc', '--no-deps'], { needsClippy: false }) },
+  // The only crate with an example that runs.
+  { name: 'doc-tests', lane: 'last', run: cargoTest('--doc', '--package', 'quorum-raft') },
+  // Lints the code that exists only for WebAssembly, and checks that the core compiles without the UI.
+  { name: 'clippy-wasm', lane: 'last', run: rustLints(['cargo', 'check', '--lib', '--bins', '--test', 'wasm', '--test', 'wasm_speed', ...wasm]) },
+  { name: 'wasm', lane: 'last', run: cargoTest('--test', 'wasm', ...wasm, runner('scripts/run-wasm.mjs')) },
+  { name: 'released', lane: 'last', needs: 'compile', run: check('scripts/released') },
+  {
+    name: 'public-api', lane: 'last',
+    // cargo-semver-checks cannot read the rustdoc JSON of a compiler that is newer than itself.
+    run: async (stage) => (isTestedRust ? ofCheck(await checkPublicApi(stage)) : skipped(`skipped: needs Rust ${testedRust}`)),
+  },
+  // Searches for a solution that is shorter than the puzzle's own.
+  { name: 'puzzles', lane: 'last', needs: 'compile', run: check('target/debug/quorum-headless', 'lesson', '--quiet', '--search', '2000', 'lessons') },
+  { name: 'real-etcd', lane: 'last', run: check('scripts/real-etcd') },
+  { name: 'other-browsers', lane: 'last', needs: 'page', run: check('sh', '-c', 'scripts/install/other-browsers && node tests/other-browsers/main.mjs') },
+];

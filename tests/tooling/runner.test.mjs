@@ -1,0 +1,97 @@
+// scripts/test with a stub of cargo: its output, its counts, and when a lint fails the run.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import { test } from 'node:test';
+
+import { ofPlaywright } from '../../scripts/testing/outcome.mjs';
+import { sandbox, write } from './sandbox.mjs';
+
+function runSuites(t, suites, stubs, env) {
+  const { folder, run } = sandbox(t, { 'clippy-driver': '', ...stubs });
+  write(folder, 'scripts/setup', '#!/bin/sh\n');
+  return { folder, ...run(['scripts/test', ...suites], env) };
+}
+
+/** A cargo that compiles, and then prints the results of tests. */
+const cargoWith = (results, status = 0) => ({
+  cargo: `printf '   Compiling quorum v0.1.0\\n    Building [==>  ] 1/2: quorum\\r' >&2
+    case "$*" in *--no-run*) exit ;; esac
+    printf '${results}'; exit ${status}`,
+});
+
+test('a run that passes prints one line per suite, and keeps the rest in the log', (t) => {
+  const { folder, status, output } = runSuites(t, ['native'], cargoWith('test a ... ok\\ntest result: ok. 2 passed; 0 failed\\n'));
+  assert.equal(status, 0);
+  assert.match(output, /^ {2}ok {2}compile +\d+ s\n {2}ok {2}native +\d+ s {2}2 tests\n\n3 passed, 0 failed in \d+ s\n$/);
+  const log = readFileSync(path.join(folder, 'target/test-logs/native.log'), 'utf8');
+  assert.equal(log, '   Compiling quorum v0.1.0\ntest a ... ok\ntest result: ok. 2 passed; 0 failed\n');
+});
+
+test('a failure prints its details, but not the tests that passed', (t) => {
+  const results = 'test good ... ok\\ntest bad ... FAILED\\nassertion failed: 1 == 2\\ntest result: FAILED. 1 passed; 1 failed\\n';
+  const { status, output } = runSuites(t, ['native'], cargoWith(results, 101));
+  assert.equal(status, 1);
+  assert.match(output, /FAIL {2}native[^]*assertion failed: 1 == 2[^]*\n2 passed, 1 failed/);
+  assert.doesNotMatch(output, /good|Compiling/);
+});
+
+test('a suite fails if it runs no test, or crashes after some have passed', (t) => {
+  assert.equal(runSuites(t, ['native'], cargoWith('')).status, 1);
+  assert.equal(runSuites(t, ['native'], cargoWith('test result: ok. 2 passed; 0 failed\\n', 101)).status, 1);
+});
+
+test('a compile error is printed once, and the suites that need the build are skipped', (t) => {
+  const { status, output } = runSuites(t, ['clippy', 'native'], { cargo: 'echo "error[E0308]: mismatched types"; exit 101' });
+  assert.equal(status, 1);
+  assert.equal(output.match(/E0308/g).length, 1);
+  assert.doesNotMatch(output, /native/);
+});
+
+test('progress is shown while cargo compiles', (t) => {
+  // The stub ends when the runner has printed its progress.
+  const cargo = "printf '    Building [=> ] 12/164: syn\\r'; until grep -q 12/164 printed; do sleep 0.05; done";
+  const { folder, run } = sandbox(t, { cargo });
+  write(folder, 'scripts/setup', '#!/bin/sh\n');
+  assert.equal(run(['sh', '-c', 'scripts/test compile > printed'], { QUORUM_PROGRESS_MS: '20' }).status, 0);
+  assert.match(readFileSync(path.join(folder, 'printed'), 'utf8'), /^ \.\.\. {2}compile \(\d+ s\): 12\/164 compiled$/m);
+});
+
+for (const [version, lints, status, line] of [['1.95.1', 'deny', 1, 'FAIL'], ['1.95.1', undefined, 0, 'warn'], ['1.98.0', 'deny', 0, 'warn']]) {
+  test(`with Rust ${version} ${lints ? 'in' : 'outside'} CI, lints and formatting ${status ? 'fail' : 'only warn'}`, (t) => {
+    const cargo = '[ "$1" != fmt ] || exit 1; echo "warning: \\`quorum\\` (lib) generated 1 warning"';
+    const result = runSuites(t, ['clippy', 'format'], { cargo, rustc: `echo rustc ${version}` }, { QUORUM_LINTS: lints });
+    assert.equal(result.status, status);
+    for (const suite of ['clippy', 'format']) assert.match(result.output, new RegExp(`^${line} {2}${suite} `, 'm'));
+  });
+}
+
+test("cargo's own warnings are not lints", (t) => {
+  assert.equal(runSuites(t, ['clippy'], { cargo: 'echo warning: spurious network error' }, { QUORUM_LINTS: 'deny' }).status, 0);
+});
+
+test('a toolchain without clippy fails only in CI', (t) => {
+  assert.match(runSuites(t, ['clippy'], { 'clippy-driver': null }).output, /warn {2}clippy.*rustup component add clippy[^]* 0 failed/);
+  assert.equal(runSuites(t, ['clippy'], { 'clippy-driver': null }, { QUORUM_LINTS: 'deny' }).status, 1);
+});
+
+test('an unknown suite is an error that lists the known ones', (t) => {
+  const { status, output } = runSuites(t, ['nativ']);
+  assert.equal(status, 1);
+  assert.match(output, /There is no suite "nativ".\nWhat to do: .*native/);
+});
+
+test('browser tests that did not run count as failed', () => {
+  const { passed, failed } = ofPlaywright({ ok: false, output: '  1 failed\n  2 did not run\n  30 passed (1.0m)\n' });
+  assert.deepEqual([passed, failed], [30, 3]);
+});
+
+test('the watchdog kills a test binary that only reports a slow test, and passes on the status of others', (t) => {
+  const { run } = sandbox(t);
+  const watch = (seconds, script) => run(['node', 'scripts/testing/watchdog.mjs', seconds, 'sh', '-c', script]);
+  const hung = watch('0.5', 'while :; do echo test stuck has been running for over 60 seconds; sleep 0.1; done');
+  assert.equal(hung.status, 1);
+  assert.match(hung.output, /error: killed sh/);
+  assert.deepEqual(watch('100', 'echo done; exit 101'), { status: 101, output: 'done\n' });
+});
