@@ -221,3 +221,14 @@ pageTest('the stage is a described picture whose members are buttons', {}, async
   await act(page, 'Crash');
   await stage.getByRole('button', { name: new RegExp(`^infra${leader}, crashed`) }).waitFor();
 });
+
+pageTest('axe judges the contrast at the end of a fade', { address: '?poster', look: () => {} }, async (page) => {
+  const fading = (color) => page.setContent(`<html lang="en"><title>A fade</title>
+    <style>@keyframes fade { from { opacity: 0.1 } } p { animation: fade 1000s; color: ${color} }</style>
+    <main><h1>A fade</h1><p class="${color}">Some text</p></main>`);
+  await page.goto('about:blank');
+  await fading('black');
+  await accessible(page);
+  await fading('silver');
+  await assert.rejects(accessible(page), /color-contrast/);
+});

@@ -153,7 +153,7 @@ pageTest('from a far server the program is asked for right after the first words
   await cdp.send('Network.enable');
   await cdp.send('Network.emulateNetworkConditions', { offline: false, latency: 150, downloadThroughput: -1, uploadThroughput: -1 });
   const go = await withhold(page, /\.css$/);
-  const program = page.waitForRequest(/\/program-/, { timeout: 20_000 });
+  const program = page.waitForRequest(/\/program-/);
   const chunks = asked(page);
   await visit(page, '?lesson=leader-crashes&poster');
   await page.locator('#poster').waitFor();

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 
-import { answers, clock, cut, leftOpen, pause, send, step, stepUntil, until, untilAnswered } from './quorum.mjs';
+import { answers, clock, leftOpen, pause, send, step, stepUntil, until, untilAnswered } from './quorum.mjs';
 import { pageTest } from './support.mjs';
 import { openTab, staleRead, three } from './tabs.mjs';
 
@@ -11,7 +11,6 @@ leftOpen('left', 'inspector');
 const chart = (page) => page.getByTestId('clients');
 const plot = (page) => chart(page).locator('.sq-plot');
 const operation = (page) => page.getByTestId('operation');
-const labels = (page) => plot(page).locator('.sq-label').allTextContents();
 
 /** Two writes and a read, paused. */
 async function asked(page) {
@@ -42,26 +41,6 @@ pageTest('an operation is named under the pointer, and a click selects it and go
   assert.equal(await plot(page).locator('.sq-write').count(), 2, 'what comes later stays in sight');
   await operation(page).getByRole('button', { name: 'Why?' }).click();
   assert.match(await page.getByTestId('why-question').textContent(), /put a 1/);
-});
-
-pageTest('what nobody knows the end of is open, and cuts and crashes stand on the same axis', {}, async (page) => {
-  const leader = await three(page);
-  await pause(page);
-  await cut(page, [leader]);
-  await send(page, 'put', 'a', '1', leader);
-  await page.keyboard.press('Escape');
-  await page.locator('.sentence, [data-testid=sentence]').first().click();
-  await page.keyboard.press(String(leader % 3 + 1));
-  await page.keyboard.press('c');
-  await openTab(page, 'clients');
-  const open = () => labels(page).then((all) => all.some((label) => label.endsWith('…')));
-  // All of it happens at one moment: some time has to pass before the cut is as wide as anything.
-  await step(page, 0.05);
-  await stepUntil(page, open);
-  assert.ok(await plot(page).locator('.sq-open').count() >= 1);
-  assert.equal(await plot(page).locator('.sq-cut').count(), 1);
-  assert.ok(await plot(page).locator('.sq-crash').count() >= 1);
-  assert.equal((await answers(page)).at(-1).outcome, 'pending');
 });
 
 pageTest('operations that contradict each other are framed, and lead to the evidence and back', {}, async (page) => {

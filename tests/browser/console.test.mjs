@@ -22,7 +22,7 @@ async function enter(page, line) {
   await page.keyboard.press('Enter');
 }
 
-pageTest('a command is typed, takes the time of the run, and prints what etcdctl prints', {}, async (page) => {
+pageTest('a command is typed, takes the time of the run, and prints what etcdctl prints', { main: true }, async (page) => {
   await console_(page);
   await enter(page, 'etcdctl put name joe');
   await holds(page, 'OK');

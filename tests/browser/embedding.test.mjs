@@ -84,7 +84,7 @@ async function host(page, attributes, head = '') {
   return page.locator('quorum-cluster');
 }
 
-pageTest('a page of another site drives a cluster and hears what happens', {}, async (page) => {
+pageTest('a page of another site drives a cluster and hears what happens', { main: true }, async (page) => {
   const cluster = await host(page, 'show="log" at="3" play="no"');
   const ask = (method, ...args) => cluster.evaluate((one, [method, args]) => one[method](...args).then((answer) => answer ?? 'done', (error) => error.message), [method, args]);
   assert.equal(await ask('act', 'crash leader'), 'done');

@@ -10,7 +10,7 @@ import { pageTest } from './support.mjs';
 
 leftOpen('left', 'log', 'inspector');
 
-pageTest('the leader crashes, another takes over, and it returns as a follower', {}, async (page) => {
+pageTest('the leader crashes, another takes over, and it returns as a follower', { main: true }, async (page) => {
   await setSpeed(page, speeds.fastest);
   await newCluster(page, 3);
   const leader = await untilLeader(page);
@@ -34,7 +34,7 @@ pageTest('the button that was pressed becomes its opposite, and keeps the focus'
   }
 });
 
-pageTest('5 = 3|2: the minority cannot commit, the majority can, and healing makes all logs equal', {}, async (page) => {
+pageTest('5 = 3|2: the minority cannot commit, the majority can, and healing makes all logs equal', { main: true }, async (page) => {
   await setSpeed(page, speeds.fastest);
   await newCluster(page, 5);
   const leader = await untilLeader(page);
@@ -73,7 +73,7 @@ pageTest('5 = 3|2: the minority cannot commit, the majority can, and healing mak
   assert.equal((await answers(page))[0].outcome, 'unknown', 'what the first client was told stays');
 });
 
-pageTest('a stroke across the ring cuts, a click on the wall heals', { paused: true }, async (page) => {
+pageTest('a stroke across the ring cuts, a click on the wall heals', { main: true, paused: true }, async (page) => {
   const [one, two, four, five] = [await middle(page, 1), await middle(page, 2), await middle(page, 4), await middle(page, 5)];
   const between = (a, b) => ({ x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 });
   const from = between(one, five);
@@ -163,27 +163,13 @@ pageTest('every fault of a member: for good, for a while, at a time', {}, async 
   assert.notEqual((await roles(page))[follower - 1], 'crashed');
   await play(page);
   await until(page, (id) => document.querySelector(`.member[data-member="${id}"]`).dataset.role === 'crashed', follower);
-});
 
-pageTest('a member refuses to start with a damaged disk, and with an empty one, and says what to do', {}, async (page) => {
-  await setSpeed(page, speeds.fastest);
-  await newCluster(page, 3);
-  const leader = await untilLeader(page);
-  await until(page, () => document.querySelectorAll('.cell[data-index="1"][data-state=committed]').length === 3);
+  // For axe: src/ui/pages/tests/faults.rs checks the content of this state.
   await pause(page);
-  await member(page, leader).click();
-  await act(page, 'Damage a record');
-  await act(page, 'Crash');
-  await act(page, 'Restart');
-  assert.equal((await roles(page))[leader - 1], 'crashed');
-  assert.equal(await page.locator(`.member-text[data-of="${leader}"] .badge.refused`).count(), 1);
-  assert.match(await page.locator('[data-fact=machine]').textContent(), /refuses to start/);
+  await page.locator('.when').getByLabel('at', { exact: true }).fill('');
   await act(page, 'Replace with an empty disk');
   await act(page, 'Restart');
-  assert.equal((await roles(page))[leader - 1], 'crashed');
-  await page.keyboard.press('y');
-  await page.getByRole('button', { name: `Why does infra${leader} refuse to start?` }).click();
-  assert.match(await page.getByTestId('why').textContent(), /already been bootstrapped.*removed from the cluster and added anew/s);
+  await page.locator('.badge.refused').waitFor();
 });
 
 for (const [how, options] of [['a click', {}], ['a tap', { width: 390, height: 844, hasTouch: true, isMobile: true }]]) {
@@ -294,14 +280,4 @@ pageTest('a stroke of a finger cuts', { paused: true, width: 390, height: 844, h
   }
   await touch.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
   assert.match(await stageName(page), /cut between infra2, infra3, infra4, infra5 and infra1/);
-});
-
-pageTest('the leadership is handed to a member', {}, async (page) => {
-  await setSpeed(page, speeds.fastest);
-  await newCluster(page, 3);
-  const leader = await untilLeader(page);
-  const other = leader % 3 + 1;
-  await member(page, other).click();
-  await act(page, 'Transfer leadership here');
-  await until(page, (id) => document.querySelector(`.member[data-member="${id}"]`).dataset.role === 'leader', other);
 });

@@ -285,11 +285,13 @@ pageTest('the single file does what was pressed before its program has started',
   assert.equal(await page.locator('#app .chosen .letter').textContent(), 'C');
 });
 
-for (const [lang, size] of [['en', { width: 1280, height: 720 }], ['pt', phone]]) {
-  pageTest(`each step of each lesson and question has the words and the buttons of the program: ${lang}`, { soak: true, address, ...size }, async (page) => {
+/** One test for all lessons would exceed the timeout. */
+const shards = [0, 1, 2, 3, 4, 5, 6, 7];
+for (const [shard, lang, size] of shards.flatMap((shard) => [[shard, 'en', { width: 1280, height: 720 }], [shard, 'pt', phone]])) {
+  pageTest(`each step of each lesson and question has the words and the buttons of the program: ${lang}, shard ${shard}`, { soak: true, address, ...size }, async (page) => {
     const lessons = (await course()).flatMap((group) => group.lessons.map(({ name }) => name));
     const questions = (await readdir(`${root}/questions`)).filter((name) => !name.includes('.')).map((name) => `questions/${name}`);
-    for (const name of [...lessons, ...questions]) {
+    for (const name of [...lessons, ...questions].filter((_, i) => i % shards.length === shard)) {
       const text = await readFile(`${root}/${lessons.includes(name) ? 'lessons/' : ''}${name}/en.md`, 'utf8');
       const count = text.match(/^## /gm).length;
       const arrive = await preview(page, `${name}&lang=${lang}&step=${count}`);

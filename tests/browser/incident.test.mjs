@@ -26,7 +26,7 @@ async function read(page, name = 'leader-killed') {
 }
 
 for (const [width, height] of [[1440, 900], [1366, 641], [390, 664]]) {
-  pageTest(`logs become sentences, each with its lines, at ${width}x${height}`, { soak: width !== 390, address, width, height, look: accessibleInBothThemes }, async (page) => {
+  pageTest(`logs become sentences, each with its lines, at ${width}x${height}`, { main: true, soak: width !== 390, address, width, height, look: accessibleInBothThemes }, async (page) => {
     await accessible(page);
     await read(page);
     const told = await findings(page);

@@ -27,12 +27,9 @@ function focus(page) {
 async function press(page, key) {
   await page.keyboard.press(key);
   await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
-  let now = await focus(page);
   // A part that opens later takes the focus then.
-  for (let i = 0; now.lost && key !== 'Tab' && i < 40; i++) {
-    await page.waitForTimeout(50);
-    now = await focus(page);
-  }
+  if (key !== 'Tab') await page.waitForFunction(() => document.activeElement !== document.body).catch(() => assert.fail(`${key} loses the focus`));
+  let now = await focus(page);
   if (now.lost && key === 'Tab') {
     // After the last control Tab leaves the page for the browser, and comes back to the first.
     await page.keyboard.press('Tab');
@@ -171,7 +168,7 @@ pageTest('everything is done by keyboard alone, and the focus is never lost', { 
   assert.equal(await page.evaluate(() => document.documentElement.dataset.theme), 'dark');
 });
 
-pageTest('Tab goes through the page in reading order and comes out of it again', {}, async (page) => {
+pageTest('Tab goes through the page in reading order and comes out of it again', { main: true }, async (page) => {
   await page.keyboard.press('Tab');
   const places = [];
   for (let i = 0; i < 150; i++) {

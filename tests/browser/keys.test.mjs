@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 
 import { leftOpen, newCluster, setSpeed, speeds, until, untilLeader } from './quorum.mjs';
-import { pageTest } from './support.mjs';
+import { accessible, pageTest } from './support.mjs';
 import { console_, enter, leave, openTab, three } from './tabs.mjs';
 
 leftOpen('inspector');
@@ -25,7 +25,7 @@ async function written(page, lines) {
 }
 
 pageTest('deleted keys and compacted revisions are told', {}, async (page) => {
-  await written(page, ['etcdctl put name a', 'etcdctl put name b', 'etcdctl put name c', 'etcdctl compact 4', 'etcdctl put gone x', 'etcdctl del gone']);
+  await written(page, ['etcdctl put name a', 'etcdctl put name b', 'etcdctl put name c', 'etcdctl compact 4', 'etcdctl put gone x', 'etcdctl del gone', 'etcdctl lease grant 9000']);
   await listed(page, ['name']);
   await key(page, 'name').click();
   await open(page).getByText('2 older ones are compacted.').waitFor();
@@ -33,20 +33,14 @@ pageTest('deleted keys and compacted revisions are told', {}, async (page) => {
   await page.getByLabel('Which keys').selectOption('Deleted too');
   await listed(page, ['gone', 'name']);
   assert.match(await key(page, 'gone').textContent(), /deleted/);
-});
-
-pageTest('a lease shows the time that is left, and its keys', {}, async (page) => {
-  const leader = await three(page);
-  await console_(page);
-  await enter(page, 'etcdctl lease grant 100');
-  const screen = await page.locator('.screen').textContent();
-  const id = screen.match(/lease ([0-9a-f]{16}) granted/)[1];
-  await enter(page, `etcdctl put lock joe --lease=${id}`);
-  await leave(page);
-  await page.keyboard.press(String(leader));
-  await openTab(page, 'keys');
-  const lease = page.locator(`[data-lease="${id}"]`);
-  assert.match(await lease.textContent(), /\d+ s left of 100 s\s*lock/);
+  // For axe: src/ui/pages/tests/store.rs checks the content of these states.
+  await page.locator('[data-lease]').waitFor();
+  await accessible(page);
+  await page.getByLabel('Which keys').blur();
+  await page.keyboard.press('c');
+  await page.getByText('is down, so nobody can read its store').waitFor();
+  await accessible(page);
+  await page.locator('#tab-selected').click();
 });
 
 pageTest('a long list stays short in the page, and the keyboard goes through it', { soak: true }, async (page) => {
@@ -82,15 +76,4 @@ pageTest('a long list stays short in the page, and the keyboard goes through it'
   await page.getByLabel('Prefix').fill('key1');
   await page.getByText('keys: 10').waitFor();
   assert.equal((await names(page))[0], 'key10');
-});
-
-pageTest('a crashed member has nothing in memory, and says so', {}, async (page) => {
-  const leader = await written(page, ['etcdctl put name joe']);
-  await page.keyboard.press('c');
-  await page.getByText(new RegExp(`infra${leader} is down, so nobody can read its store`)).waitFor();
-  // What it starts again with is on its own page.
-  await page.locator('#tab-selected').click();
-  await page.getByText(/Its disk holds this/).waitFor();
-  assert.equal(await page.locator('[data-fact=revision]').textContent(), '2');
-  assert.equal(await page.locator('.keys [data-key=name] td').first().textContent(), 'joe');
 });

@@ -16,7 +16,7 @@ const forward = (page) => page.locator('#lesson-next');
 const heading = (page, name) => page.getByRole('heading', { level: 1, name });
 
 for (const size of [{ width: 1440, height: 900 }, { width: 390, height: 844, hasTouch: true, isMobile: true }]) {
-  pageTest(`a lesson asks, the run answers, and then the learner does it, ${size.width} px wide`, { soak: size.width !== 390, address, ...size }, async (page) => {
+  pageTest(`a lesson asks, the run answers, and then the learner does it, ${size.width} px wide`, { main: true, soak: size.width !== 390, address, ...size }, async (page) => {
     await heading(page, 'One member leads').waitFor();
     await page.locator('.member[data-spoken=true][data-role=leader]').waitFor();
     await forward(page).click();
@@ -211,7 +211,7 @@ pageTest('a lesson of one\'s own is played as it is written, with its mistakes n
   await heading(page, 'One member leads').waitFor();
 });
 
-pageTest('whoever has done a task has a proof of it, and a teacher sees that it is one', { address }, async (page) => {
+pageTest('whoever has done a task has a proof of it, and a teacher sees that it is one', { main: true, address }, async (page) => {
   await page.getByRole('button', { name: /^Step 3/ }).click();
   await page.getByRole('button', { name: 'Put' }).click();
   await page.locator('.goal[data-reached=true]').first().waitFor();

@@ -19,7 +19,7 @@ const keepsAtOnce = (page) => page.addInitScript(() => {
 
 const heading = (page) => page.locator('.lesson-text h1').textContent();
 
-pageTest('after one visit the page works without a network, and never mixes two releases', { alone: true }, async (page) => {
+pageTest('after one visit the page works without a network, and never mixes two releases', { main: true, alone: true }, async (page) => {
   const folder = await mkdtemp(path.join(os.tmpdir(), 'quorum-site-'));
   await cp(path.join(root, 'dist'), folder, { recursive: true });
   const site = await serve(folder);

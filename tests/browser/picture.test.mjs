@@ -189,13 +189,15 @@ pageTest('the workbench is printed with what has happened, and the button waits 
   assert.deepEqual(cutOff, []);
 });
 
-pageTest('every lesson fits on paper', { address: '?lesson=keys', soak: true }, async (page) => {
-  const cutOff = {};
-  for (const lesson of readdirSync(`${root}/lessons`).filter((name) => !name.includes('.'))) {
-    await page.goto(new URL(`?lesson=${lesson}&lang=pt`, page.url()).href);
-    await isThere(page);
-    const paper = await printed(page);
-    if (paper.cutOff.length > 0) cutOff[lesson] = paper.cutOff;
-  }
-  assert.deepEqual(cutOff, {});
-});
+for (const shard of [0, 1, 2]) {
+  pageTest(`every lesson fits on paper, shard ${shard}`, { address: '?lesson=keys', soak: true }, async (page) => {
+    const cutOff = {};
+    for (const lesson of readdirSync(`${root}/lessons`).filter((name) => !name.includes('.')).filter((_, i) => i % 3 === shard)) {
+      await page.goto(new URL(`?lesson=${lesson}&lang=pt`, page.url()).href);
+      await isThere(page);
+      const paper = await printed(page);
+      if (paper.cutOff.length > 0) cutOff[lesson] = paper.cutOff;
+    }
+    assert.deepEqual(cutOff, {});
+  });
+}

@@ -11,23 +11,16 @@ leftOpen('left');
 const choose = (page, members) => page.locator('.planner .segments button').nth(members - 1).click();
 const text = (page, hook) => page.getByTestId(hook).textContent();
 
-for (const [members, shape, stands] of [[5, '3-2', true], [6, '3-3', false], [7, '3-2-2', false]]) {
-  pageTest(`what ${shape} leaves standing can be tried`, { soak: members !== 5 }, async (page) => {
-    await setSpeed(page, speeds.fastest);
-    await openTool(page, 'Planner');
-    await choose(page, members);
-    await page.locator(`[data-shape="${shape}"]`).getByRole('button').click();
-    await page.getByTestId('wall').first().waitFor();
-    assert.equal(await page.locator('.member').count(), members);
-    assert.equal(await page.getByTestId('planner').count(), 1, 'the planner stays');
-    if (stands) {
-      await until(page, () => Number(document.querySelector('[data-vital=term]').textContent) > 1);
-      await untilLeader(page);
-    } else {
-      await until(page, () => document.querySelector('[data-vital=writes]').textContent.startsWith('none'));
-    }
-  });
-}
+pageTest('what 3-2 leaves standing can be tried', {}, async (page) => {
+  await setSpeed(page, speeds.fastest);
+  await openTool(page, 'Planner');
+  await choose(page, 5);
+  await page.locator('[data-shape="3-2"]').getByRole('button').click();
+  await page.getByTestId('wall').first().waitFor();
+  assert.equal(await page.getByTestId('planner').count(), 1, 'the planner stays');
+  await until(page, () => Number(document.querySelector('[data-vital=term]').textContent) > 1);
+  await untilLeader(page);
+});
 
 pageTest('a cluster of the chosen size is started', {}, async (page) => {
   await openTool(page, 'Planner');

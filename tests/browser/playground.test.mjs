@@ -93,7 +93,7 @@ const overflow = (page) => page.evaluate(() => [document.documentElement, docume
 
 // The first write
 
-pageTest('one click writes a value: the client gets OK and all members apply it', { ...laptop, address: '' }, async (page) => {
+pageTest('one click writes a value: the client gets OK and all members apply it', { main: true, ...laptop, address: '' }, async (page) => {
   assert.deepEqual(await values(page), inAllMembers('joe'));
   await assertInViewport(button(page, 'write-a'));
   await page.getByRole('button', { name: 'Write ann with client A' }).click();
@@ -178,7 +178,7 @@ const tapWithoutScrolling = async (target) => {
   await target.tap();
 };
 
-playgroundTest('the tour can be finished by touch on a phone without scrolling', phone, async (page) => {
+playgroundTest('the tour can be finished by touch on a phone without scrolling', { main: true, ...phone }, async (page) => {
   await takeTour(page, tapWithoutScrolling);
   assert.equal(await scrollTop(page), 0);
 });
@@ -207,7 +207,7 @@ playgroundTest('a finished tour stays hidden after a reload, and its button rest
 // Before the module has loaded
 
 for (const size of [laptop, phone]) {
-  loadTest(`the first frame says that it is loading, and the live stage takes its place at ${size.width}×${size.height}`, { ...size, soak: size === phone }, async (page) => {
+  loadTest(`the first frame says that it is loading, and the live stage takes its place at ${size.width}×${size.height}`, { main: true, ...size, soak: size === phone }, async (page) => {
     const release = await visitWithoutWasm(page);
     await page.locator('#first-frame').getByRole('status').filter({ hasText: 'Loading the cluster…' }).waitFor();
     assert.equal(await page.locator('#first-frame .disc:visible').count(), 5);
@@ -344,7 +344,7 @@ playgroundTest("the playground leaves the workbench's saved run untouched, and t
   assert.deepEqual(await roles(page), savedRoles);
 });
 
-playgroundTest('Share gives a #r= link that opens the run in the workbench, and Escape closes its panel', {}, async (page) => {
+playgroundTest('Share gives a #r= link that opens the run in the workbench, and Escape closes its panel', { main: true }, async (page) => {
   await button(page, 'crash').click();
   await page.locator('#share').click();
   const link = await page.locator('#share-link').inputValue();
@@ -381,7 +381,7 @@ for (const size of [laptop, phone]) {
 
 // Pointer, touch and keys
 
-playgroundTest('a click on a member crashes it, and another one restarts it; Enter does the same', {}, async (page) => {
+playgroundTest('a click on a member crashes it, and another one restarts it; Enter does the same', { main: true }, async (page) => {
   const { x, y } = await middle(page, 1);
   for (const toggle of [() => page.mouse.click(x, y), () => member(page, 1).locator('.power').click(), () => member(page, 1).press('Enter')]) {
     await toggle();
@@ -406,7 +406,7 @@ async function assertSplitTwoToThree(page) {
   assert.equal(await button(page, 'network').textContent(), 'Heal the network');
 }
 
-playgroundTest('dragging a line across the stage partitions the network', {}, async (page) => {
+playgroundTest('dragging a line across the stage partitions the network', { main: true }, async (page) => {
   const [from, to] = await lineAboveLowestMembers(page);
   await page.mouse.move(from.x, from.y);
   await page.mouse.down();
@@ -581,7 +581,7 @@ const iframe = (src, { width, height }, more = '') => (
 );
 
 for (const [size, lang] of [[{ width: 800, height: 500 }, 'en'], [phone, 'en'], [{ width: 800, height: 500 }, 'pt'], [phone, 'pt']]) {
-  loadTest(`?playground fits an iframe of ${size.width}×${size.height} without scrolling (${lang})`, { soak: lang === 'pt' }, async (page) => {
+  loadTest(`?playground fits an iframe of ${size.width}×${size.height} without scrolling (${lang})`, { main: size.width === 800, soak: lang === 'pt' }, async (page) => {
     const frame = await openHost(page, iframe(siteUrl(page, `?playground&lang=${lang}`), size));
     const assertFits = async () => {
       assert.deepEqual(await overflow(frame), [[0, 0], [0, 0]]);

@@ -7,7 +7,7 @@ export default {
   outputDir: '../../target/browser',
   workers: '100%',
   fullyParallel: true,
-  // This ends tests that hang, not those on slow machines.
-  timeout: 900_000,
+  // Ends a test that hangs. Split a test that needs more than a third of this on two cores.
+  timeout: 120_000,
   reporter: [['./reporter.mjs'], ['list']],
 };

@@ -16,7 +16,7 @@ const calm = { reducedMotion: 'reduce' };
 /** Who leads in the picture, and who is down. */
 const picture = (page) => page.locator('.stage .one').evaluateAll((all) => all.map((one) => one.dataset.role));
 
-pageTest('a question shows its decisive moment, plays its scenes, and stands still when asked', { address: 'questions/two-of-three-down/', ...calm }, async (page) => {
+pageTest('a question shows its decisive moment, plays its scenes, and stands still when asked', { main: true, address: 'questions/two-of-three-down/', ...calm }, async (page) => {
   await holdPlayer(page);
   assert.deepEqual(await picture(page), ['candidate', 'crashed', 'crashed']);
   await page.getByText('context deadline exceeded').waitFor();
@@ -132,7 +132,7 @@ pageTest('a scene opens as a lesson', { address: 'questions/two-of-three-down/' 
   await lesson.close();
 });
 
-pageTest('a pasted error finds its question, and other words say that there is none', { address: 'questions/' }, async (page) => {
+pageTest('a pasted error finds its question, and other words say that there is none', { main: true, address: 'questions/' }, async (page) => {
   const field = page.getByRole('searchbox');
   await field.fill('Error from server: etcdserver: mvcc: database space exceeded');
   await page.locator('#found li').first().getByText('What does "database space exceeded" mean?').waitFor();

@@ -68,7 +68,7 @@ for (const size of sizes) {
 }
 
 for (const parameters of ['', '?lesson=keys', '?at=1&speed=1']) {
-  pageTest(`a link opens the run on load, is taken out of the address, and a reload stays there: ${parameters}`, { soak: parameters !== '' }, async (page) => {
+  pageTest(`a link opens the run on load, is taken out of the address, and a reload stays there: ${parameters}`, { main: true, soak: parameters !== '' }, async (page) => {
     await something(page);
     const [link, before] = [await share(page), await seen(page)];
     const context = await page.context().browser().newContext({ locale: 'en' });
@@ -125,7 +125,7 @@ pageTest('a damaged, a foreign and an empty link are refused with a reason, and 
   }
 });
 
-pageTest('a file is saved, and opens again with all branches', {}, async (page) => {
+pageTest('a file is saved, and opens again with all branches', { main: true }, async (page) => {
   await something(page);
   await page.keyboard.press('Home');
   await page.keyboard.press('1');

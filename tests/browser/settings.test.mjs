@@ -11,15 +11,14 @@ const openPanel = (page) => page.getByRole('button', { name: 'New cluster' }).cl
 const start = (page) => page.getByRole('button', { name: 'Start', exact: true }).click();
 const warnings = (page) => page.getByTestId('warnings').locator('li').allTextContents();
 
-for (const [place, name] of ['Lab network', 'Lab network, timers of the Raft paper', 'One data centre', 'Three continents'].entries()) {
-  pageTest(`the preset ${name} elects a leader, without a warning`, { soak: place > 0 }, async (page) => {
-    await setSpeed(page, speeds.fastest);
-    await openPanel(page);
-    await page.getByRole('button', { name, exact: true }).click();
-    assert.deepEqual(await warnings(page), []);
-    await start(page);
-    await untilLeader(page);
-    await openPanel(page);
-    assert.equal(await page.locator('.segments [aria-pressed=true]').textContent(), name, `the panel knows preset ${place}`);
-  });
-}
+pageTest('a preset that is chosen in the panel starts a cluster', {}, async (page) => {
+  const name = 'One data centre';
+  await setSpeed(page, speeds.fastest);
+  await openPanel(page);
+  await page.getByRole('button', { name, exact: true }).click();
+  assert.deepEqual(await warnings(page), []);
+  await start(page);
+  await untilLeader(page);
+  await openPanel(page);
+  assert.equal(await page.locator('.segments [aria-pressed=true]').textContent(), name);
+});

@@ -2,11 +2,10 @@
 
 import assert from 'node:assert/strict';
 
-import { embed, hide } from '../../scripts/browser.mjs';
-import { setSpeed, speeds, steps, until, untilLeader } from './quorum.mjs';
+import { embed, hide, isThere } from '../../scripts/browser.mjs';
+import { advance, advanceUntil, installClock } from './clock.mjs';
+import { clock, setSpeed, speeds, steps, until, untilLeader } from './quorum.mjs';
 import { pageTest } from './support.mjs';
-
-const sleep = (ms) => new Promise((done) => setTimeout(done, ms));
 
 /**
  * Records from now on which animation frames and timers the window waits for, except timers that are more than a second
@@ -33,30 +32,35 @@ const noteWaits = () => {
     };
   }
 };
-/** Ends when the window waits for nothing, and still does so a while later. */
+/** Resolves when the app has loaded, has been told whether it is in view, and waits for nothing. */
 async function untilStill(where) {
-  await until(where, () => window.waits.size === 0);
-  await sleep(300);
+  await isThere(where);
+  // Observers are notified in the order of their creation, so the app's has run before this one.
+  await where.evaluate(() => new Promise((done) => { new IntersectionObserver(done).observe(document.body); }));
   await until(where, () => window.waits.size === 0);
 }
 
 pageTest('in a hidden tab no frame is drawn and no time passes; in front again the run goes on', {}, async (page) => {
+  await installClock(page);
+  await page.reload();
+  await isThere(page);
   await setSpeed(page, speeds.real);
-  await untilLeader(page);
+  await advanceUntil(page, '.vitals[data-leader]');
   await page.evaluate(noteWaits);
-  await until(page, () => window.asked > 10);
+  await advance(page, 1_000);
+  assert.ok(await page.evaluate(() => window.asked) > 10);
   await hide(page);
-  await untilStill(page);
-  const before = await steps(page);
-  await sleep(700);
+  await advance(page, 1_000);
+  const [before, hiddenAt] = [await steps(page), await clock(page)];
+  await page.evaluate(() => { window.asked = 0; });
+  await advance(page, 10_000);
+  assert.deepEqual(await page.evaluate(() => [window.asked, window.waits.size]), [0, 0], 'no frame');
   assert.equal(await steps(page), before, 'no event');
-  /** Seconds of wall-clock time, and of the run. */
-  const time = () => page.evaluate(() => [performance.now() / 1_000, Number.parseFloat(document.querySelector('[data-testid=clock]').textContent)]);
-  const [since, clock] = await time();
   await hide(page, false);
-  await until(page, (last) => Number(document.querySelector('[data-testid=steps]').textContent.replace(/\D/g, '')) > last, before);
-  const [now, after] = await time();
-  assert.ok(after - clock < now - since + 0.3, `the time behind the other tab is not made up for: ${clock} to ${after}`);
+  await advance(page, 500);
+  assert.ok(await steps(page) > before);
+  const passed = await clock(page) - hiddenAt;
+  assert.ok(passed < 0.8, `the time behind the other tab is not made up for: ${passed} s`);
 });
 
 pageTest('a frame that is scrolled away draws nothing until somebody sees it', {}, async (page) => {

@@ -98,9 +98,18 @@ async function findings(page) {
   const kinds = await news(page);
   if (kinds.length === 0) return [];
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(axeSource());
-  const { violations } = await page.evaluate((kinds) => {
+  const { violations } = await page.evaluate(async (kinds) => {
+    // In the middle of a fade, text has less contrast than at its end. So fades end now, and new ones take no time.
+    const finishFades = () => document.getAnimations().filter((one) => one instanceof CSSAnimation || one instanceof CSSTransition).forEach((one) => one.finish());
+    const instant = new CSSStyleSheet();
+    instant.replaceSync('*, ::before, ::after { animation-duration: 0s !important; transition-duration: 0s !important }');
+    document.adoptedStyleSheets.push(instant);
+    finishFades();
     const include = kinds.flatMap((kind) => window.elementsByKind[kind]).filter((one) => one.isConnected);
-    return window.axe.run({ include }, { resultTypes: ['violations'], iframes: false });
+    const results = await window.axe.run({ include }, { resultTypes: ['violations'], iframes: false });
+    document.adoptedStyleSheets.pop();
+    finishFades();
+    return results;
   }, kinds);
   return violations.flatMap(({ id, help, nodes }) =>
     nodes.map((node) => `${id}: ${help}: ${node.target.join(' ')}: ${node.failureSummary.split('\n').slice(1).join('; ')}`));
@@ -174,18 +183,22 @@ function actsUntilDrawn(page) {
  * `options` are those of `show` in scripts/browser.mjs, and Playwright's context options; and `address`, what follows the page's address
  * (the workbench); `paused`, whether the run waits at its first moment, since a test that pauses it stops wherever the machine has got to;
  * `look`, how the page is looked at in the end (`accessible`); `alone`, whether the test wants a profile that no other test has;
+ * `main`, whether it covers a main path, so that `make test` runs it and not only CI;
  * `soak`, whether it takes long or repeats another one, so that only `make soak` runs it.
  * The test fails when `body` throws, when the page wrote a warning or an error to the console, and when axe finds
  * something wrong with the page as `body` leaves it, as far as that shows anything new (`accessible(page)` looks in between).
  */
-export function pageTest(name, { paused = false, address = '?workbench', look = accessible, alone = false, soak = false, ...options }, body) {
-  test(name, { tag: soak ? '@soak' : [] }, async ({ profiles, parts: left }, info) => {
+export function pageTest(name, { paused = false, address = '?workbench', look = accessible, alone = false, main = false, soak = false, ...options }, body) {
+  const tier = main ? '@main' : '@ci';
+  test(name, { tag: soak ? '@soak' : tier }, async ({ profiles, parts: left }, info) => {
     const { width, height, theme, firstVisit, parts = left, ...context } = options;
     const shown = { width, height, theme, firstVisit, parts };
     const url = profiles.site.url + address + (paused ? '&play=no' : '');
     const page = alone
       ? await open(profiles.browser, url, { first, ...shown, ...context })
       : await show(await profiles.fresh(context), url, shown);
+    // Shorter than the test's timeout, so that the error names the call and there is time for a screenshot.
+    page.setDefaultTimeout(100_000);
     await delayTest(page);
     actsUntilDrawn(page);
     try {

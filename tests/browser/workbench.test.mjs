@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { underWrites } from '../../scripts/browser.mjs';
 import { clock, member, newCluster, pause, pressAtOnce, setSpeed, speeds, steps, until, untilLeader } from './quorum.mjs';
 import { pageTest } from './support.mjs';
-import { console_, enter, excess } from './tabs.mjs';
+import { console_, excess } from './tabs.mjs';
 
 const small = { width: 1366, height: 641 };
 const parts = { Scenarios: '#left', Log: '.logs', Inspector: '.inspector' };
@@ -51,25 +51,6 @@ pageTest('a new cluster has the timers of etcd, and the timeline says how long n
   for (let i = 0; i < 12 && await band.count() === 0; i++) await page.getByRole('button', { name: 'Zoom in' }).click();
   const seconds = Number.parseFloat((await band.last().textContent()).match(/[\d.]+ s/)[0]);
   assert.ok(seconds >= 1 && seconds < 10, `${seconds} s`);
-});
-
-pageTest('a member that was removed is gone, and a cut counts those that vote', small, async (page) => {
-  await setSpeed(page, speeds.fastest);
-  await newCluster(page, 5);
-  const leader = await untilLeader(page);
-  const gone = leader % 5 + 1;
-  await until(page, () => Number.parseFloat(document.querySelector('[data-testid=clock]').textContent) > 8);
-  await member(page, gone).click();
-  await page.locator('.action-bar').getByRole('button', { name: 'Crash', exact: true }).click();
-  await console_(page);
-  await page.getByLabel('through').selectOption(`infra${leader}`);
-  await enter(page, `etcdctl member remove $(etcdctl member list | grep infra${gone} | cut -d, -f1)`);
-  await until(page, () => document.querySelectorAll('.member').length === 4);
-  assert.equal(await member(page, gone).count(), 0);
-  assert.equal(await page.getByLabel('through').locator('option', { hasText: `infra${gone}` }).count(), 0);
-  await page.getByRole('button', { name: 'Cut', exact: true }).click();
-  assert.equal(await page.locator('.cut-panel .chip').count(), 4);
-  assert.equal(await page.locator('.cut-panel .primary').textContent(), 'Cut 3 | 1');
 });
 
 pageTest('while time stands still the console says so, and offers to play', {}, async (page) => {

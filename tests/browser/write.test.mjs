@@ -11,7 +11,7 @@ import { pageTest } from './support.mjs';
 
 leftOpen('log', 'inspector');
 
-pageTest('name=joe is written through a follower, read from every member, and deleted', {}, async (page) => {
+pageTest('name=joe is written through a follower, read from every member, and deleted', { main: true }, async (page) => {
   await setSpeed(page, speeds.fastest);
   await newCluster(page, 3);
   const leader = await untilLeader(page);

@@ -15,7 +15,6 @@ mod support {
 use quorum::lessons::{self, Lesson};
 use std::path::Path;
 use std::process::{Command, Output};
-use std::time::{Duration, Instant};
 use support::files;
 
 fn headless(folder: &Path, path: &str) -> Output {
@@ -129,18 +128,13 @@ fn a_proof_stays_valid_when_the_story_before_its_task_is_divided_anew() {
     );
 }
 
+/// The page plays the whole lesson before it shows the first step, so each event delays the start.
 #[test]
-fn a_lesson_is_ready_before_anybody_notices() {
+fn a_lesson_opens_after_few_simulated_events() {
     let read = files::read(files::path("../lessons/leader-crashes/en.md"));
-    let lesson = Lesson::parse(&read).unwrap();
-    // The fastest of several runs, since other programs run at the same time.
-    let played = (0..5).map(|_| {
-        let started = Instant::now();
-        lessons::play(&lesson).unwrap();
-        started.elapsed()
-    });
-    let quickest = played.min().unwrap();
-    assert!(quickest < Duration::from_millis(100), "{quickest:?}");
+    let (_, played) = lessons::play(&Lesson::parse(&read).unwrap()).unwrap();
+    let events = played.steps.last().unwrap().end.step;
+    assert!((1..2_000).contains(&events), "{events}");
 }
 
 #[test]

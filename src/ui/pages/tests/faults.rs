@@ -1,7 +1,9 @@
 //! Faults by hand, as a person asks for them at the stage and in the inspector.
 
+use super::shown::written;
 use super::*;
 use crate::cluster::{Address, ClientId, usual_peer_url};
+use crate::ui::tools::inspector::operations;
 use crate::view::MessageState;
 use crate::view::commands::{Parameter, Way};
 
@@ -243,4 +245,89 @@ fn a_new_client_sends_by_itself_until_it_is_stopped() {
     page.send(select(Target::Client(ClientId(0))));
     page.send(Control::Do(Command::StopLoad, ViewId::Stage));
     assert_eq!(page.run.frame.clients[0].load, None);
+}
+
+#[test]
+fn a_member_with_a_damaged_or_empty_disk_refuses_to_start() {
+    let (mut page, leader) = written(3);
+    let id = NodeId(leader);
+    let is_crashed = |page: &Page| page.drawn().roles()[leader as usize - 1] == "crashed";
+    page.send(select(Target::Member(id)));
+    page.send(Navigation::Open(ViewId::Selected));
+    for command in [Command::Damage, Command::Crash, Command::Restart] {
+        page.send(control(command));
+    }
+    assert!(is_crashed(&page));
+    let badge = format!(".member-text[data-of='{leader}'] .badge.refused");
+    assert_eq!(page.drawn().all(&badge).len(), 1);
+    let machine = page.text("[data-fact=machine]");
+    assert!(machine.contains("refuses to start"), "{machine}");
+
+    page.send(control(Command::Wipe));
+    page.send(control(Command::Restart));
+    assert!(is_crashed(&page));
+    page.press(&["y"]);
+    let question = format!("Why does infra{leader} refuse to start?");
+    assert_eq!(page.drawn().buttons(&question).len(), 1);
+    page.send(Navigation::Why(Some(Topic::Start(id))));
+    let answer = page.text("[data-testid=why]");
+    for part in [
+        "already been bootstrapped",
+        "removed from the cluster and added anew",
+    ] {
+        assert!(answer.contains(part), "{answer}");
+    }
+}
+
+#[test]
+fn leadership_is_transferred_to_the_selected_member() {
+    let (mut page, leader) = written(3);
+    let other = leader % 3 + 1;
+    page.send(select(Target::Member(NodeId(other))));
+    page.send(Navigation::Open(ViewId::Selected));
+    assert_eq!(page.drawn().buttons("Transfer leadership here").len(), 1);
+    page.send(control(Command::Transfer));
+    page.advance(200_000);
+    assert_eq!(page.drawn().roles()[other as usize - 1], "leader");
+}
+
+#[test]
+fn a_removed_member_leaves_the_stage_the_form_and_the_partition_panel() {
+    let (mut page, leader) = written(5);
+    let gone = leader % 5 + 1;
+    // etcd refuses membership changes during a member's first seconds.
+    page.advance(8_000_000);
+    page.press(&[&gone.to_string(), "c"]);
+    page.send(Control::TalkTo(NodeId(leader)));
+    let endpoints = |page: &Page| page.drawn().texts(".write-form option");
+    assert!(endpoints(&page).contains(&format!("infra{gone}")));
+    page.enter(&format!(
+        "etcdctl member remove $(etcdctl member list | grep infra{gone} | cut -d, -f1)"
+    ));
+    page.until(|page| page.roles().len() == 4);
+    assert!(!page.drawn().has(&format!(".member[data-member='{gone}']")));
+    assert!(!endpoints(&page).contains(&format!("infra{gone}")));
+    page.send(toggle(ViewId::Cut));
+    assert_eq!(page.drawn().all(".cut-panel .chip").len(), 4);
+    assert_eq!(page.text(".cut-panel .primary"), "Cut 3 | 1");
+}
+
+#[test]
+fn the_client_chart_shows_a_pending_write_beside_a_partition_and_a_crash() {
+    let (mut page, leader) = written(3);
+    page.send(stage::Message::CutOff(vec![NodeId(leader)]));
+    page.ask_for(Verb::Put, "a", "1", leader);
+    page.press(&[&(leader % 3 + 1).to_string(), "c"]);
+    page.advance(200_000);
+    page.send(Navigation::Open(ViewId::Operations));
+    let size = operations::Message::Chart(Gesture::Size(900.0, 400.0));
+    page.send(inspector::Message::Operations(size));
+    let drawn = page.drawn();
+    let labels = drawn.texts("[data-testid=clients] .sq-label");
+    assert!(labels.iter().any(|text| text.ends_with('…')), "{labels:?}");
+    for mark in ["open", "cut", "crash"] {
+        let marks = drawn.all(&format!("[data-testid=clients] .sq-{mark}"));
+        assert_eq!(marks.len(), 1, "{mark}");
+    }
+    assert!(drawn.has("[data-testid=answer][data-outcome=pending]"));
 }

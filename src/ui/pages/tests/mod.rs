@@ -12,6 +12,7 @@ mod incident;
 mod lesson;
 mod lesson_files;
 mod member;
+mod new_cluster;
 mod pace;
 mod playground;
 mod puzzle;
@@ -19,6 +20,7 @@ mod random;
 mod shop;
 mod shown;
 mod site;
+mod store;
 mod visits;
 mod why;
 

@@ -1,0 +1,39 @@
+//! Clusters that are started from a preset or from the planner.
+
+use super::*;
+use crate::view::settings::Preset;
+
+#[test]
+fn every_preset_elects_a_leader_without_a_warning() {
+    for preset in Preset::ALL {
+        let mut page = page(5);
+        page.send(toggle(ViewId::Settings));
+        page.send(settings::Message::Preset(preset));
+        assert!(!page.drawn().has("[data-testid=warnings] li"), "{preset:?}");
+        page.send(settings::Message::Start);
+        page.advance(20_000_000);
+        assert!(page.drawn().roles().contains(&"leader"), "{preset:?}");
+        page.send(toggle(ViewId::Settings));
+        let selected = page.text("[aria-labelledby=preset] [aria-pressed=true]");
+        assert_eq!(selected, crate::words::say(preset.name()));
+    }
+}
+
+#[test]
+fn a_partition_from_the_planner_accepts_writes_only_with_a_majority() {
+    for (sides, has_majority) in [
+        (vec![3, 2], true),
+        (vec![3, 3], false),
+        (vec![3, 2, 2], false),
+    ] {
+        let mut page = page(3);
+        page.send(toggle(ViewId::Planner));
+        page.send(planner::Message::Try(sides.clone()));
+        page.advance(10_000_000);
+        let drawn = page.drawn();
+        assert!(drawn.has("[data-testid=wall]") && drawn.has("[data-testid=planner]"));
+        assert_eq!(drawn.roles().len(), sides.iter().sum::<usize>());
+        assert_eq!(drawn.roles().contains(&"leader"), has_majority, "{sides:?}");
+        assert_eq!(drawn.vital("writes").starts_with("none"), !has_majority);
+    }
+}
