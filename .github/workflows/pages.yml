@@ -1,5 +1,5 @@
-# Publishes the page of this repository, or of a fork, on GitHub Pages. To switch it on, choose "GitHub Actions" once under
-# Settings, Pages.
+# Publishes the page of this repository, or of a fork, on GitHub Pages, once the tests have passed on Ubuntu. To switch it on,
+# choose "GitHub Actions" under Settings, Pages.
 name: Pages
 on:
   push:
@@ -7,15 +7,22 @@ on:
   workflow_dispatch:
 permissions:
   contents: read
-  pages: write
-  id-token: write
 concurrency:
   group: pages
   cancel-in-progress: true
 jobs:
+  test:
+    uses: ./.github/workflows/test.yml
+    with:
+      systems: '["ubuntu-latest"]'
   publish:
+    needs: test
     if: github.event.repository.has_pages
     runs-on: ubuntu-latest
+    permissions:
+      contents: read
+      pages: write
+      id-token: write
     environment:
       name: github-pages
       url: ${{ steps.publish.outputs.page_url }}
