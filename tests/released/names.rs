@@ -2,6 +2,8 @@
 //! test. Nothing is ever taken out or changed here; a name that goes gets a successor and stays where it was, as
 //! deprecated (`src/*/deprecated.rs`). Functions with type parameters cannot be named alone, and are left out.
 
+#![allow(clippy::unneeded_wildcard_pattern, reason = "naming each field is the test")]
+
 macro_rules! variants {
     ($type:ident: $($variant:ident),*) => { { use $type::{$($variant),*}; } };
 }

@@ -100,9 +100,9 @@ fn table(text: &str) -> Option<Vec<Vec<String>>> {
         };
         records.iter().filter(has_cells).any(has_link)
     };
-    let exports = [b',', b';']
-        .into_iter()
-        .map(|delimiter| records(text, delimiter, true));
+    let exports = b",;"
+        .iter()
+        .map(|&delimiter| records(text, delimiter, true));
     // Not all spreadsheets protect a cell that begins with a quote. It would swallow the rows below it.
     let swallows = |cell: &String| cell.contains('\t') && !links(cell).is_empty();
     let copied =
