@@ -16,7 +16,7 @@ import { Failure } from './steps.mjs';
  * @typedef {object} RunOptions
  * @property {Record<string, string>} [env] Additional environment variables.
  * @property {(line: string) => string | undefined} [progress] Derives a progress text from a line of output.
- * @property {boolean} [interactive] Whether the command may prompt for a password, which progress must not overwrite.
+ * @property {boolean} [interactive] Whether the command may prompt for a password. Its steps then get lines of their own.
  */
 
 /** A terminal redraws one status line. Anything else gets a new line now and then. */
@@ -111,7 +111,9 @@ export class Stage {
     const receive = (text) => {
       const line = stripVTControlCharacters(text).trimEnd();
       const bar = parseProgress(line);
-      this.progress = bar ?? /^==> (.+)/.exec(line)?.[1] ?? progress?.(line) ?? this.progress;
+      const step = /^==> (.+)/.exec(line)?.[1];
+      if (step && interactive) print(` ...  ${this.title}: ${step}`);
+      this.progress = bar ?? step ?? progress?.(line) ?? this.progress;
       if (bar !== undefined || (line === '' && !text.endsWith('\n'))) return;
       output += `${line}\n`;
       writeSync(log, `${line}\n`);
