@@ -2,6 +2,7 @@
 // stage's commands goes to a log file, and is printed only if the stage fails.
 
 import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { closeSync, mkdirSync, openSync, writeSync } from 'node:fs';
 import path from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
@@ -131,11 +132,10 @@ export class Stage {
       partial = /[\r\n]$/.test(lines.at(-1) ?? '') ? '' : lines.pop() ?? '';
       for (const line of lines) receive(line);
     });
-    const status = await new Promise((resolve, reject) => {
-      child.once('close', resolve).once('error', reject);
-    });
+    const [status, signal] = await once(child, 'close');
     if (interactive) isPrompting = false;
     receive(partial);
+    if (signal) receive(`${program} ended with ${signal}.\n`);
     closeSync(log);
     return { ok: status === 0, output };
   }
@@ -170,7 +170,7 @@ export async function commandStage(title, log, command, { isOptional = false, ..
   if (!ok) {
     stage.end('FAIL');
     // The shell scripts explain their own failures.
-    const [explanation = '', what = `${title}.`, toDo = `Fix the error above. The whole output is in ${log}.`] =
+    const [explanation = '', what = `the stage "${title}".`, toDo = `Fix the error above. The whole output is in ${log}.`] =
       /^Failed: (.+)\nWhat to do: (.+)$/m.exec(output) ?? [];
     const details = excerpt(output.replace(explanation, ''));
     if (details) print(`\n${details}`);

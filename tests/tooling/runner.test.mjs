@@ -49,6 +49,10 @@ test('a compile error is printed once, and the suites that need the build are sk
   assert.doesNotMatch(output, /native/);
 });
 
+test('a command that is killed without output is explained', (t) => {
+  assert.match(runSuites(t, ['compile'], { cargo: 'kill -9 $$' }).output, /cargo ended with SIGKILL/);
+});
+
 test('progress is shown while cargo compiles', (t) => {
   // The stub ends when the runner has printed its progress.
   const cargo = "printf '    Building [=> ] 12/164: syn\\r'; until grep -q 12/164 printed; do sleep 0.05; done";
