@@ -27,6 +27,11 @@ with_timeout() {
     ' "$@"
 }
 
+# exists GLOB: checks whether a glob has matched a file.
+exists() {
+    [[ -e $1 ]]
+}
+
 # is_at_least VERSION MINIMUM: compares the major and minor numbers.
 is_at_least() {
     local major minor least_major least_minor rest

@@ -72,6 +72,17 @@ test('rustup installs the WebAssembly target where there is no timeout program',
   assert.ok(existsSync(path.join(folder, lib)));
 });
 
+test('without rustup, the WebAssembly target is built in a workspace of its own', (t) => {
+  const deps = 'target/wasm32-unknown-unknown/release/deps';
+  const { folder, run } = sandbox(t, {
+    rustc: '[ "$1" = --version ] && echo rustc 1.95.0 || echo "$HOME/sysroot"',
+    cargo: `[ "$1" = build ] && grep -Fqx '[workspace]' Cargo.toml && mkdir -p ${deps} && touch ${deps}/libempty-0.rlib ${deps}/libtest-0.rlib`,
+  });
+  for (const file of ['Cargo.lock', 'std/Cargo.toml']) write(folder, `sysroot/lib/rustlib/src/rust/library/${file}`, '');
+  assert.equal(run(['scripts/install/wasm-target']).status, 0);
+  assert.ok(existsSync(path.join(folder, 'sysroot/lib/rustlib/wasm32-unknown-unknown/lib/libtest-0.rlib')));
+});
+
 test('with_timeout ends a command that hangs, and passes on the status of one that does not', (t) => {
   const { run } = sandbox(t);
   const status = (command) => run(['bash', '-c', `source scripts/lib.sh; with_timeout ${command}`]).status;
