@@ -2,12 +2,12 @@
 // and assemble.mjs puts the page together. Only what has changed is compiled again. With --dev, the program compiles in
 // seconds, but is large and slow, and has no chunks.
 
-import { readFile, readdir, rename, rm, stat, writeFile } from 'node:fs/promises';
+import { readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 
 import { assemble } from './assemble.mjs';
 import { course } from './course.mjs';
-import { fingerprint } from './fingerprint.mjs';
+import { unlessUpToDate } from './fingerprint.mjs';
 import { address } from './site/head.mjs';
 import { groups } from './site/questions.mjs';
 import { commandStage, Stage } from './stages.mjs';
@@ -19,8 +19,6 @@ const target = 'wasm32-unknown-unknown';
 const [profile, folder] = isRelease ? ['page', 'page'] : ['dev', 'debug'];
 const program = `target/wasm-bindgen/${folder}`;
 const [wasm, bindgen] = [`target/${target}/${folder}/quorum-page.wasm`, 'target/tool/quorum-bindgen'];
-/** The fingerprint of the last build's inputs and output. */
-const stamp = 'target/dist.stamp';
 const env = { RUSTC_WORKSPACE_WRAPPER: resolve('scripts/rustc/cap-lints') };
 
 /** @param {string} name */
@@ -40,12 +38,6 @@ async function installTools() {
   // The program needs both processors at first, and only one in its last minute.
   const cargo = ['nice', '-n', '19', 'cargo', 'build', '--profile', 'tool', '--package', 'quorum-bindgen'];
   await commandStage('Compile wasm-bindgen', log('bindgen'), cargo, { env });
-}
-
-/** Returns the fingerprint of everything that may affect dist/. New top-level files count, so that none can be forgotten. */
-async function inputFingerprint() {
-  const sources = (await readdir('.')).filter((name) => !/^(\..*|target|tests|node_modules|dist|dist\.new)$/.test(name));
-  return `${fingerprint([...sources, wasm, bindgen])} ${process.env.SITE ?? ''}`;
 }
 
 /** Lists what a first visit loads until the cluster can be used, packed by brotli, without the fonts. */
@@ -69,15 +61,7 @@ async function weigh({ files, chunks, script, worker, style }) {
   return table;
 }
 
-await steps(async () => {
-  // Compiling takes minutes, so mistakes are told before.
-  address(process.env.SITE);
-  await groups((await course()).flatMap(({ lessons }) => lessons.map(({ name }) => name)));
-  // Most of the time, cargo uses only one processor.
-  await Promise.all([compile(), installTools()]);
-  const inputs = await inputFingerprint();
-  if (`${inputs} ${fingerprint(['dist'])}` === await readFile(stamp, 'utf8').catch(() => '')) return;
-  await rm(stamp, { force: true });
+async function buildDist() {
   await rm(program, { recursive: true, force: true });
   await commandStage('Generate the bindings', log('bindings'), [bindgen, wasm, program, ...isRelease ? ['--split'] : []]);
   const assembling = new Stage('Assemble dist/', log('sizes'));
@@ -86,6 +70,14 @@ await steps(async () => {
   await rm('dist', { recursive: true, force: true });
   await rename('dist.new', 'dist');
   if (isRelease) await writeFile(assembling.log, await weigh(written));
-  await writeFile(stamp, `${inputs} ${fingerprint(['dist'])}`);
   assembling.end('ok');
+}
+
+await steps(async () => {
+  // Compiling takes minutes, so mistakes are told before.
+  address(process.env.SITE);
+  await groups((await course()).flatMap(({ lessons }) => lessons.map(({ name }) => name)));
+  // Most of the time, cargo uses only one processor.
+  await Promise.all([compile(), installTools()]);
+  await unlessUpToDate({ root: '.', artifacts: [wasm, bindgen], site: process.env.SITE }, buildDist);
 });

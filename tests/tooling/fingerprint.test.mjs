@@ -2,25 +2,62 @@
 
 import assert from 'node:assert/strict';
 import { renameSync, rmSync, utimesSync } from 'node:fs';
+import path from 'node:path';
 import { test } from 'node:test';
 
-import { fingerprint } from '../../scripts/fingerprint.mjs';
+import { unlessUpToDate } from '../../scripts/fingerprint.mjs';
 import { temporaryFolder, write } from './sandbox.mjs';
 
-test('the fingerprint changes when a nested file is modified, added, renamed or removed', (t) => {
-  const folder = temporaryFolder(t);
-  const file = write(folder, 'lessons/keys/en.md', 'old');
-  utimesSync(file, 1, 1);
-  let last = fingerprint([folder]);
-  assert.equal(fingerprint([folder]), last);
-  for (const change of [
-    () => write(folder, 'lessons/keys/en.md', 'new'),
-    () => write(folder, 'lessons/keys/pt.md', ''),
-    () => renameSync(file, `${file}.old`),
-    () => rmSync(folder, { recursive: true }),
-  ]) {
-    change();
-    assert.notEqual(fingerprint([folder]), last, String(change));
-    last = fingerprint([folder]);
+/** Creates a repository that has been built once. `builds` returns whether another build was needed. */
+async function builtRepository(t) {
+  const root = temporaryFolder(t);
+  for (const name of ['lessons/keys/en.md', 'target/release.wasm', 'target/dev.wasm']) utimesSync(write(root, name, 'old'), 1, 1);
+  const builds = async (inputs = {}, during = () => {}) => {
+    let hasBuilt = false;
+    await unlessUpToDate({ root, artifacts: ['target/release.wasm'], ...inputs }, async () => {
+      during();
+      write(root, 'dist/index.html', 'page');
+      hasBuilt = true;
+    });
+    return hasBuilt;
+  };
+  assert.equal(await builds(), true);
+  return { root, builds };
+}
+
+for (const [change, apply] of Object.entries({
+  'a source file is modified but keeps its size': (root) => write(root, 'lessons/keys/en.md', 'new'),
+  'a source file is added': (root) => write(root, 'lessons/keys/pt.md', ''),
+  'a source file is renamed': (root) => renameSync(path.join(root, 'lessons/keys/en.md'), path.join(root, 'lessons/keys/pt.md')),
+  'a top-level folder is added': (root) => write(root, 'images/logo.svg', ''),
+  'a top-level folder is removed': (root) => rmSync(path.join(root, 'lessons'), { recursive: true }),
+  'the module is recompiled': (root) => write(root, 'target/release.wasm', 'new'),
+  'dist/ is removed': (root) => rmSync(path.join(root, 'dist'), { recursive: true }),
+})) {
+  test(`dist/ is rebuilt once after ${change}`, async (t) => {
+    const { root, builds } = await builtRepository(t);
+    apply(root);
+    assert.deepEqual([await builds(), await builds()], [true, false]);
+  });
+}
+
+test('dist/ is rebuilt for another profile or site', async (t) => {
+  const { builds } = await builtRepository(t);
+  for (const inputs of [{ artifacts: ['target/dev.wasm'] }, { site: 'https://example.org/' }]) {
+    assert.deepEqual([await builds(inputs), await builds(inputs), await builds()], [true, false, true]);
   }
+});
+
+test('dist/ is not rebuilt after changes to tests, logs or hidden files', async (t) => {
+  const { root, builds } = await builtRepository(t);
+  for (const name of ['tests/new.rs', 'target/test-logs/native.log', '.git/index']) write(root, name, '');
+  assert.equal(await builds(), false);
+});
+
+test('dist/ is rebuilt after a build that failed, or during which a file was edited', async (t) => {
+  const { root, builds } = await builtRepository(t);
+  write(root, 'lessons/keys/pt.md', '');
+  await assert.rejects(builds({}, () => { throw new Error('disk full'); }), /disk full/);
+  assert.equal(await builds({}, () => write(root, 'lessons/keys/en.md', 'edited')), true);
+  assert.equal(await builds(), true);
 });
