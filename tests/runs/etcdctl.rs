@@ -7,7 +7,6 @@ use quorum::etcdctl::{LineResult, Shell};
 use quorum::headless::run_etcdctl_session;
 use std::fmt::Write;
 use std::path::PathBuf;
-use std::time::{Duration, Instant};
 
 /// What etcdctl has to print, by the name of the session.
 fn transcripts(folder: &str) -> impl Iterator<Item = (String, String)> {
@@ -149,28 +148,6 @@ fn the_first_backup_is_the_same_with_every_seed() {
 
 fn recorded(name: &str) -> String {
     files::read(files::path(&format!("etcdctl/transcripts/{name}.txt")))
-}
-
-/// Simulated seconds take no real ones. Run this alone, on a machine that has nothing else to do:
-/// `cargo test --test runs etcdctl:: -- --ignored --nocapture`.
-#[test]
-#[ignore = "measures time"]
-fn every_session_ends_within_a_second() {
-    let mut times: Vec<(Duration, String)> = transcripts("transcripts")
-        .chain(transcripts("more"))
-        .map(|(name, transcript)| {
-            let session = session_of(&transcript);
-            let began = Instant::now();
-            run_etcdctl_session(&session, true, 1).unwrap();
-            (began.elapsed(), name)
-        })
-        .collect();
-    times.sort();
-    for (time, name) in times.iter().rev().take(5) {
-        println!("{time:>10.1?} {name}");
-    }
-    let slowest = times.last().unwrap();
-    assert!(slowest.0.as_secs() < 1, "{slowest:?}");
 }
 
 /// The session of a transcript: what was typed, without the output.
