@@ -28,7 +28,11 @@ jobs:
       url: ${{ steps.publish.outputs.page_url }}
     steps:
       - uses: actions/checkout@v7
-      - run: rustup update stable && rustup default stable
+      - name: Install the Rust version that the tests used
+        run: |
+          version=$(sed -n 's/^rust-version = "\(.*\)"$/\1/p' Cargo.toml)
+          rustup toolchain install "$version" --profile minimal
+          rustup default "$version"
       - uses: actions/configure-pages@v6
         id: pages
       - run: make build SITE="$SITE"
