@@ -119,13 +119,16 @@ fn occupied(layout: &StageLayout, cards: &[Wired]) -> Vec<Area> {
     members.chain(cards.iter().map(|(card, _)| *card)).collect()
 }
 
+/// The polygons that make up one side of a partition.
+type Polygons = Vec<Vec<Point>>;
+
 /// Returns the lines between two or more `sides`, which avoid the `taken` areas, and the polygons of each side.
 fn outlines(
     layout: &StageLayout,
     sides: &[Vec<NodeId>],
     taken: &[Area],
     cards: &[Wired],
-) -> (Vec<Cut>, Vec<Vec<Vec<Point>>>) {
+) -> (Vec<Cut>, Vec<Polygons>) {
     let mut wedges: Vec<(usize, Vec<usize>)> = Vec::new();
     for (side, members) in sides.iter().enumerate() {
         wedges.extend(runs(layout, members).into_iter().map(|run| (side, run)));
