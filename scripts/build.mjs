@@ -7,7 +7,7 @@ import { resolve } from 'node:path';
 
 import { assemble } from './assemble.mjs';
 import { course } from './course.mjs';
-import { unlessUpToDate } from './fingerprint.mjs';
+import { sources, unlessUpToDate } from './fingerprint.mjs';
 import { address } from './site/head.mjs';
 import { groups } from './site/questions.mjs';
 import { commandStage, Stage } from './stages.mjs';
@@ -61,9 +61,12 @@ async function weigh({ files, chunks, script, worker, style }) {
   return table;
 }
 
-async function buildDist() {
+async function generateBindings() {
   await rm(program, { recursive: true, force: true });
   await commandStage('Generate the bindings', log('bindings'), [bindgen, wasm, program, ...isRelease ? ['--split'] : []]);
+}
+
+async function assembleDist() {
   const assembling = new Stage('Assemble dist/', log('sizes'));
   await rm('dist.new', { recursive: true, force: true });
   const written = await assemble({ page: await readFile('index.html', 'utf8'), program, into: 'dist.new', isRelease });
@@ -79,5 +82,6 @@ await steps(async () => {
   await groups((await course()).flatMap(({ lessons }) => lessons.map(({ name }) => name)));
   // Most of the time, cargo uses only one processor.
   await Promise.all([compile(), installTools()]);
-  await unlessUpToDate({ root: '.', artifacts: [wasm, bindgen], site: process.env.SITE }, buildDist);
+  await unlessUpToDate({ inputs: [wasm, bindgen], output: program, stamp: `${program}.stamp` }, generateBindings);
+  await unlessUpToDate({ inputs: [...sources('.'), program], options: process.env.SITE, output: 'dist', stamp: 'target/dist.stamp' }, assembleDist);
 });

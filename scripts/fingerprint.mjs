@@ -25,24 +25,29 @@ function fingerprint(paths) {
   return hash.digest('hex');
 }
 
-/** The top-level names that do not affect dist/. All others count, so that a new one cannot be forgotten. */
-const ignored = /^(\..*|target|tests|node_modules|dist|dist\.new)$/;
+/**
+ * Lists the top-level files and folders that may affect dist/. It excludes rather than includes, so that a new one cannot be forgotten.
+ * @param {string} root The repository.
+ * @returns {string[]}
+ */
+export const sources = (root) => readdirSync(root)
+  .filter((name) => !/^(\..*|target|tests|node_modules|dist|dist\.new)$/.test(name))
+  .map((name) => path.join(root, name));
 
 /**
- * Calls `build`, unless neither its inputs nor dist/ have changed since it last succeeded.
- * @param {object} inputs
- * @param {string} inputs.root The repository.
- * @param {string[]} inputs.artifacts The files in target/ that the build reads, relative to `root`.
- * @param {string} [inputs.site] The URL of the site.
- * @param {() => Promise<void>} build Writes dist/.
+ * Calls `build`, unless neither its inputs nor its output have changed since it last succeeded.
+ * @param {object} step
+ * @param {string[]} step.inputs The files and folders that `build` reads.
+ * @param {string} [step.options] Anything else that affects the output.
+ * @param {string} step.output The folder that `build` writes.
+ * @param {string} step.stamp The file that records the last build. Its folder must exist after `build`.
+ * @param {() => Promise<void>} build
  */
-export async function unlessUpToDate({ root, artifacts, site = '' }, build) {
-  const sources = readdirSync(root).filter((name) => !ignored.test(name));
+export async function unlessUpToDate({ inputs, options = '', output, stamp }, build) {
   // Taken before the build, so that a file that is edited meanwhile causes another one.
-  const inputs = fingerprint([...sources, ...artifacts].map((name) => path.join(root, name)));
-  const currentStamp = () => `${inputs} ${site} ${fingerprint([path.join(root, 'dist')])}`;
-  const stampFile = path.join(root, 'target/dist.stamp');
-  if (currentStamp() === await readFile(stampFile, 'utf8').catch(() => '')) return;
+  const before = fingerprint(inputs);
+  const current = () => `${before} ${options} ${fingerprint([output])}`;
+  if (current() === await readFile(stamp, 'utf8').catch(() => '')) return;
   await build();
-  await writeFile(stampFile, currentStamp());
+  await writeFile(stamp, current());
 }

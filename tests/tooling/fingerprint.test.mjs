@@ -1,20 +1,21 @@
-// The change detection that lets the build skip assembling dist/.
+// The change detection that lets the build skip a step.
 
 import assert from 'node:assert/strict';
 import { renameSync, rmSync, utimesSync } from 'node:fs';
 import path from 'node:path';
 import { test } from 'node:test';
 
-import { unlessUpToDate } from '../../scripts/fingerprint.mjs';
+import { sources, unlessUpToDate } from '../../scripts/fingerprint.mjs';
 import { temporaryFolder, write } from './sandbox.mjs';
 
 /** Creates a repository that has been built once. `builds` returns whether another build was needed. */
 async function builtRepository(t) {
   const root = temporaryFolder(t);
   for (const name of ['lessons/keys/en.md', 'target/release.wasm', 'target/dev.wasm']) utimesSync(write(root, name, 'old'), 1, 1);
-  const builds = async (inputs = {}, during = () => {}) => {
+  const builds = async ({ wasm = 'target/release.wasm', options } = {}, during = () => {}) => {
     let hasBuilt = false;
-    await unlessUpToDate({ root, artifacts: ['target/release.wasm'], ...inputs }, async () => {
+    const inputs = [...sources(root), path.join(root, wasm)];
+    await unlessUpToDate({ inputs, options, output: path.join(root, 'dist'), stamp: path.join(root, 'target/dist.stamp') }, async () => {
       during();
       write(root, 'dist/index.html', 'page');
       hasBuilt = true;
@@ -43,7 +44,7 @@ for (const [change, apply] of Object.entries({
 
 test('dist/ is rebuilt for another profile or site', async (t) => {
   const { builds } = await builtRepository(t);
-  for (const inputs of [{ artifacts: ['target/dev.wasm'] }, { site: 'https://example.org/' }]) {
+  for (const inputs of [{ wasm: 'target/dev.wasm' }, { options: 'https://example.org/' }]) {
     assert.deepEqual([await builds(inputs), await builds(inputs), await builds()], [true, false, true]);
   }
 });
