@@ -134,7 +134,7 @@ fn a_lesson_opens_after_few_simulated_events() {
     let read = files::read(files::path("../lessons/leader-crashes/en.md"));
     let (_, played) = lessons::play(&Lesson::parse(&read).unwrap()).unwrap();
     let events = played.steps.last().unwrap().end.step;
-    assert!((1..2_000).contains(&events), "{events}");
+    assert!((1..500).contains(&events), "{events}");
 }
 
 #[test]
