@@ -33,6 +33,12 @@ export function ofLint(result, { isError, log }) {
 }
 
 /**
+ * Returns "1 test", "2 tests" and so on.
+ * @param {number} count
+ */
+export const formatTestCount = (count) => `${count} ${count === 1 ? 'test' : 'tests'}`;
+
+/**
  * Sums the first group of all matches.
  * @param {string} output
  * @param {RegExp} pattern
@@ -49,7 +55,7 @@ function ofTests({ ok, output }, patterns) {
   // A suite that crashed before it could count, or that ran nothing, has failed too.
   const failed = sum(output, patterns.failed) || Number(!ok || passed === 0);
   const details = excerpt(output.split('\n').filter((line) => !patterns.noise.test(line)).join('\n').replace(/\n{3,}/g, '\n\n'), 200);
-  return { passed, failed, details, note: failed > 0 ? `${failed} of ${passed + failed} tests` : `${passed} tests` };
+  return { passed, failed, details, note: failed > 0 ? `${failed} of ${formatTestCount(passed + failed)}` : formatTestCount(passed) };
 }
 
 /** @param {Result} result */

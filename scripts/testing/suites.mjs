@@ -6,7 +6,7 @@ import path from 'node:path';
 
 import { hasRustWarnings } from '../stages.mjs';
 import { lintJavaScript, typeCheckJavaScript } from './javascript.mjs';
-import { ofCargo, ofCheck, ofLint, ofNodeTest, ofPlaywright } from './outcome.mjs';
+import { formatTestCount, ofCargo, ofCheck, ofLint, ofNodeTest, ofPlaywright } from './outcome.mjs';
 import { checkPublicApi } from './public-api.mjs';
 
 /** @import { Stage } from '../stages.mjs' */
@@ -54,7 +54,7 @@ const runner = (script, ...args) => `--config=target.'cfg(all())'.runner=${JSON.
  */
 function countTests(pattern) {
   let count = 0;
-  return (/** @type {string} */ line) => (pattern.test(line) ? `${++count} tests` : undefined);
+  return (/** @type {string} */ line) => (pattern.test(line) ? formatTestCount(++count) : undefined);
 }
 
 /**

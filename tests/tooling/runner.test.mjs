@@ -91,6 +91,11 @@ test('browser tests that did not run count as failed', () => {
   assert.deepEqual([passed, failed], [30, 3]);
 });
 
+test('a single test is counted in the singular', () => {
+  assert.equal(ofPlaywright({ ok: true, output: '  1 passed (1.0s)\n' }).note, '1 test');
+  assert.equal(ofPlaywright({ ok: false, output: '  1 failed\n' }).note, '1 of 1 test');
+});
+
 test('the watchdog kills a test binary that only reports a slow test, and passes on the status of others', (t) => {
   const { run } = sandbox(t);
   const watch = (seconds, script) => run(['node', 'scripts/testing/watchdog.mjs', seconds, 'sh', '-c', script]);
