@@ -222,6 +222,14 @@ for (const size of [laptop, phone]) {
   });
 }
 
+loadTest('on a narrow phone, the drawing fills the stage before and after loading', { ...phone, width: 360, height: 800 }, async (page) => {
+  const box = (selector) => page.locator(`${selector}:visible`).boundingBox();
+  const release = await visitWithoutWasm(page);
+  assert.deepEqual(await box('#first-frame .stage'), await box('#first-frame .pg-stage'));
+  await release();
+  assert.deepEqual(await box('#app .stage'), await box('#app .pg-stage'));
+});
+
 loadTest('of several presses before the module has loaded, only the last one acts, once', {}, async (page) => {
   const release = await visitWithoutWasm(page);
   for (const name of ['crash', 'write-b', 'write-a', 'write-a']) await staticButton(page, name).click();
