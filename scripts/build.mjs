@@ -2,14 +2,12 @@
 // and assemble.mjs puts the page together. Only what has changed is compiled again. With --dev, the program compiles in
 // seconds, but is large and slow, and has no chunks.
 
-import { readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
+import { cp, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 
 import { assemble } from './assemble.mjs';
-import { course } from './course.mjs';
 import { sources, unlessUpToDate } from './fingerprint.mjs';
 import { address } from './site/head.mjs';
-import { groups } from './site/questions.mjs';
 import { commandStage, Stage } from './stages.mjs';
 import { steps } from './steps.mjs';
 
@@ -41,13 +39,13 @@ async function installTools() {
 }
 
 /** Lists what a first visit loads until the cluster can be used, packed by brotli, without the fonts. */
-async function weigh({ files, chunks, script, worker, style }) {
+async function weigh({ files, chunks, script, style }) {
   const kB = async (addresses) => {
     const sizes = await Promise.all(addresses.map(async (address) => (await stat(`dist/${address}.br`)).size));
     return String(Math.ceil(sizes.reduce((sum, size) => sum + size) / 1_000)).padStart(6);
   };
   const of = (...names) => [...new Set(names.flatMap((name) => chunks[name]))].map((name) => files[name].address);
-  const core = ['index.html', style, script, worker, files.program.address];
+  const core = ['index.html', style, script, files.program.address];
   const afterLesson = (name) => of(name).filter((address) => !of('lesson').includes(address));
   let table = '';
   for (const [addresses, what] of [
@@ -69,7 +67,9 @@ async function generateBindings() {
 async function assembleDist() {
   const assembling = new Stage('Assemble dist/', log('sizes'));
   await rm('dist.new', { recursive: true, force: true });
-  const written = await assemble({ page: await readFile('index.html', 'utf8'), program, into: 'dist.new', isRelease });
+  await cp(program, 'dist.new', { recursive: true });
+  await cp('index.html', 'dist.new/index.html');
+  const written = await assemble('dist.new', isRelease);
   await rm('dist', { recursive: true, force: true });
   await rename('dist.new', 'dist');
   if (isRelease) await writeFile(assembling.log, await weigh(written));
@@ -77,9 +77,8 @@ async function assembleDist() {
 }
 
 await steps(async () => {
-  // Compiling takes minutes, so mistakes are told before.
+  // Compiling takes minutes, so a wrong SITE is reported first.
   address(process.env.SITE);
-  await groups((await course()).flatMap(({ lessons }) => lessons.map(({ name }) => name)));
   // Most of the time, cargo uses only one processor.
   await Promise.all([compile(), installTools()]);
   await unlessUpToDate({ inputs: [wasm, bindgen], output: program, stamp: `${program}.stamp` }, generateBindings);

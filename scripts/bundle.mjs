@@ -1,7 +1,8 @@
 // Bundles scripts and style sheets for browsers, and says what a page may run.
 
 import { createHash } from 'node:crypto';
-import { readFile, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import path from 'node:path';
 import { promisify } from 'node:util';
 import { brotliCompress, brotliDecompress, gzip } from 'node:zlib';
 
@@ -9,6 +10,19 @@ import { tools } from './tools.mjs';
 
 /** The fingerprint of something. */
 export const hash = (...parts) => parts.reduce((sum, part) => sum.update(part), createHash('sha256')).digest('hex');
+
+/** Writes a file of the site, and creates its folder. */
+export async function writeInto(site, name, content) {
+  await mkdir(path.dirname(`${site}/${name}`), { recursive: true });
+  await writeFile(`${site}/${name}`, content);
+}
+
+/** Writes a file of the site with a fingerprint in its name, and returns its URL. */
+export async function writeHashed(site, name, extension, content) {
+  const url = `./${name}-${hash(content).slice(0, 16)}.${extension}`;
+  await writeInto(site, url, content);
+  return url;
+}
 
 /**
  * The content security policy: nothing from other sites, and only those inline scripts and styles that the build has

@@ -1,10 +1,10 @@
 // Writes the files of the program: its chunks, its scripts and its style sheet, each with a fingerprint in its name.
 
 import { existsSync } from 'node:fs';
-import { readFile, writeFile } from 'node:fs/promises';
+import { readFile, readdir, rm } from 'node:fs/promises';
 import { resolve } from 'node:path';
 
-import { bundled, hash, pack, styled } from './bundle.mjs';
+import { bundled, styled, writeHashed } from './bundle.mjs';
 
 /** The program without the names of its functions, a tenth of what is sent: they are the custom section `name`. */
 function withoutNames(program) {
@@ -43,43 +43,39 @@ const throughModules = {
   }),
 };
 
+/** Bundles a script that imports `quorum-page`, the bindings that wasm-bindgen has written into `folder`. */
+export const bundleWithModule = (folder, options) => bundled({ alias: { 'quorum-page': resolve(folder, 'quorum-page.js') }, plugins: [throughModules], ...options });
+
 /**
- * `from` is the folder that scripts/bindgen has written. Returns what start/ knows as PROGRAM: the addresses of `script`, `worker`
- * and `style`; the `files` of WebAssembly by their names, with `address` and `bytes`; and the files of the `chunks`.
+ * Replaces the output of wasm-bindgen in `folder` by the files that browsers load. Returns what start/ knows as PROGRAM: the
+ * addresses of `script`, `worker` and `style`; the `files` of WebAssembly by their names, with `address` and `bytes`; and the files
+ * of the `chunks`.
  */
-export async function writeProgram(from, into, isRelease) {
-  const written = [];
-  const add = async (name, end, content) => {
-    const address = `./${name}-${hash(content).slice(0, 16)}.${end}`;
-    await writeFile(`${into}/${address}`, content);
-    written.push(address);
-    return address;
-  };
-  const program = { files: {}, chunks: await chunksIn(from) };
-  for (const name of new Set(['program', ...Object.values(program.chunks).flat()])) {
-    const compiled = await readFile(`${from}/${name === 'program' ? 'quorum-page_bg' : name}.wasm`);
+export async function writeProgram(folder, isRelease) {
+  const generated = (await readdir(folder)).filter((name) => name !== 'index.html');
+  // Only the build runs the prerenderer.
+  const { prerender: _, ...chunks } = await chunksIn(folder);
+  const program = { files: {}, chunks, style: '', script: '', worker: '' };
+  for (const name of new Set(['program', ...Object.values(chunks).flat()])) {
+    const compiled = await readFile(`${folder}/${name === 'program' ? 'quorum-page_bg' : name}.wasm`);
     const wasm = isRelease ? withoutNames(compiled) : compiled;
     // What two chunks have in common is a file of its own.
-    const address = await add(name.replace(/^split_/, '').replace(/^chunk_.*/, 'shared'), 'wasm', wasm);
+    const address = await writeHashed(folder, name.replace(/^split_/, '').replace(/^chunk_.*/, 'shared'), 'wasm', wasm);
     program.files[name] = { address, bytes: wasm.length };
   }
-  program.style = await add('style', 'css', styled(await bundled({ entryPoints: ['styles/index.css'] })));
+  program.style = await writeHashed(folder, 'style', 'css', styled(await bundled({ entryPoints: ['styles/index.css'] })));
   for (const [name, format] of [['script', 'esm'], ['worker', 'iife']]) {
-    program[name] = await add(name, 'js', await bundled({
-      entryPoints: [`start/${name === 'script' ? 'program' : name}.js`],
-      format,
-      alias: { 'quorum-page': resolve(from, 'quorum-page.js') },
-      define: { PROGRAM: JSON.stringify(program) },
-      plugins: [throughModules],
-    }));
+    const options = { entryPoints: [`start/${name === 'script' ? 'program' : name}.js`], format, define: { PROGRAM: JSON.stringify(program) } };
+    program[name] = await writeHashed(folder, name, 'js', await bundleWithModule(folder, options));
   }
-  if (isRelease) await Promise.all(written.map((address) => pack(`${into}/${address}`)));
+  // Their contents are in the files above.
+  for (const name of generated) await rm(`${folder}/${name}`, { recursive: true });
   return program;
 }
 
 /** The files without which a lesson in this language cannot start: the address of each, and what it is loaded as. */
-export const ofLesson = ({ files, chunks, script, style }, code) => [
-  ...[...new Set(['program', ...chunks.lesson ?? [], ...(code !== 'en' && chunks.translations) || []])].map((name) => [files[name].address, 'fetch']),
+export const ofLesson = ({ files, chunks, script, style }, language) => [
+  ...[...new Set(['program', ...chunks.lesson ?? [], ...(language !== 'en' && chunks.translations) || []])].map((name) => [files[name].address, 'fetch']),
   [script, 'script'],
   [style, 'style'],
 ];

@@ -1,7 +1,8 @@
 // Puts the texts of lessons on the server.
 
-import { mkdir, readFile, writeFile } from 'node:fs/promises';
-import path from 'node:path';
+import { readFile } from 'node:fs/promises';
+
+import { writeInto } from './bundle.mjs';
 
 /**
  * The name of a lesson's file on the server. Site builders turn Markdown into pages, and remove everything between two
@@ -10,8 +11,4 @@ import path from 'node:path';
 export const published = (file) => file.replace(/\.md$/, '.txt');
 
 /** Writes the file of a lesson into the folder of the site. */
-export async function publish(file, into) {
-  const name = `${into}/${published(file)}`;
-  await mkdir(path.dirname(name), { recursive: true });
-  await writeFile(name, `\n${await readFile(file, 'utf8')}`);
-}
+export const publish = async (file, into) => writeInto(into, published(file), `\n${await readFile(file, 'utf8')}`);

@@ -17,8 +17,6 @@ function watched(response, advance) {
 /** The module of the file with this name. `advance` is called with the number of bytes that have arrived. */
 export async function compiled(name, advance = () => {}) {
   if (modules.has(name)) return modules.get(name);
-  // A worker has what it needs. One that rehearses the page asks for more, and waits in vain.
-  if (typeof WorkerGlobalScope !== 'undefined') return new Promise(() => {});
   const response = await fetch(PROGRAM.files[name].address);
   if (!response.ok) throw new Error(`${response.status} ${response.statusText}`);
   modules.set(name, await WebAssembly.compileStreaming(watched(response, advance)));

@@ -56,10 +56,3 @@ export function player(picture, { act, over, stands, pace = 1, passes = () => {}
   }, step);
   return { open, fly, clear };
 }
-
-/** The way between two members, from rim to rim. */
-export function between([x, y], [toX, toY], rim, other = rim) {
-  const [wide, high] = [toX - x, toY - y];
-  const far = Math.hypot(wide, high) || 1;
-  return [[x + (wide * rim) / far, y + (high * rim) / far], [toX - (wide * other) / far, toY - (high * other) / far]];
-}

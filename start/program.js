@@ -26,44 +26,9 @@ function load(chunks) {
   return Promise.all(names.map((name) => compiled(name, (bytes) => { bar.value += bytes; })));
 }
 
-/** How long the page waits for a rehearsal, in milliseconds. */
-const patience = 3_000;
-
-/**
- * Starts a worker that rehearses the start: see start/rehearsal.js. Only Chromium needs this, and only Chromium has
- * `userAgentData`.
- */
-function hire() {
-  try {
-    return script && navigator.userAgentData && new Worker(script.href);
-  } catch {
-    // A sandboxed frame has no workers.
-  }
-}
-
-/** Resolves when the start was rehearsed, or could not be. */
-async function rehearse(worker, chunks) {
-  await new Promise((done) => {
-    worker.onmessage = done;
-    worker.onerror = (event) => {
-      event.preventDefault();
-      done();
-    };
-    setTimeout(done, patience);
-    const text = document.querySelector('script[data-src]')?.textContent;
-    // The worker's window counts as a frame, in which only this parameter opens the playground.
-    const address = document.documentElement.dataset.playground ? new URL('?playground', location).href : location.href;
-    const page = { address, lang: document.documentElement.lang, size: [innerWidth, innerHeight], text };
-    worker.postMessage([modules, { chunks, page }]);
-  });
-  worker.terminate();
-}
-
 /** Starts the program with these chunks. It shows what the address asks for. */
 export async function open(chunks) {
-  const worker = hire();
   await load(chunks);
-  if (worker) await rehearse(worker, chunks);
   await start({ module_or_path: modules.get('program') });
   // The language may have changed on the home page meanwhile.
   const isHome = document.documentElement.dataset.playground === 'home';

@@ -2,13 +2,13 @@
 // addresses of its files: scripts/program.mjs fills it in.
 
 import { filesOf, firstChunks } from './chunks.js';
+import { handleStaticButtons } from './early-press.js';
 import { failed } from './failed.js';
 import { followHost } from './follow.js';
-import { foreshadow } from './foreshadow.js';
 import { nameFiles } from './links.js';
-import { show as showPoster } from './poster.js';
-import { entitle } from './title.js';
-import { rememberPresses, show } from './welcome.js';
+import { showPoster } from './poster.js';
+import { leavePreview, showPreview } from './preview.js';
+import { show } from './welcome.js';
 import { say } from './words.js';
 
 followHost();
@@ -59,23 +59,24 @@ function isFar() {
 
 /** When the page is stored for offline use, in milliseconds after the start: by then nothing else has to be loaded. */
 const keepsAfter = 10_000;
+/** How long the start waits for the preview, in milliseconds. The service worker may have all else. */
+const previewTimeout = 3_000;
 const open = async () => {
-  if (!playground) entitle();
   const line = document.getElementById('loading');
   line.hidden = false;
   try {
     if (!CSS.supports('width: 1cqw')) throw new Error(say('old'));
     const chunks = firstChunks();
     // The words are asked for first: on one connection, whatever follows the program waits for much of it.
-    const preview = playground ? Promise.resolve({}) : foreshadow(document.getElementById('foreshadow'), dress());
+    const preview = playground ? Promise.resolve() : showPreview(dress());
     // They also appear first. But the line to a far server would be idle for half a second until then.
-    const shown = preview.then(painted);
+    const shown = Promise.race([preview.then(painted), new Promise((done) => setTimeout(done, previewTimeout))]);
     if (!isFar()) await shown;
     load('preload', ...needed(chunks));
     await shown;
     const [program] = await Promise.all([import(script), dress()]);
-    await program.open(chunks);
-    await (await preview).gone;
+    const takenOver = new Promise((done) => addEventListener('quorum-ready', () => done(leavePreview()), { once: true }));
+    await Promise.all([program.open(chunks), takenOver]);
   } catch (error) {
     // The program was loaded, but has crashed: index.html says so.
     if (error instanceof WebAssembly.RuntimeError) throw error;
@@ -91,10 +92,10 @@ const open = async () => {
   if (self !== parent || !navigator.serviceWorker || navigator.connection?.saveData) return;
   setTimeout(() => navigator.serviceWorker.register('./offline.js').catch(() => {}), keepsAfter);
 };
-if (playground) rememberPresses();
-else document.getElementById('first-frame').remove();
+handleStaticButtons();
+if (!playground) document.getElementById('first-frame').remove();
 // The playground is visible before the course below it is laid out.
 if (playground === 'home') seen(show);
 const wishes = new URLSearchParams(location.search);
-if (wishes.has('poster')) showPoster(wishes.get('poster'), wishes.get('lesson'), open);
+if (wishes.has('poster')) showPoster(wishes, open);
 else open();

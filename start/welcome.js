@@ -1,40 +1,11 @@
 // The static parts of the home page: the top bar, the first frame, the course and the FAQ. Their HTML is in index.html.
 
+import { opensElsewhere, press } from './early-press.js';
 import { changesTheme, remember } from './theme.js';
 import { say } from './words.js';
 
 const root = document.documentElement;
 const at = (id) => document.getElementById(`welcome-${id}`);
-
-/**
- * Passes the press of a static button to the app, which takes the last one when it starts: see src/ui/browser/home.rs.
- * @param {string} name
- */
-function press(name) {
-  root.dataset.pressed = name;
-  dispatchEvent(new Event('quorum-press'));
-}
-
-/** @param {MouseEvent} event */
-const opensElsewhere = (event) => event.ctrlKey || event.metaKey || event.shiftKey;
-
-/** Handles the buttons with `data-press` in the top bar and in the first frame. */
-export function rememberPresses() {
-  for (const area of [at('bar'), document.getElementById('first-frame')]) {
-    area.addEventListener('click', (event) => {
-      const button = event.target.closest('[data-press]');
-      const isLoading = document.getElementById('first-frame') !== null;
-      // Until there is a run to take along, a link is only a link.
-      if (!button || (button.href && (isLoading || opensElsewhere(event)))) return;
-      event.preventDefault();
-      if (isLoading) {
-        document.querySelector('[data-press][aria-busy]')?.removeAttribute('aria-busy');
-        if (area.id === 'first-frame') button.setAttribute('aria-busy', 'true');
-      }
-      press(button.dataset.press);
-    });
-  }
-}
 
 /** Makes the top bar and the course work. */
 export function show() {

@@ -4,7 +4,6 @@
 import start, { begin } from 'quorum-page';
 
 import { modules } from './modules.js';
-import { rehearse } from './rehearsal.js';
 
 async function run(chunks) {
   await start({ module_or_path: modules.get('program') });
@@ -13,8 +12,6 @@ async function run(chunks) {
 
 onmessage = ({ data: [given, work] }) => {
   for (const [name, module] of given) modules.set(name, module);
-  // If it fails the page compiles the program itself.
-  if (work.page) return rehearse(() => run(work.chunks), work.page).catch(() => {}).then(() => postMessage('done'));
   globalThis.work = work;
   // An error has to reach the page, but the worker does not report rejected promises.
   run(['workbench']).catch((error) => setTimeout(() => { throw error; }));

@@ -40,13 +40,11 @@ fn places(text: &str) -> BTreeSet<&str> {
         .collect()
 }
 
-/// The whole source, with that of the pages that need no program.
+/// The whole source, with `index.html`.
 fn source() -> String {
     let code = ["src", "crates"].into_iter().flat_map(sources::files);
-    let pages = sources::files_of_kind("scripts/site", "mjs");
-    let welcome = ["index.html", "scripts/course.mjs"].map(sources::text);
-    let code = code.chain(pages).map(|(_, text)| text);
-    code.chain(welcome).collect()
+    let code = code.map(|(_, text)| text);
+    code.chain([sources::text("index.html")]).collect()
 }
 
 /// What `body` gives in a language.
@@ -78,7 +76,7 @@ fn every_line_of_a_catalogue_is_a_key_with_a_text() {
 fn every_key_that_the_code_asks_for_is_in_english() {
     let english = catalogue(Language::English);
     let source = source();
-    for call in ["say!(\"", "tell!(\"", "key!(\"", "say=\"", "say('"] {
+    for call in ["say!(\"", "tell!(\"", "key!(\"", "say=\""] {
         for after in source.split(call).skip(1) {
             let key = after.split(['"', '\'']).next().unwrap();
             assert!(english.contains_key(key), "en.txt lacks {key}");

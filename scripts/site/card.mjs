@@ -7,7 +7,6 @@ import { escaped } from '../../start/escaped.js';
 import { Failure } from '../steps.mjs';
 import { cardTools, root } from '../tools.mjs';
 import { cardSize } from './head.mjs';
-import { sentences } from './texts.mjs';
 
 /** What stands beside the name of Quorum. */
 const slogans = { en: 'etcd, made to be broken', 'pt-BR': 'um etcd para você quebrar' };
@@ -120,7 +119,7 @@ export async function card({ title, answer, picture, language }) {
     <rect width="${wide}" height="${height}" fill="var(--panel)"/>
     <rect x="${middle}" width="${wide - middle}" height="${height}" fill="var(--bg)"/>
     <path d="M${middle + 0.5} 0V${height}" stroke="var(--line)"/>
-    ${texts(title, sentences(answer)[0])}
+    ${texts(title, answer)}
     <g transform="translate(${left} 541) scale(${36 / 22})">
       <circle cx="11" cy="11" r="9" fill="none" stroke="var(--ink)" stroke-width="2"/>
       <path d="M11 2a9 9 0 0 1 7.8 13.5L11 11z" fill="var(--t3)"/><path d="M18.8 15.5A9 9 0 0 1 3.2 15.5L11 11z" fill="var(--t1)"/>

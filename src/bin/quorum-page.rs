@@ -11,4 +11,11 @@ pub async fn begin(chunks: Vec<String>) -> bool {
     is_whole
 }
 
+/// Renders the static parts of the site. The build calls it under Node: see `scripts/prerender.mjs`.
+#[cfg(target_arch = "wasm32")]
+#[wasm_bindgen::prelude::wasm_bindgen]
+pub async fn prerender(input: String) -> Result<String, String> {
+    quorum::ui::prerender::prerender(input).await
+}
+
 fn main() {}

@@ -1,7 +1,7 @@
 //! The interface: shows the data of [`crate::view`], and handles what a person does.
 //!
 //! Floors, lowest first; each imports only from those before it, and `tests/architecture.rs` checks that:
-//! `browser`, `pace`, `run`, `elements`, `layout`, `tools`, `pages`, `app`. `ARCHITECTURE.md` says what each owns.
+//! `browser`, `pace`, `run`, `elements`, `layout`, `tools`, `pages`, `prerender`, `app`. `ARCHITECTURE.md` says what each owns.
 //!
 //! # Hooks for end-to-end tests
 //! Accessible names and roles come first: buttons (Play, Pause, Step, Cut, Heal, Put, Get, Delete,
@@ -56,6 +56,7 @@ pub mod elements;
 pub mod layout;
 pub mod pace;
 pub mod pages;
+pub mod prerender;
 pub mod run;
 pub mod tools;
 

@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 
-import { languages } from '../../scripts/languages.mjs';
+import { languages } from './content.mjs';
 import {
   act, cut, frames, leftOpen, member, openFaults, pause, send, setSpeed, speeds, until, untilAnswered, untilLeader,
 } from './quorum.mjs';

@@ -47,9 +47,8 @@ pageTest('a lesson can be used with 1,000 kB, and what needs more says so and fo
   await cluster(page);
   const loaded = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name.split('/').pop()));
   const packed = (await readdir(`${root}/dist`)).filter((name) => name.endsWith('.br'));
-  // Chromium also starts a worker, except in these tests.
-  const files = packed.filter((name) => /^(index|worker)/.test(name) || loaded.includes(name.slice(0, -3)));
-  const sizes = await Promise.all([...files, ...loaded.filter((name) => name.endsWith('.woff2')), 'lessons/leader-crashes/en.txt'].map(async (name) => (await stat(`${root}/dist/${name}`)).size));
+  const files = packed.filter((name) => name.startsWith('index') || loaded.includes(name.slice(0, -3)));
+  const sizes = await Promise.all([...files, ...loaded.filter((name) => name.endsWith('.woff2')), 'lessons/leader-crashes/en.txt', 'previews/lessons/leader-crashes.en.json.br', 'previews/ring-lesson-5.json.br'].map(async (name) => (await stat(`${root}/dist/${name}`)).size));
   const bytes = sizes.reduce((sum, size) => sum + size);
   for (const chunk of ['program', 'lesson']) assert.ok(files.some((name) => name.startsWith(chunk)), `${files}`);
   assert.ok(bytes <= 1_000_000, `A lesson loads ${bytes} bytes. Move code into another chunk: see src/ui/pages/chunks.rs.`);
@@ -159,10 +158,10 @@ pageTest('from a far server the program is asked for right after the first words
   await page.locator('#poster').waitFor();
   assert.deepEqual(chunks, [], 'a poster loads none');
   const order = [];
-  page.on('request', (request) => order.push(...request.url().match(/(?<=\/)(style|script|program)(?=-)|en\.txt/g) ?? []));
+  page.on('request', (request) => order.push(...request.url().match(/(?<=\/)(style|script|program)(?=-)|en\.json/g) ?? []));
   await visit(page, '?lesson=leader-crashes');
   await program;
-  assert.deepEqual(order, ['style', 'en.txt', 'script', 'program']);
+  assert.deepEqual(order, ['style', 'en.json', 'script', 'program']);
   go();
   await isThere(page);
   assert.deepEqual(chunks, ['program', 'lesson', 'workbench', 'console']);
@@ -172,7 +171,7 @@ pageTest('from a near server the words are drawn before the program is asked for
   // A busy machine makes any server seem far.
   await page.addInitScript(() => { performance.getEntriesByType = () => [{ requestStart: 5, responseEnd: 15 }]; });
   const go = await withhold(page, /\.css$/);
-  const words = page.waitForResponse(/en\.txt$/);
+  const words = page.waitForResponse(/en\.json/);
   await visit(page, '?lesson=leader-crashes');
   await words;
   assert.equal(await page.locator('link[rel=preload]').count(), 0);

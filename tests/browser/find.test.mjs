@@ -14,7 +14,7 @@ const entries = JSON.parse(read('questions/questions.json')).flatMap(({ question
 
 /** What the built list says of each question, as start/list.js reads it: title, first sentence of the answer, and what people type. */
 const list = (file) => [...read(`dist/questions/${file}`).matchAll(/<li data-words="(.*?)">(.*?)<\/li>/gs)]
-  .map(([, words, said]) => `${said.replace(/<[^>]+>/g, '')} ${words}`.replace(/&#(\d+);/g, (_, code) => String.fromCharCode(code)));
+  .map(([, words, said]) => `${said.replace(/<[^>]+>/g, '')} ${words}`.replace(/&(amp|lt|gt|quot);/g, (_, name) => ({ amp: '&', lt: '<', gt: '>', quot: '"' })[name]));
 const lists = { en: list('index.html'), pt: list('pt.html') };
 const found = (typed, code) => find(typed, lists[code]).map((place) => entries[place].name);
 

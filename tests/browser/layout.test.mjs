@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 
-import { languages } from '../../scripts/languages.mjs';
+import { languages } from './content.mjs';
 import { cut, leftOpen, member, pause, setSpeed, speeds, untilLeader } from './quorum.mjs';
 import { pageTest } from './support.mjs';
 

@@ -1,8 +1,6 @@
-// The page without a network, and after a new release.
+// The page without a network. update.test.mjs deploys new releases.
 
 import assert from 'node:assert/strict';
-import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import os from 'node:os';
 import path from 'node:path';
 
 import { isThere } from '../../scripts/browser.mjs';
@@ -17,12 +15,10 @@ const keepsAtOnce = (page) => page.addInitScript(() => {
   window.setTimeout = (act, ms, ...more) => usual(act, ms === 10_000 ? 0 : ms, ...more);
 });
 
-const heading = (page) => page.locator('.lesson-text h1').textContent();
+const heading = (page) => page.locator('#app .lesson-text h1').textContent();
 
-pageTest('after one visit the page works without a network, and never mixes two releases', { main: true, alone: true }, async (page) => {
-  const folder = await mkdtemp(path.join(os.tmpdir(), 'quorum-site-'));
-  await cp(path.join(root, 'dist'), folder, { recursive: true });
-  const site = await serve(folder);
+pageTest('after one visit the page works without a network', { main: true, alone: true }, async (page) => {
+  const site = await serve();
   site.server.unref();
   await keepsAtOnce(page);
   await page.goto(`${site.url}?workbench`);
@@ -37,7 +33,7 @@ pageTest('after one visit the page works without a network, and never mixes two 
   await page.getByRole('button', { name: 'Watch' }).click();
   await page.getByRole('button', { name: 'Pause' }).waitFor();
   await page.goto(`${site.url}?lesson=keys`);
-  const before = await heading(page);
+  await isThere(page);
   await page.locator('.faces button').nth(1).click();
   await page.keyboard.press('/');
   await page.locator('#console-line').waitFor();
@@ -49,24 +45,6 @@ pageTest('after one visit the page works without a network, and never mixes two 
   for (const folder of ['course', 'lessons']) await assert.rejects(page.goto(`${site.url}${folder}/`), /ERR_/);
   assert.equal(page.problems.splice(0).length, 2);
 
-  // Another release: a lesson has other words, and the page another name.
-  await page.context().setOffline(false);
-  const change = async (name, from, to) => {
-    const file = path.join(folder, name);
-    const text = await readFile(file, 'utf8');
-    assert.ok(text.includes(from), `${name} has no ${from}`);
-    await writeFile(file, text.replaceAll(from, to));
-  };
-  const release = /name="release" content="(\w+)"/.exec(await readFile(path.join(folder, 'index.html'), 'utf8'))[1];
-  for (const name of ['index.html', 'offline.js']) await change(name, release, 'another');
-  await change('lessons/keys/en.txt', `## ${before}`, '## Something new');
-  for (const packed of ['index.html.br', 'index.html.gz']) await rm(path.join(folder, packed), { force: true });
-  await page.goto(`${site.url}?lesson=keys`);
-  await isThere(page);
-  assert.equal(await heading(page), 'Something new');
-  assert.equal(await page.locator('meta[name=release]').getAttribute('content'), 'another');
-  const kept = await page.evaluate(() => caches.keys());
-  assert.ok(!kept.some((name) => name.endsWith(release)), 'nothing of the old one is kept');
   page.problems = page.problems.filter((problem) => !/ERR_INTERNET_DISCONNECTED/.test(problem));
 });
 

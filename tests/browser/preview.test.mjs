@@ -1,18 +1,15 @@
 // What a chat, a search engine and a printed page get of the pages with an address of their own.
 
 import assert from 'node:assert/strict';
-import { execFile } from 'node:child_process';
-import { mkdir, mkdtemp, readFile, readdir, rm, writeFile } from 'node:fs/promises';
+import { cp, mkdtemp, readFile, readdir, rm } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { promisify } from 'node:util';
 
-import { course } from '../../scripts/course.mjs';
+import { assemble } from '../../scripts/assemble.mjs';
 import { card } from '../../scripts/site/card.mjs';
 import { code } from '../../scripts/site/code.mjs';
 import { head, sitemap } from '../../scripts/site/head.mjs';
-import { pages } from '../../scripts/site/pages.mjs';
 import { cardTools, root, tools } from '../../scripts/tools.mjs';
 import { test } from './support.mjs';
 
@@ -39,9 +36,13 @@ test('a chat finds the title, the description and the picture of a page', async 
 
 test('each page of a site with an address has a preview', { tag: '@soak' }, async () => {
   const into = await mkdtemp(path.join(os.tmpdir(), 'quorum-pages-'));
-  const program = { files: { program: { address: './program.wasm' } }, chunks: {}, script: './script.js', style: './style.css' };
-  await pages({ into, course: await course(), icon: '', site: `${site}/`, program });
-  const files = (await readdir(into, { recursive: true })).filter((name) => name.endsWith('.html'));
+  await cp(path.join(root, 'target/wasm-bindgen/page'), into, { recursive: true });
+  await cp(path.join(root, 'index.html'), path.join(into, 'index.html'));
+  process.env.SITE = site;
+  await assemble(into, false).finally(() => delete process.env.SITE);
+  const files = (await readdir(into, { recursive: true })).filter((name) => /^(index|(lessons|questions)\/.*)\.html$/.test(name));
+  const printed = await readFile(path.join(into, 'questions/ports/pt.html'), 'utf8');
+  assert.ok(printed.includes('<b>Quorum</b> example.org/quorum/questions/ports/pt.html') && printed.includes('class="print code"'));
   assert.ok(files.length > 120, `${files.length} pages`);
   for (const file of files) {
     const { ogTitle, ogDescription, ogImage } = await found(await readFile(path.join(into, file), 'utf8'));
@@ -50,7 +51,7 @@ test('each page of a site with an address has a preview', { tag: '@soak' }, asyn
     assert.deepEqual([png.readUInt32BE(16), png.readUInt32BE(20)], [1200, 630], file);
   }
   const listed = (await readFile(path.join(into, 'sitemap.txt'), 'utf8')).trim().split('\n');
-  assert.equal(listed.length, files.length + 1, 'and the first page');
+  assert.equal(listed.length, files.length);
   await rm(into, { recursive: true });
 });
 
@@ -120,29 +121,4 @@ test('the code of a printed page leads to its address', async () => {
   const data = pixels(side, side, `<rect width="100%" height="100%" fill="#fff"/><path transform="scale(8) translate(4 4)" d="${path}"/>`);
   const { default: read } = await import(pathToFileURL(tools.resolve('qr/decode.js')));
   assert.equal(read({ width: side, height: side, data }), address);
-});
-
-test('what is wrong with questions.json is said before anything is compiled', async () => {
-  const folder = await mkdtemp(path.join(os.tmpdir(), 'quorum-questions-'));
-  await mkdir(path.join(folder, 'questions/why'), { recursive: true });
-  const good = { name: 'why', moment: 1 };
-  const read = `import('${pathToFileURL(path.join(root, 'scripts/site/questions.mjs'))}').then(({ groups }) => groups(['keys'])).catch(({ message }) => console.log(message))`;
-  const said = async (text) => {
-    await writeFile(path.join(folder, 'questions/questions.json'), text);
-    return (await promisify(execFile)(process.execPath, ['-e', read], { cwd: folder })).stdout;
-  };
-  const list = (...questions) => JSON.stringify([{ title: { en: 'Why' }, questions }]);
-  assert.equal(await said(list({ ...good, lesson: 'keys&step=2' })), '');
-  for (const [text, expected] of [
-    ['[{]', 'superfluous comma'],
-    [list(), 'questions/why is in no group'],
-    [list(good, { name: 'gone', moment: 1 }), 'there is no folder questions/gone'],
-    [list({ ...good, momment: 2 }), 'a field "momment"'],
-    [list({ name: 'why' }), 'another "moment"'],
-    [list({ ...good, related: ['how'] }), 'related to how, which is no question'],
-    [list({ ...good, lesson: 'kees' }), 'leads to kees, which is no lesson'],
-  ]) {
-    const message = await said(text);
-    assert.ok(message.includes(expected), `${text}: ${message}`);
-  }
 });

@@ -120,7 +120,7 @@ pageTest('the real cluster opens at the moment of the question, in its language'
 pageTest('the question about pods shows the shop, and leads to its lesson', { address: 'questions/do-pods-keep-running/pt.html' }, async (page) => {
   assert.deepEqual(await picture(page), ['candidate', 'crashed', 'crashed']);
   await page.locator('.stage').getByText('Servidor da API: o etcd não responde').waitFor();
-  const widths = await page.locator('.shop :is(.wall, .dark, .customer)').evaluateAll((all) => all.map((one) => one.getBBox().width));
+  const widths = await page.locator('.shop :is(.pod-wall, .pod-dark, .customer)').evaluateAll((all) => all.map((one) => one.getBBox().width));
   assert.equal(widths.filter((wide) => wide > 0).length, 6 * 4, 'each pod has its shapes');
   await page.getByRole('link', { name: 'Experimente você mesmo' }).click();
   await page.getByRole('heading', { name: 'Uma loja em três máquinas' }).waitFor();

@@ -275,23 +275,6 @@ pageTest('a link opens in a frame of another page, at its moment, and no hint co
   await context.close();
 });
 
-pageTest('what is pressed before the program is there is done when it has come', {}, async (page) => {
-  let go;
-  const pressed = new Promise((done) => { go = done; });
-  await page.route('**/*.wasm', async (route) => {
-    await pressed;
-    await route.continue();
-  });
-  await page.goto(`${page.url()}&again`, { waitUntil: 'commit' });
-  await page.locator('.loading .poster-ring').waitFor();
-  await page.keyboard.press(' ');
-  await page.keyboard.press('3');
-  go();
-  await page.locator('.member').first().waitFor();
-  await page.locator('footer').getByRole('button', { name: 'Play', exact: true }).waitFor();
-  assert.equal(await page.locator('.member[aria-pressed=true]').getAttribute('data-member'), '3');
-});
-
 pageTest('while the program is loaded, its progress is shown; and that it could not be', {}, async (page) => {
   const texts = [];
   await page.exposeFunction('noteLoading', (text) => texts.push(text));

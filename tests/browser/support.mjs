@@ -38,9 +38,9 @@ class Profiles {
   async #make(options) {
     const context = await this.browser.newContext(options);
     await context.addInitScript(first);
-    // The page neither rehearses its start (start/rehearsal.js), which saves nothing here, nor keeps itself for later tests.
+    // A service worker would outlive the test.
     await context.addInitScript(() => {
-      for (const name of ['userAgentData', 'serviceWorker']) Object.defineProperty(navigator, name, { value: undefined });
+      Object.defineProperty(navigator, 'serviceWorker', { value: undefined });
     });
     const keeper = await context.newPage();
     await keeper.route('**/keeper', (route) => route.fulfill({ contentType: 'text/html', body: '<!doctype html><title>Keeper</title>' }));

@@ -6,7 +6,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 
-import { languages } from '../../scripts/languages.mjs';
+import { languages } from './content.mjs';
 import { look } from './look.mjs';
 import { frames, skip } from './quorum.mjs';
 import { accessible, pageTest } from './support.mjs';

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 
 import { isThere } from '../../scripts/browser.mjs';
-import { course } from '../../scripts/course.mjs';
+import { lessonNames } from './content.mjs';
 import { accessibleInBothThemes, pageTest } from './support.mjs';
 
 /** The address of the welcome page. */
@@ -18,8 +18,7 @@ pageTest('without the program there are the first words, a cluster and the cours
   await visitor.getByRole('heading', { name: 'Learn it step by step' }).waitFor();
   assert.equal(await visitor.locator('.disc:visible').count(), 5);
   await visitor.getByRole('link', { name: 'Start the first lesson' }).waitFor();
-  const lessons = (await course()).flatMap((group) => group.lessons);
-  assert.equal(await visitor.locator('[data-lesson]').count(), lessons.length);
+  assert.equal(await visitor.locator('[data-lesson]').count(), lessonNames.length);
 });
 
 for (const [width, height] of [[1440, 900], [1024, 768], [390, 844]]) {
@@ -51,30 +50,28 @@ pageTest('a click opens a lesson at once, and in a new tab its page opens, in th
   assert.equal(page.url(), `${home}?lesson=one-member`);
 });
 
-for (const [address, before, after] of [
-  ['?lesson=leader-crashes', 'The leader crashes', 'The leader crashes, 1 of 3'],
-  ['?lesson=leader-crashes&step=2&lang=pt', 'O líder cai', 'O líder cai, 2 de 3'],
-  ['?workbench', 'Workbench · Quorum', 'Workbench · Quorum'],
-  ['?incident', 'What happened to your cluster? · Quorum', 'What happened to your cluster? · Quorum'],
+for (const [address, title] of [
+  ['?lesson=leader-crashes', 'The leader crashes, 1 of 3'],
+  ['?lesson=leader-crashes&step=2&lang=pt', 'O líder cai, 2 de 3'],
+  ['?workbench', 'Workbench · Quorum'],
+  ['?incident', 'What happened to your cluster? · Quorum'],
 ]) {
   pageTest(`the tab has a title before the program has come: ${address}`, { address: '?poster' }, async (page) => {
     const go = await withhold(page);
     await page.goto(new URL(address, page.url()).href);
-    await page.locator('#foreshadow > *').first().waitFor();
-    assert.equal(await page.title(), before);
+    await page.locator('#preview > *').first().waitFor();
+    assert.equal(await page.title(), title);
     go();
     await isThere(page);
-    await page.waitForFunction((title) => document.title === title, after);
+    await page.waitForFunction((title) => document.title === title, title);
   });
 }
 
 pageTest('a question opens like a lesson, and its words are there before the program', { address: '?poster' }, async (page) => {
   const [home, go] = [new URL('./', page.url()).href, await withhold(page)];
-  const text = await readFile(new URL('../../questions/two-of-three-down/en.md', import.meta.url), 'utf8');
-  await page.route('**/questions/two-of-three-down/en.txt', (route) => route.fulfill({ body: `\n${text}` }));
   await page.goto(`${home}?lesson=questions/two-of-three-down&step=5`);
-  await page.locator('#foreshadow').getByRole('heading', { name: 'What to do now' }).waitFor();
-  assert.equal(await page.title(), 'Two of three servers are down. Why does kubectl not answer?');
+  await page.locator('#preview').getByRole('heading', { name: 'What to do now' }).waitFor();
+  assert.equal(await page.title(), 'Two of three servers are down. Why does kubectl not answer? 5 of 5');
   go();
   await isThere(page);
   const next = page.getByRole('link', { name: 'Make a new cluster from it' });
@@ -102,8 +99,7 @@ pageTest('whoever has done lessons goes on with the next one', { address }, asyn
 });
 
 pageTest('whoever has done lessons keeps them when a new one comes between them, and is led to that', { address }, async (page) => {
-  const lessons = (await course()).flatMap((group) => group.lessons.map(({ name }) => name));
-  const known = lessons.slice(0, 8).filter((name) => name !== 'talk-to-etcd');
+  const known = lessonNames.slice(0, 8).filter((name) => name !== 'talk-to-etcd');
   await page.evaluate((done) => localStorage.setItem('quorum.lessons', done), known.map((name) => `${name}:done`).join(' '));
   await page.reload();
   await page.locator('#course').getByRole('link', { name: 'Continue with lesson 5' }).waitFor();
@@ -161,8 +157,8 @@ for (const [address, width, height] of [['?workbench', 1440, 900], ['?workbench'
     });
     await knowsMarks(page);
     await page.goto(new URL(address, page.url()).href);
-    await page.locator('#foreshadow .poster-ring circle').first().waitFor();
-    const before = await centres('#foreshadow .poster-ring circle');
+    await page.locator('#preview .ring-placeholder circle').first().waitFor();
+    const before = await centres('#preview .ring-placeholder circle');
     go();
     await page.locator('.stage .member').first().waitFor();
     const after = await centres('.stage .member .disc');
@@ -182,30 +178,6 @@ async function withhold(page) {
   return go;
 }
 
-for (const [lesson, lang, width, height] of [['leader-crashes', 'en', 1366, 641], ['leader-crashes', 'pt-BR', 390, 664], ['two-writers', 'en', 390, 664]]) {
-  pageTest(`the words of a lesson can be read before the program has come, and stay where they are: ${lesson} at ${width}x${height}`, { soak: lang === 'en', address: '?poster', width, height }, async (page) => {
-    const go = await withhold(page);
-    await knowsMarks(page);
-    await page.goto(new URL(`?lesson=${lesson}&lang=${lang}`, page.url()).href);
-    const words = async (where) => {
-      await page.locator(`${where} .lesson-text h1`).waitFor();
-      return page.locator(`${where} .lesson-text :is(h1, p, li, .choice)`).evaluateAll((all) => all.map((one) => {
-        const { x, y, width: across, height: down } = one.getBoundingClientRect();
-        return { text: one.textContent, place: [x, y, across, down].map(Math.round) };
-      }));
-    };
-    const before = await words('#foreshadow');
-    assert.ok(before.length > 1);
-    go();
-    await isThere(page);
-    const after = await words('#app');
-    before.forEach(({ text, place: [x, y, across, down] }, i) => {
-      assert.deepEqual([text, x, across, down], [after[i].text, after[i].place[0], ...after[i].place.slice(2)]);
-      assert.ok(Math.abs(y - after[i].place[1]) < 12, `${text}: ${y} became ${after[i].place[1]}, more than half a line`);
-    });
-  });
-}
-
 pageTest('the words of a lesson stay when the program cannot be loaded', { address: '?' }, async (page) => {
   await page.route('**/*.wasm', (route) => route.abort());
   await page.goto(new URL('?lesson=leader-crashes', page.url()).href);
@@ -213,17 +185,3 @@ pageTest('the words of a lesson stay when the program cannot be loaded', { addre
   await page.getByRole('heading', { name: 'One member leads' }).waitFor();
   page.problems.length = 0; // The request that failed is what is tested.
 });
-
-for (const address of ['?workbench', '?lesson=leader-crashes']) {
-  pageTest(`a worker has the program compiled, not the page: ${address}`, { soak: address === '?workbench', address: '?', alone: true }, async (page) => {
-    const browser = page.context().browser();
-    await browser.startTracing(page, { categories: ['v8.wasm', '__metadata'] });
-    await page.goto(new URL(address, page.url()).href);
-    await isThere(page);
-    const { traceEvents: events } = JSON.parse(await browser.stopTracing());
-    const ofPage = new Set(events.filter(({ args }) => args?.name === 'CrRendererMain').map(({ pid, tid }) => `${pid} ${tid}`));
-    const compiled = events.filter(({ name }) => name === 'wasm.CompileLazy');
-    const here = compiled.filter(({ pid, tid }) => ofPage.has(`${pid} ${tid}`));
-    assert.ok(here.length * 5 < compiled.length, `${here.length} of ${compiled.length} functions were compiled in the page`);
-  });
-}

@@ -1,13 +1,19 @@
 //! Plays a decision: the same story with its rule and without it. The two runs are the same up to the moment at which the
 //! member decides.
 
-use super::lesson::{Decision, Step};
+use super::lesson::{Decision, Lesson, Moral, Step};
 use super::play::{Halo, PlayedStep, halos};
 use quorum_cluster::{Address, Fact, TraceEvent};
 use quorum_raft::NodeId;
 use quorum_raft::rules::Rule;
 use quorum_sim::SimTime;
 use quorum_timeline::{Position, RecordedAction, Session};
+
+/// Returns the moral of each step in the file of a lesson. The list is empty if the lesson has errors.
+pub fn morals(lesson: &str) -> Vec<Option<Moral>> {
+    let steps = Lesson::read(lesson).map_or_else(|_| Vec::new(), |(_, besides)| besides);
+    steps.into_iter().map(|step| step.decision?.moral).collect()
+}
 
 /// A decision in the run of its lesson.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -57,7 +57,7 @@ mod watch;
 
 pub use afterword::afterwords;
 pub use check::{check, check_file, compare, compare_decisions};
-pub use decision::PlayedDecision;
+pub use decision::{PlayedDecision, morals};
 pub use explanation::{compare_explanations, to_explain};
 pub use flaw::Flaw;
 pub use from_script::{from_script, is_script};

@@ -49,7 +49,6 @@ macro_rules! languages {
 }
 
 // Each with its tag and its own name. Its texts are in a file called like the tag. English comes first: it is complete.
-// scripts/languages.mjs reads these lines.
 languages! {
     English, "en", "English";
     Portuguese, "pt-BR", "Português";

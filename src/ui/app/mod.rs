@@ -47,7 +47,7 @@ pub enum AppMessage {
     /// The embedding page has to be told how high this one has to be.
     Measure,
     Address,
-    /// A button of the static home page was pressed.
+    /// A static button may have been pressed.
     Pressed,
     /// The browser begins to print, or has finished.
     Prints(bool),
@@ -67,6 +67,8 @@ pub struct App {
     has_settled: bool,
     /// Whether the static parts of the home page were removed.
     has_left_home: bool,
+    /// Whether the app has replaced the preview.
+    has_taken_over: bool,
     /// The title of the tab.
     title: Option<String>,
     clock: Clock,
@@ -122,6 +124,7 @@ impl Component for App {
             loading: Vec::new(),
             has_settled: false,
             has_left_home: false,
+            has_taken_over: false,
             title: None,
             clock: Clock::new(ctx.link().callback(AppMessage::Tick), reduced),
             unseen: false,
@@ -304,6 +307,7 @@ impl Component for App {
             self.title = Some(title);
         }
         self.carry_out_drawn();
+        self.take_over(ctx);
         // If a key press has removed the focused element, the selected member gets the focus, or the switch of the
         // stage.
         if browser::now_ms() - self.pressed < FOCUS_MS && !has_focus() {

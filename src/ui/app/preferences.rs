@@ -5,7 +5,7 @@ use crate::ui::browser::{
 };
 use crate::ui::layout;
 use crate::ui::pages::{Page, chunks};
-use crate::ui::run::{Request, ViewId};
+use crate::ui::run::{Chunk, Request, ViewId};
 use crate::ui::tools::Message;
 use crate::ui::tools::lesson::{Met, Progress};
 use crate::words::{Key, Language, key, language, say};
@@ -104,7 +104,8 @@ pub fn marked_language() -> Option<Language> {
 
 /// Sets the language that was chosen, or else that of the browser.
 pub fn speak_first() {
-    if let Some(language) = marked_language() {
+    // The translations are missing only if the language was switched during the start. `mark_language` switches it back.
+    if let Some(language) = marked_language().filter(|_| Chunk::Translations.is_loaded()) {
         chunks::translations::speak(language);
     }
     mark_language();

@@ -1,6 +1,6 @@
 //! The address (URL) of the page: reads its query and its fragment, and changes them without loading the page.
 
-use super::{IS_PAGE, find, is_framed, window};
+use super::{find, is_framed, is_page, window};
 use wasm_bindgen::JsValue;
 use web_sys::UrlSearchParams;
 use web_sys::js_sys::Array;
@@ -105,7 +105,7 @@ pub fn go_to(query: &str) {
 
 /// The address without query and fragment.
 pub fn home() -> String {
-    if !IS_PAGE {
+    if !is_page() {
         return "https://example.org/quorum/".to_owned();
     }
     let address = window().location().href().unwrap_or_default();
@@ -113,13 +113,34 @@ pub fn home() -> String {
     page.unwrap_or_default().to_owned()
 }
 
+/// Returns the id of the site's release. The single file has none.
+pub(crate) fn release() -> Option<String> {
+    find("meta[name=release]")?.get_attribute("content")
+}
+
+/// Reloads the page, which revalidates `index.html`. `link` is the fragment of a run that it opens then.
+pub(crate) fn reload(link: Option<&str>) {
+    let location = window().location();
+    let link = link.map_or_else(fragment, str::to_owned);
+    if let Ok(parameters) = UrlSearchParams::new_with_str(&location.search().unwrap_or_default()) {
+        // These would move the run back to where the visit began.
+        let initial = BEGINNING.iter().filter(|name| **name != "lesson");
+        initial.for_each(|name| parameters.delete(name));
+        replace(&format!("?{}{link}", String::from(parameters.to_string())));
+    }
+    // A sandboxed frame cannot replace its URL.
+    if fragment() != link {
+        let _ = location.set_hash(&link);
+    }
+    let _ = location.reload();
+}
+
 /// The folder of the site, if lessons and questions have pages of their own there. A page that is a single file has none
 /// beside it, and a frame keeps its readers in the program.
 pub fn site() -> Option<String> {
     let home = home();
-    if IS_PAGE {
-        // The build gives a release only to the page that has other files.
-        find("meta[name=release]").filter(|_| !is_framed())?;
+    if is_page() {
+        release().filter(|_| !is_framed())?;
     }
     let (folder, _) = home.rsplit_once('/')?;
     Some(format!("{folder}/"))

@@ -1,5 +1,5 @@
-//! The static parts of the home page around the playground: `index.html` has them, and `start/welcome.js` handles their
-//! buttons.
+//! The static parts of `index.html`: the home page around the playground, and the preview that precedes the app.
+//! `start/early-press.js` handles their buttons.
 
 use super::address::{go_to, names_run, parameter};
 use super::{find, is_framed, mark_root, window};
@@ -35,6 +35,29 @@ pub fn take_press() -> Option<String> {
     // Fails only for an invalid name.
     let _ = root.remove_attribute("data-pressed");
     Some(name)
+}
+
+/// Has the app handle the button with this name, like a static one.
+pub(crate) fn press(name: &str) {
+    mark_root("data-pressed", name);
+    dispatch(PRESS_EVENT);
+}
+
+/// Returns the step of the lesson that the preview shows, from 0, as long as there is a preview.
+pub(crate) fn previewed_step() -> Option<usize> {
+    find("#preview")?.get_attribute("data-step")?.parse().ok()
+}
+
+/// Tells `start/start.js` that the app has drawn what the URL asks for.
+pub(crate) fn announce_ready() {
+    dispatch("quorum-ready");
+}
+
+fn dispatch(kind: &str) {
+    if let Ok(event) = web_sys::Event::new(kind) {
+        // Fails only for an event that is being dispatched already.
+        let _ = window().dispatch_event(&event);
+    }
 }
 
 /// Removes the static parts, if they are still there, since another page has taken the playground's place.

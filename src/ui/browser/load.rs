@@ -1,5 +1,6 @@
 //! Loading texts from the page's own site.
 
+use super::address::release;
 use super::{find, window};
 use wasm_bindgen::{JsCast, JsValue, closure::Closure};
 use web_sys::{Url, XmlHttpRequest};
@@ -32,7 +33,11 @@ fn begin(address: &str, tell: Callback<Result<String, String>>) -> Result<(), Js
     // Lessons of the course and questions have another extension on the server: `published` in scripts/ says why.
     let is_published = |file: &&str| file.starts_with("lessons/") || file.starts_with("questions/");
     let lesson = address.strip_suffix(".md").filter(is_published);
-    let address = lesson.map_or(address.to_owned(), |file| format!("{file}.txt"));
+    // With the release in the URL, no cache can pair this module with the text of an earlier one.
+    let query = release()
+        .map(|id| format!("?release={id}"))
+        .unwrap_or_default();
+    let address = lesson.map_or(address.to_owned(), |file| format!("{file}.txt{query}"));
     let page = Url::new(&window().location().href()?)?;
     let address = Url::new_with_base(&address, &page.href())?;
     if address.origin() != page.origin() {

@@ -18,6 +18,7 @@ mod sight;
 mod size;
 mod storage;
 
+pub(crate) use address::reload;
 pub use address::{
     go_to, home, is_here_only, leave_incident, leave_linked_run, lesson, linked_incident,
     linked_proof, linked_run, names_run, open_page, parameter, parameters, site,
@@ -30,6 +31,7 @@ pub use drawing::{drawings, picture_address, save_picture};
 pub use files::{DropTarget, chosen_files, read_file, save_bytes, save_file};
 pub use focus::{close_menu, focus, has_focus, open_dialog};
 pub use home::{PRESS_EVENT, PlaygroundUrl, leave_home, playground_url, take_press};
+pub(crate) use home::{announce_ready, press, previewed_step};
 pub use host::{Call, Host};
 pub use listen::Listener;
 pub use load::load_text;
@@ -42,8 +44,10 @@ pub use storage::{recall, recall_here, remember, remember_here};
 use web_sys::js_sys::Date;
 use web_sys::{Document, Element, Window};
 
-/// Whether there is a browser. Tests draw the page without one, as a new visitor has it in a window of 1440×900.
-const IS_PAGE: bool = cfg!(target_arch = "wasm32");
+/// Returns whether there is a window. Tests and the prerenderer draw the page without one, as a new visitor gets it.
+fn is_page() -> bool {
+    cfg!(target_arch = "wasm32") && web_sys::window().is_some()
+}
 
 /// The window.
 ///
@@ -58,7 +62,7 @@ fn document() -> Document {
 }
 
 pub fn media_matches(query: &str) -> bool {
-    if !IS_PAGE {
+    if !is_page() {
         return false;
     }
     let list = window().match_media(query).ok().flatten();
@@ -72,7 +76,7 @@ pub fn now_ms() -> f64 {
 
 /// The date and time in microseconds since 1970. `None` outside a browser.
 pub fn today_us() -> Option<i64> {
-    IS_PAGE.then(|| (Date::now() * 1_000.0) as i64)
+    is_page().then(|| (Date::now() * 1_000.0) as i64)
 }
 
 /// Writes a text into the element that the selector finds.

@@ -1,6 +1,6 @@
 //! Page visibility.
 
-use super::{IS_PAGE, Listener, document, find, window};
+use super::{Listener, document, find, is_page, window};
 use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -64,7 +64,7 @@ pub fn is_framed() -> bool {
 
 /// Whether the page may fill the screen. A frame may if the page around it says so.
 pub fn can_fill_screen() -> bool {
-    IS_PAGE && is_framed() && document().fullscreen_enabled()
+    is_page() && is_framed() && document().fullscreen_enabled()
 }
 
 /// Fills the screen. The browser says how to get back.

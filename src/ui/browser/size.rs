@@ -1,6 +1,6 @@
 //! The sizes of elements and of the window.
 
-use super::{IS_PAGE, window};
+use super::{is_page, window};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Element, ResizeObserver};
@@ -51,15 +51,16 @@ impl Drop for SizeWatch {
 
 /// The size of an element that is not drawn yet: unknown in a browser, which reports it to a [`SizeWatch`].
 pub fn first_size() -> (f64, f64) {
-    match IS_PAGE {
-        true => (0.0, 0.0),
-        false => (900.0, 560.0),
+    if cfg!(target_arch = "wasm32") {
+        (0.0, 0.0)
+    } else {
+        (900.0, 560.0)
     }
 }
 
 /// The width and the height of the window in CSS pixels.
 pub fn window_size() -> (i32, i32) {
-    if !IS_PAGE {
+    if !is_page() {
         return (1440, 900);
     }
     let window = window();

@@ -1,7 +1,7 @@
 //! Values that the browser stores. Where it forbids that (a private window, a sandboxed frame), nothing is stored and
 //! everything else works.
 
-use super::{IS_PAGE, window};
+use super::{is_page, window};
 use web_sys::Storage;
 
 /// Stores a value for the next visit, if the browser allows it.
@@ -31,7 +31,7 @@ pub fn recall_here(key: &str) -> Option<String> {
 
 /// Reads a value that [`remember`] has stored.
 pub fn recall(key: &str) -> Option<String> {
-    if !IS_PAGE {
+    if !is_page() {
         return None;
     }
     let storage = window().local_storage().ok().flatten()?;

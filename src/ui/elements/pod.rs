@@ -1,6 +1,4 @@
 //! A pod is a small shop, and a customer stands before it. The origin is the lower left corner of the pod.
-//!
-//! `scripts/site/shop.mjs` reads these shapes for a page without the program.
 
 use yew::prelude::*;
 

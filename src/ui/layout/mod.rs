@@ -10,6 +10,7 @@ mod topbar;
 pub use edges::{Edge, edge, restore_edges};
 pub use state::Layout;
 pub use topbar::{brand, language_button, lesson_switch, plain_bar, theme_button};
+pub(crate) use topbar::{logo, theme_icon};
 
 pub use super::run::Area;
 use crate::words::Language;

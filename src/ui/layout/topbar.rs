@@ -2,7 +2,7 @@
 
 use super::Message;
 use crate::ui::browser::{glide, home};
-use crate::ui::elements::{click, icon_button};
+use crate::ui::elements::click;
 use crate::ui::run::ask;
 use crate::words::{Language, language, say};
 use yew::prelude::*;
@@ -28,7 +28,9 @@ pub fn brand() -> Html {
 pub fn lesson_switch(alone: bool) -> Html {
     let choice = |of: bool, name: &'static str| {
         let onclick = move |_: MouseEvent| glide(move || ask().emit(Message::ShowLesson(of)));
-        html! { <button type="button" aria-pressed={(of == alone).to_string()} {onclick}>{name}</button> }
+        html! {
+            <button type="button" aria-pressed={(of == alone).to_string()} data-press={format!("show-lesson:{of}")} {onclick}>{name}</button>
+        }
     };
     html! {
         <div class="segments faces" role="group" aria-label={say!("lesson.faces")}>
@@ -42,13 +44,19 @@ pub fn theme_button(dark: bool) -> Html {
         true => say!("top.to-light"),
         false => say!("top.to-dark"),
     };
-    let half_moon = html! {
+    html! {
+        <button type="button" id="theme" class="btn ghost icon" aria-label={name} title={name} data-press="theme"
+            onclick={click(Message::ToggleTheme)}>{theme_icon()}</button>
+    }
+}
+
+pub(crate) fn theme_icon() -> Html {
+    html! {
         <svg width="16" height="16" viewBox="0 0 16 16" aria-hidden="true">
             <circle cx="8" cy="8" r="6" fill="none" stroke="currentColor" stroke-width="1.5" />
             <path d="M8 2a6 6 0 0 1 0 12z" fill="currentColor" />
         </svg>
-    };
-    icon_button("theme", name, half_moon, Message::ToggleTheme)
+    }
 }
 
 /// The button that changes to the next language. It has the name of that language.
@@ -63,13 +71,13 @@ pub fn language_button() -> Html {
         .unwrap_or_default()
         .to_ascii_uppercase();
     html! {
-        <button type="button" id="language" class="btn ghost icon" lang={next.tag()}
+        <button type="button" id="language" class="btn ghost icon" lang={next.tag()} data-press={format!("speak:{}", next.tag())}
             aria-label={format!("{code}: {}", next.name())} title={next.name()}
             onclick={click(Message::Speak(next))}>{code}</button>
     }
 }
 
-fn logo() -> Html {
+pub(crate) fn logo() -> Html {
     html! {
         <svg width="22" height="22" viewBox="0 0 22 22" aria-hidden="true">
             <circle cx="11" cy="11" r="9" fill="none" stroke="var(--ink)" stroke-width="2" />

@@ -5,8 +5,19 @@ use super::{Page, Place, SavedPosition, saved_run};
 use crate::timeline::Session;
 use crate::ui::run::{Goal, Speed, ViewId};
 use crate::ui::tools::{lesson, what_if};
+use crate::view::settings::Preset;
+
+/// The workbench's cluster for a new visitor: the number of members, and the seed.
+const FIRST: (usize, u64) = (5, 7);
 
 impl Page {
+    /// Creates the workbench as a new visitor gets it.
+    pub(crate) fn first_workbench() -> Page {
+        let (members, seed) = FIRST;
+        let first = Session::new(Preset::default().with_members(members), seed);
+        Page::new(first.expect("the first cluster is a valid one"))
+    }
+
     /// Applies what the address asks for, as soon as its run or its lesson is loaded.
     pub fn apply_url_parameters(&mut self) {
         let Some(parameters) = self.url_parameters.take() else {

@@ -212,13 +212,16 @@ impl Reported {
         if !self.violated && now.violated {
             events.push(("violation", json!({})));
         }
+        // A page that connects after an answer needs the step first, to know the question.
+        if let Some(step) = now.step.as_ref().filter(|_| self.step != now.step) {
+            events.push(("step", step.clone()));
+        }
         if let Some(right) = now.answered.filter(|_| self.answered != now.answered) {
             events.push(("answer", json!({ "right": right })));
         }
         if let Some(step) = &now.step {
             let begins = |phase| self.phase != now.phase && now.phase == Some(phase);
             let happened = [
-                ("step", self.step != now.step),
                 ("goal", begins(Phase::Done { by_learner: true })),
                 ("end", begins(Phase::Finished)),
             ];

@@ -3,6 +3,9 @@
 //! With the feature `split`, `scripts/bindgen` moves everything that only the functions of a chunk reach into a file of
 //! its own. So a direct call from the first chunk to a lesson or a tool of the workbench works, but every page then waits for
 //! that code. Call it through a function here instead. Without the feature, all chunks are there from the start.
+//!
+//! A function of a chunk that is not loaded panics. Messages wait for their chunks (`waiting.rs`). Other callers check
+//! [`Chunk::is_loaded`] if they can do without it.
 
 use super::{Incident, Lesson, Member, Page, Playground, Proofs, Workbench};
 use crate::cluster::{OperationId, WorldOptions};
@@ -15,7 +18,12 @@ use crate::words::Language;
 use std::cell::Cell;
 use yew::Html;
 
-/// Makes a module with these functions. Until its chunk is loaded, they do nothing and return the default.
+#[cold]
+fn not_loaded(function: &str) -> ! {
+    panic!("{function} was called before its chunk was loaded")
+}
+
+/// Makes a module with these functions.
 macro_rules! chunk {
     // A chunk with tools has three more.
     ($module:ident with the tools of $chunk:path { $($functions:tt)* }) => {
@@ -55,15 +63,25 @@ macro_rules! chunk {
             }
 
             $($(#[$doc])* pub fn $name($($value: $kind),*) $(-> $result)? {
-                LOADED.get().map(|code| (code.$name)($($value),*)).unwrap_or_default()
+                match LOADED.get() {
+                    Some(code) => (code.$name)($($value),*),
+                    None => not_loaded(concat!(stringify!($module), "::", stringify!($name))),
+                }
             })*
         }
     };
 }
 
+/// Makes the whole lesson chunk reachable from the caller's chunk.
+///
+/// wasm-split writes one file for each set of chunks that share code. The workbench, the incident page and the prerenderer load
+/// the lesson chunk anyway, and its code compresses better as one file than as several.
+pub(crate) fn link_lesson_chunk() {
+    std::hint::black_box(lesson::CODE);
+}
+
 const CORE: u8 = Chunk::Core as u8;
 
-// The playground is created by this chunk, so it cannot be open without it.
 chunk! { playground with the tools of Chunk::Playground {
     fn create(alone: bool, has_finished_tour: bool) -> Option<Page> { Some(Page::new_playground(alone, has_finished_tour)) }
     fn draw(page: &Page) -> Html { Playground::view(page) }
@@ -72,7 +90,6 @@ chunk! { playground with the tools of Chunk::Playground {
     fn resume_after_action(page: &mut Page) -> bool { page.tools.playground.resume_after_action(&mut page.run) }
 }}
 
-// No lesson can be open until this chunk is loaded, so doing nothing is correct for the functions about the open lesson.
 chunk! { lesson with the tools of Chunk::Lesson {
     fn draw(page: &Page) -> Html { Lesson::view(page) }
     /// Advances the open lesson by this much wall-clock time. Returns whether it has changed.
@@ -102,11 +119,8 @@ chunk! { workbench with the tools of Chunk::Workbench {
     fn compare(page: &mut Page, options: &WorldOptions, seed: u64) { page.tools.what_if.begin(options, seed, &page.run) }
     fn refresh_futures(page: &mut Page) { page.tools.inspector.why.refresh_futures(&page.run) }
     fn scenario(name: &str) -> Option<&'static Scenario> { SCENARIOS.iter().find(|scenario| scenario.name == name) }
-    /// Makes the whole lesson chunk reachable from this one. It is never called.
-    ///
-    /// wasm-split writes one file for each set of chunks that share code. The workbench and the incident page load the lesson
-    /// chunk anyway, and its code compresses better as one file than as three.
-    fn link_lesson() { std::hint::black_box(lesson::CODE); }
+    /// Makes the lesson chunk reachable from this one. It is never called.
+    fn link_lesson() { link_lesson_chunk() }
     /// Does the work of a web worker.
     fn work(text: &str, tell: &mut dyn FnMut(String)) { crate::view::aside::work(text, tell) }
 }}
@@ -121,7 +135,7 @@ chunk! { incident with the tools of Chunk::Incident {
     fn begin_anew(page: &mut Page) { page.tools.incident.begin_anew(&mut page.run) }
     fn show(page: &mut Page, scene: Option<Box<dyn crate::view::incident::Replay>>) { page.show_incident(scene) }
     /// See [`workbench::link_lesson`].
-    fn link_lesson() { std::hint::black_box(lesson::CODE); }
+    fn link_lesson() { link_lesson_chunk() }
 }}
 
 chunk! { translations {
@@ -184,25 +198,35 @@ impl Page {
 
     /// The message that continues the background work, and the pause before it in milliseconds.
     pub fn background(&self) -> Option<(Message, u32)> {
-        let tools = &self.tools;
-        let all = [
-            Tools::background::<CORE>,
-            playground::background,
-            lesson::background,
-            workbench::background,
-            console::background,
-            incident::background,
-        ];
-        all.into_iter().find_map(|background| background(tools))
+        let mut loaded = TOOLS.iter().filter(|(chunk, ..)| chunk.is_loaded());
+        loaded.find_map(|(_, _, background)| background(&self.tools))
     }
 }
 
-/// Asks it of the tools of all chunks that are loaded.
+type KeepUp = fn(&mut Tools, Upkeep);
+type Background = fn(&Tools) -> Option<(Message, u32)>;
+
+/// The chunks that have tools. Tools are in their initial state, and need no upkeep, until their chunk is loaded.
+const TOOLS: [(Chunk, KeepUp, Background); 6] = [
+    (
+        Chunk::Core,
+        Tools::keep_up::<CORE>,
+        Tools::background::<CORE>,
+    ),
+    (
+        Chunk::Playground,
+        playground::keep_up,
+        playground::background,
+    ),
+    (Chunk::Lesson, lesson::keep_up, lesson::background),
+    (Chunk::Workbench, workbench::keep_up, workbench::background),
+    (Chunk::Console, console::keep_up, console::background),
+    (Chunk::Incident, incident::keep_up, incident::background),
+];
+
+/// Applies `upkeep` to the tools of all loaded chunks.
 pub(super) fn keep_up(tools: &mut Tools, upkeep: Upkeep) {
-    tools.keep_up::<CORE>(upkeep);
-    playground::keep_up(tools, upkeep);
-    lesson::keep_up(tools, upkeep);
-    workbench::keep_up(tools, upkeep);
-    console::keep_up(tools, upkeep);
-    incident::keep_up(tools, upkeep);
+    for (_, keep_up, _) in TOOLS.iter().filter(|(chunk, ..)| chunk.is_loaded()) {
+        keep_up(tools, upkeep);
+    }
 }

@@ -136,7 +136,9 @@ impl Kind for Lesson {
 
     fn follow(&self, page: &mut Page) {
         page.hold(page.layout.is_open(ViewId::Why));
-        chunks::lesson::look(page);
+        if page.tools.lesson.is_here() {
+            chunks::lesson::look(page);
+        }
     }
 
     fn leads(&self) -> bool {
@@ -166,7 +168,7 @@ impl Page {
                 <button type="button" class="btn ghost icon more" aria-expanded="false" aria-controls="lesson-more"
                     aria-label={say!("command.more")} title={say!("command.more")}
                     onclick={toggle} onkeydown={escape}>{"•••"}</button>
-                <div id="lesson-more" onclick={|_| _ = close_menu(MORE)} onkeydown={escape}>
+                <div id="lesson-more" class="lesson-more" onclick={|_| _ = close_menu(MORE)} onkeydown={escape}>
                     {lesson_switch(true)}
                     {share::button(self.layout.is_open(ViewId::Share))}
                     {language_button()}

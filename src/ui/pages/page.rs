@@ -3,7 +3,7 @@
 use super::calls::Calls;
 use super::url_parameters::UrlParameters;
 use super::viewpoint::Viewpoint;
-use super::waiting::Waiting;
+use super::waiting::{AT_HAND, Waiting};
 use super::{Incident, Kind, Lesson, Place, SavedPosition, Workbench, chunks};
 use crate::lessons::is_script;
 use crate::raft::Term;
@@ -12,7 +12,7 @@ use crate::ui::elements::chart::Gesture;
 use crate::ui::elements::{close_definition, is_in_bar};
 use crate::ui::layout::{self, Area, Layout};
 use crate::ui::pace::{Schedule, Turns};
-use crate::ui::run::{Effect, Navigation, Run, Tool as _, Upkeep, ViewId};
+use crate::ui::run::{Chunk, Effect, Navigation, Run, Tool as _, Upkeep, ViewId};
 use crate::ui::tools::inspector::why::entry;
 use crate::ui::tools::{Message, Tools, incident, lesson, share};
 use crate::view::commands::Target;
@@ -226,6 +226,7 @@ impl Page {
             Navigation::Select(target, by_key) => self.select(target, by_key),
             Navigation::Be => self.be(),
             Navigation::Go(position) => self.run.go(position),
+            Navigation::Why(_) if self.kind.place(self, ViewId::Why) == Place::Nowhere => {}
             Navigation::Why(topic) => chunks::workbench::ask(self, topic),
             Navigation::Operation(id) => {
                 if self.answer(ViewId::Operations) {
@@ -255,6 +256,7 @@ impl Page {
         self.focus(focus);
         match view {
             ViewId::Cut => self.tools.stage.prepare_cut(&self.run),
+            _ if AT_HAND.contains(&view) => {}
             _ => chunks::workbench::prepare(self, view),
         }
         true
@@ -364,12 +366,17 @@ impl Page {
     }
 
     fn speak(&mut self, language: Language) {
-        chunks::translations::speak(language);
+        // Without translations, the page is in English already.
+        if language != Language::English || Chunk::Translations.is_loaded() {
+            chunks::translations::speak(language);
+        }
         self.run.notice = None;
         self.run.status = None;
         chunks::keep_up(&mut self.tools, Upkeep::ForgetWords);
         self.hidden.forget_words();
-        chunks::lesson::translate(self);
+        if self.tools.lesson.is_here() {
+            chunks::lesson::translate(self);
+        }
         self.carry_out();
         self.focus(Some("#language"));
     }
@@ -415,8 +422,8 @@ impl Page {
         if [ViewId::Both, ViewId::Strip].contains(&self.layout.stage) {
             self.layout.stage = ViewId::Stage;
         }
-        chunks::lesson::arrive(self);
         if self.tools.lesson.is_here() {
+            chunks::lesson::arrive(self);
             if self.layout.is_open(ViewId::Why) {
                 // The answer was about the run before.
                 self.layout.close(ViewId::Why);

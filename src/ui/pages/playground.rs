@@ -4,7 +4,7 @@ use super::{Kind, Page, Place, chunks};
 use crate::ui::elements::close_button;
 use crate::ui::run::{Navigation, ViewId, Wait};
 use crate::ui::tools::{Message, log, playground, stage};
-use crate::view::playground::{CLIENTS, TOUR_MEMBERS, new_cluster};
+use crate::view::playground::{TOUR_MEMBERS, new_cluster};
 use crate::words::say;
 use yew::prelude::*;
 
@@ -79,7 +79,7 @@ impl Kind for Playground {
 impl Page {
     /// Creates the playground, with a cluster that plays at automatic speed. `alone`: whether it is meant for an iframe,
     /// without the tour and the links to other pages.
-    pub(super) fn new_playground(alone: bool, has_finished_tour: bool) -> Page {
+    pub(crate) fn new_playground(alone: bool, has_finished_tour: bool) -> Page {
         let mut page = Page::new(new_cluster(TOUR_MEMBERS));
         (page.kind, page.is_embedded) = (&Playground, alone);
         page.run.playback.set_automatic();
@@ -95,7 +95,7 @@ impl Page {
     }
 
     /// Renders the playground around a stage.
-    pub(super) fn playground(&self, stage: Html) -> Html {
+    pub(crate) fn playground(&self, stage: Html) -> Html {
         let (state, run) = (&self.tools.playground, &self.run);
         html! {
             <main class="pg">
@@ -125,22 +125,4 @@ impl Page {
             </section>
         }
     }
-}
-
-/// Returns the message for a button of the static home page, by its `data-press` attribute: one of the top bar, or one that
-/// was pressed before the module had loaded.
-pub fn pressed(name: &str) -> Option<Message> {
-    use playground::Message::*;
-    Some(match name {
-        "write-a" => Write(CLIENTS[0]).into(),
-        "write-b" => Write(CLIENTS[1]).into(),
-        "crash" => CrashOrRestart.into(),
-        "network" => PartitionOrHeal.into(),
-        "play" => PlayOrPause.into(),
-        "fewer" => Resize(false).into(),
-        "more" => Resize(true).into(),
-        "share" => Navigation::Toggle(ViewId::Share).into(),
-        "workbench" => Navigation::Open(ViewId::Stage).into(),
-        _ => return None,
-    })
 }

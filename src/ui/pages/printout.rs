@@ -7,7 +7,7 @@ use crate::lessons::Part;
 use crate::ui::browser::{home, picture_address};
 use crate::ui::elements::sentence;
 use crate::ui::layout::brand;
-use crate::ui::run::{Run, ViewId};
+use crate::ui::run::{Chunk, Run, ViewId};
 use crate::ui::tools::lesson::PrintedStep;
 use crate::ui::tools::{knowledge, lesson, log, picture, sequence, stage};
 use crate::view::embed::Subject;
@@ -27,6 +27,7 @@ impl Page {
     /// Makes the printout, or takes it away. Pages without a run are printed as they are, and so is every page until the chunk of
     /// the workbench is there: the browser does not wait.
     pub fn print(&mut self, prints: bool) {
+        let prints = prints && Chunk::Workbench.is_loaded();
         self.printout = prints.then(|| chunks::workbench::printout(self)).flatten();
     }
 

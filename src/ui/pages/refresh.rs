@@ -3,7 +3,7 @@
 use super::{Page, chunks};
 use crate::lessons::Part;
 use crate::raft::NodeId;
-use crate::ui::run::{Highlights, Upkeep, ViewId};
+use crate::ui::run::{Chunk, Highlights, Upkeep, ViewId};
 
 impl Page {
     /// Advances the run by this much wall-clock time, or until there is `enough`. Returns how much of the time is left, in
@@ -24,7 +24,8 @@ impl Page {
                 self.refresh();
                 self.has_turned = true;
             }
-            if self.run.incident.is_none() && chunks::lesson::pass(self, wall_us) {
+            let shows_lesson = self.run.incident.is_none() && self.tools.lesson.is_here();
+            if shows_lesson && chunks::lesson::pass(self, wall_us) {
                 self.carry_out();
                 self.refresh();
                 self.has_turned = true;
@@ -55,7 +56,9 @@ impl Page {
         let stage = all || view == ViewId::Both || self.run.is_behind(ahead_us);
         if stage {
             self.schedule.is_sequence = view == ViewId::Sequence;
-            chunks::console::follow(self);
+            if Chunk::Console.is_loaded() {
+                chunks::console::follow(self);
+            }
             self.run.refresh(self.looks_ahead_us());
         }
         let side = all || self.run.is_side_behind() && self.schedule.is_side_due();
@@ -74,7 +77,8 @@ impl Page {
 
     pub(super) fn refresh_tools(&mut self) {
         chunks::keep_up(&mut self.tools, Upkeep::Refresh(&self.run));
-        if self.tools.lesson.shows(Part::Futures) {
+        // `Page::arrive` refreshes them once the chunk is loaded.
+        if self.tools.lesson.shows(Part::Futures) && Chunk::Workbench.is_loaded() {
             chunks::workbench::refresh_futures(self);
         }
         if let Some(member) = self.kind.member(self) {

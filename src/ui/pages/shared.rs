@@ -2,7 +2,7 @@
 
 use super::keys::help as keys;
 use super::{Page, chunks};
-use crate::ui::elements::{DefinitionBox, button};
+use crate::ui::elements::{DefinitionBox, button, click};
 use crate::ui::layout;
 use crate::ui::run::{Chunk, ViewId};
 use crate::ui::tools::picture::Seen;
@@ -77,7 +77,9 @@ impl Page {
         let (page, tools) = (self, &self.tools);
         html! {
             <>
-                {chunks::workbench::draw_panel(page)}
+                if page.layout.panel.is_some_and(|panel| panel != ViewId::Cut) {
+                    {page.once_loaded(Chunk::Workbench, chunks::workbench::draw_panel)}
+                }
                 if !page.mistakes.is_empty() { {mistakes(&page.mistakes)} }
                 {share::dialogs(&tools.share)}
                 if page.layout.hints { {hints()} }
@@ -101,7 +103,8 @@ fn hints() -> Html {
                 <li>{say!("hints.cut")}</li>
                 <li>{say!("hints.time")}</li>
             </ol>
-            {button("btn primary", say!("hints.read"), layout::Message::HintsRead)}
+            <button type="button" class="btn primary" data-press="hints-read"
+                onclick={click(layout::Message::HintsRead)}>{say!("hints.read")}</button>
         </aside>
     }
 }

@@ -1,4 +1,4 @@
-//! The title of the browser's tab. start/title.js gives it one until the program has loaded.
+//! The title of the browser's tab.
 
 use super::Page;
 use crate::words::{key, say, tell};

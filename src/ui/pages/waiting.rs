@@ -2,6 +2,7 @@
 
 use super::{Embedded, Kind, Page, Place};
 use crate::lessons::{Part, is_script};
+use crate::ui::browser::press;
 use crate::ui::elements::button;
 use crate::ui::layout;
 use crate::ui::run::{Chunk, Navigation, ViewId};
@@ -10,7 +11,7 @@ use crate::words::{Language, say};
 use yew::prelude::*;
 
 /// The views that open without another chunk. The place of the console says by itself that it is being loaded.
-const AT_HAND: [ViewId; 5] = [
+pub(super) const AT_HAND: [ViewId; 5] = [
     ViewId::Stage,
     ViewId::Cut,
     ViewId::Log,
@@ -46,6 +47,9 @@ impl Page {
         match message {
             Message::Navigate(Navigation::Open(view) | Navigation::Toggle(view)) => opening(*view),
             Message::Navigate(Navigation::Why(_)) => opening(ViewId::Why),
+            Message::Navigate(Navigation::Operation(_)) => opening(ViewId::Operations),
+            Message::Navigate(Navigation::Be) if self.can_be() => Chunk::TOOLS,
+            Message::Layout(layout::Message::ToggleSidebar) => opening(self.layout.sidebar),
             Message::Layout(layout::Message::ShowLesson(false)) => Chunk::TOOLS,
             Message::Layout(layout::Message::ShowLesson(true)) => &[Chunk::Lesson],
             // `Page::divert` opens a script as a lesson.
@@ -152,6 +156,7 @@ impl Page {
                 <>
                     <p>{say!("chunk.failed")}</p>
                     {button("btn", say!("chunk.again"), layout::Message::TryAgain)}
+                    <button type="button" class="btn" onclick={|_| press("reload")}>{say!("chunk.reload")}</button>
                 </>
             },
         }

@@ -1,7 +1,7 @@
 //! The run of a lesson as the static pages play it: rows with a time in milliseconds, what happens, and to whom.
 //!
 //! Each step with a story is a scene. Its time begins at 0, and is not that of the run: while a message that is shown is on
-//! its way, time passes slowly, and otherwise fast. `start/question.js` plays these rows.
+//! its way, time passes slowly, and otherwise fast. The prerenderer turns these rows into keyframes.
 //!
 //! | row | meaning |
 //! |---|---|

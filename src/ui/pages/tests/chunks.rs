@@ -176,7 +176,10 @@ fn a_chunk_that_has_failed_is_tried_again_only_when_somebody_asks() {
     page.arrive(Chunk::Workbench);
     let note = page.note();
     assert!(note[0].contains("could not be loaded"), "{note:?}");
-    assert_eq!(note[1..], ["Try again", "Cancel"]);
+    assert_eq!(
+        note[1..],
+        ["Try again", "Reload and keep the run", "Cancel"]
+    );
     assert!(!page.wanted_chunks().contains(&Chunk::Workbench));
     page.send(layout::Message::TryAgain);
     assert_eq!(page.wanted_chunks(), [Chunk::Workbench]);
@@ -322,4 +325,10 @@ fn a_call_fails_when_its_chunk_fails_and_the_next_call_retries() {
     assert_eq!(page.wanted_chunks(), [Chunk::Lesson]);
     page.gets(Chunk::Lesson);
     assert_eq!(page.call_errors(), [None]);
+}
+
+#[test]
+#[should_panic(expected = "workbench::draw was called before its chunk was loaded")]
+fn call_into_a_missing_chunk_panics() {
+    _ = crate::ui::pages::chunks::workbench::draw(&core_only());
 }

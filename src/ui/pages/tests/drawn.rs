@@ -7,20 +7,8 @@ use yew::prelude::*;
 /// The page as HTML, at the moment when it was drawn. Charts need a size first: [`Gesture::Size`](super::Gesture::Size).
 pub struct Drawn(scraper::Html);
 
-#[derive(Properties, PartialEq)]
-struct ContentProps {
-    html: Html,
-}
-
-/// Yew renders components only, so this is one.
-#[function_component]
-fn Content(props: &ContentProps) -> Html {
-    props.html.clone()
-}
-
 pub fn render(html: Html) -> String {
-    let renderer = yew::LocalServerRenderer::<Content>::with_props(ContentProps { html });
-    futures::executor::block_on(renderer.hydratable(false).render())
+    futures::executor::block_on(crate::ui::elements::render(html))
 }
 
 impl Page {

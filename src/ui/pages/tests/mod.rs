@@ -5,7 +5,6 @@ mod compare;
 mod decision;
 mod drawn;
 mod faults;
-mod first_frame;
 mod given;
 mod homework;
 mod incident;

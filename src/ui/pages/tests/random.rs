@@ -8,6 +8,7 @@ use crate::raft::{Index, ReadMode, Term};
 use crate::script::SCENARIOS;
 use crate::sim::FlightId;
 use crate::timeline::{BranchId, Position};
+use crate::ui::run::Chunk;
 use crate::ui::tools::inspector::{keys, operations, places, why};
 use crate::ui::tools::{log, scenarios, search, share, what_if};
 use crate::view::commands::{Parameter, Way};
@@ -601,6 +602,57 @@ proptest! {
                 let mut off = page.run.session.options().raft.rules.switched_off();
                 prop_assert!(off.all(|rule| rule.info().name == "noop-at-start"));
             }
+        }
+        speak(Language::English);
+    }
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
+
+    #[test]
+    fn no_action_calls_a_chunk_that_is_not_loaded(choices in prop::collection::vec(any::<u64>(), 2..30)) {
+        let load = |chunk: Chunk| futures::executor::block_on(chunk.load());
+        let mut dice = Dice(choices[0]);
+        Chunk::forget_all();
+        let mut page = match dice.below(4) {
+            0 => {
+                load(Chunk::Playground);
+                Page::new_playground(dice.coin(), false)
+            }
+            1 => {
+                load(Chunk::Lesson);
+                let mut page = super::lesson::learning(dice.pick(&["you-are-infra3", "when-certain", "talk-to-etcd"]));
+                page.send(crate::ui::tools::lesson::Message::Step(dice.size(4)));
+                page
+            }
+            2 => page(3),
+            _ => {
+                let mut page = page(3);
+                (page.kind, page.is_embedded) = (&Embedded, true);
+                page.layout.show = ViewId::EMBEDDED.map(|(_, view)| view).into();
+                page
+            }
+        };
+        for choice in &choices[1..] {
+            let mut dice = Dice(*choice);
+            match dice.below(20) {
+                0 => if let Some(chunk) = page.wanted_chunks().pop() {
+                    load(chunk);
+                    page.arrive(chunk);
+                },
+                1 => page.frame_after(dice.below(6_000_000)),
+                // With the workbench, a printout needs a browser.
+                2 => page.print(!Chunk::Workbench.is_loaded()),
+                12..15 => {
+                    let names = ["next", "answer:0", "answer:1", "show-lesson:true", "write-a", "crash", "more", "share", "workbench"];
+                    page.press_static(dice.pick(&names), None);
+                }
+                3..10 => page.send(dice.navigation(&page)),
+                10 | 11 => page.send(dice.layout()),
+                _ => page.update(dice.message(&page)),
+            }
+            _ = (page.draw(), page.background(), page.title());
         }
         speak(Language::English);
     }

@@ -45,7 +45,7 @@ pub fn foot(state: &State) -> Html {
     let returns = is_broken && page.phase == Phase::Stopped;
     html! {
         <div class="lesson-foot" data-returns={returns.to_string()}>
-            <button type="button" class="btn big" id="lesson-back" disabled={!page.can_go_back}
+            <button type="button" class="btn big" id="lesson-back" data-press="back" disabled={!page.can_go_back}
                 onclick={click(Message::Back)}>{arrow("M13 8H3m4-4L3 8l4 4")}<span>{say!("lesson.back")}</span></button>
             {forward(page, state, returns)}
         </div>

@@ -116,7 +116,7 @@ impl Component for Forward {
         let onclick = ctx.link().callback(|_| ForwardMessage::Pressed);
         html! {
             <button type="button" class={classes!("btn", "big", "forward", props.leads.then_some("primary"))} id="lesson-next"
-                data-plays={props.phase.plays().to_string()} {onclick}><span>{name.to_owned()}</span>{arrow(way)}</button>
+                data-press="next" data-plays={props.phase.plays().to_string()} {onclick}><span>{name.to_owned()}</span>{arrow(way)}</button>
         }
     }
 }
@@ -138,8 +138,8 @@ fn share_room(asks: bool) {
     let picture = find(".lesson-picture").zip(find(TEXT)).filter(|_| asks);
     if let Some((picture, text)) = picture {
         let lacking = text.scroll_height() - text.client_height();
-        let left = 100 * (picture.client_height() - lacking) / window_size().1.max(1);
-        let _ = lesson.set_attribute("style", &format!("--picture:{left}cqh"));
+        let (left, height) = (picture.client_height() - lacking, window_size().1.max(1));
+        let _ = lesson.set_attribute("style", &format!("--picture:calc(100cqh*{left}/{height})"));
     }
 }
 

@@ -33,7 +33,7 @@ pub fn line(state: &State) -> Html {
         html! {
             <button type="button" class="step" style={format!("left:{}", percent(*at))} aria-label={name.clone()} title={name}
                 aria-current={(step == present).then_some("step")} data-seen={(step <= present).to_string()}
-                onclick={click(Message::Step(step))}>{number}</button>
+                data-press={format!("step:{step}")} onclick={click(Message::Step(step))}>{number}</button>
         }
     });
     html! {

@@ -163,7 +163,7 @@ fn answer(page: &LessonPage, open: &Open, place: usize, choice: &[Span]) -> Html
     }
     if page.answer.is_none() {
         return html! {
-            <button type="button" class="choice" onclick={click(Message::Answer(place))}>
+            <button type="button" class="choice" data-press={format!("answer:{place}")} onclick={click(Message::Answer(place))}>
                 <span class="letter">{letter}</span><span>{text}</span>
             </button>
         };

@@ -16,7 +16,7 @@ use yew::prelude::*;
 pub fn button(is_open: bool) -> Html {
     let name = say!("recording.share");
     html! {
-        <button type="button" class="btn" id="share" aria-expanded={is_open.to_string()}
+        <button type="button" class="btn" id="share" data-press="share" aria-expanded={is_open.to_string()}
             onclick={click(Navigation::Toggle(ViewId::Share))} title={name}>
             <svg width="14" height="14" viewBox="0 0 14 14" aria-hidden="true">
                 <path d="M2 8v4.5h10V8M7 9.5V1.5M4 4l3-3 3 3" stroke="currentColor" stroke-width="1.5" fill="none" />

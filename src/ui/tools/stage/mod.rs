@@ -39,6 +39,7 @@ pub use controls::{notice, tools};
 pub use cut_panel::cut_panel;
 pub use cuts::Fault;
 use ring::Ring;
+pub(crate) use ring::zoom;
 use yew::prelude::*;
 
 /// What a person can ask of the stage.

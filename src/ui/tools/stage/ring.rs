@@ -29,6 +29,16 @@ const USUAL_SIZE: (f64, f64) = (1_000.0, 620.0);
 /// The least height that a shop and a ring need together. On a lower stage everything is drawn smaller.
 const WITH_SHOP: f64 = 240.0;
 
+/// Returns the factor by which a stage of this size is scaled: more than 1 on a large screen or a projector.
+pub(crate) fn zoom((width, height): (f64, f64), has_shop: bool) -> f64 {
+    if has_shop && (1.0..WITH_SHOP).contains(&height) {
+        return height / WITH_SHOP;
+    }
+    (width / USUAL_SIZE.0)
+        .min(height / USUAL_SIZE.1)
+        .clamp(1.0, 2.0)
+}
+
 pub enum RingMessage {
     /// The picture has this width and height now, in pixels.
     Size(f64, f64),
@@ -159,15 +169,8 @@ impl Component for Ring {
 }
 
 impl Ring {
-    /// How much larger everything is drawn than usual: more than 1 on a large screen or a projector.
     fn grown(&self) -> f64 {
-        if self.has_shop && (1.0..WITH_SHOP).contains(&self.size.1) {
-            return self.size.1 / WITH_SHOP;
-        }
-        let (width, height) = USUAL_SIZE;
-        { self.size.0 / width }
-            .min(self.size.1 / height)
-            .clamp(1.0, 2.0)
+        zoom(self.size, self.has_shop)
     }
 
     /// Computes the positions again if what they depend on has changed.

@@ -1,0 +1,431 @@
+//! The pictures of the FAQ: a simplified stage of a fixed size.
+
+use crate::ui::elements::{customer, pod};
+use crate::ui::prerender::content::{Event, Member, Outcome, Question, Role, State, Trouble};
+use crate::view::stage::cut::polyline;
+use crate::view::stage::geometry::{Point, ring_angle, tenths, translate};
+use crate::words::say;
+use std::collections::BTreeMap;
+use yew::prelude::*;
+
+const WIDTH: f64 = 460.0;
+const HEIGHT: f64 = 400.0;
+
+/// Returns the CSS class for the color of a term.
+pub(super) fn hue(term: u64) -> String {
+    format!("h{}", term.checked_sub(1).map_or(0, |term| 1 + term % 7))
+}
+
+fn member_hue(member: &Member) -> String {
+    hue(if member.role.is_running() {
+        member.term
+    } else {
+        0
+    })
+}
+
+/// Returns the radius of a member, and the positions of `count` members on the ring.
+fn ring(count: usize) -> (f64, Vec<Point>) {
+    let radius = match count {
+        ..5 => 44.0,
+        5 => 39.0,
+        _ => 32.0,
+    };
+    let unit: Vec<Point> = (0..count)
+        .map(|i| Point::at_angle(ring_angle(i, count)))
+        .collect();
+    let widest = unit.iter().fold(0.1, |widest, at| at.x.max(widest));
+    let lowest = unit.iter().fold(0.0, |lowest, at| at.y.max(lowest));
+    let top = radius + 26.0;
+    let down = (HEIGHT - radius - 66.0 - top) / (1.0 + lowest);
+    let points = unit.iter().map(|at| {
+        let y = if count > 2 {
+            top + (1.0 + at.y) * down
+        } else {
+            190.0
+        };
+        Point::new((WIDTH / 2.0 + 150.0 * at.x / widest).round(), y.round())
+    });
+    (radius, points.collect())
+}
+
+fn centroid(points: &[Point]) -> Point {
+    let count = points.len() as f64;
+    points.iter().fold(Point::new(0.0, 0.0), |sum, at| {
+        sum.moved(at.x / count, at.y / count)
+    })
+}
+
+/// Returns the point at a distance from `from`, in the direction of `to`.
+fn step_towards(from: Point, to: Point, distance: f64) -> Point {
+    from.towards(to, distance / from.distance(to).max(1.0))
+}
+
+/// The positions of all members of a story.
+pub(super) struct Layout {
+    radius: f64,
+    members: BTreeMap<u64, Point>,
+    /// Whether links are labelled with their port numbers.
+    shows_ports: bool,
+}
+
+impl Layout {
+    /// Lays out a question's members. A new member takes the position of a removed one.
+    pub fn of(question: &Question) -> Layout {
+        // The latest member in each position, and the position of each member.
+        let (mut occupants, mut slots) = (Vec::new(), BTreeMap::new());
+        for row in question.scenes.iter().flat_map(|scene| &scene.rows) {
+            let Event::Changed(state) = &row.event else {
+                continue;
+            };
+            for id in state.members.keys() {
+                slots.entry(*id).or_insert_with(|| {
+                    let free = occupants
+                        .iter()
+                        .position(|id| !state.members.contains_key(id));
+                    let slot = free.unwrap_or(occupants.len());
+                    occupants.resize(occupants.len().max(slot + 1), *id);
+                    occupants[slot] = *id;
+                    slot
+                });
+            }
+        }
+        let (radius, points) = ring(occupants.len());
+        let members = slots
+            .into_iter()
+            .map(|(id, slot)| (id, points[slot]))
+            .collect();
+        Layout {
+            radius,
+            members,
+            shows_ports: question.entry.ports,
+        }
+    }
+
+    /// Returns the center and the radius of a member or a client, by its name in the story. Clients are in the upper corners.
+    fn endpoint(&self, name: &str) -> (Point, f64) {
+        match name.parse().ok().and_then(|id| self.members.get(&id)) {
+            Some(at) => (*at, self.radius + 8.0),
+            None => (
+                Point::new(if name == "A" { WIDTH - 40.0 } else { 40.0 }, 40.0),
+                30.0,
+            ),
+        }
+    }
+
+    /// Returns the start and the end of a message's path.
+    pub fn path(&self, from: &str, to: &str) -> [Point; 2] {
+        let ((from, from_radius), (to, to_radius)) = (self.endpoint(from), self.endpoint(to));
+        [
+            step_towards(from, to, from_radius),
+            step_towards(to, from, to_radius),
+        ]
+    }
+
+    pub fn draw(&self, state: &State) -> Html {
+        let voters = state
+            .members
+            .iter()
+            .filter(|(_, member)| member.role != Role::Learner);
+        let voters: Vec<Point> = voters.map(|(id, _)| self.members[id]).collect();
+        let members = state
+            .members
+            .iter()
+            .map(|(id, member)| self.member(*id, member, caption(member, voters.len()), &voters));
+        [self.network(state)].into_iter().chain(members).collect()
+    }
+
+    fn network(&self, state: &State) -> Html {
+        let started = state
+            .members
+            .iter()
+            .filter(|(_, member)| member.role != Role::Unstarted);
+        // The position and the side of each connected member.
+        let nodes: Vec<(Point, usize)> = started
+            .filter_map(|(id, _)| {
+                Some((
+                    self.members[id],
+                    state.sides.iter().position(|side| side.contains(id))?,
+                ))
+            })
+            .collect();
+        let mut links = Vec::new();
+        for (i, (from, side)) in nodes.iter().enumerate() {
+            links.extend(
+                nodes[i + 1..]
+                    .iter()
+                    .filter(|(_, other)| other == side)
+                    .map(|(to, _)| [*from, *to]),
+            );
+        }
+        let active = state.clients.iter().filter(|(_, client)| !client.is_idle);
+        let wires: Vec<[Point; 2]> = active
+            .filter_map(|(name, client)| {
+                Some([self.endpoint(name).0, *self.members.get(&client.member)?])
+            })
+            .collect();
+        let ports = links
+            .iter()
+            .map(|line| (line, 2380))
+            .chain(wires.iter().map(|line| (line, 2379)));
+        let ports = ports.filter(|_| self.shows_ports).map(|(line, port)| {
+            let at = centroid(line);
+            html! { <text class="port" x={tenths(at.x)} y={tenths(at.y + 4.0)}>{port}</text> }
+        });
+        html! { <>{lines("links", &links)}{lines("wires", &wires)}{for ports}{lines("cut", &partition(&nodes))}</> }
+    }
+
+    fn member(
+        &self,
+        id: u64,
+        member: &Member,
+        caption: Option<&'static str>,
+        voters: &[Point],
+    ) -> Html {
+        let (radius, role) = (self.radius, member.role);
+        // Each vote is drawn in the direction of its voter.
+        let center = centroid(voters);
+        let votes = member.votes.iter().zip(voters).map(|(is_granted, voter)| {
+            let at = step_towards(center, *voter, radius * 0.7).moved(-center.x, -center.y);
+            html! { <circle class={classes!("vote", is_granted.then_some("yes"))} r="5" cx={tenths(at.x)} cy={tenths(at.y)} /> }
+        });
+        let (corner, side) = (tenths(1.0 - radius), tenths(2.0 * radius - 2.0));
+        html! {
+            <g class={classes!("one", role.acts_as_leader().then_some("leads"), member_hue(member))} data-role={role.name()}
+                transform={translate(self.members[&id])}>
+                if role.acts_as_leader() {
+                    <circle class="glow" r={tenths(radius + 12.0)} />
+                    <path class="crown" d={format!("M-16 {}l5 -15l11 10l11 -10l5 15z", -radius - 7.0)} />
+                }
+                if role == Role::Learner {
+                    <rect class="disc" x={corner.clone()} y={corner} width={side.clone()} height={side} rx="8" />
+                } else {
+                    <circle class="disc" r={tenths(radius)} />
+                }
+                {for votes}
+                if matches!(role, Role::Crashed | Role::RefusesToStart) { <path class="cross" d="M-18 -18l36 36m0 -36l-36 36" /> }
+                <text class="number" y="8">{id}</text>
+                <text class="name" y={tenths(radius + 21.0)}>{format!("infra{id}")}</text>
+                if let Some(caption) = caption { <text class="role" y={tenths(radius + 38.0)}>{caption}</text> }
+                {writes(&member.writes, radius + if caption.is_some() { 58.0 } else { 41.0 })}
+            </g>
+        }
+    }
+}
+
+fn lines(class: &'static str, lines: &[[Point; 2]]) -> Html {
+    html! { if !lines.is_empty() { <path {class} d={lines.iter().map(|line| polyline(line)).collect::<String>()} /> } }
+}
+
+/// Returns the lines between neighbors on different sides of a partition.
+fn partition(nodes: &[(Point, usize)]) -> Vec<[Point; 2]> {
+    let center = centroid(&nodes.iter().map(|(at, _)| *at).collect::<Vec<_>>());
+    if let [(_, one), (_, other)] = nodes
+        && one != other
+    {
+        return vec![[Point::new(center.x, 60.0), Point::new(center.x, 290.0)]];
+    }
+    let neighbors = nodes.iter().zip(nodes.iter().cycle().skip(1));
+    let separated = neighbors.filter(|((_, one), (_, other))| one != other);
+    separated
+        .map(|((a, _), (b, _))| [center, step_towards(center, centroid(&[*a, *b]), 190.0)])
+        .collect()
+}
+
+/// Returns the text below a member's name. Its values take that room if the picture shows the role, or if the ring is crowded.
+fn caption(member: &Member, voters: usize) -> Option<&'static str> {
+    let is_needless = match member.role {
+        Role::Leader | Role::Follower | Role::Crashed => true,
+        Role::Candidate | Role::Learner => voters > 4,
+        _ => false,
+    };
+    Some(match (member.trouble, member.role) {
+        (Some(Trouble::Paused), _) => say!("state.paused"),
+        (Some(Trouble::ExpiredCertificate), _) => say!("state.expired"),
+        (Some(Trouble::SlowDisk), _) => say!("question.slow-disk"),
+        _ if is_needless && !member.writes.is_empty() => return None,
+        (_, Role::Leader) => say!("role.leader"),
+        (_, Role::StaleLeader) => say!("role.believes"),
+        (_, Role::Follower) => say!("role.follower"),
+        (_, Role::Candidate) => say!("question.asks"),
+        (_, Role::Learner) => say!("role.learner"),
+        (_, Role::Crashed) => say!("question.down"),
+        (_, Role::RefusesToStart) => say!("state.refuses-to-start"),
+        (_, Role::Unstarted) => say!("question.new-member"),
+    })
+}
+
+/// Draws a member's latest values side by side, filled if they are committed.
+fn writes(writes: &[(String, bool)], y: f64) -> Html {
+    const GAP: f64 = 4.0;
+    let width = |value: &str| value.chars().count() as f64 * 7.5 + 14.0;
+    let mut next = (GAP
+        - writes
+            .iter()
+            .map(|(value, _)| width(value) + GAP)
+            .sum::<f64>())
+        / 2.0;
+    let chips = writes.iter().map(|(value, is_committed)| {
+        let (x, width) = (next, width(value));
+        next += width + GAP;
+        html! {
+            <g class={classes!("write", is_committed.then_some("committed"))}>
+                <rect x={tenths(x)} y={tenths(y - 13.0)} width={tenths(width)} height="18" rx="3" />
+                <text x={tenths(x + width / 2.0)} y={tenths(y)}>{value.clone()}</text>
+            </g>
+        }
+    });
+    chips.collect()
+}
+
+/// Renders the cards of the clients that are not idle.
+pub(super) fn clients(question: &Question, state: &State) -> Html {
+    let has_several = question
+        .scenes
+        .iter()
+        .any(|scene| scene.end.clients.len() > 1);
+    let title = question.entry.client.as_ref().map(|title| title.get());
+    let active = state.clients.iter().filter(|(_, client)| !client.is_idle);
+    let cards = active.map(|(name, client)| {
+        let (outcome, response) = match &client.outcome {
+            Outcome::Pending => ("pending", "…".to_owned()),
+            Outcome::Ok(value) => ("ok", format!("✓ {value}")),
+            Outcome::Error(error) => ("error", error.clone()),
+        };
+        html! {
+            <p class="client" data-client={name.clone()} data-outcome={outcome}>
+                <small class={(title.is_none() && !has_several).then_some("plain")}>
+                    {title.clone().unwrap_or_else(|| say!("question.client").to_owned())}
+                    if has_several { {" "}{name.clone()} }
+                </small>
+                <code>{shorten_keys(&client.command)}</code><b>{response}</b>
+            </p>
+        }
+    });
+    cards.collect()
+}
+
+/// Shortens long keys in a command to their last two segments.
+fn shorten_keys(command: &str) -> String {
+    let words = command
+        .split(' ')
+        .map(|word| match word.rmatch_indices('/').nth(1) {
+            Some((at, _)) if at > 0 && word.starts_with('/') => format!("…{}", &word[at..]),
+            _ => word.to_owned(),
+        });
+    words.collect::<Vec<_>>().join(" ")
+}
+
+fn svg(content: Html) -> Html {
+    html! { <svg viewBox={format!("0 0 {WIDTH} {HEIGHT}")} role="img" aria-labelledby="says"><g>{content}</g></svg> }
+}
+
+/// Draws the state that a question's page shows first.
+pub(super) fn key_picture(question: &Question) -> Html {
+    let state = question.key_state();
+    svg(if question.entry.shop {
+        shop(state)
+    } else {
+        Layout::of(question).draw(state)
+    })
+}
+
+/// Draws `count` members without roles.
+pub fn plain_cluster(count: usize) -> Html {
+    let (radius, points) = ring(count);
+    let layout = Layout {
+        radius,
+        members: (1..).zip(points).collect(),
+        shows_ports: false,
+    };
+    let member = Member {
+        role: Role::Follower,
+        term: 1,
+        votes: Vec::new(),
+        trouble: None,
+        writes: Vec::new(),
+    };
+    let ids: Vec<u64> = layout.members.keys().copied().collect();
+    let members = ids.iter().map(|id| (*id, member.clone())).collect();
+    let network = layout.network(&State {
+        members,
+        sides: vec![ids.clone()],
+        ..State::default()
+    });
+    let members = ids.iter().map(|id| layout.member(*id, &member, None, &[]));
+    svg([network].into_iter().chain(members).collect())
+}
+
+/// Draws three Kubernetes workers with their pods, the API server, and its etcd members.
+fn shop(state: &State) -> Html {
+    const GROUND: f64 = 72.0;
+    const API_SERVER_BOTTOM: f64 = 142.0;
+    let points = [(230.0, 196.0), (345.0, 316.0), (115.0, 316.0)].map(|(x, y)| Point::new(x, y));
+    let layout = Layout {
+        radius: 28.0,
+        members: (1..).zip(points).collect(),
+        shows_ports: false,
+    };
+    let mut state = State {
+        clients: BTreeMap::new(),
+        ..state.clone()
+    };
+    state
+        .members
+        .retain(|id, _| layout.members.contains_key(id));
+    // The latest writes are only the kubelets' lease renewals.
+    state
+        .members
+        .values_mut()
+        .for_each(|member| member.writes.clear());
+    let waits = !state
+        .members
+        .values()
+        .any(|member| member.role == Role::Leader);
+    let workers = [80.0, 230.0, 380.0].into_iter().zip(1..).map(|(x, number): (f64, u8)| html! {
+        <>
+            {for [x - 59.0, x + 3.0].map(|x| html! {
+                <g transform={translate(Point::new(x, GROUND)) + " scale(0.82)"}>{pod(true)}{customer(true)}</g>
+            })}
+            <rect class="slab" x={tenths(x - 69.0)} y={tenths(GROUND)} width="138" height="6" rx="3" />
+            <text class="name" x={tenths(x)} y={tenths(GROUND + 27.0)}>{format!("worker{number}")}</text>
+        </>
+    });
+    let wires = points.map(|at| {
+        [
+            Point::new(at.x, API_SERVER_BOTTOM),
+            at.moved(0.0, -layout.radius - 4.0),
+        ]
+    });
+    let shop = html! {
+        <g class={classes!("shop", waits.then_some("waits"))}>
+            {for workers}{lines("wires", &wires)}
+            <rect class="border" x="4" y={tenths(API_SERVER_BOTTOM - 30.0)} width={tenths(WIDTH - 8.0)} height="30" rx="6" />
+            <text class="api" x={tenths(WIDTH / 2.0)} y={tenths(API_SERVER_BOTTOM - 10.0)}>
+                {if waits { say!("shop.api-server-waits") } else { say!("shop.api-server") }}
+            </text>
+        </g>
+    };
+    html! { <>{shop}{layout.draw(&state)}</> }
+}
+
+/// Draws only the members' roles, for lists.
+pub(super) fn thumbnail(state: &State) -> Html {
+    let (_, points) = ring(state.members.len());
+    let members = state.members.values().zip(points).map(|(member, at)| {
+        let letter = match member.role {
+            Role::Candidate => "c",
+            role if role.acts_as_leader() => "L",
+            role if role.is_running() => "f",
+            _ => "x",
+        };
+        html! {
+            <g class={classes!(letter, member_hue(member))} transform={translate(at)}>
+                if letter == "L" { <path class="crown" d="M-10 -30l3 -9 7 6 7 -6 3 9z" /> }
+                <circle r="52" />
+                if letter == "x" { <path d="M-26 -26l52 52m0 -52l-52 52" /> }
+            </g>
+        }
+    });
+    html! { <svg class="mini" viewBox={format!("0 0 {WIDTH} {HEIGHT}")} aria-hidden="true">{for members}</svg> }
+}

@@ -1,0 +1,69 @@
+//! Operations on rendered HTML.
+
+use serde::Serialize;
+use yew::prelude::*;
+
+/// Wraps text that is HTML already.
+pub(super) fn raw(html: impl Into<AttrValue>) -> Html {
+    Html::from_html_unchecked(html.into())
+}
+
+/// Removes everything from each `start` to the next `end`.
+pub(super) fn remove_between(html: &str, start: &str, end: &str) -> String {
+    let mut parts = html.split(start);
+    let first = parts.next().unwrap_or_default();
+    let rest = parts.map(|part| part.split_once(end).map_or("", |(_, rest)| rest));
+    std::iter::once(first).chain(rest).collect()
+}
+
+/// Applies `edit` to each tag, from `<` to `>`. Yew escapes both characters in text and in attribute values.
+pub(super) fn edit_tags(html: &str, edit: impl Fn(&str) -> String) -> String {
+    let parts = html.split_inclusive('>').map(|part| {
+        let (text, tag) = part.split_at(part.find('<').unwrap_or(part.len()));
+        format!("{text}{}", edit(tag))
+    });
+    parts.collect()
+}
+
+pub(super) fn remove_attributes(html: &str, names: &[&str]) -> String {
+    edit_tags(html, |tag| {
+        let remove = |tag: String, name| remove_between(&tag, &format!(" {name}=\""), "\"");
+        names.iter().fold(tag.to_owned(), remove)
+    })
+}
+
+/// Disables the controls that cannot work before the app has loaded: all but the buttons with `data-press`.
+pub(super) fn disable_controls(html: &str) -> String {
+    edit_tags(html, |tag| {
+        let mut controls = ["<button ", "<input ", "<select ", "<textarea "].into_iter();
+        let is_control = controls.any(|start| tag.starts_with(start));
+        if is_control && !tag.contains(" data-press=") && !tag.contains(" disabled") {
+            tag.replacen(' ', " disabled ", 1)
+        } else {
+            tag.to_owned()
+        }
+    })
+}
+
+/// Distinct pieces of HTML. Animations and previews refer to them by index, since little changes from one state to the next.
+#[derive(Default, Serialize)]
+pub(super) struct Parts(Vec<String>);
+
+impl Parts {
+    /// Returns the index of a piece, which is added if it is new.
+    pub fn intern(&mut self, html: &str) -> usize {
+        let known = self.0.iter().position(|part| part == html);
+        known.unwrap_or_else(|| {
+            self.0.push(html.to_owned());
+            self.0.len() - 1
+        })
+    }
+
+    /// Cuts HTML into pieces, and returns their indexes.
+    pub fn split(&mut self, html: &str) -> Vec<usize> {
+        let pieces = html
+            .split_inclusive("</div>")
+            .flat_map(|piece| piece.split_inclusive("</g>"));
+        pieces.map(|piece| self.intern(piece)).collect()
+    }
+}

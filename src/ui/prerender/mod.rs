@@ -1,0 +1,94 @@
+//! Build-time rendering of everything that a browser shows without the Wasm module.
+//!
+//! `scripts/prerender.mjs` runs the compiled module under Node, passes it `index.html` and the files of `lessons/` and
+//! `questions/`, and writes the result into the site. With the feature `split`, this code is a chunk that is not published.
+
+mod content;
+mod faq;
+mod first_frame;
+mod home;
+mod lesson_page;
+mod markup;
+mod preview;
+mod ring;
+mod static_page;
+#[cfg(test)]
+mod tests;
+mod text;
+mod urls;
+
+use crate::ui::elements::render;
+use crate::ui::pages::chunks;
+use crate::ui::run::Chunk;
+use crate::words::Language;
+use content::{Content, Files};
+use serde::{Deserialize, Serialize};
+use static_page::StaticPage;
+use std::pin::Pin;
+
+#[derive(Deserialize)]
+struct Input {
+    /// The text of `index.html`.
+    template: String,
+    files: Files,
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+struct Output {
+    /// The template, filled in.
+    home: String,
+    /// The SVG for the home page's link preview.
+    home_picture: String,
+    pages: Vec<StaticPage>,
+    /// The contents of `previews/`, by their paths in the site.
+    previews: Files,
+}
+
+/// Renders the static parts of the site. The input and the result are JSON: `scripts/prerender.mjs` has their types.
+///
+/// # Errors
+/// A message that names the file to change.
+pub async fn prerender(input: String) -> Result<String, String> {
+    let rendering = start(input);
+    #[cfg(feature = "split")]
+    let rendering = rendering.await;
+    rendering.await
+}
+
+/// The entry point of the chunk. With the feature `split`, it becomes an `async fn` that loads the chunk first.
+#[cfg_attr(feature = "split", wasm_split_helpers::wasm_split(prerender))]
+fn start(input: String) -> Pin<Box<dyn Future<Output = Result<String, String>>>> {
+    chunks::link_lesson_chunk();
+    Box::pin(async move {
+        let input = serde_json::from_str(&input).map_err(|error| error.to_string())?;
+        serde_json::to_string(&render_site(input).await?).map_err(|error| error.to_string())
+    })
+}
+
+async fn render_site(Input { template, files }: Input) -> Result<Output, String> {
+    for chunk in [Chunk::Playground, Chunk::Translations]
+        .iter()
+        .chain(Chunk::LOGS)
+    {
+        chunk.load().await;
+    }
+    let content = Content::read(&files)?;
+    let mut pages = Vec::new();
+    for language in Language::ALL {
+        set_language(language);
+        pages.extend(faq::pages(&content).await);
+        pages.extend(lesson_page::pages(&content).await);
+    }
+    Ok(Output {
+        home: home::fill(&template, &content).await?,
+        home_picture: render(faq::plain_cluster(crate::view::playground::TOUR_MEMBERS)).await,
+        pages,
+        previews: preview::files(&content).await?,
+    })
+}
+
+/// Sets the language of the following renders.
+fn set_language(language: Language) {
+    chunks::translations::speak(language);
+}

@@ -1,0 +1,261 @@
+use super::*;
+use futures::executor::block_on;
+use scraper::{Html, Selector};
+use serde_json::{Value, json};
+
+const LESSON: &str = "---\ntitle: <b>Who</b> & why\nminutes: 2\nlearn: One `--flag=1` leads. More.\n---\n\
+    ```quorum\nstart 3 members\nwait until leader\n```\n\
+    ## Read\nThe [leader](#leader) is <script>alert(1)</script> style=\"x\". See [keys](../keys/en.md).\n\
+    ## Guess\n```ask\nWhat happens?\n- Nothing. | No.\n+ An election. | Yes.\n```\n```quorum\ncrash leader\nwait 3s\n```\n";
+const QUESTION: &str = "two-leaders";
+
+/// A site with one lesson in English only, and one question in all languages.
+fn files(entry: Value) -> Files {
+    let mut files = Files::new();
+    for name in ["en.md", "pt.md", "story.txt"] {
+        let path = format!("questions/{QUESTION}/{name}");
+        files.insert(path.clone(), std::fs::read_to_string(path).unwrap());
+    }
+    let list = |key: &str, item| json!([{ "title": { "en": "Group" }, key: [item] }]).to_string();
+    files.insert("questions/questions.json".into(), list("questions", entry));
+    files.insert("lessons/course.json".into(), list("lessons", json!("keys")));
+    files.insert("lessons/keys/en.md".into(), LESSON.into());
+    files
+}
+
+fn entry() -> Value {
+    json!({ "name": QUESTION, "moment": 2, "lesson": "keys&step=2" })
+}
+
+fn site_of(files: Files) -> Result<Output, String> {
+    let template = std::fs::read_to_string("index.html").unwrap();
+    block_on(render_site(Input { template, files }))
+}
+
+fn site() -> Output {
+    site_of(files(entry())).unwrap()
+}
+
+fn body<'a>(site: &'a Output, path: &str) -> &'a str {
+    &site
+        .pages
+        .iter()
+        .find(|page| page.path == path)
+        .unwrap()
+        .body
+}
+
+/// Returns an attribute of each matching element, or its text for an empty name.
+fn select(html: &str, selector: &str, attribute: &str) -> Vec<String> {
+    let value = |element: scraper::ElementRef| match attribute {
+        "" => element.text().collect(),
+        name => element.attr(name).unwrap().to_owned(),
+    };
+    Html::parse_document(html)
+        .select(&Selector::parse(selector).unwrap())
+        .map(value)
+        .collect()
+}
+
+fn preview(site: &Output, name: &str) -> Value {
+    serde_json::from_str(&site.previews[&format!("previews/{name}.json")]).unwrap()
+}
+
+/// Concatenates the `parts` of a preview or an animation that have these indexes.
+fn join(file: &Value, indexes: &Value) -> String {
+    let indexes = indexes
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|i| i.as_u64().unwrap() as usize);
+    indexes
+        .map(|i| file["parts"][i].as_str().unwrap())
+        .collect()
+}
+
+#[test]
+fn home_page_has_its_texts_the_course_and_the_first_frame_in_each_language() {
+    let home = site().home;
+    assert_eq!(
+        select(&home, "#welcome-course span", ""),
+        ["Course", "Curso"]
+    );
+    assert_eq!(
+        select(&home, "[data-lesson=keys][data-members='3'] span", ""),
+        ["<b>Who</b> & why"; 2]
+    );
+    assert_eq!(
+        select(&home, "#first-frame > [lang]", "lang"),
+        ["en", "pt-BR"]
+    );
+    assert_eq!(
+        home.matches(">joe<").count(),
+        2 * (2 * 5 + 5 + 1),
+        "two stages, the log and the list"
+    );
+    assert_eq!(
+        select(
+            &home,
+            "#first-frame [style], #first-frame [id], #first-frame button:not([data-press]):not([disabled])",
+            ""
+        ),
+        [""; 0]
+    );
+    assert!(!home.contains(" say=") && !home.contains("<!-- The course"));
+}
+
+#[test]
+fn lesson_page_escapes_text_and_falls_back_to_english() {
+    let site = site();
+    let page = body(&site, "lessons/keys/pt.html");
+    assert_eq!(select(page, "main", "lang"), ["en"]);
+    assert_eq!(select(page, "h1", ""), ["<b>Who</b> & why"]);
+    assert!(select(page, "script", "").is_empty());
+    assert_eq!(select(page, ".all section a", "href"), ["../keys/pt.html"]);
+    assert_eq!(select(page, ".answer code .option", ""), ["--flag="]);
+    assert_eq!(select(page, "details p", ""), ["An election. Yes."]);
+}
+
+#[test]
+fn lesson_page_has_the_moral_of_a_decision() {
+    let mut files = files(entry());
+    let text = std::fs::read_to_string("lessons/you-are-infra3/en.md").unwrap();
+    files.insert("lessons/keys/en.md".into(), text);
+    let site = site_of(files).unwrap();
+    let answers = select(body(&site, "lessons/keys/"), "details p", "");
+    assert!(answers.contains(&"I vote once in a term. A term has one leader at most.".to_owned()));
+}
+
+#[test]
+fn preview_has_each_step_and_the_end_with_only_usable_buttons_enabled() {
+    let site = site();
+    let preview = preview(&site, "lessons/keys.pt");
+    assert_eq!(preview["source"], "lessons/keys/en");
+    let steps = [0, 1, 2].map(|step| join(&preview, &preview["steps"][step]["html"]));
+    let html = |step: usize| steps[step].as_str();
+    let headings = [0, 1, 2].map(|step| select(html(step), "h1", "").concat());
+    assert_eq!(headings, ["Read", "Guess", "O que você sabe agora"]);
+    assert!(
+        select(html(0), ".lesson-text p", "")[0].contains("<script>alert(1)</script> style=\"x\".")
+    );
+    assert!(select(html(0), "[id], [style], script", "").is_empty());
+    assert_eq!(
+        select(html(1), ".choice", "data-press"),
+        ["answer:0", "answer:1"]
+    );
+    for name in select(html(1), "button:not([disabled])", "data-press") {
+        assert!(crate::ui::pages::pressed(&name).is_some(), "{name}");
+    }
+    assert_eq!(
+        select(
+            &join(&preview, &preview["steps"][0]["ring"]["svg"]),
+            ".L, .f",
+            ""
+        )
+        .len(),
+        3
+    );
+    assert!(
+        site.previews
+            .contains_key(preview["steps"][0]["ring"]["table"].as_str().unwrap())
+    );
+}
+
+#[test]
+fn question_page_shows_the_end_of_its_key_scene() {
+    let site = site();
+    let page = body(&site, "questions/two-leaders/");
+    assert_eq!(
+        select(page, ".stage .one", "data-role"),
+        ["follower", "believes", "leader"]
+    );
+    assert_eq!(select(page, ".stage .cut", "d")[0].matches('M').count(), 2);
+    assert_eq!(
+        select(page, ".scenes a span:not(.said)", ""),
+        ["still waits", "still waits", "no answer"]
+    );
+    assert_eq!(
+        select(page, ".try a", "href")[1],
+        "../../?lesson=keys&step=2&lang=en"
+    );
+    let animation: Value = serde_json::from_str(&select(page, "#animation", "")[0]).unwrap();
+    let keyframes = animation["scenes"][1]["keyframes"].as_array().unwrap();
+    let last = keyframes
+        .iter()
+        .rfind(|keyframe| keyframe["picture"].is_array())
+        .unwrap();
+    assert!(
+        page.contains(&format!("<g>{}</g>", join(&animation, &last["picture"]))),
+        "the last keyframe is that picture"
+    );
+    let lost = keyframes
+        .iter()
+        .filter(|keyframe| keyframe["message"]["loss"].is_u64());
+    assert_eq!(lost.count(), 2);
+}
+
+#[test]
+fn invalid_content_is_reported_with_the_file_to_change() {
+    let with_field = |name: &str, value: Value| {
+        let mut entry = entry();
+        entry[name] = value;
+        files(entry)
+    };
+    let with_file = |path: &str, text: &str| {
+        let mut files = files(entry());
+        files.insert(path.to_owned(), text.to_owned());
+        files
+    };
+    let story = "questions/two-leaders/story.txt";
+    for (files, expected) in [
+        (
+            with_file("questions/questions.json", "[{]"),
+            "questions.json: key must be a string at line 1 column 3",
+        ),
+        (
+            with_file("lessons/course.json", "[]"),
+            "course.json needs at least one group",
+        ),
+        (
+            with_file("questions/why/en.md", LESSON),
+            "questions/why is in no group",
+        ),
+        (
+            with_file("lessons/keys/pt.md", "Words"),
+            "lessons/keys/pt.md",
+        ),
+        (
+            with_file(
+                "lessons/keys/en.md",
+                &LESSON.replace("wait 3s", "expect leader"),
+            ),
+            "keys/en.md does not play",
+        ),
+        (
+            with_file(story, "0 scene\n0 member 1 king 1"),
+            "invalid line: 0 member 1 king 1",
+        ),
+        (
+            with_file(story, "0 scene"),
+            "lesson --story questions/two-leaders",
+        ),
+        (
+            with_field("name", json!("gone")),
+            "questions/gone/en.md is missing",
+        ),
+        (with_field("momment", json!(2)), "unknown field `momment`"),
+        (files(json!({ "name": QUESTION })), "missing field `moment`"),
+        (with_field("moment", json!(0)), "a step from 1 to 3"),
+        (
+            with_field("related", json!(["how"])),
+            "related to how, which is not a question",
+        ),
+        (
+            with_field("lesson", json!("kees")),
+            "links to kees, which is not a lesson",
+        ),
+    ] {
+        let error = site_of(files).err().unwrap_or_default();
+        assert!(error.contains(expected), "{expected}: {error}");
+    }
+}

@@ -1,0 +1,137 @@
+//! Lesson text for the static pages. Unlike in the app, links lead to other static pages, and nothing can be selected.
+
+use super::urls::file_name;
+use crate::lessons::{Block, Link, Span, Text};
+use crate::words::{Key, Piece, language, pieces};
+use yew::prelude::*;
+
+pub(super) fn blocks(text: &Text) -> Html {
+    let blocks = text.blocks.iter().map(|block| match block {
+        Block::Paragraph(line) => html! { <p>{spans(line)}</p> },
+        Block::List(start, items) => {
+            let items = items.iter().map(|item| html! { <li>{spans(item)}</li> });
+            match start {
+                Some(start) => html! { <ol start={start.to_string()}>{for items}</ol> },
+                None => html! { <ul>{for items}</ul> },
+            }
+        }
+        Block::Table(rows) => {
+            let rows = rows.iter().enumerate().map(|(row, cells)| {
+                let tag = |cell: &[Span]| if row == 0 && !cell.is_empty() { "th" } else { "td" };
+                html! { <tr>{for cells.iter().map(|cell| html! { <@{tag(cell)}>{spans(cell)}</@> })}</tr> }
+            });
+            html! { <table><tbody>{for rows}</tbody></table> }
+        }
+        // Focusable, so that the keyboard can scroll long lines.
+        Block::Code(code) => html! { <pre tabindex="0"><code>{code.clone()}</code></pre> },
+    });
+    blocks.collect()
+}
+
+/// Renders all text on one line, without paragraphs.
+pub(super) fn inline(text: &Text) -> Html {
+    let blocks = text.blocks.iter().enumerate().map(|(i, block)| {
+        let block = Text {
+            blocks: vec![block.clone()],
+            marks: Vec::new(),
+        };
+        html! { <>if i > 0 { {" "} }{spans(&block.spans().cloned().collect::<Vec<_>>())}</> }
+    });
+    blocks.collect()
+}
+
+pub(super) fn spans(line: &[Span]) -> Html {
+    // The bold words that start a list item may contain code, and are one element all the same.
+    let runs = line.chunk_by(|a, b| a.strong == b.strong).map(|run| {
+        let html = run.chunk_by(|a, b| a.link == b.link).map(link).collect();
+        if run[0].strong {
+            html! { <strong>{html}</strong> }
+        } else {
+            html
+        }
+    });
+    runs.collect()
+}
+
+/// Renders spans that have the same link, or none.
+fn link(run: &[Span]) -> Html {
+    let html = run.iter().map(|span| {
+        let text = if span.code {
+            code(&span.text)
+        } else {
+            html! { {span.text.clone()} }
+        };
+        if span.emphasis {
+            html! { <em>{text}</em> }
+        } else {
+            text
+        }
+    });
+    match &run[0].link {
+        None => html.collect(),
+        Some(Link::Mark(_)) => html! { <b>{for html}</b> },
+        Some(Link::Lesson(name)) => {
+            html! { <a href={format!("../{name}/{}", file_name(language()))}>{for html}</a> }
+        }
+        Some(Link::Web(url)) => html! { <a href={url.clone()}>{for html}</a> },
+    }
+}
+
+fn code(text: &str) -> Html {
+    html! { <code>{unbroken_options(text)}</code> }
+}
+
+/// Renders plain text in which backticks mark code, such as the front matter's `learn`.
+pub(super) fn with_code(text: &str) -> Html {
+    let parts = text.split('`').enumerate();
+    parts
+        .map(|(i, part)| {
+            if i % 2 == 1 {
+                code(part)
+            } else {
+                html! { {part.to_owned()} }
+            }
+        })
+        .collect()
+}
+
+/// Renders text in which command-line options such as `--force-new-cluster` do not wrap at their hyphens.
+pub(super) fn unbroken_options(text: &str) -> Html {
+    let is_in_word = |letter: char| letter.is_alphanumeric() || ['-', '_'].contains(&letter);
+    let words = text
+        .split_inclusive(|letter| !is_in_word(letter))
+        .map(|word| {
+            let (name, rest) = word.split_at(
+                word.trim_end_matches(|end| !is_in_word(end) && end != '=')
+                    .len(),
+            );
+            if name.starts_with('-') && name.contains(char::is_alphanumeric) {
+                html! { <><span class="option">{name.to_owned()}</span>{rest.to_owned()}</> }
+            } else {
+                html! { {word.to_owned()} }
+            }
+        });
+    words.collect()
+}
+
+/// Splits a text after its first sentence.
+pub(super) fn split_first_sentence(text: &str) -> (&str, &str) {
+    let ends = [". ", "! ", "? "]
+        .into_iter()
+        .filter_map(|end| text.find(end));
+    let (first, rest) = text.split_at(ends.min().map_or(text.len(), |end| end + 1));
+    (first, rest.trim_start())
+}
+
+/// Renders a text of the catalogue whose placeholders are filled with markup.
+pub(super) fn interpolate(key: Key, values: &[(&str, Html)]) -> Html {
+    let pieces = pieces(key).map(|piece| match piece {
+        Piece::Words(words) => html! { {words} },
+        Piece::Place(name) => values
+            .iter()
+            .filter(|(key, _)| *key == name)
+            .map(|(_, html)| html.clone())
+            .collect(),
+    });
+    pieces.collect()
+}

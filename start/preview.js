@@ -1,0 +1,113 @@
+// Shows the prerendered markup of a page until the app has loaded. src/ui/prerender/preview.rs writes the files.
+
+import { courseLink, element } from './dom.js';
+
+/** @typedef {{ title: string, html: number[], ring?: { svg: number[], table: string } }} Step The numbers are indexes of `parts`. */
+/** @typedef {{ widths: number[], heights: number[], rings: number[][][] }} LayoutTable */
+
+const parameters = new URLSearchParams(location.search);
+const lesson = parameters.get('lesson');
+const preview = element('#preview');
+/** The single file has no release, and no previews beside it. */
+const release = document.querySelector('meta[name=release]')?.getAttribute('content');
+
+/** @param {string} path */
+const load = (path) => fetch(`${path}?release=${release}`).then((response) => (response.ok ? response : Promise.reject(new Error(path))));
+
+/** @param {string} key */
+function stored(key) {
+  try {
+    return localStorage.getItem(`quorum.${key}`);
+  } catch {
+    return null;
+  }
+}
+
+/** Returns the name of the preview for the URL. There is none if the page depends on a link, a stored run or a file. */
+function previewName() {
+  if (!release || location.hash || parameters.has('show')) return undefined;
+  if (courseLink(lesson)) return `lessons/${lesson}`;
+  if (lesson !== null) return /^questions\/./.test(lesson) && document.querySelector(`a[href="${CSS.escape(lesson)}/"]`) ? lesson : undefined;
+  return ['proofs', 'incident'].find((name) => parameters.has(name)) ?? (stored('run') ? undefined : 'workbench');
+}
+
+/**
+ * Moves the placeholder ring to where the stage will have its members, by bilinear interpolation.
+ * @param {HTMLElement} stage
+ * @param {LayoutTable} table
+ */
+function placeRing(stage, { widths, heights, rings }) {
+  /** @type {(samples: number[], size: number) => number[][]} The indexes of the two nearest samples, each with its weight. */
+  const weigh = (samples, size) => {
+    const i = Math.max(0, samples.slice(0, -1).findLastIndex((sample) => sample <= size));
+    const fraction = (size - samples[i]) / (samples[i + 1] - samples[i]);
+    return [[i, 1 - fraction], [i + 1, fraction]];
+  };
+  ['center', 'axis-x', 'axis-y', 'radius'].forEach((name, k) => {
+    const terms = weigh(widths, stage.clientWidth).flatMap(([i, a]) => weigh(heights, stage.clientHeight).map(([j, b]) => a * b * rings[i][j][k]));
+    stage.style.setProperty(`--${name}`, String(terms.reduce((sum, term) => sum + term)));
+  });
+}
+
+/**
+ * @param {Step} step
+ * @param {string[]} parts
+ */
+async function showStep({ title, html, ring }, parts) {
+  document.title = title;
+  // Tab must not lead to the links behind the preview.
+  element('#welcome-page').inert = true;
+  preview.innerHTML = html.map((i) => parts[i]).join('');
+  for (const one of preview.querySelectorAll('[data-style]')) /** @type {HTMLElement} */ (one).style.cssText = one.getAttribute('data-style') ?? '';
+  const absent = [stored('hints') && '.hints', stored('marks') && '.new-marks', parameters.has('alone') && '.topbar select'];
+  if (parameters.get('alone') !== 'marked') absent.push('.lesson-question > .small');
+  for (const selector of absent) if (selector) preview.querySelector(selector)?.remove();
+  // On a phone, the answers take room from the picture. The app sets the same property.
+  const [picture, text] = ['.asks .lesson-picture', '.lesson-text'].map((selector) => preview.querySelector(selector));
+  if (picture && text) element('main', preview).style.setProperty('--picture', `${picture.clientHeight + text.clientHeight - text.scrollHeight}px`);
+  if (parameters.has('poster') && lesson) element('.forward', preview).focus({ preventScroll: true });
+  const stage = element('.stage', preview);
+  if (!ring || !stage) return;
+  const table = await (await load(ring.table)).json();
+  new ResizeObserver(() => placeRing(stage, table)).observe(stage);
+  stage.insertAdjacentHTML('beforeend', ring.svg.map((i) => parts[i]).join(''));
+}
+
+/**
+ * Loads a lesson's source into the page, where the app finds it.
+ * @param {string} path Without the extension.
+ */
+async function preloadSource(path) {
+  const block = Object.assign(document.createElement('script'), { type: 'text/plain', textContent: await (await load(`${path}.txt`)).text() });
+  block.dataset.src = `${path}.md`;
+  document.head.append(block);
+}
+
+/**
+ * Shows the preview, at the step of the URL or of the stored progress. The app starts without it if it cannot be loaded.
+ * @param {Promise<unknown>} styleSheet
+ */
+export async function showPreview(styleSheet) {
+  const [name, code] = [previewName(), document.documentElement.lang.split('-')[0]];
+  const file = name && load(`previews/${name}.${code}.json`).then((response) => response.json()).catch(() => undefined);
+  /** @type {[{ source?: string, steps: Step[], parts: string[] } | undefined, unknown]} */
+  const [loaded] = await Promise.all([file, styleSheet]);
+  if (!loaded || element('#app').firstChild) return preview.remove();
+  const progress = stored('lessons')?.split(' ').find((word) => word.startsWith(`${lesson}:`))?.split(':')[1];
+  const number = [parameters.get('step'), progress].map(Number).find((one) => Number.isInteger(one) && one > 0) ?? 1;
+  const step = Math.min(number, loaded.steps.length) - 1;
+  preview.dataset.step = String(step);
+  void Promise.allSettled([showStep(loaded.steps[step], loaded.parts), loaded.source && preloadSource(loaded.source)]);
+}
+
+/** Gives the preview's focus and scroll position to the app. Waits for a button that is down, so that its click is not lost. */
+export async function leavePreview() {
+  if (preview.querySelector('button:active')) {
+    await new Promise((done) => { for (const kind of ['pointerup', 'pointercancel', 'keyup']) addEventListener(kind, done, { once: true }); });
+    return;
+  }
+  document.querySelector('#app .lesson-text')?.scrollTo(0, preview.querySelector('.lesson-text')?.scrollTop ?? 0);
+  const focused = document.activeElement?.closest('#preview [data-press]')?.getAttribute('data-press');
+  const selector = focused ? `#app [data-press="${focused}"]` : parameters.has('poster') && '#lesson-next, #app .play';
+  if (selector) /** @type {HTMLElement | null} */ (document.querySelector(selector))?.focus({ preventScroll: true });
+}

@@ -1,0 +1,16 @@
+// The languages, lessons and questions that the tests go through.
+
+import { readFileSync, readdirSync } from 'node:fs';
+
+import { root } from '../../scripts/tools.mjs';
+
+const json = (path) => JSON.parse(readFileSync(`${root}/${path}`, 'utf8'));
+
+/** Each language has a catalogue that is named by its tag. English comes first. */
+export const languages = readdirSync(`${root}/crates/words/src`)
+  .filter((name) => name.endsWith('.txt'))
+  .map((name) => ({ tag: name.slice(0, -'.txt'.length), code: name.split(/[-.]/)[0] }))
+  .toSorted((a, b) => Number(b.tag === 'en') - Number(a.tag === 'en'));
+
+export const lessonNames = json('lessons/course.json').flatMap(({ lessons }) => lessons);
+export const questionNames = json('questions/questions.json').flatMap(({ questions }) => questions.map(({ name }) => name));

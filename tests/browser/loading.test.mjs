@@ -1,0 +1,203 @@
+// The preview that precedes the app, and buttons that are pressed in it.
+
+import assert from 'node:assert/strict';
+import { readFile } from 'node:fs/promises';
+
+import { isThere } from '../../scripts/browser.mjs';
+import { root } from '../../scripts/tools.mjs';
+import { lessonNames, questionNames } from './content.mjs';
+import { accessibleInBothThemes, pageTest } from './support.mjs';
+
+/** A page that loads no Wasm. */
+const address = '?poster';
+const phone = { width: 390, height: 664, hasTouch: true };
+
+/** Holds back the Wasm module until the returned function is called. */
+async function withhold(page) {
+  let release;
+  const released = new Promise((done) => { release = done; });
+  await page.unroute('**/*.wasm');
+  await page.route('**/*.wasm', async (route) => {
+    await released;
+    await route.continue();
+  });
+  return release;
+}
+
+/** Opens a preview. Returns a function that lets the app load, and waits until it has taken over. */
+async function preview(page, query) {
+  const release = await withhold(page);
+  await page.goto(new URL(`?${query}`, page.url()).href);
+  await page.locator('#preview .page').waitFor();
+  return async () => {
+    release();
+    await isThere(page);
+  };
+}
+
+/** Opens a lesson in a frame. The host connects when the test calls `connect()`, and collects events in `events`. */
+async function framed(page, query) {
+  const release = await withhold(page);
+  const script = `window.events = [];
+    window.connect = () => frames[0].postMessage({ quorum: 1, id: 0, method: 'connect' }, '*');
+    onmessage = ({ data }) => /^(step|answer)$/.test(data.event) && events.push(data.event + ' ' + (data.step ?? data.right));`;
+  await page.route('**/host.html', (route) => route.fulfill({
+    contentType: 'text/html',
+    body: `<!doctype html><html lang="en"><title>Host</title><script>${script}</script>
+      <main><h1>A course</h1><iframe title="Quorum" width="900" height="600" src="./?${query}"></iframe></main>`,
+  }));
+  await page.goto(new URL('host.html', page.url()).href);
+  return [page.frameLocator('iframe'), release];
+}
+
+const button = (page, name) => page.locator('#preview').getByRole('button', { name, exact: name === 'Next' });
+const heading = (page) => page.locator('.lesson-text h1').textContent();
+const showsLoading = (page) => page.locator('#loading > [role=status] h1').evaluate((note) => getComputedStyle(note).opacity === '1');
+
+/** Returns the text and the box of everything that must not move. */
+const boxes = (page, container) => page.locator(container).evaluate(async (within) => {
+  await document.fonts.ready;
+  const selector = '.topbar > *, .lesson-text, .lesson-text :is(h1, p, li, table, .choice), .lesson-foot, .lesson-picture, .stage, .transport, .hints';
+  return [...within.querySelectorAll(selector)].map((one) => {
+    const { x, y, width, height } = one.getBoundingClientRect();
+    return [one.matches('h1, p, .choice') ? one.textContent : one.className, ...[x, y, width, height].map(Math.round)];
+  });
+});
+
+pageTest('Next, pressed twice before the app has loaded, shows that it is loading and acts once', { main: true, address, ...phone }, async (page) => {
+  const load = await preview(page, 'lesson=leader-crashes');
+  assert.equal(await showsLoading(page), false);
+  await button(page, 'Next').tap();
+  await button(page, 'Next').tap();
+  assert.equal(await button(page, 'Next').getAttribute('aria-busy'), 'true');
+  assert.deepEqual([await showsLoading(page), await heading(page)], [true, 'One member leads']);
+  await accessibleInBothThemes(page);
+  await load();
+  assert.equal(await heading(page), 'What if it crashes?');
+  assert.equal(await page.locator('button.choice').count(), 3, 'the question is still open');
+  assert.equal(await page.evaluate(() => localStorage.getItem('quorum.lessons')), 'leader-crashes:2');
+});
+
+pageTest('the latest early answer counts, at the previewed step, even if another tab has gone on', { address }, async (page) => {
+  const load = await preview(page, 'lesson=leader-crashes');
+  await load();
+  await page.locator('#lesson-next').click();
+  await page.evaluate(() => sessionStorage.clear());
+  const reload = await preview(page, 'lesson=leader-crashes');
+  for (const name of ['elect a new', 'lowest number']) await button(page, name).click();
+  await page.evaluate(() => localStorage.setItem('quorum.lessons', 'leader-crashes:3'));
+  await reload();
+  assert.equal(await heading(page), 'What if it crashes?');
+  assert.match(await page.locator('.chosen').textContent(), /lowest number/);
+});
+
+pageTest('a host that connects late gets the step, and then the early answer', { address }, async (page) => {
+  const [frame, release] = await framed(page, 'lesson=leader-crashes&step=2&alone=marked');
+  await frame.locator('#preview').getByText('Your first answer counts.').waitFor();
+  await button(frame, 'lowest number').click();
+  release();
+  await isThere(frame);
+  await page.evaluate(() => window.connect());
+  await page.waitForFunction(() => window.events.length >= 2);
+  assert.deepEqual(await page.evaluate(() => window.events), ['step 2', 'answer false']);
+});
+
+pageTest('the preview shows the step of the URL, or else of the stored progress', { address }, async (page) => {
+  await page.route('**/*.wasm', () => {});
+  for (const [stored, query, expected] of [
+    ['keys:2 leader-crashes:3', '', 'Your turn'],
+    ['leader-crashes:3', '&step=2&lang=pt', 'E se ele cair?'],
+    ['leader-crashes:done', '&step=0', 'One member leads'],
+    ['', '&step=1.5', 'One member leads'],
+    ['', '&step=99', 'What you know now'],
+  ]) {
+    await page.evaluate((progress) => localStorage.setItem('quorum.lessons', progress), stored);
+    await page.goto(new URL(`?lesson=leader-crashes${query}`, page.url()).href);
+    assert.equal(await heading(page), expected);
+  }
+  page.problems.length = 0; // The module never arrives.
+});
+
+pageTest('a button that is down while the app loads acts once', { address }, async (page) => {
+  const release = await withhold(page);
+  await page.goto(new URL('?lesson=leader-crashes', page.url()).href);
+  await button(page, 'Next').hover();
+  await page.mouse.down();
+  release();
+  await page.locator('#app .member').first().waitFor();
+  await page.mouse.up();
+  await isThere(page);
+  assert.equal(await heading(page), 'What if it crashes?');
+});
+
+pageTest('the app takes over the focus and the scroll position', { address, width: 320, height: 480 }, async (page) => {
+  const load = await preview(page, 'lesson=keys');
+  await button(page, 'Next').focus();
+  await page.locator('.lesson-text').evaluate((text) => text.scrollTo(0, 50));
+  await load();
+  assert.equal(await page.locator('.lesson-text').evaluate((text) => text.scrollTop), 50);
+  assert.equal(await page.evaluate(() => document.activeElement.id), 'lesson-next');
+});
+
+pageTest('a poster leads to the preview, with the focus on Next', { soak: true, address }, async (page) => {
+  const [frame, release] = await framed(page, 'lesson=leader-crashes&poster');
+  await frame.locator('#poster').press('Enter');
+  await button(frame, 'Next').waitFor();
+  await page.keyboard.press('Enter');
+  release();
+  await isThere(frame);
+  assert.equal(await frame.locator(':focus').getAttribute('id'), 'lesson-question');
+});
+
+pageTest('a failure to load covers nothing of the lesson', { soak: true, address, ...phone }, async (page) => {
+  await page.route('**/*.wasm', (route) => route.abort());
+  await page.goto(new URL('?lesson=no-way', page.url()).href);
+  await page.getByRole('alert').filter({ hasText: 'could not be loaded' }).waitFor();
+  const [bar, below] = await Promise.all(['#loading > [role=alert]', '#preview .page'].map((one) => page.locator(one).boundingBox()));
+  assert.ok(bar.y + bar.height <= below.y);
+  page.problems.length = 0; // The request that failed is what is tested.
+});
+
+pageTest('without a preview, the page says that it is loading, and the app starts', { address }, async (page) => {
+  const release = await withhold(page);
+  await page.route('**/previews/**', (route) => route.fulfill({ contentType: 'text/html', body: 'A login' }));
+  await page.goto(new URL('?lesson=keys', page.url()).href);
+  await page.locator('#preview').waitFor({ state: 'detached' });
+  assert.equal(await showsLoading(page), true);
+  release();
+  await isThere(page);
+  assert.equal(await heading(page), 'Kubernetes writes things down');
+});
+
+for (const [query, size] of [
+  ['lesson=leader-crashes', { width: 1366, height: 641 }],
+  ['lesson=leader-crashes&step=2&lang=pt', phone],
+  ['lesson=keys', phone],
+  ['workbench', { width: 1440, height: 900 }],
+]) {
+  pageTest(`nothing moves when the app takes over: ${query} at ${size.width}x${size.height}`, { address, firstVisit: true, ...size }, async (page) => {
+    const load = await preview(page, query);
+    const before = await boxes(page, '#preview');
+    await load();
+    assert.ok(before.length > 4);
+    assert.deepEqual(await boxes(page, '#app'), before);
+  });
+}
+
+/** One test for all lessons would exceed the timeout. */
+const shards = [0, 1, 2, 3];
+for (const [shard, lang, size] of shards.flatMap((one) => [[one, 'en', { width: 1280, height: 720 }], [one, 'pt', phone]])) {
+  pageTest(`nothing moves in the first or last step of any lesson: ${lang}, shard ${shard}`, { soak: true, address, ...size }, async (page) => {
+    const names = [...lessonNames, ...questionNames.map((name) => `questions/${name}`)].filter((_, i) => i % shards.length === shard);
+    for (const [i, name] of names.entries()) {
+      const text = await readFile(`${root}/${name.includes('/') ? '' : 'lessons/'}${name}/en.md`, 'utf8');
+      const step = (i + Number(lang === 'en')) % 2 ? text.match(/^## /gm).length : 1;
+      await page.goto(new URL(address, page.url()).href);
+      await page.evaluate(() => [localStorage, sessionStorage].forEach((storage) => storage.clear()));
+      const load = await preview(page, `lesson=${name}&lang=${lang}&step=${step}&play=no`);
+      const before = await boxes(page, '#preview');
+      await load();
+      assert.deepEqual(await boxes(page, '#app'), before, `${name}, step ${step}`);
+    }
+  });
+}

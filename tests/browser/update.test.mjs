@@ -1,0 +1,144 @@
+// Deployments of a new release, on a host with the cache headers of GitHub Pages.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import path from 'node:path';
+
+import { isThere } from '../../scripts/browser.mjs';
+import { root } from '../../scripts/tools.mjs';
+import { pageTest } from './support.mjs';
+
+const TYPES = { '.html': 'text/html', '.js': 'text/javascript', '.css': 'text/css', '.wasm': 'application/wasm' };
+const OLD_HEADING = 'Kubernetes writes things down';
+const NEW_HEADING = 'A corrected heading';
+const read = (name) => readFileSync(path.join(root, 'dist', name));
+const oldRelease = /name="release" content="(\w+)"/.exec(read('index.html'))[1];
+const newRelease = `${oldRelease.slice(1)}x`;
+
+/**
+ * Serves dist/. After `deploy()`, it serves a release with another heading in one lesson, and with other names for the app's
+ * files, whose old names are gone.
+ */
+async function pagesHost() {
+  const host = { isOnline: true, isUpdated: false, refuses: /^$/, deploy() { host.isUpdated = true; } };
+  const hashed = /-([0-9a-f]{16})\.(wasm|js|css)/g;
+  const server = createServer((request, response) => {
+    if (!host.isOnline || host.refuses.test(request.url)) return response.destroy();
+    const name = new URL(request.url, 'http://localhost').pathname.replace(/\/$/, '/index.html');
+    try {
+      if (host.isUpdated && name.match(hashed)) throw new Error('It is gone.');
+      let content = read(name.replace('-new.', '.'));
+      if (host.isUpdated && /\.(html|js|txt|json)$/.test(name)) {
+        content = String(content).replaceAll(OLD_HEADING, NEW_HEADING).replaceAll(oldRelease, newRelease).replaceAll(hashed, '-$1-new.$2')
+          .replace(/<meta http-equiv="Content-Security-Policy"[^>]*>/, '');
+      }
+      return response.writeHead(200, { 'content-type': TYPES[path.extname(name)] ?? 'text/plain', 'cache-control': 'max-age=600' }).end(content);
+    } catch {
+      return response.writeHead(name === '/favicon.ico' ? 204 : 404).end();
+    }
+  });
+  await new Promise((done) => { server.listen(0, '127.0.0.1', done); });
+  server.unref();
+  return Object.assign(host, { url: `http://127.0.0.1:${server.address().port}/` });
+}
+
+async function heading(page) {
+  await isThere(page);
+  return page.locator('.lesson-text h1').textContent();
+}
+
+/** Installs the server's service worker now, and waits until it is active or has failed. Returns its state. */
+const installWorker = (page) => page.evaluate(async () => {
+  const registration = await navigator.serviceWorker.register('./offline.js');
+  await registration.update().catch(() => {});
+  const worker = registration.installing ?? registration.waiting ?? registration.active;
+  while (!['activated', 'redundant'].includes(worker.state)) await new Promise((done) => { worker.addEventListener('statechange', done, { once: true }); });
+  return worker.state;
+});
+
+const storedReleases = (page) => page.evaluate(async () => (await caches.keys()).map((name) => name.split(' ').at(-1)));
+const options = { address: '?poster', alone: true };
+const ignoreNetworkErrors = (page) => { page.problems = page.problems.filter((problem) => !/ERR_|404|request failed/.test(problem)); };
+
+pageTest('a reload after an update shows the new lesson text, although the old one is in the HTTP cache', options, async (page) => {
+  const host = await pagesHost();
+  await page.addInitScript(() => Object.defineProperty(navigator, 'serviceWorker', { value: undefined }));
+  await page.goto(`${host.url}?lesson=keys`);
+  assert.equal(await heading(page), OLD_HEADING);
+  host.deploy();
+  await page.reload();
+  assert.equal(await heading(page), NEW_HEADING);
+  await page.goto(`${host.url}?lesson=one-member`);
+  await isThere(page);
+  await page.locator('#lesson').selectOption({ index: 0 });
+  await page.getByRole('heading', { name: NEW_HEADING }).waitFor();
+});
+
+pageTest('an offline reload works during and after an update, with one whole release', { ...options, main: true }, async (page) => {
+  const host = await pagesHost();
+  await page.goto(`${host.url}?lesson=keys`);
+  await isThere(page);
+  assert.equal(await installWorker(page), 'activated');
+
+  host.deploy();
+  host.refuses = /incident-/;
+  await page.reload();
+  assert.equal(await heading(page), NEW_HEADING);
+  await installWorker(page);
+  const cdp = await page.context().newCDPSession(page);
+  const reloadOffline = async () => {
+    host.isOnline = false;
+    await cdp.send('Network.clearBrowserCache');
+    await page.reload();
+    const text = await heading(page);
+    host.isOnline = true;
+    return [text, await page.locator('meta[name=release]').getAttribute('content')];
+  };
+  assert.deepEqual(await reloadOffline(), [OLD_HEADING, oldRelease], 'the new release is not stored completely');
+
+  host.refuses = /^$/;
+  assert.equal(await installWorker(page), 'activated');
+  assert.deepEqual(await reloadOffline(), [NEW_HEADING, newRelease]);
+  assert.deepEqual(await storedReleases(page), [newRelease]);
+  ignoreNetworkErrors(page);
+});
+
+for (const [name, query, act] of [
+  ['the playground', '', async (page) => {
+    await page.locator('#app [data-press=crash]').click();
+    await page.locator('#app .member[data-role=crashed]').waitFor();
+    await page.locator('#share').click();
+  }],
+  ['the workbench', '?workbench&at=3', async (page) => {
+    await page.keyboard.press('2');
+    await page.keyboard.press('c');
+    await page.locator('#language').click();
+  }],
+  ['a lesson', '?lesson=leader-crashes&step=1', async (page) => {
+    await page.getByRole('button', { name: /^Step 3/ }).click();
+    await page.locator('#language').click();
+  }],
+]) {
+  pageTest(`when a chunk has disappeared, ${name} offers a reload that keeps the run`, options, async (page) => {
+    const host = await pagesHost();
+    await page.addInitScript(() => Object.defineProperty(navigator, 'serviceWorker', { value: undefined }));
+    await page.goto(host.url + query);
+    await isThere(page);
+    host.deploy();
+    await act(page);
+    const reload = page.getByRole('button', { name: 'Reload and keep the run' });
+    await reload.waitFor();
+    const state = async () => [
+      await page.locator('#app .member[data-role=crashed]').evaluateAll((all) => all.map((one) => one.dataset.member)),
+      await page.locator('.lesson-text h1').allTextContents(),
+    ];
+    const before = await state();
+    assert.ok(before[0].length > 0 || before[1][0] === 'Your turn', `${before}`);
+    await reload.click();
+    await page.locator(`meta[name=release][content="${newRelease}"]`).waitFor({ state: 'attached' });
+    await isThere(page);
+    assert.deepEqual(await state(), before);
+    ignoreNetworkErrors(page);
+  });
+}
