@@ -1,10 +1,13 @@
 // Runs the prerenderer (src/ui/prerender) in the Wasm module that was just compiled.
 
+import { readFileSync } from 'node:fs';
 import { readFile, readdir } from 'node:fs/promises';
-import { pathToFileURL } from 'node:url';
 
+import { hash, writeInto } from './bundle.mjs';
 import { bundleWithModule } from './program.mjs';
 import { Failure } from './steps.mjs';
+
+const CACHE = 'target/prerendered.txt';
 
 /**
  * @typedef {object} StaticPage
@@ -40,23 +43,42 @@ export async function readContent() {
 }
 
 /**
+ * Calls the module's `prerender` function.
+ * @param {string} folder
+ * @param {Map<string, Buffer<ArrayBuffer>>} binaries The Wasm files by their base names.
+ * @param {string} input
+ * @returns {Promise<string>}
+ */
+async function runModule(folder, binaries, input) {
+  const contents = "export { default as start, prerender } from 'quorum-page'; export { modules } from './start/modules.js';";
+  const script = await bundleWithModule(folder, { stdin: { contents, resolveDir: '.' }, format: 'esm' });
+  // The comment names the script in stack traces, instead of its long URL.
+  const app = await import(`data:text/javascript,${encodeURIComponent(`${script}\n//# sourceURL=prerender.js`)}`);
+  for (const [name, bytes] of binaries) app.modules.set(name, await WebAssembly.compile(bytes));
+  await app.start({ module_or_path: app.modules.get('quorum-page_bg') });
+  try {
+    return await app.prerender(input);
+  } catch (error) {
+    throw typeof error === 'string' ? new Failure(error, 'Correct that file, and build again.') : error;
+  }
+}
+
+/**
+ * Prerenders the site. After a change to only styles or scripts, it returns the previous result.
  * @param {string} folder The output of wasm-bindgen.
  * @param {string} template The text of index.html.
  * @param {Record<string, string>} files The result of `readContent`.
  * @returns {Promise<Prerendered>}
  */
 export async function prerender(folder, template, files) {
-  const contents = "export { default as start, prerender } from 'quorum-page'; export { modules } from './start/modules.js';";
-  const script = await bundleWithModule(folder, { stdin: { contents, resolveDir: '.' }, format: 'esm' });
-  // The comment names the script in stack traces, instead of its long URL.
-  const app = await import(`data:text/javascript,${encodeURIComponent(`${script}\n//# sourceURL=${pathToFileURL(folder)}`)}`);
-  for (const name of await readdir(folder)) {
-    if (name.endsWith('.wasm')) app.modules.set(name.slice(0, -'.wasm'.length), await WebAssembly.compile(await readFile(`${folder}/${name}`)));
-  }
-  await app.start({ module_or_path: app.modules.get('quorum-page_bg') });
-  try {
-    return JSON.parse(await app.prerender(JSON.stringify({ template, files })));
-  } catch (error) {
-    throw typeof error === 'string' ? new Failure(error, 'Correct that file, and build again.') : error;
-  }
+  const names = (await readdir(folder)).filter((name) => name.endsWith('.wasm')).toSorted();
+  const binaries = new Map(names.map((name) => [name.slice(0, -'.wasm'.length), readFileSync(`${folder}/${name}`)]));
+  const input = JSON.stringify({ template, files });
+  const key = hash(input, ...binaries.values());
+  const cached = await readFile(CACHE, 'utf8').catch(() => '');
+  // The key comes last, so that a file that was cut off does not match.
+  if (cached.endsWith(key)) return JSON.parse(cached.slice(0, -key.length));
+  const output = await runModule(folder, binaries, input);
+  await writeInto('.', CACHE, output + key);
+  return JSON.parse(output);
 }

@@ -10,8 +10,8 @@ const networks = {
   'slow 4G': { downloadThroughput: 1_600_000 / 8, uploadThroughput: 750_000 / 8, latency: 150 },
   '4G': { downloadThroughput: 9_000_000 / 8, uploadThroughput: 1_500_000 / 8, latency: 60 },
 };
-/** What is waited for: a member of a cluster, and a button that leads on in a lesson. */
-const marks = { cluster: '.disc', next: '.lesson-foot .forward' };
+/** What is waited for: a member on the app's stage, and the text of a lesson. */
+const marks = { cluster: '.disc', text: '.lesson-text h1' };
 /** The home page shows a static copy of the playground first, so this waits for the app's own button. */
 const playgroundMarks = { cluster: 'body:not(:has(#first-frame)) #app [data-press=write-a]' };
 
@@ -67,7 +67,7 @@ const median = (values) => values.toSorted((a, b) => a - b)[Math.floor(values.le
 
 /**
  * Prints a line for each kind of visit to the page at `url`. `other`: the folder of a build to compare it with.
- * `isBrief` skips the workbench without a network, and compares only the first picture and the lesson in English.
+ * `isBrief` skips the workbench without a network, and compares only the playground and the lesson in English.
  */
 export async function measureStart(browser, url, other, print, isBrief = false) {
   const before = other && await serve(other);
@@ -85,15 +85,14 @@ export async function measureStart(browser, url, other, print, isBrief = false) 
   ];
   for (const [name, address, ...how] of visits) {
     const [own, others] = [[], []];
-    // The other build may have no playground.
-    const compares = before && (isBrief ? /^(first picture|a lesson on)/.test(name) : !how.includes(playgroundMarks));
+    const compares = before && (!isBrief || /^(the playground|a lesson on)/.test(name));
     for (let turn = 0; turn < TURNS; turn++) {
       own.push(await visit(browser, new URL(address, url).href, ...how));
       if (compares) others.push(await visit(browser, new URL(address, before.url).href, ...how));
     }
     const sum = (runs) => ({
       ms: median(runs.map(({ cluster }) => cluster)),
-      ...runs[0].next && { msToNext: median(runs.map(({ next }) => next)) },
+      ...runs[0].text && { msToText: median(runs.map(({ text }) => text)) },
       msToFirstPaint: median(runs.map(({ paint }) => paint)),
       kB: runs[0].kB,
       runs: runs.map(({ cluster }) => cluster),

@@ -2,7 +2,7 @@
 
 import { courseLink, element } from './dom.js';
 
-/** @typedef {{ title: string, html: number[], ring?: { svg: number[], table: string } }} Step The numbers are indexes of `parts`. */
+/** @typedef {{ title: string, html: number[], placeholder?: number[], layout?: string }} Step The numbers are indexes of `parts`. */
 /** @typedef {{ widths: number[], heights: number[], rings: number[][][] }} LayoutTable */
 
 const parameters = new URLSearchParams(location.search);
@@ -49,11 +49,18 @@ function placeRing(stage, { widths, heights, rings }) {
   });
 }
 
+/** Measures the height that a question leaves for the picture above it. The style sheet uses that on phones. */
+function fitAnswers() {
+  const [main, picture, text] = ['main', '.asks .lesson-picture', '.lesson-text'].map((selector) => element(selector, preview));
+  main.style.removeProperty('--picture');
+  if (picture) main.style.setProperty('--picture', `${picture.clientHeight + text.clientHeight - text.scrollHeight}px`);
+}
+
 /**
  * @param {Step} step
  * @param {string[]} parts
  */
-async function showStep({ title, html, ring }, parts) {
+async function showStep({ title, html, placeholder, layout }, parts) {
   document.title = title;
   // Tab must not lead to the links behind the preview.
   element('#welcome-page').inert = true;
@@ -62,15 +69,16 @@ async function showStep({ title, html, ring }, parts) {
   const absent = [stored('hints') && '.hints', stored('marks') && '.new-marks', parameters.has('alone') && '.topbar select'];
   if (parameters.get('alone') !== 'marked') absent.push('.lesson-question > .small');
   for (const selector of absent) if (selector) preview.querySelector(selector)?.remove();
-  // On a phone, the answers take room from the picture. The app sets the same property.
-  const [picture, text] = ['.asks .lesson-picture', '.lesson-text'].map((selector) => preview.querySelector(selector));
-  if (picture && text) element('main', preview).style.setProperty('--picture', `${picture.clientHeight + text.clientHeight - text.scrollHeight}px`);
+  fitAnswers();
+  void document.fonts.ready.then(fitAnswers);
   if (parameters.has('poster') && lesson) element('.forward', preview).focus({ preventScroll: true });
   const stage = element('.stage', preview);
-  if (!ring || !stage) return;
-  const table = await (await load(ring.table)).json();
-  new ResizeObserver(() => placeRing(stage, table)).observe(stage);
-  stage.insertAdjacentHTML('beforeend', ring.svg.map((i) => parts[i]).join(''));
+  if (!placeholder || !stage) return;
+  if (layout) {
+    const table = await (await load(layout)).json();
+    new ResizeObserver(() => placeRing(stage, table)).observe(stage);
+  }
+  stage.insertAdjacentHTML('beforeend', placeholder.map((i) => parts[i]).join(''));
 }
 
 /**

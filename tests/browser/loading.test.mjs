@@ -57,10 +57,10 @@ const showsLoading = (page) => page.locator('#loading > [role=status] h1').evalu
 /** Returns the text and the box of everything that must not move. */
 const boxes = (page, container) => page.locator(container).evaluate(async (within) => {
   await document.fonts.ready;
-  const selector = '.topbar > *, .lesson-text, .lesson-text :is(h1, p, li, table, .choice), .lesson-foot, .lesson-picture, .stage, .transport, .hints';
+  const selector = '.topbar > *, .say > :not(.visually-hidden), .paste > *, footer .btn, .topbar .btn, .lesson-text, .lesson-text :is(h1, p, li, table, .choice), .lesson-foot, .lesson-picture, .stage, .transport, .hints';
   return [...within.querySelectorAll(selector)].map((one) => {
     const { x, y, width, height } = one.getBoundingClientRect();
-    return [one.matches('h1, p, .choice') ? one.textContent : one.className, ...[x, y, width, height].map(Math.round)];
+    return [one.matches('h1, p, .choice') ? one.textContent : one.classList[0], ...[x, y, width, height].map(Math.round)];
   });
 });
 
@@ -173,10 +173,13 @@ for (const [query, size] of [
   ['lesson=leader-crashes', { width: 1366, height: 641 }],
   ['lesson=leader-crashes&step=2&lang=pt', phone],
   ['lesson=keys', phone],
+  ['lesson=you-are-infra3&lang=pt', phone],
   ['workbench', { width: 1440, height: 900 }],
+  ['workbench', { width: 850, height: 700 }],
+  ['proofs', { width: 1280, height: 720 }],
 ]) {
   pageTest(`nothing moves when the app takes over: ${query} at ${size.width}x${size.height}`, { address, firstVisit: true, ...size }, async (page) => {
-    const load = await preview(page, query);
+    const load = await preview(page, `${query}&play=no`);
     const before = await boxes(page, '#preview');
     await load();
     assert.ok(before.length > 4);
@@ -187,11 +190,11 @@ for (const [query, size] of [
 /** One test for all lessons would exceed the timeout. */
 const shards = [0, 1, 2, 3];
 for (const [shard, lang, size] of shards.flatMap((one) => [[one, 'en', { width: 1280, height: 720 }], [one, 'pt', phone]])) {
-  pageTest(`nothing moves in the first or last step of any lesson: ${lang}, shard ${shard}`, { soak: true, address, ...size }, async (page) => {
+  pageTest(`nothing moves in the first step or at the end of any lesson: ${lang}, shard ${shard}`, { soak: true, address, ...size }, async (page) => {
     const names = [...lessonNames, ...questionNames.map((name) => `questions/${name}`)].filter((_, i) => i % shards.length === shard);
     for (const [i, name] of names.entries()) {
       const text = await readFile(`${root}/${name.includes('/') ? '' : 'lessons/'}${name}/en.md`, 'utf8');
-      const step = (i + Number(lang === 'en')) % 2 ? text.match(/^## /gm).length : 1;
+      const step = (i + Number(lang === 'en')) % 2 ? text.match(/^## /gm).length + 1 : 1;
       await page.goto(new URL(address, page.url()).href);
       await page.evaluate(() => [localStorage, sessionStorage].forEach((storage) => storage.clear()));
       const load = await preview(page, `lesson=${name}&lang=${lang}&step=${step}&play=no`);

@@ -7,7 +7,7 @@ import { isThere } from '../../scripts/browser.mjs';
 import { serve } from '../../scripts/static-server.mjs';
 import { root } from '../../scripts/tools.mjs';
 import { refusesFolders, serveSimply } from './simple-server.mjs';
-import { pageTest } from './support.mjs';
+import { accessible, pageTest } from './support.mjs';
 
 /** The page is stored some seconds after the start, when nothing else has to be loaded. Here that is at once. */
 const keepsAtOnce = (page) => page.addInitScript(() => {
@@ -17,7 +17,7 @@ const keepsAtOnce = (page) => page.addInitScript(() => {
 
 const heading = (page) => page.locator('#app .lesson-text h1').textContent();
 
-pageTest('after one visit the page works without a network', { main: true, alone: true }, async (page) => {
+pageTest('after one visit the page works without a network', { main: true, alone: true, look: () => {} }, async (page) => {
   const site = await serve();
   site.server.unref();
   await keepsAtOnce(page);
@@ -41,11 +41,10 @@ pageTest('after one visit the page works without a network', { main: true, alone
   await page.goto(`${site.url}lessons/leader-crashes/pt.html`);
   await isThere(page);
   assert.equal(await page.title(), 'O líder cai, 1 de 3');
+  await accessible(page);
   // Other folders are no lessons.
   for (const folder of ['course', 'lessons']) await assert.rejects(page.goto(`${site.url}${folder}/`), /ERR_/);
   assert.equal(page.problems.splice(0).length, 2);
-
-  page.problems = page.problems.filter((problem) => !/ERR_INTERNET_DISCONNECTED/.test(problem));
 });
 
 for (const hasFolders of [true, false]) {

@@ -115,7 +115,7 @@ impl Page {
         let (page, layout) = (self, &self.layout);
         let part = |id: &'static str, view: ViewId, is_open: bool, name: &'static str| {
             html! {
-                <button type="button" class="btn part" {id} aria-expanded={is_open.to_string()}
+                <button type="button" class={classes!("btn", "part", id)} {id} aria-expanded={is_open.to_string()}
                     onclick={click(Navigation::Toggle(view))}>{name}</button>
             }
         };
@@ -125,7 +125,7 @@ impl Page {
                 <h1>{brand()}</h1>
                 if page.tools.lesson.is_here() { {lesson_switch(false)} }
                 <div class="parts" role="group" aria-label={say!("top.parts")}>
-                    {sidebar_button("open-left", "btn part", layout.sidebar_open)}
+                    {sidebar_button("open-left", "btn part open-left", layout.sidebar_open)}
                     {part("open-log", ViewId::Log, layout.log_stands, say!("play.sheet-log"))}
                     {part("open-inspector", layout.inspector, layout.inspector_stands, say!("top.inspector"))}
                 </div>

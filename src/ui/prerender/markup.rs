@@ -18,18 +18,33 @@ pub(super) fn remove_between(html: &str, start: &str, end: &str) -> String {
 
 /// Applies `edit` to each tag, from `<` to `>`. Yew escapes both characters in text and in attribute values.
 pub(super) fn edit_tags(html: &str, edit: impl Fn(&str) -> String) -> String {
-    let parts = html.split_inclusive('>').map(|part| {
+    let mut edited = String::new();
+    for part in html.split_inclusive('>') {
         let (text, tag) = part.split_at(part.find('<').unwrap_or(part.len()));
-        format!("{text}{}", edit(tag))
-    });
-    parts.collect()
+        edited.extend([text, &edit(tag)]);
+    }
+    edited
 }
 
 pub(super) fn remove_attributes(html: &str, names: &[&str]) -> String {
-    edit_tags(html, |tag| {
-        let remove = |tag: String, name| remove_between(&tag, &format!(" {name}=\""), "\"");
-        names.iter().fold(tag.to_owned(), remove)
+    edit_tags(html, |mut tag| {
+        let mut kept = String::new();
+        while let Some((before, value, after)) = split_at_value(tag) {
+            match before.rsplit_once(' ') {
+                Some((start, name)) if names.contains(&name.trim_end_matches('=')) => kept += start,
+                _ => kept.extend([before, "\"", value, "\""]),
+            }
+            tag = after;
+        }
+        kept + tag
     })
+}
+
+/// Splits a tag around its first quoted value.
+fn split_at_value(tag: &str) -> Option<(&str, &str, &str)> {
+    let (before, rest) = tag.split_once('"')?;
+    let (value, after) = rest.split_once('"')?;
+    Some((before, value, after))
 }
 
 /// Disables the controls that cannot work before the app has loaded: all but the buttons with `data-press`.

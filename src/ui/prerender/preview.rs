@@ -10,8 +10,9 @@ use crate::ui::pace::Shared;
 use crate::ui::pages::{Incident, Kind, Lesson, Page, Proofs, Workbench};
 use crate::ui::tools::lesson;
 use crate::view::embed::letters;
-use crate::words::{Language, language};
+use crate::words::{Language, language, say};
 use serde_json::{Value, json};
+use yew::html;
 
 /// Returns the files of `previews/`, by their paths in the site.
 pub(super) async fn files(content: &Content) -> Result<Files, String> {
@@ -92,7 +93,7 @@ async fn lesson_preview(
     )
 }
 
-/// Renders a page, and adds the layout table of its ring to `files`. The stage is empty, because it has no size.
+/// Renders a page, and adds the layout table of its ring to `files`. The stage has no size yet, so a placeholder stands in for it.
 async fn snapshot(page: &Page, parts: &mut Parts, files: &mut Files) -> Value {
     let html = render(page.draw()).await.replace(&home(), "./");
     // Ids would occur twice while the app takes over. The Content Security Policy allows styles only through the DOM.
@@ -117,10 +118,13 @@ async fn snapshot(page: &Page, parts: &mut Parts, files: &mut Files) -> Value {
         .iter()
         .map(|member| (**member).clone())
         .collect();
-    if page.kind.has_run() && page.run.shop.is_none() && members.len() <= ring::MAX_MEMBERS {
+    if page.run.shop.is_some() || members.len() > ring::MAX_MEMBERS {
+        let note = html! { <p class="stage-loading">{say!("playground.loading")}</p> };
+        snapshot["placeholder"] = parts.split(&render(note).await).into();
+    } else if page.kind.has_run() {
         let table = format!("previews/ring-{}-{}.json", page.kind.name(), members.len());
         let svg = render(ring::placeholder(&letters(&members))).await;
-        snapshot["ring"] = json!({ "svg": parts.split(&svg), "table": table });
+        (snapshot["placeholder"], snapshot["layout"]) = (parts.split(&svg).into(), json!(table));
         files
             .entry(table)
             .or_insert_with(|| ring::layout_table(members.len(), page.kind.leads()));

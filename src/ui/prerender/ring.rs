@@ -60,7 +60,13 @@ pub(super) fn posters() -> Html {
 ///
 /// `rings[i][j]` is for `widths[i]` and `heights[j]`: the center's y, the two semi-axes and a member's radius, in pixels.
 pub(super) fn layout_table(members: usize, in_lesson: bool) -> String {
-    let sizes = |least: f64| (0..40).map(move |i| (least * 1.065_f64.powi(i)).round() as u32);
+    // On small stages, the layout changes in steps. On large ones, it is nearly linear.
+    let sizes = |least: u32| {
+        (least..600)
+            .step_by(8)
+            .chain((0..20).map(|i| 600 + 20 * i + 4 * i * i))
+            .collect::<Vec<u32>>()
+    };
     let ids: Vec<NodeId> = (1..=members as u64).map(NodeId).collect();
     let lay_out = if in_lesson {
         StageLayout::of_lesson
@@ -74,7 +80,7 @@ pub(super) fn layout_table(members: usize, in_lesson: bool) -> String {
         [layout.centre.y, layout.axes.0, layout.axes.1, layout.radius]
             .map(|pixels| (pixels * zoom).round() as i32)
     };
-    let (widths, heights): (Vec<u32>, Vec<u32>) = (sizes(180.0).collect(), sizes(110.0).collect());
+    let (widths, heights) = (sizes(200), sizes(120));
     let rings = widths.iter().map(|width| {
         heights
             .iter()

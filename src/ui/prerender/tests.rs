@@ -148,7 +148,7 @@ fn preview_has_each_step_and_the_end_with_only_usable_buttons_enabled() {
     }
     assert_eq!(
         select(
-            &join(&preview, &preview["steps"][0]["ring"]["svg"]),
+            &join(&preview, &preview["steps"][0]["placeholder"]),
             ".L, .f",
             ""
         )
@@ -157,7 +157,7 @@ fn preview_has_each_step_and_the_end_with_only_usable_buttons_enabled() {
     );
     assert!(
         site.previews
-            .contains_key(preview["steps"][0]["ring"]["table"].as_str().unwrap())
+            .contains_key(preview["steps"][0]["layout"].as_str().unwrap())
     );
 }
 

@@ -16,7 +16,7 @@ pub fn view(run: &Run, said: &AttrValue) -> Html {
                     {tell!("vital.modified-note", rules = modified.join(", "))}
                 </p>
             }
-            <p data-testid="sentence">{sentence(&run.side_frame.sentence, &run.side_frame.names)}</p>
+            <p class="sentence" data-testid="sentence">{sentence(&run.side_frame.sentence, &run.side_frame.names)}</p>
             if run.incident.is_none() {
                 {button("btn ghost say-why", say!("why.page.ask"), Navigation::Why(None))}
             }

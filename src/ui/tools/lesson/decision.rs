@@ -43,7 +43,7 @@ pub fn lacks(state: &State, run: &Run) -> Option<Html> {
     let rule = guide?.broken_rule().filter(|_| !state.is_exploring(run))?;
     Some(html! {
         <div class="say">
-            <p data-testid="sentence">{tell!("lesson.lacks", rule = rules::sentence(rule))}</p>
+            <p class="sentence" data-testid="sentence">{tell!("lesson.lacks", rule = rules::sentence(rule))}</p>
             {button("btn ghost say-why", say!("why.page.ask"), Navigation::Why(None))}
         </div>
     })

@@ -17,7 +17,7 @@ pub fn view(state: &State) -> Html {
         <main class="proofs" data-empty={has_nothing.to_string()}>
             <section class="paste">
                 <h1>{say!("proofs.title")}</h1>
-                <p id="proofs-about">{say!("proofs.about")}</p>
+                <p id="proofs-about" class="proofs-about">{say!("proofs.about")}</p>
                 <textarea aria-labelledby="proofs-about" wrap="off" spellcheck="false" value={state.text.clone()}
                     oninput={typing(Message::Paste)} />
                 <p class="small row between">
