@@ -10,8 +10,8 @@ const networks = {
   'slow 4G': { downloadThroughput: 1_600_000 / 8, uploadThroughput: 750_000 / 8, latency: 150 },
   '4G': { downloadThroughput: 9_000_000 / 8, uploadThroughput: 1_500_000 / 8, latency: 60 },
 };
-/** What is waited for: a member on the app's stage, and the text of a lesson. */
-const marks = { cluster: '.disc', text: '.lesson-text h1' };
+/** What is waited for: a member on a stage, and the text of a lesson. */
+const marks = { cluster: '.disc:not(#preview *)', text: '.lesson-text h1' };
 /** The home page shows a static copy of the playground first, so this waits for the app's own button. */
 const playgroundMarks = { cluster: 'body:not(:has(#first-frame)) #app [data-press=write-a]' };
 

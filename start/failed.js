@@ -5,6 +5,6 @@ export function failed(error) {
   const line = document.querySelector('.loading');
   line.classList.add('error');
   if (!line.querySelector('main')) line.setAttribute('role', 'main');
-  line.querySelector('[role=status] h1').textContent = 'Quorum';
-  line.querySelector('[role=alert]').textContent = say('failed').replace('{why}', () => error?.message ?? error);
+  line.querySelector(':scope > [role=status] h1').textContent = 'Quorum';
+  line.querySelector(':scope > [role=alert]').textContent = say('failed').replace('{why}', () => error?.message ?? error);
 }

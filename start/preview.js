@@ -28,7 +28,7 @@ function previewName() {
   if (!release || location.hash || parameters.has('show')) return undefined;
   if (courseLink(lesson)) return `lessons/${lesson}`;
   if (lesson !== null) return /^questions\/./.test(lesson) && document.querySelector(`a[href="${CSS.escape(lesson)}/"]`) ? lesson : undefined;
-  return ['proofs', 'incident'].find((name) => parameters.has(name)) ?? (stored('run') ? undefined : 'workbench');
+  return ['proofs', 'incident'].find((name) => parameters.has(name)) ?? (stored('run') || parameters.get('workbench') || parameters.has('compare') ? undefined : 'workbench');
 }
 
 /**

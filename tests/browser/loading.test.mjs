@@ -149,14 +149,18 @@ pageTest('a poster leads to the preview, with the focus on Next', { soak: true, 
   assert.equal(await frame.locator(':focus').getAttribute('id'), 'lesson-question');
 });
 
-pageTest('a failure to load covers nothing of the lesson', { soak: true, address, ...phone }, async (page) => {
-  await page.route('**/*.wasm', (route) => route.abort());
-  await page.goto(new URL('?lesson=no-way', page.url()).href);
-  await page.getByRole('alert').filter({ hasText: 'could not be loaded' }).waitFor();
-  const [bar, below] = await Promise.all(['#loading > [role=alert]', '#preview .page'].map((one) => page.locator(one).boundingBox()));
-  assert.ok(bar.y + bar.height <= below.y);
-  page.problems.length = 0; // The request that failed is what is tested.
-});
+for (const query of ['lesson=no-way', 'workbench']) {
+  pageTest(`a failure to load is reported above the preview: ${query}`, { address, ...phone }, async (page) => {
+    await page.evaluate(() => localStorage.clear());
+    await page.route('**/*.wasm', (route) => route.abort());
+    await page.goto(new URL(`?${query}`, page.url()).href);
+    const message = page.locator('#loading > [role=alert]').filter({ hasText: 'could not be loaded' });
+    await message.waitFor();
+    const [bar, below] = await Promise.all([message.boundingBox(), page.locator('#preview .page').boundingBox()]);
+    assert.ok(bar.y + bar.height <= below.y);
+    page.problems.length = 0; // The request that failed is what is tested.
+  });
+}
 
 pageTest('without a preview, the page says that it is loading, and the app starts', { address }, async (page) => {
   const release = await withhold(page);
