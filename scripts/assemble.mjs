@@ -6,7 +6,7 @@ import { bundled, hash, minified, pack, policy, styled, writeInto } from './bund
 import { fontUrls, linkFonts, writeFonts } from './fonts.mjs';
 import { inOneFile } from './one-file.mjs';
 import { makePackage } from './package.mjs';
-import { prerender, readContent } from './prerender.mjs';
+import { loadPrerenderer, readContent } from './prerender.mjs';
 import { addressesOf, writeProgram } from './program.mjs';
 import { publish, published } from './publish.mjs';
 import { writeAssets } from './site/document.mjs';
@@ -65,9 +65,14 @@ export async function assemble(folder, isRelease) {
   const [template, content] = [await readFile(`${folder}/index.html`, 'utf8'), await readContent()];
   const [title, description, icon] = [/<title>Quorum: (.+?)<\/title>/, /<meta name="description" content="([^"]+)"[^>]*>/, /<link rel="icon"[^>]*>/]
     .map((tag) => /** @type {RegExpExecArray} */ (tag.exec(template)));
-  const { home, homePicture, pages, previews } = await prerender(folder, template, content);
+  const prerender = await loadPrerenderer(folder);
   const program = await writeProgram(folder, isRelease);
   const assets = await writeAssets(folder);
+  const hashed = [...new Set(Object.values(assets.kinds).map(({ script }) => script)), ...addressesOf(program)];
+  /** @type {(paths: string[], quality?: number) => Promise<unknown>} */
+  const compress = (paths, quality) => Promise.all(isRelease ? paths.map((path) => pack(`${folder}/${path}`, quality)) : []);
+  // Other threads compress while this one prerenders.
+  const [, { home, homePicture, pages, previews }] = await Promise.all([compress(hashed), prerender(template, content)]);
   const lessons = Object.keys(content).filter((path) => path.endsWith('.md'));
   for (const file of lessons) await publish(file, folder);
   for (const [path, text] of Object.entries(previews)) await writeInto(folder, path, text);
@@ -84,7 +89,6 @@ export async function assemble(folder, isRelease) {
   const release = hash(page, JSON.stringify([content, assets, pages, previews])).slice(0, 16);
   const releaseTag = `<meta name="release" content="${release}" />`;
   await writePages(pages, { into: folder, site, tags: icon[0] + releaseTag, assets, program });
-  const hashed = [...Object.values(assets.kinds).map(({ script }) => script), ...addressesOf(program)];
   const offline = [...hashed, ...fontUrls(), ...lessons.map((file) => `./${published(file)}?release=${release}`)];
   const define = { RELEASE: JSON.stringify(release), FILES: JSON.stringify(offline) };
   await writeFile(`${folder}/offline.js`, await bundled({ entryPoints: ['start/service-worker.js'], define }));
@@ -93,6 +97,7 @@ export async function assemble(folder, isRelease) {
   await writeFile(`${folder}/index.html`, page.replace('<meta charset="utf-8" />', (charset) => charset + policyTag + releaseTag));
 
   const html = pages.map(({ path }) => path.replace(/\/$/, '/index.html'));
-  if (isRelease) await Promise.all([...hashed, 'index.html', ...html, ...Object.keys(previews)].map((path) => pack(`${folder}/${path}`)));
+  // Brotli's best quality would take seconds for the previews, and save 400 bytes of each.
+  await Promise.all([compress(['index.html', ...html]), compress(Object.keys(previews), 9)]);
   return program;
 }

@@ -1,10 +1,11 @@
 // Bundles scripts and style sheets for browsers, and says what a page may run.
 
 import { createHash } from 'node:crypto';
-import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { readFileSync } from 'node:fs';
+import { mkdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { promisify } from 'node:util';
-import { brotliCompress, brotliDecompress, gzip } from 'node:zlib';
+import { brotliCompress, brotliDecompressSync, constants, gzip } from 'node:zlib';
 
 import { tools } from './tools.mjs';
 
@@ -50,21 +51,21 @@ export function policy(page) {
 }
 
 /** The content, packed by brotli. That is slow, so the file `earlier` is taken if it has the same content. */
-async function packed(content, earlier) {
+async function packed(content, earlier, quality) {
   try {
-    const known = await readFile(earlier);
-    if (content.equals(await promisify(brotliDecompress)(known))) return known;
+    const known = readFileSync(earlier);
+    if (content.equals(brotliDecompressSync(known))) return known;
   } catch {
     // This is the first build, or the file is new.
   }
-  return promisify(brotliCompress)(content);
+  return promisify(brotliCompress)(content, { params: { [constants.BROTLI_PARAM_QUALITY]: quality } });
 }
 
 /** Writes compressed versions beside a file, which a server can send instead of it. */
-export async function pack(file) {
-  const content = await readFile(file);
+export async function pack(file, quality = constants.BROTLI_MAX_QUALITY) {
+  const content = readFileSync(file);
   const inLastBuild = `${file.replace(/^dist\.new\//, 'dist/')}.br`;
-  const [brotli, gzipped] = await Promise.all([packed(content, inLastBuild), promisify(gzip)(content, { level: 9 })]);
+  const [brotli, gzipped] = await Promise.all([packed(content, inLastBuild, quality), promisify(gzip)(content, { level: 9 })]);
   await Promise.all([writeFile(`${file}.br`, brotli), writeFile(`${file}.gz`, gzipped)]);
 }
 

@@ -44,17 +44,15 @@ export async function readContent() {
 
 /**
  * Calls the module's `prerender` function.
- * @param {string} folder
+ * @param {string} script The bindings.
  * @param {Map<string, Buffer<ArrayBuffer>>} binaries The Wasm files by their base names.
  * @param {string} input
  * @returns {Promise<string>}
  */
-async function runModule(folder, binaries, input) {
-  const contents = "export { default as start, prerender } from 'quorum-page'; export { modules } from './start/modules.js';";
-  const script = await bundleWithModule(folder, { stdin: { contents, resolveDir: '.' }, format: 'esm' });
+async function runModule(script, binaries, input) {
   // The comment names the script in stack traces, instead of its long URL.
   const app = await import(`data:text/javascript,${encodeURIComponent(`${script}\n//# sourceURL=prerender.js`)}`);
-  for (const [name, bytes] of binaries) app.modules.set(name, await WebAssembly.compile(bytes));
+  for (const [name, bytes] of binaries) app.modules.set(name, new WebAssembly.Module(bytes));
   await app.start({ module_or_path: app.modules.get('quorum-page_bg') });
   try {
     return await app.prerender(input);
@@ -64,21 +62,24 @@ async function runModule(folder, binaries, input) {
 }
 
 /**
- * Prerenders the site. After a change to only styles or scripts, it returns the previous result.
+ * Reads the module, and returns a function that prerenders the site from the text of index.html and the result of `readContent`.
+ * After a change to only styles or scripts, that function returns the previous result.
  * @param {string} folder The output of wasm-bindgen.
- * @param {string} template The text of index.html.
- * @param {Record<string, string>} files The result of `readContent`.
- * @returns {Promise<Prerendered>}
+ * @returns {Promise<(template: string, files: Record<string, string>) => Promise<Prerendered>>}
  */
-export async function prerender(folder, template, files) {
+export async function loadPrerenderer(folder) {
+  const contents = "export { default as start, prerender } from 'quorum-page'; export { modules } from './start/modules.js';";
+  const script = await bundleWithModule(folder, { stdin: { contents, resolveDir: '.' }, format: 'esm' });
   const names = (await readdir(folder)).filter((name) => name.endsWith('.wasm')).toSorted();
   const binaries = new Map(names.map((name) => [name.slice(0, -'.wasm'.length), readFileSync(`${folder}/${name}`)]));
-  const input = JSON.stringify({ template, files });
-  const key = hash(input, ...binaries.values());
   const cached = await readFile(CACHE, 'utf8').catch(() => '');
-  // The key comes last, so that a file that was cut off does not match.
-  if (cached.endsWith(key)) return JSON.parse(cached.slice(0, -key.length));
-  const output = await runModule(folder, binaries, input);
-  await writeInto('.', CACHE, output + key);
-  return JSON.parse(output);
+  return async (template, files) => {
+    const input = JSON.stringify({ template, files });
+    const key = hash(input, ...binaries.values());
+    // The key comes last, so that a file that was cut off does not match.
+    if (cached.endsWith(key)) return JSON.parse(cached.slice(0, -key.length));
+    const output = await runModule(script, binaries, input);
+    await writeInto('.', CACHE, output + key);
+    return JSON.parse(output);
+  };
 }
