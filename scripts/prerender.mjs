@@ -38,7 +38,7 @@ export async function readContent() {
   const folders = await Promise.all(['lessons', 'questions'].map(async (folder) => (
     (await readdir(folder, { recursive: true })).map((name) => `${folder}/${name}`)
   )));
-  const paths = folders.flat().filter((path) => /\.(md|json|txt)$/.test(path)).toSorted();
+  const paths = folders.flat().filter((path) => /\.(md|json)$/.test(path)).toSorted();
   return Object.fromEntries(await Promise.all(paths.map(async (path) => [path, await readFile(path, 'utf8')])));
 }
 

@@ -27,8 +27,7 @@ fn text(bytes: &[u8]) -> String {
     String::from_utf8(bytes.to_vec()).expect("the program writes UTF-8")
 }
 
-/// Each one in the folder has all languages, comes through in each of them, and needs no luck. The page of a question plays the
-/// story that it has today.
+/// Each one in the folder has all languages, comes through in each of them, and needs no luck.
 fn keep_their_promises(folder: &str) {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let output = headless(root, folder);
@@ -94,6 +93,14 @@ fn the_page_of_a_question_gets_its_story_if_it_can_show_the_steps() {
         assert!(said.contains(expected), "{name}: {said}");
         assert_eq!(written, None, "{name}");
     }
+}
+
+#[test]
+fn lesson_in_the_faq_folder_is_checked_as_a_question() {
+    let faq = Path::new(env!("CARGO_TARGET_TMPDIR")).join("faq");
+    question("faq/unplayed", "## What to do now\n- Nothing\n");
+    std::fs::write(faq.join("questions.json"), "[]").unwrap();
+    assert!(text(&headless(&faq, "unplayed").stderr).contains("needs a step with a story"));
 }
 
 /// The last step of "When is it certain?" says this of all ten pairs. Learners try one.

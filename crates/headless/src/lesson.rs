@@ -19,7 +19,7 @@ pub(super) struct LessonOptions {
     /// Look in so many random runs for a shorter way through each puzzle
     #[arg(long, value_name = "RUNS", default_value_t = 0)]
     search: usize,
-    /// Write what the page of a question plays: `story.txt`, beside its text
+    /// Write the scenes of a question to `story.txt`, beside its text. Later runs fail if they differ
     #[arg(long)]
     story: bool,
 }

@@ -1,14 +1,10 @@
-//! What a question has to be besides a lesson: its page plays the steps that have a story, without the program.
+//! Checks of questions, and their optional `story.txt`.
 
-use quorum_lessons::{Block, Flaw, Lesson, Step};
-use quorum_view::lesson::{STORY_BEGINS, story};
+use quorum_lessons::{Flaw, Lesson};
+use quorum_view::lesson::{STORY_BEGINS, question_flaws, story};
 use std::path::Path;
 
-/// The page has room for so many small pictures.
-const MOST_PICTURES: usize = 5;
-
-/// Checks a question: a lesson that has a `story.txt` beside its text, or that gets one now, because `writes` is true. The page
-/// plays that file.
+/// Checks a lesson as a question if it is in the FAQ's folder, has a `story.txt` beside it, or gets one because of `writes`.
 pub(super) fn check(lesson: &Lesson, path: &Path, writes: bool) -> Vec<Flaw> {
     // Standard input has no place for the file.
     if path == Path::new("-") {
@@ -20,16 +16,14 @@ pub(super) fn check(lesson: &Lesson, path: &Path, writes: bool) -> Vec<Flaw> {
     let kept = kept.map(|text| text.replace("\r\n", "\n"));
     let kept = kept.filter(|text| text.starts_with(STORY_BEGINS));
     if kept.is_none() && !writes {
-        return Vec::new();
+        let is_in_faq = path.with_file_name("../questions.json").exists();
+        return if is_in_faq {
+            question_flaws(lesson)
+        } else {
+            Vec::new()
+        };
     }
-    let mut flaws = shape(&lesson.steps);
-    if !lesson.has_one_cluster() {
-        flaws.push(Flaw {
-            line: lesson.script.start.line,
-            message: "the page of a question plays one cluster: no later step can start its own"
-                .to_owned(),
-        });
-    }
+    let mut flaws = question_flaws(lesson);
     // The other checks say why a story fails.
     if let (true, Ok(played)) = (flaws.is_empty(), story(lesson)) {
         let message = match writes {
@@ -43,36 +37,6 @@ pub(super) fn check(lesson: &Lesson, path: &Path, writes: bool) -> Vec<Flaw> {
             line: lesson.script.start.line,
             message: format!("{}: {message}", file.display()),
         }));
-    }
-    flaws
-}
-
-/// Whether the page can show these steps.
-fn shape(steps: &[Step]) -> Vec<Flaw> {
-    let has_story = |step: &&Step| step.story.start < step.rest.end;
-    let played = steps.iter().filter(has_story).count();
-    let mut flaws = Vec::new();
-    let mut wrong = |step: &Step, message: &str| {
-        let (line, message) = (step.line, message.to_owned());
-        flaws.push(Flaw { line, message });
-    };
-    if played == 0 {
-        let message = "a question needs a step with a story: its page plays it";
-        wrong(&steps[0], message);
-    } else if played > MOST_PICTURES {
-        let message = "the page of a question has room for five steps with a story";
-        wrong(&steps[MOST_PICTURES], message);
-    }
-    for (place, step) in steps.iter().enumerate().filter(|(_, step)| has_story(step)) {
-        if place >= played {
-            let message =
-                "in a question, steps without a story come last: they stand beside the picture";
-            wrong(step, message);
-        }
-        if !matches!(step.text.blocks[..], [Block::Paragraph(_)]) {
-            let message = "in a question, a step with a story has one paragraph, which is read while it plays";
-            wrong(step, message);
-        }
     }
     flaws
 }

@@ -73,6 +73,8 @@ async fn render_site(Input { template, files }: Input) -> Result<Output, String>
     {
         chunk.load().await;
     }
+    // A story is the same in all languages.
+    set_language(Language::English);
     let content = Content::read(&files)?;
     let mut pages = Vec::new();
     for language in Language::ALL {

@@ -12,7 +12,7 @@ const QUESTION: &str = "two-leaders";
 /// A site with one lesson in English only, and one question in all languages.
 fn files(entry: Value) -> Files {
     let mut files = Files::new();
-    for name in ["en.md", "pt.md", "story.txt"] {
+    for name in ["en.md", "pt.md"] {
         let path = format!("questions/{QUESTION}/{name}");
         files.insert(path.clone(), std::fs::read_to_string(path).unwrap());
     }
@@ -101,7 +101,7 @@ fn home_page_has_its_texts_the_course_and_the_first_frame_in_each_language() {
         ),
         [""; 0]
     );
-    assert!(!home.contains(" say=") && !home.contains("<!-- The course"));
+    assert!(select(&home, "[say]", "").is_empty() && !home.contains("<!-- The course"));
 }
 
 #[test]
@@ -206,7 +206,7 @@ fn invalid_content_is_reported_with_the_file_to_change() {
         files.insert(path.to_owned(), text.to_owned());
         files
     };
-    let story = "questions/two-leaders/story.txt";
+    let question = "questions/two-leaders/en.md";
     for (files, expected) in [
         (
             with_file("questions/questions.json", "[{]"),
@@ -232,12 +232,34 @@ fn invalid_content_is_reported_with_the_file_to_change() {
             "keys/en.md does not play",
         ),
         (
-            with_file(story, "0 scene\n0 member 1 king 1"),
-            "invalid line: 0 member 1 king 1",
+            with_file(question, LESSON),
+            "en.md:12: in a question, steps without a story come last",
         ),
         (
-            with_file(story, "0 scene"),
-            "lesson --story questions/two-leaders",
+            with_file(
+                "questions/two-leaders/pt.md",
+                &LESSON
+                    .replace(
+                        "## Read
+", "",
+                    )
+                    .replace(
+                        "The [leader]",
+                        "## A
+Text.
+```quorum
+wait 1s
+```
+## B
+[x]",
+                    )
+                    .replace(
+                        "crash leader
+wait 3s",
+                        "",
+                    ),
+            ),
+            "two-leaders/pt.md:",
         ),
         (
             with_field("name", json!("gone")),

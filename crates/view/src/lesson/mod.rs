@@ -4,6 +4,7 @@ mod address;
 mod harm;
 mod line;
 mod page;
+mod question;
 mod stored;
 mod story;
 
@@ -11,5 +12,6 @@ pub use address::{addresses, beside, page_of, questions};
 pub use harm::{Exchange, Harm, harm};
 pub use line::{Bar, LessonLine, Reign, line, reigns};
 pub use page::{LessonPage, Words, page, script};
+pub use question::question_flaws;
 pub use stored::{Spoken, StoredKeys, newest_revision, spoken, stored};
 pub use story::{STORY_BEGINS, story};

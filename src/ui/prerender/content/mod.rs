@@ -1,6 +1,7 @@
 //! The course and the FAQ, parsed from the files of `lessons/` and `questions/` and checked for consistency.
 
-use crate::lessons::Lesson;
+use crate::lessons::{Lesson, compare};
+use crate::view::lesson::{question_flaws, story as play_story};
 use crate::words::{Language, language};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
@@ -135,31 +136,27 @@ impl Question {
     fn read(entry: Entry, files: &Files) -> Result<Question, String> {
         let document = Document::read("questions", &entry.name, files)?;
         let folder = &document.folder;
-        let record =
-            format!("Run: cargo run --release --no-default-features -- lesson --story {folder}");
-        let path = format!("{folder}/story.txt");
-        let text = files
-            .get(&path)
-            .ok_or_else(|| format!("{path} is missing. {record}"))?;
-        let scenes = story::parse(text)
-            .map_err(|line| format!("{path} has an invalid line: {line}\n{record}"))?;
-        for Translation { lesson, .. } in &document.translations {
-            let has_story: Vec<bool> = lesson
-                .steps
-                .iter()
-                .map(|step| !step.story.is_empty())
-                .collect();
-            if has_story.iter().filter(|has| **has).count() != scenes.len() {
+        for Translation {
+            language, lesson, ..
+        } in &document.translations
+        {
+            let flaws = [
+                question_flaws(lesson),
+                compare(lesson, &document.translations[0].lesson),
+            ];
+            if let Some(flaw) = flaws.iter().flatten().next() {
                 return Err(format!(
-                    "{path} does not match the steps of the question. {record}"
-                ));
-            }
-            if has_story[..scenes.len()].contains(&false) {
-                return Err(format!(
-                    "{folder}: move the steps without a story below the others."
+                    "{folder}/{}.md:{}: {}",
+                    language.code(),
+                    flaw.line,
+                    flaw.message
                 ));
             }
         }
+        let rows = play_story(&document.translations[0].lesson)
+            .map_err(|failure| format!("{folder}/en.md does not play: {failure}"))?;
+        let scenes = story::parse(&rows)
+            .map_err(|row| format!("{folder}: the FAQ cannot show this event: {row}"))?;
         let moment = entry.moment.wrapping_sub(1);
         let link = scenes.get(moment).and_then(|scene| scene.link.clone()).ok_or_else(|| {
             let (name, count) = (&entry.name, scenes.len());

@@ -1,4 +1,4 @@
-//! Parser for a question's `story.txt`. [`crate::view::lesson::story()`] writes that file and documents its rows.
+//! The scenes of a question, parsed from the rows that [`crate::view::lesson::story()`] returns and documents.
 
 use std::collections::BTreeMap;
 
@@ -15,7 +15,7 @@ pub enum Role {
 }
 
 impl Role {
-    /// The names in `story.txt` and in the style sheets, in the order of the variants.
+    /// The names in the rows and in the style sheets, in the order of the variants.
     const NAMES: [(&str, Role); 8] = [
         ("leader", Role::Leader),
         ("believes", Role::StaleLeader),

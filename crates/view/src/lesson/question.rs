@@ -1,0 +1,43 @@
+//! The constraints on a question: a lesson that its FAQ page plays without the app.
+
+use quorum_lessons::{Block, Flaw, Lesson, Step};
+
+/// The number of thumbnails that fit on the page.
+const MOST_PICTURES: usize = 5;
+
+/// Returns the reasons why a lesson cannot be an FAQ page.
+pub fn question_flaws(lesson: &Lesson) -> Vec<Flaw> {
+    let steps = &lesson.steps;
+    let has_story = |step: &&Step| step.story.start < step.rest.end;
+    let played = steps.iter().filter(has_story).count();
+    let mut flaws = Vec::new();
+    let mut wrong = |step: &Step, message: &str| {
+        let (line, message) = (step.line, message.to_owned());
+        flaws.push(Flaw { line, message });
+    };
+    if played == 0 {
+        let message = "a question needs a step with a story: its page plays it";
+        wrong(&steps[0], message);
+    } else if played > MOST_PICTURES {
+        let message = "the page of a question has room for five steps with a story";
+        wrong(&steps[MOST_PICTURES], message);
+    }
+    for (place, step) in steps.iter().enumerate().filter(|(_, step)| has_story(step)) {
+        if place >= played {
+            let message =
+                "in a question, steps without a story come last: they stand beside the picture";
+            wrong(step, message);
+        }
+        if !matches!(step.text.blocks[..], [Block::Paragraph(_)]) {
+            let message = "in a question, a step with a story has one paragraph, which is read while it plays";
+            wrong(step, message);
+        }
+    }
+    if !lesson.has_one_cluster() {
+        let line = lesson.script.start.line;
+        let message =
+            "the page of a question plays one cluster: no later step can start its own".to_owned();
+        flaws.push(Flaw { line, message });
+    }
+    flaws
+}
