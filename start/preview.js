@@ -64,6 +64,7 @@ async function showStep({ title, html, placeholder, layout }, parts) {
   document.title = title;
   // Tab must not lead to the links behind the preview.
   element('#welcome-page').inert = true;
+  document.documentElement.dataset.previewed = '';
   preview.innerHTML = html.map((i) => parts[i]).join('');
   for (const one of preview.querySelectorAll('[data-style]')) /** @type {HTMLElement} */ (one).style.cssText = one.getAttribute('data-style') ?? '';
   const absent = [stored('hints') && '.hints', stored('marks') && '.new-marks', parameters.has('alone') && '.topbar select'];
@@ -76,6 +77,7 @@ async function showStep({ title, html, placeholder, layout }, parts) {
   if (!placeholder || !stage) return;
   if (layout) {
     const table = await (await load(layout)).json();
+    placeRing(stage, table);
     new ResizeObserver(() => placeRing(stage, table)).observe(stage);
   }
   stage.insertAdjacentHTML('beforeend', placeholder.map((i) => parts[i]).join(''));

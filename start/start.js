@@ -86,7 +86,10 @@ const open = async () => {
     if (playground) line.removeAttribute('role');
     return;
   }
-  seen(() => line.remove());
+  seen(() => {
+    line.remove();
+    delete document.documentElement.dataset.previewed;
+  });
   if (playground === 'home' && !navigator.connection?.saveData) load('prefetch', ...files(['lesson']).slice(1));
   // An embedding page decides for itself. Local files and addresses without a certificate have no service workers.
   if (self !== parent || !navigator.serviceWorker || navigator.connection?.saveData) return;

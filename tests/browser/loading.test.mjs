@@ -12,12 +12,12 @@ import { accessibleInBothThemes, pageTest } from './support.mjs';
 const address = '?poster';
 const phone = { width: 390, height: 664, hasTouch: true };
 
-/** Holds back the Wasm module until the returned function is called. */
-async function withhold(page) {
+/** Holds back files, by default the Wasm module, until the returned function is called. */
+async function withhold(page, files = '**/*.wasm') {
   let release;
   const released = new Promise((done) => { release = done; });
-  await page.unroute('**/*.wasm');
-  await page.route('**/*.wasm', async (route) => {
+  await page.unroute(files);
+  await page.route(files, async (route) => {
     await released;
     await route.continue();
   });
@@ -183,9 +183,17 @@ for (const [query, size] of [
   ['proofs', { width: 1280, height: 720 }],
 ]) {
   pageTest(`nothing moves when the app takes over: ${query} at ${size.width}x${size.height}`, { address, firstVisit: true, ...size }, async (page) => {
+    const releaseRing = await withhold(page, '**/previews/ring-*');
     const load = await preview(page, `${query}&play=no`);
     const before = await boxes(page, '#preview');
+    await page.evaluate(async () => {
+      for (let i = 0; i < 2; i++) await new Promise(requestAnimationFrame);
+      window.layoutShift = 0;
+      new PerformanceObserver((list) => list.getEntries().forEach(({ value }) => { window.layoutShift += value; })).observe({ type: 'layout-shift' });
+    });
+    releaseRing();
     await load();
+    assert.equal(await page.evaluate(() => window.layoutShift), 0);
     assert.ok(before.length > 4);
     assert.deepEqual(await boxes(page, '#app'), before);
   });

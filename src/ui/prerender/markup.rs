@@ -50,12 +50,16 @@ fn split_at_value(tag: &str) -> Option<(&str, &str, &str)> {
 /// Disables the controls that cannot work before the app has loaded: all but the buttons with `data-press`.
 pub(super) fn disable_controls(html: &str) -> String {
     edit_tags(html, |tag| {
-        let mut controls = ["<button ", "<input ", "<select ", "<textarea "].into_iter();
-        let is_control = controls.any(|start| tag.starts_with(start));
-        if is_control && !tag.contains(" data-press=") && !tag.contains(" disabled") {
-            tag.replacen(' ', " disabled ", 1)
-        } else {
+        let is_field = ["<input ", "<select ", "<textarea "]
+            .iter()
+            .any(|start| tag.starts_with(start));
+        if tag.contains(" disabled") || tag.contains(" data-press=") {
             tag.to_owned()
+        } else if is_field {
+            // A field may have lost its label with its id.
+            tag.replacen(' ', " disabled aria-hidden=\"true\" ", 1)
+        } else {
+            tag.replacen("<button ", "<button disabled ", 1)
         }
     })
 }

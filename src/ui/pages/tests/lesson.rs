@@ -404,3 +404,17 @@ fn the_run_waits_while_the_learner_reads_what_to_watch_on_the_way_to_the_next_st
     (0..10).for_each(|_| page.frame_after(100_000));
     assert_eq!(page.run.session.now(), before);
 }
+
+#[test]
+fn early_answer_applies_to_the_previewed_step_and_is_reported_after_it() {
+    use crate::ui::pages::Reported;
+    let mut page = learning("leader-crashes");
+    page.press_static("answer:2", Some(1));
+    assert_eq!(page.tools.lesson.answered(), Some(false));
+    let events = Reported::default().until(&Reported::of(&page));
+    let names = events.iter().map(|(name, _)| *name);
+    let names: Vec<_> = names
+        .filter(|name| ["step", "answer"].contains(name))
+        .collect();
+    assert_eq!(names, ["step", "answer"]);
+}
