@@ -116,7 +116,8 @@ export async function leavePreview() {
     await new Promise((done) => { for (const kind of ['pointerup', 'pointercancel', 'keyup']) addEventListener(kind, done, { once: true }); });
     return;
   }
-  document.querySelector('#app .lesson-text')?.scrollTo(0, preview.querySelector('.lesson-text')?.scrollTop ?? 0);
+  const scrolled = preview.querySelector('.lesson-text')?.scrollTop;
+  if (scrolled) document.querySelector('#app .lesson-text')?.scrollTo(0, scrolled);
   const focused = document.activeElement?.closest('#preview [data-press]')?.getAttribute('data-press');
   const selector = focused ? `#app [data-press="${focused}"]` : parameters.has('poster') && '#lesson-next, #app .play';
   if (selector) /** @type {HTMLElement | null} */ (document.querySelector(selector))?.focus({ preventScroll: true });
