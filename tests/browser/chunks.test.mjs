@@ -38,7 +38,7 @@ function asked(page) {
   return names;
 }
 
-pageTest('a lesson can be used with 1,000 kB, and what needs more says so and follows', { address, ...phone }, async (page) => {
+pageTest('a lesson can be used with 1,000 kB, and what needs more says so and follows', { address, previews: true, ...phone }, async (page) => {
   let go;
   const held = new Promise((done) => { go = done; });
   await routeLater(page, (route) => held.then(() => route.continue()));
@@ -147,7 +147,7 @@ for (const [query, expected, soak = true] of [
   });
 }
 
-pageTest('from a far server the program is asked for right after the first words', { address }, async (page) => {
+pageTest('from a far server the program is asked for right after the first words', { address, previews: true }, async (page) => {
   const cdp = await page.context().newCDPSession(page);
   await cdp.send('Network.enable');
   await cdp.send('Network.emulateNetworkConditions', { offline: false, latency: 150, downloadThroughput: -1, uploadThroughput: -1 });
@@ -167,7 +167,7 @@ pageTest('from a far server the program is asked for right after the first words
   assert.deepEqual(chunks, ['program', 'lesson', 'workbench', 'console']);
 });
 
-pageTest('from a near server the words are drawn before the program is asked for', { address }, async (page) => {
+pageTest('from a near server the words are drawn before the program is asked for', { address, previews: true }, async (page) => {
   // A busy machine makes any server seem far.
   await page.addInitScript(() => { performance.getEntriesByType = () => [{ requestStart: 5, responseEnd: 15 }]; });
   const go = await withhold(page, /\.css$/);

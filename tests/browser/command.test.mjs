@@ -38,7 +38,7 @@ async function teaches(page, source, folder) {
     // The lesson loads more chunks after it is drawn. Stopping the server before they arrive would fail their requests.
     await isThere(page);
     await page.locator('#app .member').first().waitFor();
-    for (const name of ['icon.png', 'course/', 'questions/']) assert.equal((await fetch(url + name)).status, 200, name);
+    for (const name of ['icon.png', 'course/', 'questions/', 'previews/workbench.en.json']) assert.equal((await fetch(url + name, { headers: { 'accept-encoding': 'identity' } })).status, 200, name);
   });
   await rm(folder, { recursive: true });
 }

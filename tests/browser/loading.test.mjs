@@ -8,8 +8,8 @@ import { root } from '../../scripts/tools.mjs';
 import { lessonNames, questionNames } from './content.mjs';
 import { accessibleInBothThemes, pageTest } from './support.mjs';
 
-/** A page that loads no Wasm. */
-const address = '?poster';
+/** The tests start on a page that loads no Wasm. */
+const start = { address: '?poster', previews: true };
 const phone = { width: 390, height: 664, hasTouch: true };
 
 /** Holds back files, by default the Wasm module, until the returned function is called. */
@@ -64,9 +64,10 @@ const boxes = (page, container) => page.locator(container).evaluate(async (withi
   });
 });
 
-pageTest('Next, pressed twice before the app has loaded, shows that it is loading and acts once', { main: true, address, ...phone }, async (page) => {
+pageTest('Next, pressed twice before the app has loaded, shows that it is loading and acts once', { main: true, ...start, ...phone }, async (page) => {
   const load = await preview(page, 'lesson=leader-crashes');
   assert.equal(await showsLoading(page), false);
+  await page.getByRole('progressbar', { name: 'Loading Quorum …', exact: true }).waitFor();
   await button(page, 'Next').tap();
   await button(page, 'Next').tap();
   assert.equal(await button(page, 'Next').getAttribute('aria-busy'), 'true');
@@ -78,7 +79,7 @@ pageTest('Next, pressed twice before the app has loaded, shows that it is loadin
   assert.equal(await page.evaluate(() => localStorage.getItem('quorum.lessons')), 'leader-crashes:2');
 });
 
-pageTest('the latest early answer counts, at the previewed step, even if another tab has gone on', { address }, async (page) => {
+pageTest('the latest early answer counts, at the previewed step, even if another tab has gone on', start, async (page) => {
   const load = await preview(page, 'lesson=leader-crashes');
   await load();
   await page.locator('#lesson-next').click();
@@ -91,7 +92,7 @@ pageTest('the latest early answer counts, at the previewed step, even if another
   assert.match(await page.locator('.chosen').textContent(), /lowest number/);
 });
 
-pageTest('a host that connects late gets the step, and then the early answer', { address }, async (page) => {
+pageTest('a host that connects late gets the step, and then the early answer', start, async (page) => {
   const [frame, release] = await framed(page, 'lesson=leader-crashes&step=2&alone=marked');
   await frame.locator('#preview').getByText('Your first answer counts.').waitFor();
   await button(frame, 'lowest number').click();
@@ -102,7 +103,7 @@ pageTest('a host that connects late gets the step, and then the early answer', {
   assert.deepEqual(await page.evaluate(() => window.events), ['step 2', 'answer false']);
 });
 
-pageTest('the preview shows the step of the URL, or else of the stored progress', { address }, async (page) => {
+pageTest('the preview shows the step of the URL, or else of the stored progress', start, async (page) => {
   await page.route('**/*.wasm', () => {});
   for (const [stored, query, expected] of [
     ['keys:2 leader-crashes:3', '', 'Your turn'],
@@ -118,7 +119,7 @@ pageTest('the preview shows the step of the URL, or else of the stored progress'
   page.problems.length = 0; // The module never arrives.
 });
 
-pageTest('a button that is down while the app loads acts once', { address }, async (page) => {
+pageTest('a button that is down while the app loads acts once', start, async (page) => {
   const release = await withhold(page);
   await page.goto(new URL('?lesson=leader-crashes', page.url()).href);
   await button(page, 'Next').hover();
@@ -130,7 +131,7 @@ pageTest('a button that is down while the app loads acts once', { address }, asy
   assert.equal(await heading(page), 'What if it crashes?');
 });
 
-pageTest('the app takes over the focus and the scroll position', { address, width: 320, height: 480 }, async (page) => {
+pageTest('the app takes over the focus and the scroll position', { ...start, width: 320, height: 480 }, async (page) => {
   const load = await preview(page, 'lesson=keys');
   await button(page, 'Next').focus();
   await page.locator('.lesson-text').evaluate((text) => text.scrollTo(0, 50));
@@ -139,7 +140,7 @@ pageTest('the app takes over the focus and the scroll position', { address, widt
   assert.equal(await page.evaluate(() => document.activeElement.id), 'lesson-next');
 });
 
-pageTest('a poster leads to the preview, with the focus on Next', { soak: true, address }, async (page) => {
+pageTest('a poster leads to the preview, with the focus on Next', { soak: true, ...start }, async (page) => {
   const [frame, release] = await framed(page, 'lesson=leader-crashes&poster');
   await frame.locator('#poster').press('Enter');
   await button(frame, 'Next').waitFor();
@@ -150,7 +151,7 @@ pageTest('a poster leads to the preview, with the focus on Next', { soak: true, 
 });
 
 for (const query of ['lesson=no-way', 'workbench']) {
-  pageTest(`a failure to load is reported above the preview: ${query}`, { address, ...phone }, async (page) => {
+  pageTest(`a failure to load is reported above the preview: ${query}`, { ...start, ...phone }, async (page) => {
     await page.evaluate(() => localStorage.clear());
     await page.route('**/*.wasm', (route) => route.abort());
     await page.goto(new URL(`?${query}`, page.url()).href);
@@ -162,7 +163,7 @@ for (const query of ['lesson=no-way', 'workbench']) {
   });
 }
 
-pageTest('without a preview, the page says that it is loading, and the app starts', { address }, async (page) => {
+pageTest('without a preview, the page says that it is loading, and the app starts', start, async (page) => {
   const release = await withhold(page);
   await page.route('**/previews/**', (route) => route.fulfill({ contentType: 'text/html', body: 'A login' }));
   await page.goto(new URL('?lesson=keys', page.url()).href);
@@ -182,7 +183,7 @@ for (const [query, size] of [
   ['workbench', { width: 850, height: 700 }],
   ['proofs', { width: 1280, height: 720 }],
 ]) {
-  pageTest(`nothing moves when the app takes over: ${query} at ${size.width}x${size.height}`, { address, firstVisit: true, ...size }, async (page) => {
+  pageTest(`nothing moves when the app takes over: ${query} at ${size.width}x${size.height}`, { ...start, firstVisit: true, ...size }, async (page) => {
     const releaseRing = await withhold(page, '**/previews/ring-*');
     const load = await preview(page, `${query}&play=no`);
     const before = await boxes(page, '#preview');
@@ -202,12 +203,12 @@ for (const [query, size] of [
 /** One test for all lessons would exceed the timeout. */
 const shards = [0, 1, 2, 3];
 for (const [shard, lang, size] of shards.flatMap((one) => [[one, 'en', { width: 1280, height: 720 }], [one, 'pt', phone]])) {
-  pageTest(`nothing moves in the first step or at the end of any lesson: ${lang}, shard ${shard}`, { soak: true, address, ...size }, async (page) => {
+  pageTest(`nothing moves in the first step or at the end of any lesson: ${lang}, shard ${shard}`, { soak: true, ...start, ...size }, async (page) => {
     const names = [...lessonNames, ...questionNames.map((name) => `questions/${name}`)].filter((_, i) => i % shards.length === shard);
     for (const [i, name] of names.entries()) {
       const text = await readFile(`${root}/${name.includes('/') ? '' : 'lessons/'}${name}/en.md`, 'utf8');
       const step = (i + Number(lang === 'en')) % 2 ? text.match(/^## /gm).length + 1 : 1;
-      await page.goto(new URL(address, page.url()).href);
+      await page.goto(new URL(start.address, page.url()).href);
       await page.evaluate(() => [localStorage, sessionStorage].forEach((storage) => storage.clear()));
       const load = await preview(page, `lesson=${name}&lang=${lang}&step=${step}&play=no`);
       const before = await boxes(page, '#preview');

@@ -144,6 +144,12 @@ function drawsAtOnce() {
   };
 }
 
+/** A preview has the same texts and labels as the app, so after a navigation a locator could find either, or both. */
+function withoutPreviews() {
+  const load = window.fetch;
+  window.fetch = (url, ...rest) => (String(url).startsWith('previews/') ? Promise.resolve(new Response()) : load(url, ...rest));
+}
+
 /** What runs in each page before everything else. */
 const first = `(${drawsAtOnce})();${delayPage}`;
 
@@ -183,12 +189,13 @@ function actsUntilDrawn(page) {
  * `options` are those of `show` in scripts/browser.mjs, and Playwright's context options; and `address`, what follows the page's address
  * (the workbench); `paused`, whether the run waits at its first moment, since a test that pauses it stops wherever the machine has got to;
  * `look`, how the page is looked at in the end (`accessible`); `alone`, whether the test wants a profile that no other test has;
+ * `previews`, whether the pages that the test opens later show their previews while they load;
  * `main`, whether it covers a main path, so that `make test` runs it and not only CI;
  * `soak`, whether it takes long or repeats another one, so that only `make soak` runs it.
  * The test fails when `body` throws, when the page wrote a warning or an error to the console, and when axe finds
  * something wrong with the page as `body` leaves it, as far as that shows anything new (`accessible(page)` looks in between).
  */
-export function pageTest(name, { paused = false, address = '?workbench', look = accessible, alone = false, main = false, soak = false, ...options }, body) {
+export function pageTest(name, { paused = false, address = '?workbench', look = accessible, alone = false, previews = false, main = false, soak = false, ...options }, body) {
   const tier = main ? '@main' : '@ci';
   test(name, { tag: soak ? '@soak' : tier }, async ({ profiles, parts: left }, info) => {
     const { width, height, theme, firstVisit, parts = left, ...context } = options;
@@ -199,6 +206,7 @@ export function pageTest(name, { paused = false, address = '?workbench', look = 
       : await show(await profiles.fresh(context), url, shown);
     // Shorter than the test's timeout, so that the error names the call and there is time for a screenshot.
     page.setDefaultTimeout(100_000);
+    if (!previews) await page.addInitScript(withoutPreviews);
     await delayTest(page);
     actsUntilDrawn(page);
     try {

@@ -58,7 +58,7 @@ const installWorker = (page) => page.evaluate(async () => {
 });
 
 const storedReleases = (page) => page.evaluate(async () => (await caches.keys()).map((name) => name.split(' ').at(-1)));
-const options = { address: '?poster', alone: true };
+const options = { address: '?poster', alone: true, previews: true };
 const ignoreNetworkErrors = (page) => { page.problems = page.problems.filter((problem) => !/ERR_|404|request failed/.test(problem)); };
 
 pageTest('a reload after an update shows the new lesson text, although the old one is in the HTTP cache', options, async (page) => {

@@ -56,7 +56,7 @@ for (const [address, title] of [
   ['?workbench', 'Workbench · Quorum'],
   ['?incident', 'What happened to your cluster? · Quorum'],
 ]) {
-  pageTest(`the tab has a title before the program has come: ${address}`, { address: '?poster' }, async (page) => {
+  pageTest(`the tab has a title before the program has come: ${address}`, { address: '?poster', previews: true }, async (page) => {
     const go = await withhold(page);
     await page.goto(new URL(address, page.url()).href);
     await page.locator('#preview > *').first().waitFor();
@@ -67,7 +67,7 @@ for (const [address, title] of [
   });
 }
 
-pageTest('a question opens like a lesson, and its words are there before the program', { address: '?poster' }, async (page) => {
+pageTest('a question opens like a lesson, and its words are there before the program', { address: '?poster', previews: true }, async (page) => {
   const [home, go] = [new URL('./', page.url()).href, await withhold(page)];
   await page.goto(`${home}?lesson=questions/two-of-three-down&step=5`);
   await page.locator('#preview').getByRole('heading', { name: 'What to do now' }).waitFor();
@@ -144,7 +144,7 @@ const knowsMarks = (page) => page.addInitScript(() => {
 });
 
 for (const [address, width, height] of [['?workbench', 1440, 900], ['?workbench', 1024, 768], ['?workbench', 390, 844], ['?lesson=leader-crashes', 1440, 900], ['?lesson=leader-crashes', 390, 844]]) {
-  pageTest(`while the program comes the members stand where they will be: ${address} at ${width}x${height}`, { soak: width === 1024 || (width === 390) !== address.includes('lesson'), address: '?poster', width, height, firstVisit: true }, async (page) => {
+  pageTest(`while the program comes the members stand where they will be: ${address} at ${width}x${height}`, { soak: width === 1024 || (width === 390) !== address.includes('lesson'), address: '?poster', previews: true, width, height, firstVisit: true }, async (page) => {
     const centres = (selector) => page.locator(selector).evaluateAll((all) => all.map((one) => {
       const { x, y, width: side } = one.getBoundingClientRect();
       return [x + side / 2, y + side / 2];
@@ -178,7 +178,7 @@ async function withhold(page) {
   return go;
 }
 
-pageTest('the words of a lesson stay when the program cannot be loaded', { address: '?' }, async (page) => {
+pageTest('the words of a lesson stay when the program cannot be loaded', { address: '?', previews: true }, async (page) => {
   await page.route('**/*.wasm', (route) => route.abort());
   await page.goto(new URL('?lesson=leader-crashes', page.url()).href);
   await page.getByRole('alert').filter({ hasText: 'could not be loaded' }).waitFor();
