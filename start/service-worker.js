@@ -1,6 +1,6 @@
 // The service worker, published as offline.js. It stores one complete release, and replaces it only by another complete one.
 //
-// Every file but the HTML pages has a content hash or the release in its URL, so a page never gets a file of another release.
+// Every file but the HTML pages has a content hash or the release in its URL, so a page never gets a file of an earlier release.
 
 /// <reference lib="webworker" />
 
