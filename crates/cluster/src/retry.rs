@@ -6,7 +6,7 @@
 //! operation of its own, and a single request stays the same operation however often it is sent
 //! ([`World`](super::World)).
 
-use super::client::ClientError;
+use super::client::{ClientError, OperationId};
 use quorum_raft::NodeId;
 use quorum_sim::SimTime;
 
@@ -139,6 +139,13 @@ impl Connections {
     pub fn answered(&mut self, member: NodeId) {
         self.0.retain(|gone| gone.member != member);
     }
+}
+
+/// The latest attempt of a request that its client has not finished.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Attempt {
+    /// The operation that this attempt retries; `None` for the first attempt.
+    pub previous: Option<OperationId>,
 }
 
 #[cfg(test)]

@@ -70,7 +70,6 @@ fn is_rare(fact: &Fact) -> bool {
 
 /// The latest facts worth telling, oldest first.
 pub(super) fn recent_events(session: &Session, names: &Names) -> Vec<RecentEvent> {
-    let term_of = |id| term_of(session.world(), id);
     let trace = session.trace();
     let numbers = (0..trace.len() as u64).rev();
     let mut recent: Vec<RecentEvent> = trace
@@ -79,7 +78,7 @@ pub(super) fn recent_events(session: &Session, names: &Names) -> Vec<RecentEvent
         .zip(numbers)
         .filter(|(event, _)| !is_routine(&event.fact))
         .filter_map(|(event, number)| {
-            let described = names.describe(event, &term_of)?;
+            let described = names.describe_in(session, event)?;
             Some(RecentEvent {
                 number,
                 time: event.time,
@@ -137,7 +136,6 @@ fn news(session: &Session, names: &Names, is_told: fn(&Fact) -> bool) -> Option<
 /// A major fact in words.
 fn headline(session: &Session, event: &TraceEvent, names: &Names) -> Option<Vec<Span>> {
     let world = session.world();
-    let term_of = |id| term_of(world, id);
     if let Fact::Learned {
         member,
         event: Event::Committed { index },
@@ -149,7 +147,7 @@ fn headline(session: &Session, event: &TraceEvent, names: &Names) -> Option<Vec<
         return Some(vec![Span::Text(in_words(session, violation, names))]);
     }
     names
-        .describe(event, &term_of)
+        .describe_in(session, event)
         .filter(|described| described.major)
         .map(|described| described.sentence)
 }

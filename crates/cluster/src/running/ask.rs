@@ -6,7 +6,7 @@ use crate::call::Call;
 use crate::client::{ClientError, OperationId, Outcome};
 use crate::environment::Outside;
 use crate::program::Question;
-use crate::retry::{Attempts, in_turn, is_safe};
+use crate::retry::{Attempt, Attempts, in_turn, is_safe};
 use crate::trace::{Fact, Packet, Upstream};
 use quorum_base::Behaviour;
 use quorum_sim::SimTime;
@@ -22,6 +22,10 @@ pub(super) struct Ask {
     pub to: To,
     /// The operation, while the question is under way.
     pub operation: Option<OperationId>,
+    /// The operation of the latest attempt, also after it has failed.
+    pub latest: Option<OperationId>,
+    /// The operation of the attempt before the latest.
+    pub previous: Option<OperationId>,
     /// The connection over which it was sent.
     pub over: usize,
     pub attempts: Attempts,
@@ -81,6 +85,13 @@ impl ClientProgram {
         self.send_waiting(out);
     }
 
+    /// Looks up `operation`, if it is the latest attempt of an open question.
+    pub(crate) fn attempt(&self, operation: OperationId) -> Option<Attempt> {
+        let ask = self.asks.iter().find(|ask| ask.latest == Some(operation))?;
+        let previous = ask.previous;
+        Some(Attempt { previous })
+    }
+
     pub(super) fn place_of(&self, number: u64) -> Option<usize> {
         self.asks.iter().position(|ask| ask.number == number)
     }
@@ -123,6 +134,7 @@ impl ClientProgram {
         let operation = out.environment.next_operation();
         let ask = &mut self.asks[place];
         (ask.operation, ask.over) = (Some(operation), over);
+        ask.previous = ask.latest.replace(operation);
         (ask.parts, ask.heard) = (0, out.now);
         ask.attempts.add();
         let call = Arc::new(ask.call.clone());

@@ -1,10 +1,11 @@
 //! Retries of single requests ([`Action::Request`](crate::Action)). Such a request names one
 //! member, and the same operation is sent there until it is answered or its time is over.
+//! Workloads and programs use a new operation for each attempt; the queries here relate those.
 
 use super::World;
-use crate::client::{ClientError, OperationId};
+use crate::client::{ClientError, Operation, OperationId};
 use crate::environment::Pending;
-use crate::retry::{Attempts, Failures, is_safe};
+use crate::retry::{Attempt, Attempts, Failures, is_safe};
 use quorum_sim::SimTime;
 
 /// An operation that has failed, and will be sent again.
@@ -21,6 +22,23 @@ impl World {
     /// When an operation that has failed is sent again; `None` if it is not, or is under way.
     pub fn next_try(&self, operation: OperationId) -> Option<SimTime> {
         self.retries.get(&operation)?.at
+    }
+
+    /// Returns the failed operation that `operation` retries; `None` for a first attempt, and once the
+    /// client has finished the request or sent it again.
+    pub fn previous_attempt(&self, operation: &Operation) -> Option<OperationId> {
+        self.attempt(operation)?.previous
+    }
+
+    /// Returns whether `operation` has failed, and its client is waiting to retry it as a new operation.
+    pub fn awaits_retry(&self, operation: &Operation) -> bool {
+        operation.returned.is_some() && self.attempt(operation).is_some()
+    }
+
+    fn attempt(&self, operation: &Operation) -> Option<Attempt> {
+        let of_program = || self.runs.values().find_map(|run| run.attempt(operation.id));
+        self.workload_attempt(operation.client, operation.id)
+            .or_else(of_program)
     }
 
     /// Decides whether the client sends an operation again after this error, and plans that.

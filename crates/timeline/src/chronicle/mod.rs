@@ -127,6 +127,8 @@ pub struct Chronicle {
     is_strained: bool,
     /// The entries that a leader has put into its log in this step.
     appended: Vec<(NodeId, RangeInclusive<Index>)>,
+    /// The number of requests that were sent in this step.
+    new_requests: usize,
     /// The highest index that was committed in this step.
     committed: Option<Index>,
     /// Whether a member received a message from a leader in this step. Followers learn of commits
@@ -240,6 +242,7 @@ impl Chronicle {
         while let Some((leader, new)) = self.appended.pop() {
             self.note_entries(at, leader, new, world);
         }
+        self.link_retries(now);
         if let Some(certain) = now.certain {
             self.certain.add(at, certain, world);
         }

@@ -3,6 +3,7 @@
 use super::certain::Fate;
 use super::{Chronicle, Operations};
 use crate::position::Position;
+use crate::run_state::RunState;
 use quorum_cluster::{Call, ClientError, OperationId, Outcome, World};
 use quorum_raft::{Index, NodeId, Term};
 use quorum_sim::SimTime;
@@ -18,6 +19,8 @@ pub struct Request {
     pub end: RequestEnd,
     /// The entry of a write, since a leader has put it into its log, and when it did.
     entry: Option<(Index, Term, Position)>,
+    previous_attempt: Option<OperationId>,
+    next_attempt: Option<OperationId>,
 }
 
 /// What a request is for.
@@ -47,6 +50,17 @@ impl Request {
         self.returned.unwrap_or(now).since(self.called)
     }
 
+    /// Returns the failed attempt that this request retries.
+    pub fn previous_attempt(&self) -> Option<OperationId> {
+        self.previous_attempt
+    }
+
+    /// Returns the retry of this request. If there is one, this request's outcome is not the one that
+    /// the client reports.
+    pub fn next_attempt(&self) -> Option<OperationId> {
+        self.next_attempt
+    }
+
     fn of(call: &Call, called: SimTime) -> Request {
         let kind = match call {
             call if call.is_write() => RequestKind::Write,
@@ -59,6 +73,8 @@ impl Request {
             kind,
             end: RequestEnd::Waiting,
             entry: None,
+            previous_attempt: None,
+            next_attempt: None,
         }
     }
 
@@ -83,6 +99,12 @@ impl Chronicle {
 
     pub fn request(&self, id: OperationId) -> Option<&Request> {
         self.requests.get(place_of(id))
+    }
+
+    /// Returns the retries of a request in order, including those after the playhead.
+    pub fn retries(&self, id: OperationId) -> impl Iterator<Item = OperationId> {
+        let next = |id: &OperationId| self.request(*id)?.next_attempt;
+        std::iter::successors(next(&id), next)
     }
 
     /// The entry of a write; `None` as long as no leader has put it into its log. It is known even if no log has it any more.
@@ -122,7 +144,23 @@ impl Chronicle {
         let request = Request::of(call, at.time);
         self.waits.note(self.requests.len(), &request);
         self.requests.push(request);
+        self.new_requests += 1;
         self.changes += 1;
+    }
+
+    /// Links the requests of this step to the attempts that they retry.
+    pub(super) fn link_retries(&mut self, now: &RunState) {
+        let first = self.requests.len() - std::mem::take(&mut self.new_requests);
+        for place in first..self.requests.len() {
+            if let Some(operation) = now.operations.get(place)
+                && let Some(previous) = now.world.previous_attempt(operation)
+                && let Some(failed) = self.requests.get_mut(place_of(previous))
+            {
+                failed.next_attempt = Some(operation.id);
+                self.requests[place].previous_attempt = Some(previous);
+                self.waits.gather_again(place_of(previous), &self.requests);
+            }
+        }
     }
 
     pub(super) fn returned(&mut self, at: Position, id: OperationId, outcome: &Outcome) {
@@ -158,6 +196,9 @@ impl Chronicle {
         let known = known.map(|(request, operation)| {
             let mut request = *request;
             request.entry = request.entry.filter(|(.., made)| made.step <= step);
+            request.next_attempt = request
+                .next_attempt
+                .filter(|next| place_of(*next) < then.len());
             if operation.returned.is_none() {
                 (request.returned, request.end) = (None, RequestEnd::Waiting);
             }

@@ -62,26 +62,36 @@ impl Request {
 
 /// How long the requests of a stretch took: for each sign, the heights at which there is one, as bits.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub struct Waits([u64; 4]);
+pub struct Waits {
+    all: [u64; 4],
+    last_attempts: [u64; 4],
+}
 
 impl Waits {
     /// The heights at which there is a request with this sign, as bits. Those that wait have none yet.
     pub fn of(&self, sign: Sign) -> u64 {
-        self.0.get(sign as usize).copied().unwrap_or(0)
+        self.all.get(sign as usize).copied().unwrap_or(0)
+    }
+
+    /// Returns the same as [`Waits::of`], without the attempts that were retried.
+    pub fn of_last_attempts(&self, sign: Sign) -> u64 {
+        self.last_attempts.get(sign as usize).copied().unwrap_or(0)
     }
 
     fn add(&mut self, request: &Request) {
-        let heights = request
-            .sign()
-            .and_then(|sign| self.0.get_mut(sign as usize));
-        if let (Some(heights), Some(returned)) = (heights, request.returned) {
-            *heights |= 1 << Height::of(returned.since(request.called)).0;
+        if let (Some(sign), Some(returned)) = (request.sign(), request.returned) {
+            let height = 1 << Height::of(returned.since(request.called)).0;
+            self.all[sign as usize] |= height;
+            if request.next_attempt().is_none() {
+                self.last_attempts[sign as usize] |= height;
+            }
         }
     }
 
     fn join(&mut self, other: &Waits) {
-        for (heights, more) in self.0.iter_mut().zip(other.0) {
-            *heights |= more;
+        for sign in 0..self.all.len() {
+            self.all[sign] |= other.all[sign];
+            self.last_attempts[sign] |= other.last_attempts[sign];
         }
     }
 }
@@ -115,6 +125,15 @@ impl GatheredWaits {
         self.blocks
             .resize(self.blocks.len().max(place / BLOCK + 1), Waits::default());
         self.blocks[place / BLOCK].add(request);
+    }
+
+    /// Recomputes the block of a request that has been retried: a bit cannot be removed on its own.
+    pub fn gather_again(&mut self, place: usize, requests: &[Request]) {
+        let block = &mut self.blocks[place / BLOCK];
+        *block = Waits::default();
+        for request in requests[place / BLOCK * BLOCK..].iter().take(BLOCK) {
+            block.add(request);
+        }
     }
 }
 

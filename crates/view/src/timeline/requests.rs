@@ -7,7 +7,7 @@ use crate::wording::labels::{call_line, client_name};
 use crate::wording::names::duration;
 use quorum_cluster::OperationId;
 use quorum_sim::SimTime;
-use quorum_timeline::{Chronicle, Height, Request, Session, Sign};
+use quorum_timeline::{Chronicle, Height, Request, Session, Sign, Waits};
 use quorum_words::tell;
 use std::ops::Range;
 
@@ -37,15 +37,23 @@ pub struct RequestMark {
 struct Marks {
     /// For each sign and height, the place of the last mark, and 1 more.
     last: [[u32; 64]; 5],
+    /// The same for retried attempts, which must not hide a final failure next to them.
+    last_retried: [[u32; 64]; 5],
     drawn: Vec<RequestMark>,
 }
 
 impl Marks {
-    fn add(&mut self, x: u32, sign: Sign, height: Height) {
-        let last = &mut self.last[sign as usize][usize::from(height.0)];
+    fn add(&mut self, mark: RequestMark, is_retried: bool) {
+        let RequestMark { x, height, sign } = mark;
+        let last = if is_retried {
+            &mut self.last_retried
+        } else {
+            &mut self.last
+        };
+        let last = &mut last[sign as usize][usize::from(height.0)];
         if *last == 0 || x + 1 >= *last + NEAREST_MARK {
             *last = x + 1;
-            self.drawn.push(RequestMark { x, height, sign });
+            self.drawn.push(mark);
         }
     }
 }
@@ -75,6 +83,7 @@ pub(super) fn requests(
 ) -> Vec<RequestMark> {
     let mut marks = Marks {
         last: [[0; 64]; 5],
+        last_retried: [[0; 64]; 5],
         drawn: Vec::new(),
     };
     let last = chronicle.sent_before(window.to().after(1));
@@ -84,25 +93,35 @@ pub(super) fn requests(
         let column = next..column_end(chronicle, window, width, x).clamp(next + 1, last);
         next = column.end;
         let waits = chronicle.waits(column.clone());
+        let mut add = |sign, height| {
+            let mark = RequestMark { x, height, sign };
+            marks.add(mark, is_retried(mark, &waits));
+        };
         let highest = [Sign::Write, Sign::Read].map(|sign| (waits.of(sign).checked_ilog2(), sign));
         if let Some((Some(height), sign)) = highest.into_iter().max_by_key(|(height, _)| *height) {
-            marks.add(x, sign, Height(height as u8));
+            add(sign, Height(height as u8));
         }
         for sign in [Sign::Unknown, Sign::Failed] {
             let mut heights = waits.of(sign);
             while heights != 0 {
-                marks.add(x, sign, Height(heights.trailing_zeros() as u8));
+                add(sign, Height(heights.trailing_zeros() as u8));
                 heights &= heights - 1;
             }
         }
         if let Some(longest) = chronicle.waiting(column).next() {
             let waited = chronicle.requests()[longest].took_us(end);
             if waited >= WAITS_US {
-                marks.add(x, Sign::Waiting, Height::of(waited));
+                add(Sign::Waiting, Height::of(waited));
             }
         }
     }
     marks.drawn
+}
+
+/// Returns whether a mark stands only for attempts that were retried. `waits` are those of its column.
+fn is_retried(mark: RequestMark, waits: &Waits) -> bool {
+    let retried = waits.of(mark.sign) & !waits.of_last_attempts(mark.sign);
+    retried & (1 << mark.height.0) != 0
 }
 
 /// The place of the first request after a column of pixels.
@@ -165,22 +184,38 @@ impl TimelineView {
         })
     }
 
-    /// The request that a mark stands for: of several, the first one.
-    pub fn request_of(&self, chronicle: &Chronicle, mark: RequestMark) -> Option<OperationId> {
+    /// Returns those of [`TimelineView::requests`] that stand only for attempts that were retried.
+    pub fn retried_marks(&self, chronicle: &Chronicle) -> Vec<RequestMark> {
+        let failures = self.requests.iter().copied();
+        failures
+            .filter(|mark| matches!(mark.sign, Sign::Failed | Sign::Unknown))
+            .filter(|mark| is_retried(*mark, &chronicle.waits(self.column(chronicle, mark.x))))
+            .collect()
+    }
+
+    /// Returns the places of the requests in a column of pixels.
+    fn column(&self, chronicle: &Chronicle, x: u32) -> Range<usize> {
         let (window, width) = (self.window, self.width);
-        let end = column_end(chronicle, window, width, mark.x);
-        let start = match mark.x {
+        let start = match x {
             0 => chronicle.sent_before(window.from),
             x => column_end(chronicle, window, width, x - 1),
         };
+        start..column_end(chronicle, window, width, x)
+    }
+
+    /// The request that a mark stands for: of several, the first one that was not retried, or else the first one.
+    pub fn request_of(&self, chronicle: &Chronicle, mark: RequestMark) -> Option<OperationId> {
         let is_it = |request: &Request| {
             let height = request
                 .returned
                 .map(|at| Height::of(at.since(request.called)));
             request.sign() == Some(mark.sign) && height.is_none_or(|height| height == mark.height)
         };
-        let mut column: Range<usize> = start..end;
-        let place = column.find(|place| is_it(&chronicle.requests()[*place]))?;
+        let requests = chronicle.requests();
+        let places = self
+            .column(chronicle, mark.x)
+            .filter(|place| is_it(&requests[*place]));
+        let place = places.min_by_key(|place| requests[*place].next_attempt().is_some())?;
         Some(OperationId(place as u64 + 1))
     }
 }
@@ -209,6 +244,9 @@ pub(crate) fn request_words(session: &Session, id: OperationId, now: SimTime) ->
     let time = duration(ended.unwrap_or(now).since(request.called));
     Some(match request.sign().filter(|_| ended.is_some()) {
         Some(Sign::Write | Sign::Read) => tell!("time.took", request = what, time = time),
+        Some(_) if request.next_attempt().is_some() => {
+            tell!("time.took-retried", request = what, time = time)
+        }
         Some(Sign::Unknown) => tell!("time.took-unknown", request = what, time = time),
         Some(Sign::Failed) => tell!("time.took-failed", request = what, time = time),
         _ => tell!("time.waits", request = what, time = time),
@@ -321,6 +359,44 @@ mod tests {
                     sign == Sign::Waiting || has(sign, height, x),
                     "{failure:?} at {x}"
                 );
+            }
+        }
+    }
+
+    #[test]
+    fn retried_attempts_are_told_apart_and_hide_no_final_failure() {
+        for per_second in [20, 1_000] {
+            let (mut session, leader) = three();
+            load(&mut session, per_second);
+            session.advance(500_000);
+            session.act(Action::Crash { member: leader }).unwrap();
+            session.advance(3_000_000);
+            for member in (1..=3).map(quorum_raft::NodeId).filter(|id| *id != leader) {
+                session.act(Action::Crash { member }).unwrap();
+            }
+            session.advance(4_000_000);
+            let (view, chronicle) = (whole(&session), session.chronicle());
+            let retried = view.retried_marks(chronicle);
+            assert!(!retried.is_empty());
+            for mark in &view.requests {
+                let id = view.request_of(chronicle, *mark).unwrap();
+                let has_retry = chronicle.request(id).unwrap().next_attempt().is_some();
+                assert_eq!(retried.contains(mark), has_retry, "{mark:?}");
+                let tip = request_words(&session, id, session.now()).unwrap();
+                assert_eq!(tip.contains("retried"), has_retry, "{tip}");
+            }
+            let is_final =
+                |it: &&Request| it.end == RequestEnd::Failed && it.next_attempt().is_none();
+            let failures: Vec<&Request> = chronicle.requests().iter().filter(is_final).collect();
+            assert!(!failures.is_empty());
+            for failure in failures {
+                let x = view.window.place(failure.called, WIDTH);
+                let is_its_mark = |mark: &RequestMark| {
+                    mark.sign == Sign::Failed
+                        && mark.x.abs_diff(x) < NEAREST_MARK
+                        && !retried.contains(mark)
+                };
+                assert!(view.requests.iter().any(is_its_mark), "{failure:?}");
             }
         }
     }

@@ -1,6 +1,5 @@
 //! What is measured of a run: what clients and operators notice.
 
-use super::attempts::Attempts;
 use crate::inspector::checks::{Broken, broken};
 use crate::table::table;
 use crate::wording::names::duration;
@@ -66,7 +65,6 @@ impl Figure {
 pub struct Tally {
     /// How many messages members sent to each other.
     pub messages: u64,
-    pub attempts: Attempts,
 }
 
 /// What was measured of a run.
@@ -87,7 +85,7 @@ impl Figures {
         let elected = |happening: &Happening| matches!(happening, Happening::Elected(..));
         let marks = chronicle.marks().iter();
         let elections = marks.filter(|mark| elected(&mark.what)).count() as u64;
-        let requests = Requests::of(session, tally);
+        let requests = Requests::of(session);
         // A run begins with the time in which nobody can write yet.
         let outages = chronicle.outages();
         let start = outages.first().and_then(|start| start.to);
@@ -142,12 +140,12 @@ struct Requests {
 }
 
 impl Requests {
-    fn of(session: &Session, tally: &Tally) -> Requests {
+    fn of(session: &Session) -> Requests {
         let (chronicle, now) = (session.chronicle(), session.end().time);
         let mut all = Requests::default();
         let requests = chronicle.requests().iter();
         for (operation, request) in session.whole_operations().iter().zip(requests) {
-            if request.kind == RequestKind::Other || tally.attempts.was_repeated(operation) {
+            if request.kind == RequestKind::Other || request.next_attempt().is_some() {
                 continue;
             }
             match request.end {
@@ -163,7 +161,9 @@ impl Requests {
             // Requests without an answer have waited as well. Otherwise a cluster that answers nobody would look fast.
             if !was_refused(operation) {
                 let ended = request.returned.unwrap_or(now);
-                all.waits.push(ended.since(tally.attempts.begun(operation)));
+                let earlier = |it: &&Request| chronicle.request(it.previous_attempt()?);
+                let first = std::iter::successors(Some(request), earlier).last();
+                all.waits.push(ended.since(first.unwrap_or(request).called));
             }
         }
         all.waits.shared_sort();

@@ -2,7 +2,6 @@
 //! settings, with one seed or with many, and what clients and operators notice is measured in both. Several threads can
 //! share the work.
 
-mod attempts;
 mod figures;
 mod member_map;
 mod trial;

@@ -91,7 +91,6 @@ impl Trial {
         let between_members = |fact: &Fact| matches!(fact, Fact::Sent { packet, .. } if matches!(**packet, Packet::Raft(_)));
         for event in trace.from_position(self.facts) {
             self.tally.messages += u64::from(between_members(&event.fact));
-            self.tally.attempts.see(event);
         }
         self.facts = trace.len();
         is_over

@@ -5,6 +5,7 @@ mod entries;
 mod incidents;
 mod membership;
 mod requests;
+mod retries;
 
 use crate::support::sessions::*;
 use quorum_cluster::{Fact, TraceEvent};

@@ -6,7 +6,7 @@ use super::signs::{lines, marks};
 use crate::timeline::Standing;
 use crate::ui::elements::term_style;
 use crate::ui::pace::{Memo, Shared};
-use crate::view::timeline::{TickKind, TimelineView};
+use crate::view::timeline::{RequestMark, TickKind, TimelineView};
 use std::fmt::Write;
 use yew::prelude::*;
 
@@ -14,6 +14,8 @@ use yew::prelude::*;
 #[derive(PartialEq)]
 pub struct Drawing {
     pub picture: Shared<TimelineView>,
+    /// The marks of attempts that were retried.
+    pub retried: Shared<Vec<RequestMark>>,
     /// Its height in pixels.
     pub height: u32,
 }
@@ -45,7 +47,7 @@ impl Memo for Drawing {
                 {for paths}
                 if picture.has_marks {
                     <path class="tl-lines" d={lines(plan, picture.width)} />
-                    {marks(picture, plan)}
+                    {marks(picture, &self.retried, plan)}
                 }
             </svg>
         }

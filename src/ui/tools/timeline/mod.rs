@@ -42,7 +42,7 @@ pub fn view_with(state: &State, run: &Run, [over, below]: [Html; 2]) -> Html {
         false => (run.scene().position().time, run.scene().end().time),
     };
     html! {
-        <Picture picture={state.picture.clone()} height={state.height} tip={state.tip.clone()}
+        <Picture picture={state.picture.clone()} retried={state.retried.clone()} height={state.height} tip={state.tip.clone()}
             points={state.pointed.is_some()} selected={state.selected} status={run.status.clone()} outages={state.outages.clone()}
             playhead={state.playhead.clone()} {place} {over} {below} />
     }

@@ -20,6 +20,8 @@ const BRANCHES: usize = 4;
 pub struct PictureProps {
     /// The lanes, the axis, the branches.
     pub picture: Shared<TimelineView>,
+    /// The marks of attempts that were retried.
+    pub retried: Shared<Vec<RequestMark>>,
     /// The height of the lanes and the marks above them, in pixels.
     pub height: u32,
     /// The position of the tooltip in pixels, and its text.
@@ -74,7 +76,7 @@ pub fn Picture(props: &PictureProps) -> Html {
                             <p class="tl-outages" data-testid="outages">{words.clone()}</p>
                         }
                         if picture.has_marks {
-                            {legend(picture)}
+                            {legend(picture, &props.retried)}
                         } else {
                             <p class="tl-told faint">{props.playhead.clone()}</p>
                         }
@@ -89,7 +91,7 @@ pub fn Picture(props: &PictureProps) -> Html {
                 aria-label={say!("time.playhead-label")} aria-valuemin="0"
                 aria-valuemax={milliseconds(props.place.1)} aria-valuenow={milliseconds(props.place.0)}
                 aria-valuetext={props.playhead.clone()}>
-                {memo(Drawing { picture: props.picture.clone(), height: props.height })}
+                {memo(Drawing { picture: props.picture.clone(), retried: props.retried.clone(), height: props.height })}
                 {for picture.outages.iter().filter(|outage| !outage.label.is_empty()).map(outage)}
                 if let Some(mark) = props.selected {
                     <i class="tl-selected" style={format!("left:{}px;top:{}px", mark.x, plan.place(mark.height))} />

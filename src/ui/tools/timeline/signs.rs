@@ -2,52 +2,95 @@
 
 use super::plan::Plan;
 use crate::timeline::{Height, Sign};
-use crate::view::timeline::TimelineView;
+use crate::view::timeline::{RequestMark, TimelineView};
 use crate::words::{Key, key, say};
 use std::fmt::Write;
 use yew::prelude::*;
 
-/// All signs with their names, the most important last: it is drawn over the others.
-const SIGNS: [(Sign, &str, Key); 5] = [
-    (Sign::Read, "tl-read", key!("time.legend.read")),
-    (Sign::Write, "tl-write", key!("time.legend.write")),
-    (Sign::Waiting, "tl-waiting", key!("time.legend.waiting")),
-    (Sign::Unknown, "tl-unknown", key!("time.legend.unknown")),
-    (Sign::Failed, "tl-failed", key!("time.legend.failed")),
+/// The symbol of a mark.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Symbol {
+    Of(Sign),
+    /// A failed attempt that the client retried.
+    Retried,
+}
+
+/// All symbols with their names, the most important last: it is drawn over the others.
+const SYMBOLS: [(Symbol, &str, Key); 6] = [
+    (Symbol::Of(Sign::Read), "tl-read", key!("time.legend.read")),
+    (
+        Symbol::Of(Sign::Write),
+        "tl-write",
+        key!("time.legend.write"),
+    ),
+    (Symbol::Retried, "tl-retried", key!("time.legend.retried")),
+    (
+        Symbol::Of(Sign::Waiting),
+        "tl-waiting",
+        key!("time.legend.waiting"),
+    ),
+    (
+        Symbol::Of(Sign::Unknown),
+        "tl-unknown",
+        key!("time.legend.unknown"),
+    ),
+    (
+        Symbol::Of(Sign::Failed),
+        "tl-failed",
+        key!("time.legend.failed"),
+    ),
 ];
 
-/// Adds a sign with this middle to a path.
-fn draw(path: &mut String, sign: Sign, x: u32, y: u32) {
+/// Adds a symbol with this middle to a path.
+fn draw(path: &mut String, symbol: Symbol, x: u32, y: u32) {
     // Writing to a string cannot fail.
-    let _ = match sign {
+    let _ = match symbol {
         // The style sheet makes a dot of it.
-        Sign::Write => write!(path, "M{x} {y}h0"),
-        Sign::Read => write!(path, "M{x} {y}m-1.5 0a1.5 1.5 0 1 0 3 0a1.5 1.5 0 1 0-3 0"),
-        Sign::Unknown => write!(path, "M{x} {y}m0-4l4 4-4 4-4-4z"),
-        Sign::Failed => write!(path, "M{x} {y}m-3-3l6 6m0-6l-6 6"),
-        Sign::Waiting => write!(path, "M{x} {y}m0-3v6"),
+        Symbol::Of(Sign::Write) => write!(path, "M{x} {y}h0"),
+        Symbol::Of(Sign::Read) => {
+            write!(path, "M{x} {y}m-1.5 0a1.5 1.5 0 1 0 3 0a1.5 1.5 0 1 0-3 0")
+        }
+        Symbol::Of(Sign::Unknown) => write!(path, "M{x} {y}m0-4l4 4-4 4-4-4z"),
+        Symbol::Of(Sign::Failed) => write!(path, "M{x} {y}m-3-3l6 6m0-6l-6 6"),
+        Symbol::Of(Sign::Waiting) => write!(path, "M{x} {y}m0-3v6"),
+        Symbol::Retried => write!(path, "M{x} {y}m-2-3l4 3-4 3"),
     };
 }
 
-/// The marks of all requests: one path for each sign.
-pub fn marks(picture: &TimelineView, plan: Plan) -> Html {
-    let paths = SIGNS.map(|(sign, class, _)| {
+/// Pairs each mark with its symbol. `retried` is a subsequence of the picture's marks.
+fn symbols(
+    picture: &TimelineView,
+    retried: &[RequestMark],
+) -> impl Iterator<Item = (RequestMark, Symbol)> {
+    let mut retried = retried.iter().peekable();
+    picture
+        .requests
+        .iter()
+        .map(move |mark| match retried.next_if_eq(&mark) {
+            Some(_) => (*mark, Symbol::Retried),
+            None => (*mark, Symbol::Of(mark.sign)),
+        })
+}
+
+/// The marks of all requests: one path for each symbol.
+pub fn marks(picture: &TimelineView, retried: &[RequestMark], plan: Plan) -> Html {
+    let paths = SYMBOLS.map(|(symbol, class, _)| {
         let mut path = String::new();
-        for mark in picture.requests.iter().filter(|mark| mark.sign == sign) {
-            draw(&mut path, sign, mark.x, plan.place(mark.height));
+        for (mark, _) in symbols(picture, retried).filter(|(_, own)| *own == symbol) {
+            draw(&mut path, symbol, mark.x, plan.place(mark.height));
         }
         html! { if !path.is_empty() { <path {class} d={path} /> } }
     });
     html! { <>{for paths}</> }
 }
 
-/// The names of the signs that are in sight.
-pub fn legend(picture: &TimelineView) -> Html {
-    let in_sight = |sign| picture.requests.iter().any(|mark| mark.sign == sign);
-    let seen = SIGNS.into_iter().filter(|(sign, ..)| in_sight(*sign));
-    let names = seen.map(|(sign, class, name)| {
+/// The names of the symbols that are in sight.
+pub fn legend(picture: &TimelineView, retried: &[RequestMark]) -> Html {
+    let in_sight = |symbol| symbols(picture, retried).any(|(_, own)| own == symbol);
+    let seen = SYMBOLS.into_iter().filter(|(symbol, ..)| in_sight(*symbol));
+    let names = seen.map(|(symbol, class, name)| {
         let mut path = String::new();
-        draw(&mut path, sign, 5, 5);
+        draw(&mut path, symbol, 5, 5);
         html! {
             <li><svg width="10" height="10" aria-hidden="true"><path {class} d={path} /></svg>{say(name)}</li>
         }

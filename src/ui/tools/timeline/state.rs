@@ -23,6 +23,8 @@ const TENTH_US: u64 = 100_000;
 #[derive(Default)]
 pub struct State {
     pub picture: Shared<TimelineView>,
+    /// The marks of attempts that were retried.
+    pub retried: Shared<Vec<RequestMark>>,
     /// The position of the tooltip in pixels, and its text.
     pub tip: Option<(u32, String)>,
     /// The height of the lanes and the marks above them, in pixels.
@@ -152,6 +154,7 @@ impl Tool for State {
         if self.drawn != Some(made_of) {
             self.drawn = Some(made_of);
             let picture = scene.timeline(window, width);
+            self.retried.refresh(picture.retried_marks(scene.outline()));
             // Much of what happens is not seen here.
             if *self.picture != picture {
                 self.picture = Shared::new(picture);

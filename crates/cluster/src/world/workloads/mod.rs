@@ -9,7 +9,7 @@ use super::World;
 use crate::call::Call;
 use crate::client::{ClientError, ClientId, Operation, OperationId, Outcome};
 use crate::environment::Pending;
-use crate::retry::{Attempts, Connections, is_safe};
+use crate::retry::{Attempt, Attempts, Connections, is_safe};
 use crate::workload::Workload;
 use quorum_raft::NodeId;
 use quorum_sim::{FaultId, SimTime};
@@ -35,6 +35,8 @@ struct Try {
     turn: u64,
     /// The operation of the latest attempt.
     operation: OperationId,
+    /// The operation of the attempt before the latest.
+    previous: Option<OperationId>,
     call: Arc<Call>,
     /// When the first attempt was made.
     begun: SimTime,
@@ -95,6 +97,7 @@ impl World {
         working.tries.push(Try {
             turn,
             operation: OperationId::default(),
+            previous: None,
             call: Arc::new(Call::Store(request)),
             begun: now,
             attempts: Attempts::default(),
@@ -117,6 +120,7 @@ impl World {
         };
         let tried = &mut working.tries[place];
         let turn = tried.turn + tried.attempts.count();
+        tried.previous = (tried.attempts.count() > 0).then_some(tried.operation);
         tried.attempts.add();
         let (call, deadline) = (tried.call.clone(), tried.begun.after(patience));
         let member = working.connections.pick(members, turn, now);
@@ -192,6 +196,17 @@ impl World {
         if let Some(working) = self.workloads.get_mut(&operation.client) {
             working.requests.learn(&operation.call, outcome);
         }
+    }
+
+    /// Looks up `operation`, if it is the latest attempt of an open request of the client's workload.
+    pub(super) fn workload_attempt(
+        &self,
+        client: ClientId,
+        operation: OperationId,
+    ) -> Option<Attempt> {
+        let mut tries = self.workloads.get(&client)?.tries.iter();
+        let previous = tries.rfind(|tried| tried.operation == operation)?.previous;
+        Some(Attempt { previous })
     }
 
     /// Returns whether an operation belongs to a workload.

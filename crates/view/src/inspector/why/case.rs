@@ -206,7 +206,7 @@ impl Case<'_> {
 
     /// A fact as a link of the chain.
     pub fn fact(&self, event: &TraceEvent) -> Option<Reason> {
-        let described = self.names.describe(event, &|id| self.term(id))?;
+        let described = self.names.describe_in(self.session, event)?;
         Some(Reason {
             sentence: described.sentence,
             at: Some(at(event)),

@@ -4,7 +4,7 @@ use super::case::{Case, LOOK_BACK, acted, envelope, reason};
 use super::life::{Copy, Life, is_there, life_of};
 use super::vote::MessageFate;
 use super::{Reason, Tone, Topic, Why, leader, lease};
-use crate::client::operation;
+use crate::client::{is_retried, operation};
 use crate::frame::Span;
 use crate::members::leading;
 use crate::packets::{at, carries, flight_of};
@@ -27,13 +27,16 @@ const SLOW_US: u64 = 10_000;
 const KNOWN: usize = 200;
 
 /// The question. `old`: the answer shows an older state than there was.
-fn question(operation: &Operation, old: bool) -> Why {
+fn question(case: &Case, operation: &Operation, old: bool) -> Why {
     let outcome = operation.returned.as_ref().map(|(_, outcome)| outcome);
     let command = [("command", Span::Code(call_line(&operation.call)))];
     let (key, tone) = match outcome {
         None => (key!("why.operation.waits?"), Tone::Open),
         Some(Outcome::Answered(_)) if old => (key!("why.operation.old?"), Tone::Open),
         Some(Outcome::Answered(_)) => (key!("why.operation.done?"), Tone::Good),
+        Some(Outcome::Failed(_)) if is_retried(case.session, operation) => {
+            (key!("why.operation.retried?"), Tone::Open)
+        }
         Some(Outcome::Failed(error)) if error.is_certain() => {
             (key!("why.operation.failed?"), Tone::Bad)
         }
@@ -45,7 +48,7 @@ fn question(operation: &Operation, old: bool) -> Why {
 /// The question, as far as the clients themselves know what to ask.
 pub(super) fn offer(case: &Case, id: OperationId) -> Why {
     match operation(case.session.operations(), id) {
-        Some(operation) => question(operation, is_outdated(case, operation)),
+        Some(operation) => question(case, operation, is_outdated(case, operation)),
         None => Why::new(Tone::Open, key!("why.operation.none"), &[]),
     }
 }
@@ -76,7 +79,7 @@ pub(super) fn why(case: &Case, id: OperationId) -> Why {
     let outcome = operation.returned.as_ref().map(|(_, outcome)| outcome);
     let life = entry_of(case, id);
     let old = stale(case, operation, &facts);
-    let mut why = question(operation, old.is_some());
+    let mut why = question(case, operation, old.is_some());
     if let Some(stale) = &old {
         why.chain.extend(stale.before.iter().cloned());
     }
@@ -100,7 +103,9 @@ pub(super) fn why(case: &Case, id: OperationId) -> Why {
         why.say(None, key!("why.operation.again"), &fills);
     }
     why.tell(case, find(|fact| matches!(fact, Fact::Returned { .. })));
-    if let Some(Outcome::Failed(error)) = outcome {
+    if is_retried(case.session, operation) {
+        why.retried(case, operation);
+    } else if let Some(Outcome::Failed(error)) = outcome {
         why.failed(case, operation, *error, &facts);
     }
     why
@@ -267,6 +272,31 @@ impl Why {
         for id in &leader.conf().voters {
             self.add(case.barrier(leader.id(), *id));
         }
+    }
+
+    /// Explains an attempt that the client retries: the request's outcome is that of its last attempt.
+    fn retried(&mut self, case: &Case, attempt: &Operation) {
+        // Retries after the playhead are not among the operations.
+        let retries = case.session.chronicle().retries(attempt.id);
+        let retries = retries.map_while(|id| operation(case.session.operations(), id));
+        let Some(last) = retries.last() else {
+            self.say(None, key!("why.operation.retry-due"), &[]);
+            return;
+        };
+        let key = match &last.returned {
+            Some((_, Outcome::Answered(_))) => key!("why.operation.retry-succeeded"),
+            Some(_) if !is_retried(case.session, last) => key!("why.operation.retry-failed"),
+            _ => key!("why.operation.retry-open"),
+        };
+        let mut then = case
+            .session
+            .trace()
+            .between(last.called, last.called.after(1));
+        let called = then.find(
+            |event| matches!(event.fact, Fact::Called { operation, .. } if operation == last.id),
+        );
+        let retry = case.of(last.member, called.map(at), key);
+        self.add(Some(retry.about(Topic::Operation(last.id))));
     }
 
     /// Explains an error: whether the write was executed all the same, or may still be. Its client cannot know that.

@@ -11,6 +11,7 @@ use crate::member_names::Names;
 use crate::packets::{ends_of, flight_of};
 use quorum_cluster::{Action, Address, Fact, Links, LossReason, Outcome, Packet, TraceEvent};
 use quorum_raft::{Index, Message, NodeId, Term};
+use quorum_timeline::Session;
 use quorum_words::{Key, Piece, key, pieces, say, tell};
 use std::fmt::Display;
 
@@ -40,6 +41,29 @@ impl Names {
             sentence: words.spans,
             major,
         })
+    }
+
+    /// Describes an event of `session`. Unlike [`Names::describe`], it knows whether a client retries after an error.
+    pub(crate) fn describe_in(&self, session: &Session, event: &TraceEvent) -> Option<Described> {
+        let term_of = |id| crate::members::term_of(session.world(), id);
+        if let Fact::Returned {
+            operation,
+            outcome: Outcome::Failed(error),
+            ..
+        } = &event.fact
+            && let Some(attempt) = crate::client::operation(session.operations(), *operation)
+            && crate::client::is_retried(session, attempt)
+        {
+            let mut words = Words::new(self, &term_of);
+            let fills = [
+                ("client", Actor(Address::Client(attempt.client))),
+                ("answer", Code(&error.to_string())),
+            ];
+            words.say(key!("said.will-retry"), &fills);
+            let (sentence, major) = (words.spans, true);
+            return Some(Described { sentence, major });
+        }
+        self.describe(event, &term_of)
     }
 
     /// Describes an action as plain text.

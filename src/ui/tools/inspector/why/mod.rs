@@ -7,6 +7,7 @@ mod panel;
 #[cfg(test)]
 mod tests;
 
+use crate::cluster::OperationId;
 use crate::raft::{Index, NodeId, Term};
 use crate::sim::SimTime;
 use crate::timeline::{BranchId, Position, RequestEnd, Session};
@@ -155,6 +156,7 @@ impl State {
             Topic::Operation(id) => session.chronicle().request(id).is_some_and(|request| {
                 let has_ended = request.returned.is_some_and(|at| at < session.now());
                 has_ended
+                    && !is_being_retried(id, session)
                     && (request.end != RequestEnd::Unknown || is_over || tone == Some(Tone::Bad))
             }),
             _ => false,
@@ -171,6 +173,13 @@ impl State {
     pub fn forget_words(&mut self) {
         (self.line, self.latest, self.is_final_for) = Default::default();
     }
+}
+
+/// Returns whether the client is still retrying a request at the playhead.
+fn is_being_retried(id: OperationId, session: &Session) -> bool {
+    let last = session.chronicle().retries(id).last().unwrap_or(id);
+    let last = session.operations().get(last.0 as usize - 1);
+    last.is_none_or(|last| last.returned.is_none() || session.world().awaits_retry(last))
 }
 
 fn watch(time: SimTime, without: &[NodeId], run: &mut Run) {

@@ -1,0 +1,104 @@
+//! Failed attempts that the client retried.
+
+use super::*;
+use quorum_cluster::{Action, ClientId, OperationId, Outcome, Workload};
+use quorum_timeline::RequestEnd;
+use quorum_view::inspector::why::why;
+
+/// Five members under load, whose leader has crashed.
+fn crash_under_load() -> Session {
+    let mut session = cluster(5, 7);
+    let load = Some(Workload {
+        per_second: 50,
+        ..Workload::default()
+    });
+    act(
+        &mut session,
+        Action::SetLoad {
+            client: ClientId(0),
+            load,
+        },
+    );
+    session.advance(SECOND / 2);
+    let member = leader(&session);
+    act(&mut session, Action::Crash { member });
+    session.advance(6 * SECOND);
+    session
+}
+
+/// Returns the first refused attempt that was retried, and its last retry.
+fn refused_and_retried(session: &Session) -> (OperationId, OperationId) {
+    let chronicle = session.chronicle();
+    let mut ids = (1..=chronicle.requests().len() as u64).map(OperationId);
+    let found = ids.find_map(|id| {
+        let last = chronicle.retries(id).last()?;
+        let is_refused = chronicle.request(id)?.end == RequestEnd::Failed;
+        (is_refused && answered(session, last)).then_some((id, last))
+    });
+    found.expect("a retry succeeds")
+}
+
+#[test]
+fn refused_attempt_links_to_the_retry_that_succeeded() {
+    let session = crash_under_load();
+    let (refused, last) = refused_and_retried(&session);
+    let answer = why(&session, Topic::Operation(refused));
+    assert!(
+        Names::default()
+            .plain(&answer.question)
+            .ends_with("retried?")
+    );
+    let step = links(&session, &answer, "and succeeded");
+    let is_retry = |event: &TraceEvent| matches!(event.fact, Fact::Called { operation, .. } if operation == last);
+    assert_eq!(
+        session.trace().iter().find(|it| is_retry(it)).unwrap().step,
+        step
+    );
+    assert_eq!(
+        answer.chain.last().unwrap().topic,
+        Some(Topic::Operation(last))
+    );
+}
+
+#[test]
+fn only_the_last_attempt_is_called_given_up_or_not_executed() {
+    let session = crash_under_load();
+    let operations = session.operations();
+    let mut retried = 0;
+    for attempt in operations.iter() {
+        if !matches!(attempt.returned, Some((_, Outcome::Failed(_)))) {
+            continue;
+        }
+        // A workload shares one call between all attempts of a request.
+        let mut later = operations.iter().filter(|other| other.id > attempt.id);
+        let retry = later.find(|other| std::sync::Arc::ptr_eq(&other.call, &attempt.call));
+        let linked = session.chronicle().retries(attempt.id).next();
+        assert_eq!(linked, retry.map(|it| it.id));
+        let chain = told(&why(&session, Topic::Operation(attempt.id))).join("\n");
+        assert_eq!(chain.contains("gives up"), retry.is_none(), "{chain}");
+        assert!(
+            retry.is_none() || !chain.contains("not executed"),
+            "{chain}"
+        );
+        retried += usize::from(retry.is_some());
+    }
+    assert!(retried > 0);
+}
+
+#[test]
+fn answer_at_an_earlier_moment_does_not_know_the_outcome_of_the_retry() {
+    let mut session = crash_under_load();
+    let (refused, last) = refused_and_retried(&session);
+    session.seek(session.chronicle().request(last).unwrap().called);
+    tells(
+        &session,
+        &why(&session, Topic::Operation(refused)),
+        "is still waiting",
+    );
+    // A branch from before the retry forgets it, and links it again when it happens.
+    session.seek(session.chronicle().request(refused).unwrap().called);
+    session.fork();
+    assert_eq!(session.chronicle().retries(refused).next(), None);
+    session.advance(6 * SECOND);
+    assert_eq!(session.chronicle().retries(refused).last(), Some(last));
+}
