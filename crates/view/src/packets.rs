@@ -1,7 +1,7 @@
 //! Which message a fact or an entry is about.
 
 use quorum_cluster::{Address, Fact, OperationId, Packet, TraceEvent, World};
-use quorum_raft::Message;
+use quorum_raft::{Event, Message, NodeId, Role, Term};
 use quorum_sim::FlightId;
 use quorum_timeline::Position;
 use std::sync::Arc;
@@ -80,5 +80,40 @@ pub(super) fn is_routine(world: &World, packet: &Packet) -> bool {
             progress.is_some_and(|progress| progress.match_index >= match_index)
         }
         _ => false,
+    }
+}
+
+/// A vote that a member has cast. Pre-votes are not votes.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) struct CastVote {
+    pub voter: NodeId,
+    pub candidate: NodeId,
+    pub term: Term,
+}
+
+impl CastVote {
+    /// Returns the vote that a fact reports. A vote for oneself has no event of its own: it is part of becoming a candidate.
+    pub fn of(fact: &Fact) -> Option<CastVote> {
+        let Fact::Learned { member, event } = fact else {
+            return None;
+        };
+        let (candidate, term) = match *event {
+            Event::VoteGranted {
+                candidate,
+                term,
+                pre: false,
+            } => (candidate, term),
+            Event::RoleChanged {
+                role: Role::Candidate,
+                term,
+                ..
+            } => (*member, term),
+            _ => return None,
+        };
+        Some(CastVote {
+            voter: *member,
+            candidate,
+            term,
+        })
     }
 }

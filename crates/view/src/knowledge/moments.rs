@@ -1,9 +1,9 @@
 //! The moments at which something happens to one member.
 
 use super::mailbox::is_deed;
-use crate::packets::at;
-use quorum_cluster::{Address, Fact, TraceEvent};
-use quorum_raft::{Event, NodeId};
+use crate::packets::{CastVote, at};
+use quorum_cluster::{Address, Fact, Server, TraceEvent};
+use quorum_raft::{Node, NodeId};
 use quorum_timeline::{Position, Session};
 
 /// How many steps are played to find the next moment: about a minute of an idle cluster.
@@ -53,8 +53,19 @@ pub fn next_moment(session: &mut Session, member: NodeId, forward: bool) -> bool
     found.inspect(|to| session.seek_step(to.step)).is_some()
 }
 
-/// When a member last gave its vote, up to the playhead.
+/// Returns the moment of a member's current vote. If it has none in its term, returns that of its last vote.
 pub fn vote_moment(session: &Session, who: NodeId) -> Option<Position> {
-    let votes = |event: &&TraceEvent| matches!(&event.fact, Fact::Learned { member, event: Event::VoteGranted { pre: false, .. } } if *member == who);
-    session.trace().iter().rev().find(votes).map(at)
+    let member = session.world().member(who)?;
+    let node = member.server().map(Server::node);
+    // A crash can lose a later vote that was not durable yet.
+    let state = node.map_or(member.stored().hard_state, Node::hard_state);
+    let is_current = |cast: CastVote| {
+        cast.voter == who
+            && state
+                .vote
+                .is_none_or(|vote| (vote, state.term) == (cast.candidate, cast.term))
+    };
+    let mut past = session.trace().iter().rev();
+    past.find(|event| CastVote::of(&event.fact).is_some_and(is_current))
+        .map(at)
 }

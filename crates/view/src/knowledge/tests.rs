@@ -213,6 +213,30 @@ fn at_its_vote_a_member_has_the_request_and_the_log_that_it_had_then() {
 }
 
 #[test]
+fn vote_link_leads_to_the_vote_that_is_shown() {
+    let mut own_votes = 0;
+    for mut session in storms() {
+        let end = session.end().step;
+        for step in (0..end).step_by(250) {
+            session.seek_step(step);
+            for member in session.world().present().map(Member::id) {
+                let shown = facts(&known(&session, member))[2].clone();
+                let moment = vote_moment(&session, member);
+                let Some(moment) = moment.filter(|_| shown.starts_with("You have voted")) else {
+                    assert!(!shown.contains("yourself"), "{shown}");
+                    continue;
+                };
+                let mut then = session.clone();
+                then.seek_position(moment);
+                assert_eq!(facts(&known(&then, member))[2], shown);
+                own_votes += usize::from(shown.contains("yourself"));
+            }
+        }
+    }
+    assert!(own_votes > 0);
+}
+
+#[test]
 fn steps_lead_from_one_message_of_the_member_to_the_next_and_back() {
     let (mut session, leader) = three();
     let (me, end) = (follower(leader), session.position());

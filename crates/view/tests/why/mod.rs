@@ -3,6 +3,7 @@
 mod elections;
 mod entries;
 mod incidents;
+mod links;
 mod membership;
 mod requests;
 mod retries;

@@ -147,15 +147,19 @@ impl Why {
     /// Explains why no member has the entry any more.
     fn gone(&mut self, case: &Case, life: &Life) {
         self.replaced(case, life);
+        // Whatever was dropped before the proposal was another entry.
+        let is_later =
+            |event: &&TraceEvent| life.proposed.is_none_or(|(_, at)| at.step < event.step);
         let dropped = case.recent(&|fact| {
             matches!(fact, Fact::Learned { event: Event::Truncated { from, to }, .. }
                 if (*from..=*to).contains(&life.index))
         });
+        let dropped = dropped.filter(is_later);
         self.tell(case, dropped);
         if dropped.is_none() {
             let lost =
                 |fact: &Fact| matches!(fact, Fact::Crashed { lost_writes, .. } if *lost_writes > 0);
-            self.tell(case, case.recent(&lost));
+            self.tell(case, case.recent(&lost).filter(is_later));
         }
         // After a violation (a rule is off, or a disk was replaced), it may have been committed.
         if !case.session.checker().is_violated() {

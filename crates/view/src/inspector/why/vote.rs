@@ -4,7 +4,7 @@ use super::case::{Case, envelope, reason};
 use super::leader::refusal;
 use super::{Tone, Topic, Why};
 use crate::frame::Span;
-use crate::packets::{at, flight_of, vote_of};
+use crate::packets::{CastVote, at, flight_of, vote_of};
 use crate::wording::describe::length;
 use crate::wording::phrase::word;
 use quorum_cluster::{Fact, Member, Packet, TraceEvent};
@@ -65,7 +65,7 @@ pub(super) fn why(case: &Case, (candidate, voter): (NodeId, NodeId), term: Term,
     why.log_end(case, asked);
     if let Some((event, reason)) = refused {
         why.tone = Tone::Bad;
-        why.because(case, (candidate, voter), reason);
+        why.because(case, (candidate, voter), event, reason);
         return why.tell(case, Some(event)).clone();
     }
     let rule = |of_votes: Rule| case.rule(if pre { Rule::PreVote } else { of_votes });
@@ -156,12 +156,23 @@ impl Why {
     }
 
     /// Explains why the voter refused.
-    fn because(&mut self, case: &Case, (candidate, voter): (NodeId, NodeId), reason: VoteRefusal) {
+    fn because(
+        &mut self,
+        case: &Case,
+        (candidate, voter): (NodeId, NodeId),
+        refused: &TraceEvent,
+        reason: VoteRefusal,
+    ) {
+        // The cause precedes the refusal. Later events of the same kind, such as the next heartbeat, did not cause it.
+        let last = |is: &dyn Fn(&Fact) -> bool| {
+            case.back()
+                .find(|event| event.step <= refused.step && is(&event.fact))
+        };
         let member = |id| ("voter", case.member(id));
         let learned = |is: &dyn Fn(&Event) -> bool| {
-            case.last(&|fact| {
-                matches!(fact, Fact::Learned { member, event } if *member == voter && is(event))
-            })
+            last(
+                &|fact| matches!(fact, Fact::Learned { member, event } if *member == voter && is(event)),
+            )
         };
         let rule = match reason {
             VoteRefusal::StaleTerm { current } => {
@@ -173,11 +184,15 @@ impl Why {
                 Rule::StepDown
             }
             VoteRefusal::AlreadyVoted { vote } => {
-                let event = learned(&|event| {
-                    matches!(event, Event::VoteGranted { candidate, pre: false, .. }
-                        if *candidate == vote)
-                });
-                self.tell(case, event);
+                let is_it = |cast: &CastVote| (cast.voter, cast.candidate) == (voter, vote);
+                let event = last(&|fact| CastVote::of(fact).filter(is_it).is_some());
+                match event.and_then(|event| CastVote::of(&event.fact)) {
+                    Some(cast) if vote == voter => {
+                        let fills = [("member", case.member(voter)), ("term", word(cast.term))];
+                        self.say(event.map(at), key!("said.votes-itself"), &fills)
+                    }
+                    _ => self.tell(case, event),
+                };
                 Rule::OneVotePerTerm
             }
             VoteRefusal::KnowsLeader { leader } => {
@@ -207,7 +222,7 @@ impl Why {
                 Rule::UpToDateLog
             }
             VoteRefusal::LeaderIsAlive { leader } => {
-                let event = case.last(&|fact| match fact {
+                let event = last(&|fact| match fact {
                     Fact::Delivered { packet, .. } => {
                         envelope(packet).is_some_and(|e| (e.from, e.to) == (leader, voter))
                     }
@@ -220,7 +235,7 @@ impl Why {
             }
             VoteRefusal::MayHavePromised => {
                 let event =
-                    case.last(&|fact| matches!(fact, Fact::Started { member } if *member == voter));
+                    last(&|fact| matches!(fact, Fact::Started { member } if *member == voter));
                 self.tell(case, event);
                 Rule::RestartedVoterWaits
             }
