@@ -61,16 +61,20 @@ fn cells(table: &Table, row: &Row) -> Vec<String> {
     cells
 }
 
-/// Untrusted text in one line. It never becomes a formula, and its quotes do not swallow the cells behind it.
+/// Escapes untrusted text as one cell. It never becomes a formula, and its quotes do not swallow the cells behind it. Line
+/// breaks are kept by quoting the cell, as spreadsheets do on the clipboard.
 fn cell(text: &str) -> String {
-    let words = text.split(|c: char| c.is_whitespace() || c.is_control());
-    let text = words
-        .filter(|word| !word.is_empty())
-        .collect::<Vec<_>>()
-        .join(" ");
-    match text.chars().next() {
-        Some('=' | '+' | '-' | '@') => format!("'{text}"),
-        Some('"') => format!("\"{}\"", text.replace('"', "\"\"")),
-        _ => text,
+    let lines = text.lines().map(|line| {
+        let words = line.split(|c: char| c.is_whitespace() || c.is_control());
+        let words: Vec<&str> = words.filter(|word| !word.is_empty()).collect();
+        words.join(" ")
+    });
+    let mut text = lines.collect::<Vec<_>>().join("\n").trim().to_owned();
+    if text.starts_with(['=', '+', '-', '@']) {
+        text.insert(0, '\'');
     }
+    if text.starts_with('"') || text.contains('\n') {
+        text = format!("\"{}\"", text.replace('"', "\"\""));
+    }
+    text
 }

@@ -377,7 +377,7 @@ fn the_copied_table_has_the_whole_explanations_and_no_formula() {
     .join(" ");
     let expected = format!(
         "Name\tResult\t1. One\tActions\t3. Three\tActions\tWhy does it stop?\tRemarks\tAlso sent\n\
-         '=1+1\tFinished.\treached\t1\treached\t2\t'-{long}end\t\t\n\
+         '=1+1\tFinished.\treached\t1\treached\t2\t\"'-{long}\nend\"\t\t\n\
          Eva\tFinished.\treached\t1\treached\t2\t\"\"\"No\"\" majority\"\t\tIt was fun.\n"
     );
     assert_eq!(sheet(&table(&text)), expected);
