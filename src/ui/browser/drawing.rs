@@ -12,6 +12,7 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::js_sys::{Promise, encode_uri_component};
 use web_sys::{
     CanvasRenderingContext2d, CssStyleDeclaration, Element, HtmlCanvasElement, HtmlImageElement,
+    Node,
 };
 use yew::platform::spawn_local;
 
@@ -111,6 +112,17 @@ impl Style {
 
 fn attribute(name: &str, value: &str) -> String {
     format!(r#" {name}="{}""#, markup(value))
+}
+
+/// Returns the text of a node without its `<title>`, which is a tooltip.
+fn visible_text(node: &Node) -> String {
+    match node.node_type() {
+        Node::TEXT_NODE => node.text_content().unwrap_or_default(),
+        _ if node.node_name() == "title" => String::new(),
+        _ => std::iter::successors(node.first_child(), Node::next_sibling)
+            .map(|child| visible_text(&child))
+            .collect(),
+    }
 }
 
 struct Copier<'a> {
@@ -219,7 +231,7 @@ impl Copier<'_> {
         }
         let (own, words) = (
             own + &style.attributes(&TYPE),
-            markup(&element.text_content()?),
+            markup(&visible_text(element)),
         );
         // The outline that keeps lines away from a text lies below it. Few programs know `paint-order`.
         let outline = (!stroke.is_empty())
