@@ -2,6 +2,8 @@
 
 use quorum_lessons::{Forward, Guide, Halo, Lesson, Phase, Read, Span, Text};
 use quorum_timeline::Session;
+use quorum_words::say;
+use std::ops::Range;
 
 /// A text, and what it refers to.
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -132,7 +134,27 @@ pub fn script(text: &str, lesson: &Lesson, step: usize) -> String {
         .map_or(usize::MAX, |next| next.line);
     // What comes before the first step is its story, too: it says which cluster this is.
     let from = if step == 0 { 1 } else { first };
-    let lines = text.lines().skip(from - 1).take(next - from);
+    statements(text, from..next)
+}
+
+/// Returns the script that the student may see in the guide's step. Until a task is done or a question is answered, a comment
+/// replaces the statements that would give it away.
+pub fn visible_script(text: &str, guide: &Guide) -> String {
+    let comment = match guide.phase() {
+        Phase::Doing | Phase::Showing => say!("lesson.script-after-task"),
+        Phase::Asking => say!("lesson.script-after-answer"),
+        _ => return script(text, guide.lesson(), guide.number()),
+    };
+    let setup = match guide.number() {
+        0 => statements(text, 1..guide.step().line),
+        _ => String::new(),
+    };
+    format!("{setup}# {comment}\n")
+}
+
+/// Returns the contents of the `quorum` blocks in these lines, which are numbered from 1.
+fn statements(text: &str, lines: Range<usize>) -> String {
+    let lines = text.lines().skip(lines.start - 1).take(lines.len());
     let mut inside = false;
     let mut script = String::new();
     for line in lines {
@@ -195,6 +217,20 @@ Words.
         assert!(reply.lit && !is_right);
         assert_eq!(stopped.right, Some(1));
         assert_eq!(reply.halos.len(), 1);
+    }
+
+    #[test]
+    fn script_of_a_question_is_hidden_until_it_is_answered() {
+        let lesson = Lesson::parse(LESSON).unwrap();
+        let (mut session, played) = play(&lesson).unwrap();
+        let mut guide = Guide::new(lesson, played, &mut session);
+        let asked = visible_script(LESSON, &guide);
+        assert!(
+            asked.starts_with("start 2") && !asked.contains("crash old"),
+            "{asked}"
+        );
+        guide.answer(0, &mut session);
+        assert!(visible_script(LESSON, &guide).contains("crash old"));
     }
 
     #[test]

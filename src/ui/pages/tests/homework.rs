@@ -54,6 +54,27 @@ fn the_homework_of_the_manual_has_no_flaw() {
 }
 
 #[test]
+fn script_hides_the_solution_until_the_task_is_done() {
+    let mut page = student();
+    page.send(lesson::Message::ToggleScript);
+    let script = page.text(".lesson-script");
+    assert!(
+        script.contains("start 5 members") && !script.contains("put name"),
+        "{script}"
+    );
+    // The script stays open from step to step.
+    page.send(lesson::Message::Step(1));
+    assert_eq!(
+        page.text(".lesson-script"),
+        "# The solution appears here when the task is done."
+    );
+    isolate_the_leader(&mut page);
+    assert!(page.text(".lesson-script").contains("isolate old"));
+    page.send(lesson::Message::Step(2));
+    assert!(!page.text(".lesson-script").contains("heal"));
+}
+
+#[test]
 fn two_leaders_are_certain_whenever_a_student_acts() {
     for waits_ms in (0..40_000).step_by(1_700) {
         let mut page = student();

@@ -12,7 +12,7 @@ use crate::lessons::{Phase, Span};
 use crate::ui::browser::{can_fill_screen, fill_screen, home};
 use crate::ui::elements::{button, click, marks};
 use crate::view::embed::Subject;
-use crate::view::lesson::{LessonPage, Words, script};
+use crate::view::lesson::{LessonPage, Words, visible_script};
 use crate::words::{say, tell};
 use yew::prelude::*;
 
@@ -76,7 +76,7 @@ fn step(page: &LessonPage, open: &Open, state: &State, tools: Html) -> Html {
             <h1 id="lesson-words" tabindex="-1">{page.heading.clone()}</h1>
             if state.shows_script && !decides {
                 <pre class="lesson-script" tabindex="0" lang="en"><code>{
-                    script(&open.text, open.guide.lesson(), open.guide.number())
+                    visible_script(&open.text, &open.guide)
                 }</code></pre>
             }
             if page.phase == Phase::GoingOn {
