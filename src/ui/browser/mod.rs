@@ -36,7 +36,7 @@ pub use host::{Call, Host};
 pub use listen::Listener;
 pub use load::load_text;
 pub use pieces::{Piece, Reading, read_pieces};
-pub use scroll::{ScrollWatch, reveal, scroll_to, show_end};
+pub use scroll::{ScrollWatch, reveal, scroll_into_view, scroll_to, show_end};
 pub use sight::{SightWatch, can_fill_screen, fill_screen, is_framed};
 pub use size::{SizeWatch, first_size, window_size};
 pub use storage::{recall, recall_here, remember, remember_here};

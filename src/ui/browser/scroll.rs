@@ -1,4 +1,4 @@
-use super::find;
+use super::{find, window};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::js_sys::Array;
@@ -68,6 +68,28 @@ pub fn reveal(element: &Element, top: i32, height: i32) {
         element.set_scroll_top(top);
     } else if top + height > from + room {
         element.set_scroll_top(top + height - room);
+    }
+}
+
+/// Scrolls the nearest scrollable ancestor as little as needed to show an element, or its top if it is too high. Unlike the
+/// browser's `scrollIntoView`, this never scrolls a host page.
+pub fn scroll_into_view(element: &Element) {
+    /// The space that is left above and below the element, in pixels.
+    const MARGIN: f64 = 8.0;
+    let scrolls = |ancestor: &Element| {
+        let style = window().get_computed_style(ancestor).ok().flatten();
+        let overflow = style.and_then(|style| style.get_property_value("overflow-y").ok());
+        matches!(overflow.as_deref(), Some("auto" | "scroll"))
+    };
+    let mut ancestors = std::iter::successors(element.parent_element(), |it| it.parent_element());
+    if let Some(within) = ancestors.find(scrolls) {
+        let (inner, outer) = (
+            element.get_bounding_client_rect(),
+            within.get_bounding_client_rect(),
+        );
+        let below = (inner.bottom() + MARGIN - outer.bottom()).max(0.0);
+        let by = below.min(inner.top() - MARGIN - outer.top());
+        within.set_scroll_top(within.scroll_top() + by as i32);
     }
 }
 

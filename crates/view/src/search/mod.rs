@@ -9,9 +9,11 @@ pub use hunt::{Hunt, LOST_WRITE, MOST, Report, Wanted};
 
 use super::rules;
 use super::wording::Wording;
+use super::wording::labels::{call_line, client_name};
 use crate::member_names::Names;
 use quorum_chaos::{Failure, Outcome, Profile, Stuck};
-use quorum_script::Condition;
+use quorum_cluster::{Operation, OperationId};
+use quorum_script::{Condition, lost_write};
 use quorum_sim::SimTime;
 use quorum_timeline::{Saved, Session};
 use quorum_words::{Key, key, say, tell};
@@ -77,6 +79,8 @@ pub struct Search {
     reports: Vec<Report>,
     /// The thread that has found a run, and the outcome of the run.
     found: Option<(usize, Outcome)>,
+    /// The acknowledged write that the run loses, if the search looks for one.
+    lost_write: Option<Operation>,
     stopped: bool,
 }
 
@@ -110,6 +114,7 @@ impl Search {
             wanted,
             reports: vec![Report::default(); threads],
             found: None,
+            lost_write: None,
             stopped: false,
         }
     }
@@ -154,6 +159,11 @@ impl Search {
         let best = finder.and_then(|finder| self.reports[finder].found.as_ref());
         if let (Some(finder), Some(best), true) = (finder, best, is_news) {
             self.found = Some((finder, self.wanted.replay(&best.story)));
+            let condition = self.wanted.condition.as_ref();
+            let session = condition
+                .filter(|it| it.text == LOST_WRITE)
+                .and_then(|_| self.session());
+            self.lost_write = session.and_then(|session| lost_write(session.moment()).cloned());
         }
     }
 
@@ -190,6 +200,11 @@ impl Search {
         Saved::from(outcome.recording.clone()).replay().ok()
     }
 
+    /// Returns the acknowledged write that the run loses in its last step, if the search looks for one.
+    pub fn lost_write(&self) -> Option<OperationId> {
+        self.lost_write.as_ref().map(|lost| lost.id)
+    }
+
     fn told(&self) -> Option<Found> {
         let (_, outcome) = self.found.as_ref()?;
         let is_shortest = self.best()?.is_shortest;
@@ -220,6 +235,13 @@ impl Search {
                 return format!("{}. {demand}", violation.wording());
             }
             Failure::Met => {
+                if let Some(lost) = &self.lost_write {
+                    return tell!(
+                        "search.write-lost",
+                        client = client_name(lost.client),
+                        command = call_line(&lost.call)
+                    );
+                }
                 let condition = self.wanted.condition.as_ref();
                 let condition = condition.map_or("", |condition| &condition.text);
                 return tell!("search.met", condition = condition);

@@ -145,7 +145,10 @@ fn operators_who_start_an_emptied_member_as_an_old_one_lose_a_confirmed_write() 
     };
     let (search, _) = search(&lost(Profile::Operators), &[1, 1]);
     let found = search.progress().found.unwrap();
-    assert!(found.failure.contains(LOST_WRITE), "{found:?}");
+    assert!(
+        found.failure.starts_with("A confirmed write is lost: "),
+        "{found:?}"
+    );
     let steps: String = found
         .steps
         .iter()
@@ -170,4 +173,42 @@ fn a_search_that_finds_nothing_says_what_it_has_tried() {
         "{}",
         search.nothing()
     );
+}
+
+#[test]
+fn lost_write_is_named_and_explained_at_the_moment_of_its_loss() {
+    use crate::inspector::why::{Topic, why};
+    let wanted = Wanted {
+        without: Some(Rule::UpToDateLog),
+        condition: condition(LOST_WRITE).unwrap(),
+        ..wanted(Profile::Everything, 3)
+    };
+    let (search, _) = search(&wanted, &[1]);
+    let (found, mut session) = (search.progress().found.unwrap(), search.session().unwrap());
+    let lost = lost_write(session.moment()).unwrap().clone();
+    let command = call_line(&lost.call);
+    assert!(found.failure.contains(&command), "{found:?}");
+    assert!(
+        found.steps.iter().any(|(_, step)| step.contains(&command)),
+        "{found:?}"
+    );
+    assert_eq!(search.lost_write(), Some(lost.id));
+    let answer = why(&session, Topic::Operation(lost.id));
+    let plain = |spans| Names::default().plain(spans);
+    let chain: Vec<String> = answer.chain.iter().map(|it| plain(&it.sentence)).collect();
+    assert_eq!(plain(&answer.question), format!("Why is {command} lost?"));
+    assert!(
+        chain
+            .last()
+            .unwrap()
+            .ends_with("was confirmed, and is lost"),
+        "{chain:#?}"
+    );
+    assert!(!chain.concat().contains("will not be lost"), "{chain:#?}");
+    assert_eq!(
+        answer.chain.last().unwrap().at.unwrap().step,
+        session.steps()
+    );
+    session.seek_step(session.steps() - 1);
+    assert!(lost_write(session.moment()).is_none());
 }

@@ -5,8 +5,9 @@ mod page;
 use crate::chaos::Profile;
 use crate::raft::rules::Rule;
 use crate::ui::browser::Crew;
-use crate::ui::run::{Effect, Run, Tool};
+use crate::ui::run::{Effect, Navigation, Run, Tool};
 use crate::view::aside;
+use crate::view::inspector::why::Topic;
 use crate::view::search::{Hunt, MOST, Report, Search, Wanted, condition};
 use crate::words::say;
 use yew::Html;
@@ -94,12 +95,7 @@ impl Tool for State {
                     search.stop();
                 }
             }
-            Message::Watch => {
-                if let Some(session) = self.search.as_ref().and_then(|search| search.session()) {
-                    run.status = Some(say!("search.watched").to_owned());
-                    run.ask(Effect::Adopt(Box::new(session), false));
-                }
-            }
+            Message::Watch => self.watch(run),
         }
         if !self.has_more() {
             (self.crew, self.hunt) = (None, None);
@@ -124,6 +120,23 @@ impl State {
     /// Whether there are more runs to try.
     fn has_more(&self) -> bool {
         self.search.as_ref().is_some_and(|search| search.has_more())
+    }
+
+    /// Opens the run that was found. For a lost write, it also opens that write's *Why?*.
+    fn watch(&self, run: &mut Run) {
+        let Some((search, session)) = self
+            .search
+            .as_ref()
+            .and_then(|it| Some((it, it.session()?)))
+        else {
+            return;
+        };
+        run.status = Some(say!("search.watched").to_owned());
+        run.ask(Effect::Adopt(Box::new(session), false));
+        if let Some(write) = search.lost_write() {
+            run.status = Some(say!("search.watched-lost").to_owned());
+            run.ask(Navigation::Why(Some(Topic::Operation(write))));
+        }
     }
 
     fn begin(&mut self) {

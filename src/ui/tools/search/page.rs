@@ -3,6 +3,7 @@
 use super::{Form, MEMBERS, Message, State};
 use crate::chaos::Profile;
 use crate::raft::rules::Rule;
+use crate::ui::browser::scroll_into_view;
 use crate::ui::elements::{button, chosen, click, error, typing};
 use crate::ui::run::ask;
 use crate::view::names::seconds;
@@ -21,22 +22,49 @@ pub fn view(state: &State) -> Html {
             <p>{say!("search.about")}</p>
             {state.form.choices()}
             {state.form.never()}
-            <div class="row">
-                if searches {
-                    {button("btn", say!("what-if.stop"), Message::Stop)}
-                    <progress max={MOST.to_string()} value={progress.tried.to_string()}
-                        aria-label={say!("what-if.plays")} />
-                } else {
-                    {button("btn primary", say!("search.begin"), Message::Begin)}
-                }
-            </div>
-            if state.search.is_some() { <p class="small" data-testid="search-sum">{state.sum(&progress)}</p> }
-            <div role="status">
-                if let Some(found) = &progress.found { {outcome(found)} }
-                else if let Some(search) = search.filter(|_| !searches) { <p><b>{search.nothing()}</b></p> }
-            </div>
+            <Results has_begun={search.is_some()} {searches} has_found={progress.found.is_some()}>
+                <div class="row">
+                    if searches {
+                        {button("btn", say!("what-if.stop"), Message::Stop)}
+                        <progress max={MOST.to_string()} value={progress.tried.to_string()}
+                            aria-label={say!("what-if.plays")} />
+                    } else {
+                        {button("btn primary", say!("search.begin"), Message::Begin)}
+                    }
+                </div>
+                if state.search.is_some() { <p class="small" data-testid="search-sum">{state.sum(&progress)}</p> }
+                <div role="status">
+                    if let Some(found) = &progress.found { {outcome(found)} }
+                    else if let Some(search) = search.filter(|_| !searches) { <p><b>{search.nothing()}</b></p> }
+                </div>
+            </Results>
         </div>
     }
+}
+
+#[derive(Properties, PartialEq)]
+struct ResultsProps {
+    has_begun: bool,
+    searches: bool,
+    has_found: bool,
+    children: Html,
+}
+
+/// The button, the progress and the result. They follow a long form, so they scroll into view when a search begins, finds a
+/// run, or ends.
+#[function_component]
+fn Results(props: &ResultsProps) -> Html {
+    let element = use_node_ref();
+    let target = element.clone();
+    use_effect_with(
+        (props.has_begun, props.searches, props.has_found),
+        move |(has_begun, ..)| {
+            if let Some(target) = target.cast().filter(|_| *has_begun) {
+                scroll_into_view(&target);
+            }
+        },
+    );
+    html! { <div class="search-result" ref={element}>{props.children.clone()}</div> }
 }
 
 impl Form {

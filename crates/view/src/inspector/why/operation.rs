@@ -1,7 +1,7 @@
 //! Why does a command wait, why did it fail, and why is its answer old?
 
 use super::case::{Case, LOOK_BACK, acted, envelope, reason};
-use super::life::{Copy, Life, is_there, life_of};
+use super::life::{Copy, CopyState, Life, is_there, life_of};
 use super::vote::MessageFate;
 use super::{Reason, Tone, Topic, Why, leader, lease};
 use crate::client::{is_retried, operation};
@@ -10,7 +10,7 @@ use crate::members::leading;
 use crate::packets::{at, carries, flight_of};
 use crate::wording::labels::call_line;
 use crate::wording::names::duration;
-use crate::wording::phrase::word;
+use crate::wording::phrase::{phrase, word};
 use quorum_base::SharedSort;
 use quorum_cluster::{
     Action, Call, ClientError, Fact, Operation, OperationId, Outcome, Packet, TraceEvent,
@@ -107,6 +107,8 @@ pub(super) fn why(case: &Case, id: OperationId) -> Why {
         why.retried(case, operation);
     } else if let Some(Outcome::Failed(error)) = outcome {
         why.failed(case, operation, *error, &facts);
+    } else if let Some(life) = &life {
+        why.overwritten(case, operation, life);
     }
     why
 }
@@ -164,6 +166,9 @@ impl Why {
             let entry = reason(at, key!("why.operation.entry"), &fills);
             self.forwarded(case, proposed);
             self.add(Some(entry.about(Topic::Entry(index, term))));
+            if overwriter(case, operation, life).is_some() {
+                return;
+            }
             if !life.is_committed {
                 return match is_there(case, index, term) {
                     true => self.add_open(case, life),
@@ -274,6 +279,29 @@ impl Why {
         }
     }
 
+    /// Explains the loss of an acknowledged write, if it is lost.
+    fn overwritten(&mut self, case: &Case, operation: &Operation, life: &Life) {
+        let Some(member) = overwriter(case, operation, life) else {
+            return;
+        };
+        let command = [("command", Span::Code(call_line(&operation.call)))];
+        self.question = phrase(key!("why.operation.lost?"), &command);
+        self.tone = Tone::Bad;
+        // The loss follows the answer, where `case` stops looking.
+        let case = &Case::new(case.session);
+        self.replaced(case, life);
+        let commits = |event: &&TraceEvent| {
+            matches!(event.fact, Fact::Learned { member: own, event: Event::Committed { index } }
+                if own == member && index >= life.index)
+        };
+        let committed = case.back().take(LOOK_BACK).filter(commits).last();
+        let fills = [("member", case.member(member)), ("index", word(life.index))];
+        self.say(committed.map(at), key!("why.operation.overwritten"), &fills);
+        let rules = case.session.options().raft.rules;
+        let off = Rule::ALL.into_iter().find(|rule| !rules.on(*rule));
+        self.rule = off.and_then(|rule| case.rule(rule));
+    }
+
     /// Explains an attempt that the client retries: the request's outcome is that of its last attempt.
     fn retried(&mut self, case: &Case, attempt: &Operation) {
         // Retries after the playhead are not among the operations.
@@ -343,6 +371,25 @@ impl Why {
             self.rule = case.rule(Rule::MajorityQuorum);
         }
     }
+}
+
+/// Returns a member that has committed another entry in the place of an acknowledged write. That takes a safety violation.
+fn overwriter(case: &Case, write: &Operation, life: &Life) -> Option<NodeId> {
+    if !matches!(write.returned, Some((_, Outcome::Answered(_)))) {
+        return None;
+    }
+    let mut others = life
+        .copies
+        .iter()
+        .filter(|copy| matches!(copy.state, CopyState::Other(_)));
+    let has_committed = |id| {
+        case.world
+            .member(id)
+            .is_some_and(|it| it.commit_index() >= life.index)
+    };
+    others
+        .find(|copy| has_committed(copy.member))
+        .map(|copy| copy.member)
 }
 
 /// The life of the entry of a write, as soon as a leader has put it into its log. No log need have it any more.

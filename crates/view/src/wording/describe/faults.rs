@@ -1,5 +1,6 @@
 //! Actions and faults in words.
 
+use super::super::labels::command_line;
 use super::super::names::decimal;
 use super::{Fill, Words};
 use Fill::{Actor, Code, Member, Word};
@@ -81,7 +82,18 @@ impl Words<'_> {
                 let fills = [("what", Fill::Action(action)), ("time", Word(time))];
                 self.say(key!("said.planned"), &fills);
             }
-            Action::Request { member, .. } => self.of(key!("said.request"), *member),
+            Action::Request {
+                client,
+                member,
+                request,
+            } => {
+                let fills = [
+                    ("client", Actor(Address::Client(*client))),
+                    ("call", Code(&command_line(request))),
+                    ("member", Member(*member)),
+                ];
+                self.say(key!("said.called"), &fills);
+            }
             Action::Run { client, typed, .. } => {
                 let fills = [
                     ("client", Actor(Address::Client(*client))),
