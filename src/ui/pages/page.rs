@@ -14,7 +14,7 @@ use crate::ui::layout::{self, Area, Layout};
 use crate::ui::pace::{Schedule, Turns};
 use crate::ui::run::{Chunk, Effect, Navigation, Run, Tool as _, Upkeep, ViewId};
 use crate::ui::tools::inspector::why::entry;
-use crate::ui::tools::{Message, Tools, incident, lesson, share};
+use crate::ui::tools::{Message, Tools, incident, lesson, log, share};
 use crate::view::commands::Target;
 use crate::view::inspector::why::{Topic, present};
 use crate::words::Language;
@@ -89,7 +89,7 @@ impl Page {
 
     /// Does what a message asks for, and refreshes what has changed by that.
     pub fn update(&mut self, message: Message) {
-        let before = self.run.fingerprint();
+        let (before, page) = (self.run.fingerprint(), self.kind.name());
         let message = self.kind.divert(self, message);
         let Some(message) = message.and_then(|message| self.unless_early(message)) else {
             return;
@@ -104,11 +104,21 @@ impl Page {
         }
         self.carry_out();
         self.kind.follow(self);
-        self.run.views = self.layout.views();
+        let views = std::mem::replace(&mut self.run.views, self.layout.views());
+        if views != self.run.views || page != self.kind.name() {
+            // A cell that is removed under the pointer gets no `mouseleave`.
+            self.close_entry_card();
+        }
         match self.run.fingerprint() == before {
             true => self.refresh_tools(),
             false => self.refresh(),
         }
+    }
+
+    fn close_entry_card(&mut self) {
+        self.tools
+            .log
+            .update(log::Message::Hover(None), &mut self.run);
     }
 
     /// Gives a message to another tool, where it means something else than usual.
@@ -439,6 +449,7 @@ impl Page {
 
     /// Closes what was opened last. The browser itself tells a dialog when it has to close.
     fn escape(&mut self) {
+        self.close_entry_card();
         if self.stop_waiting() || close_definition() {
             return;
         }

@@ -155,3 +155,23 @@ fn without_a_majority_the_crashes_explain_that_nobody_leads() {
     assert!(facts.contains(few), "{facts}");
     assert!(facts.contains(&format!("infra{other} crashed")), "{facts}");
 }
+
+#[test]
+fn entry_card_closes_when_the_view_changes_and_on_escape() {
+    use crate::raft::{Index, Term};
+    use crate::ui::tools::log::{Hovered, Message};
+    let (mut page, _) = written(3);
+    let entry = Hovered {
+        index: Index(1),
+        term: Term(1),
+        at: (10, 10),
+    };
+    let has_card =
+        |page: &Page| crate::ui::tools::log::card(&page.tools.log) != yew::Html::default();
+    for keys in [&["Escape"][..], &["2", "b", "b"]] {
+        page.send(Message::Hover(Some(entry)));
+        assert!(has_card(&page));
+        page.press(keys);
+        assert!(!has_card(&page), "{keys:?}");
+    }
+}
