@@ -318,6 +318,24 @@ impl WhatIf {
         }
     }
 
+    /// Says which of the compared runs violate no safety property; `None` if both sides do, or nothing is compared yet.
+    pub fn safety(&self) -> Option<&'static str> {
+        let compared: Vec<&[Figures; 2]> = self.measured.values().flatten().collect();
+        let is_safe = [0, 1].map(|side| {
+            compared
+                .iter()
+                .all(|runs| runs[side].broken().next().is_none())
+        });
+        match (compared.len(), is_safe) {
+            (0, _) | (_, [false, false]) => None,
+            (_, [true, true]) => Some(say!("what-if.safe-all")),
+            (1, [true, false]) => Some(say!("what-if.safe-here")),
+            (1, [false, true]) => Some(say!("what-if.safe-there")),
+            (_, [true, false]) => Some(say!("what-if.safe-these")),
+            (_, [false, true]) => Some(say!("what-if.safe-others")),
+        }
+    }
+
     /// The promises that were broken, the first before the others.
     fn broken(&self) -> Vec<BrokenPromise> {
         let compared = self.measured.iter();

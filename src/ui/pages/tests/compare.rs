@@ -100,3 +100,45 @@ fn both_runs_speak_the_language_of_the_page() {
     assert_ne!(portuguese, english);
     assert_eq!(words(&page), english);
 }
+
+#[test]
+fn watching_the_other_run_keeps_the_comparison_and_offers_the_way_back() {
+    let mut page = both();
+    let (options, position) = (
+        page.run.session.options().clone(),
+        page.run.session.position(),
+    );
+    page.send(what_if::Message::Watch);
+    assert_ne!(*page.run.session.options(), options);
+    assert!(page.drawn().has(".what-if table"));
+    assert!(
+        page.text("[data-testid=what-if-away]")
+            .contains("Back to your run")
+    );
+    page.send(what_if::Message::Back);
+    assert_eq!(
+        (page.run.session.options(), page.run.session.position()),
+        (&options, position)
+    );
+    assert!(page.drawn().has(".what-if table") && !page.drawn().has("[data-testid=what-if-away]"));
+    // Any other run ends the comparison.
+    page.send(what_if::Message::Watch);
+    let next = Session::new(WorldOptions::with_members(3), 9).unwrap();
+    page.run.ask(Effect::Adopt(Box::new(next), false));
+    page.carry_out();
+    assert!(!page.drawn().has(".what-if table"));
+}
+
+#[test]
+fn columns_of_medians_are_headed_by_the_settings() {
+    let mut page = both();
+    let headings = |page: &Page| page.drawn().texts(".what-if thead th");
+    assert_eq!(headings(&page), ["this run", "the other"]);
+    assert_eq!(
+        page.text("[data-testid=what-if-safety]"),
+        "No run violates a safety property."
+    );
+    page.send(what_if::Message::Many);
+    play(&mut page);
+    assert_eq!(headings(&page), ["these settings", "other settings"]);
+}

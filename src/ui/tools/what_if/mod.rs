@@ -4,6 +4,7 @@ mod both;
 mod page;
 
 use crate::cluster::WorldOptions;
+use crate::timeline::Session;
 use crate::ui::browser::Crew;
 use crate::ui::run::{Allowed, Effect, Navigation, Priority, Run, Tool, ViewId};
 use crate::view::aside;
@@ -27,6 +28,8 @@ pub enum Message {
     Stop,
     /// Watch the other run, from the present moment.
     Watch,
+    /// Return from another run of the comparison to the original one.
+    Back,
     /// Go to the moment at which a run broke a promise.
     Go(BrokenMoment),
     /// Watch both runs side by side.
@@ -54,6 +57,10 @@ pub struct State {
     other: Option<Box<Run>>,
     /// How much had been done in the run with which it was compared.
     compared: u64,
+    /// The original run, while the page shows another run of the comparison.
+    original: Option<Box<Session>>,
+    /// Whether the page's next run belongs to this comparison, which then survives the reset.
+    is_switching: bool,
 }
 
 impl Tool for State {
@@ -82,16 +89,17 @@ impl Tool for State {
             Message::Stop => what_if.want(0),
             Message::Watch => {
                 if let Some(other) = what_if.other(&run.session) {
-                    run.status = Some(say!("what-if.watched").to_owned());
-                    run.ask(Effect::Adopt(Box::new(other), false));
+                    self.visit(other, say!("what-if.watched"), run);
                 }
             }
+            Message::Back => self.go_back(run),
             Message::Go(moment) => {
-                if let Some(position) = moment.in_run(&run.session) {
+                let original = self.original.as_deref().unwrap_or(&run.session);
+                if let Some(position) = moment.in_run(original) {
+                    self.go_back(run);
                     run.ask(Navigation::Go(position));
                 } else if let Some(other) = what_if.run_at(moment) {
-                    run.status = Some(say!("what-if.watched-broken").to_owned());
-                    run.ask(Effect::Adopt(Box::new(other), false));
+                    self.visit(other, say!("what-if.watched-broken"), run);
                 }
             }
             Message::Both => {
@@ -114,7 +122,11 @@ impl Tool for State {
     }
 
     fn reset(&mut self) {
-        *self = State::default();
+        if std::mem::take(&mut self.is_switching) {
+            self.other = None;
+        } else {
+            *self = State::default();
+        }
     }
 
     fn forget_words(&mut self) {
@@ -157,11 +169,28 @@ impl State {
         self.other = None;
     }
 
+    /// Shows another run of the comparison, and keeps the original one.
+    fn visit(&mut self, other: Session, status: &str, run: &mut Run) {
+        self.original
+            .get_or_insert_with(|| Box::new(run.session.clone()));
+        self.is_switching = true;
+        run.status = Some(status.to_owned());
+        run.ask(Effect::Adopt(Box::new(other), false));
+    }
+
+    fn go_back(&mut self, run: &mut Run) {
+        if let Some(original) = self.original.take() {
+            self.is_switching = true;
+            run.status = None;
+            run.ask(Effect::Adopt(original, false));
+        }
+    }
+
     fn compare(&mut self, what_if: Result<WhatIf, String>, run: &Run) {
         self.error = what_if.as_ref().err().cloned();
         self.what_if = what_if.ok().map(Box::new);
         self.compared = run.session.edits();
-        (self.link, self.crew) = (None, None);
+        (self.link, self.crew, self.original) = (None, None, None);
     }
 
     /// Plays the next steps. The page plays the first seed, and workers play the others. Without workers, the page

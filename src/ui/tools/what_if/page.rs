@@ -21,6 +21,12 @@ pub fn view(state: &State) -> Html {
         <div class="sect what-if" data-testid="what-if">
             {error("what-if-error", state.error.clone())}
             if what_if.is_none() { <p>{say!("what-if.about")}</p> }
+            if state.original.is_some() {
+                <div class="away" data-testid="what-if-away">
+                    <p>{say!("what-if.away")}</p>
+                    {button("btn primary", say!("what-if.back"), Message::Back)}
+                </div>
+            }
             <ul class="plain small">{for changes}</ul>
             <div role="status" data-testid="what-if-sentence">
                 if !found.broken.is_empty() {
@@ -28,6 +34,7 @@ pub fn view(state: &State) -> Html {
                 }
                 if !found.sentence.is_empty() { <p><b>{found.sentence.clone()}</b></p> }
             </div>
+            if let Some(safety) = what_if.and_then(|it| it.safety()) { <p data-testid="what-if-safety">{safety}</p> }
             if !found.rows.is_empty() { {table(&found)} }
             {for found.executed.iter().chain(&found.refused).chain(&found.delayed).map(|remark| html! { <p class="small">{remark.clone()}</p> })}
             if plays {
@@ -37,7 +44,7 @@ pub fn view(state: &State) -> Html {
                     {button("btn", say!("what-if.stop"), Message::Stop)}
                 </div>
             }
-            if state.has_first() {
+            if state.has_first() && state.original.is_none() {
                 <div class="row">
                     if !plays && done < MANY {
                         {button("btn primary", tell!("what-if.many", n = MANY), Message::Many)}
@@ -91,17 +98,22 @@ fn table(found: &Found) -> Html {
             </>
         }
     });
-    let caption = match done {
-        1 => String::new(),
-        _ => tell!("what-if.medians", n = done),
+    // Medians belong to the settings, not to one run.
+    let (caption, here, there) = match done {
+        1 => (String::new(), say!("what-if.here"), say!("what-if.there")),
+        _ => (
+            tell!("what-if.medians", n = done),
+            say!("what-if.these-settings"),
+            say!("what-if.other-settings"),
+        ),
     };
     html! {
         <table>
             <caption>{caption}</caption>
             <thead><tr>
                 <td></td>
-                <th scope="col" class="num">{say!("what-if.here")}</th>
-                <th scope="col" class="num">{say!("what-if.there")}</th>
+                <th scope="col" class="num">{here}</th>
+                <th scope="col" class="num">{there}</th>
             </tr></thead>
             <tbody>{for rows}</tbody>
         </table>
