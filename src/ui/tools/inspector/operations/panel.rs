@@ -41,7 +41,14 @@ pub fn panel(state: &State) -> Html {
                 aria-label={say!("clients.prefix")} placeholder={say!("keys.prefix")}
                 value={state.prefix.clone()} {oninput} />
             <Chart ..chart />
-            if empty { <p class="clients-empty faint">{emptiness(state)}</p> }
+            if empty {
+                <div class="clients-empty">
+                    <p class="faint">{emptiness(state)}</p>
+                    if state.fits && state.prefix.is_empty() {
+                        {button("btn", say!("clients.start-load"), super::super::Message::NewClient)}
+                    }
+                </div>
+            }
             {legend(picture)}
             if let Some(page) = &state.page { {operation(page)} }
         </div>
