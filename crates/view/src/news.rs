@@ -53,7 +53,7 @@ fn is_turn(fact: &Fact) -> bool {
                 ..
             }
         ),
-        _ => is_rare(fact) || matches!(fact, Fact::Crashed { .. }),
+        _ => is_rare(fact),
     }
 }
 
@@ -63,7 +63,7 @@ fn is_rare(fact: &Fact) -> bool {
         Fact::Learned { event, .. } => matches!(event, Event::RoleChanged { .. }),
         _ => matches!(
             fact,
-            Fact::Acted(_) | Fact::Violated(_) | Fact::FailedToStart { .. }
+            Fact::Acted(_) | Fact::Crashed { .. } | Fact::Violated(_) | Fact::FailedToStart { .. }
         ),
     }
 }

@@ -229,6 +229,24 @@ mod tests {
     }
 
     #[test]
+    fn second_picture_names_the_crash_under_load() {
+        let mut session = Session::new(WorldOptions::with_members(5), 7).unwrap();
+        session.advance(1_000_000);
+        let (client, load) = (quorum_cluster::ClientId(0), Some(Default::default()));
+        session.act(Action::SetLoad { client, load }).unwrap();
+        session.advance(1_000_000);
+        let member = session.world().leader().unwrap().id();
+        session.act(Action::Crash { member }).unwrap();
+        session.advance(2_000_000);
+        let stretch = first_stretch(&session, Window::whole(session.now()));
+        let told = told(&session, &strip_moments(&session, stretch));
+        assert!(
+            told[1].contains(&format!("infra{member} crashed")),
+            "{told:#?}"
+        );
+    }
+
+    #[test]
     fn a_request_is_shown_on_its_way() {
         let (mut session, _) = crash();
         let (sent, member) = (session.now(), session.world().leader().unwrap().id());
