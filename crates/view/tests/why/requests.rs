@@ -43,6 +43,9 @@ fn a_write_in_the_minority_waits_and_is_lost_when_another_has_its_place() {
             &why,
             "The log of a later leader is certain without this entry 2",
         );
+        let partition = format!("A network partition separates infra{leader} from");
+        assert_eq!(links(session, &why, &partition), cut);
+        tells(session, &why, "reached only 2 of 5 voters");
         tells(session, &why, never);
         assert_eq!(why.tone, Tone::Bad);
         replaced

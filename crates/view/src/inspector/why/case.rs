@@ -15,6 +15,7 @@ use quorum_raft::{Envelope, NodeId, Term};
 use quorum_sim::{Flight, FlightId, SimTime};
 use quorum_timeline::{Happening, Position, Session, Standing};
 use quorum_words::{Key, key};
+use std::ops::RangeInclusive;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -100,6 +101,29 @@ impl<'a> Case<'a> {
             let then = SimTime(cut.time.0 + 1);
             let mut facts = self.session.trace().between(cut.time, then).rev();
             facts.find(|event| is_cut(&event.fact)).map(at)
+        })
+    }
+
+    /// Finds the first partition during `span` that separates `from` from some of `others`. Returns its start, and those members.
+    pub fn partition(
+        &self,
+        from: NodeId,
+        others: &[NodeId],
+        span: RangeInclusive<Position>,
+    ) -> Option<(Position, Vec<NodeId>)> {
+        let all = self.session.chronicle().cuts().iter();
+        let during =
+            all.filter(|cut| cut.from <= *span.end() && cut.to.is_none_or(|to| to > *span.start()));
+        during.take(CUTS).find_map(|cut| {
+            let mut then = self
+                .session
+                .trace()
+                .between(cut.from.time, cut.from.time.after(1));
+            let event =
+                then.find(|event| event.step == cut.from.step && acted(&event.fact).is_some())?;
+            let action = acted(&event.fact)?;
+            let apart = others.iter().copied().filter(|to| cuts(action, from, *to));
+            Some((cut.from, apart.collect::<Vec<_>>())).filter(|(_, apart)| !apart.is_empty())
         })
     }
 

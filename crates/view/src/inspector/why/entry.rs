@@ -128,6 +128,7 @@ impl Why {
 
     /// Adds whose entry has taken the place of one that no member has any more, and since when for good.
     pub(super) fn replaced(&mut self, case: &Case, life: &Life) {
+        self.too_few_copies(case, life);
         let there = case
             .world
             .members()
@@ -175,6 +176,7 @@ impl Why {
     /// Explains why the entry is not committed yet.
     pub(super) fn add_open(&mut self, case: &Case, life: &Life) {
         self.rule = case.rule(Rule::MajorityQuorum);
+        self.too_few_copies(case, life);
         self.settled(case, life);
         let Some(node) = members::leading(case.world) else {
             self.say(None, key!("why.entry.no-leader"), &[]);
@@ -258,7 +260,7 @@ impl Why {
 
 /// The voters, as a leader knew them before a step. Ids are never used twice, so if the voters are the first members
 /// now, they always were.
-fn voters_then(case: &Case, leader: NodeId, step: u64) -> Vec<NodeId> {
+pub(super) fn voters_then(case: &Case, leader: NodeId, step: u64) -> Vec<NodeId> {
     let first: Vec<NodeId> = case.world.options().member_ids().collect();
     if members::voters(case.world) == first {
         return first;

@@ -4,6 +4,7 @@
 //! question; `case` looks up facts and names what stands between two members.
 
 mod case;
+mod discarded;
 mod entry;
 mod leader;
 mod lease;
