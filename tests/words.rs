@@ -84,6 +84,25 @@ fn every_key_that_the_code_asks_for_is_in_english() {
     }
 }
 
+/// "A majority of 5" reads as five members. "3 of 5" does not.
+#[test]
+fn no_text_says_a_majority_of_a_number() {
+    for language in Language::ALL {
+        for (key, text) in catalogue(language) {
+            let text = text.to_lowercase();
+            let sizes = ["majority of ", "maioria de "].map(|of| text.split(of).skip(1));
+            for size in sizes.into_iter().flatten() {
+                let is_number = size.starts_with(|c: char| c == '{' || c.is_ascii_digit())
+                    || ["one", "two", "dois"]
+                        .iter()
+                        .any(|word| size.starts_with(word))
+                    || size == "um";
+                assert!(!is_number, "{key}: {text}");
+            }
+        }
+    }
+}
+
 /// The compiler says so, too.
 #[test]
 #[should_panic(expected = "en.txt lacks words.nowhere")]

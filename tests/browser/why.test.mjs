@@ -64,7 +64,7 @@ pageTest('an entry that waits names the cut, and a link leads to that moment and
   await cell(page, leader, index).click();
   assert.equal(await question(page), `Why is entry ${index} not committed?`);
   const facts = await chain(page);
-  assert.ok(facts.includes(`A majority of 5 is 3; infra${leader} knows of 2`), facts.join('\n'));
+  assert.ok(facts.includes(`A commit needs 3 of 5 voters; infra${leader} knows of 2`), facts.join('\n'));
   for (const id of far) assert.ok(facts.includes(`The network between infra${leader} and infra${id} is cut`));
   assert.equal(await page.getByTestId('certainty').getAttribute('data-verdict'), 'open');
 

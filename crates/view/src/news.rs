@@ -154,19 +154,22 @@ fn headline(session: &Session, event: &TraceEvent, names: &Names) -> Option<Vec<
 
 /// The moment at which a majority has the entry. Only the leader's commit index shows that.
 fn committed(world: &World, member: NodeId, index: Index, names: &Names) -> Option<Vec<Span>> {
-    if leading(world)?.id() != member {
-        return None;
-    }
+    let leader = leading(world).filter(|leader| leader.id() == member)?;
     let term_of = |id| term_of(world, id);
     let mut words = Words::new(names, &term_of);
     let voters = voters(world).len();
+    // The count at the commit. Later acknowledgements would change the sentence while it is being read.
+    let needed = majority(voters);
     let key = match voters {
         1 => key!("said.commits-alone"),
+        // The majority rule is switched off, or the voters have just changed.
+        _ if copies(leader, index) < needed => key!("said.knows-commit"),
         _ => key!("said.commits"),
     };
     let fills = [
         ("member", Name(member)),
         ("index", Word(&index)),
+        ("copies", Word(&needed)),
         ("voters", Word(&voters)),
     ];
     words.say(key, &fills);
@@ -360,6 +363,24 @@ mod tests {
         session.advance(500_000);
         let told = Names::default().plain(&sentence(&session, &Names::default()));
         assert!(told.starts_with("All members are down"), "{told}");
+    }
+
+    #[test]
+    fn status_line_never_puts_a_number_after_a_sentence_that_ends_in_one() {
+        let mut session = Session::new(WorldOptions::with_members(5), 1).unwrap();
+        session.advance(1_000_000);
+        let leader = session.world().leader().unwrap().id();
+        let followers = (1..=5).map(NodeId).filter(|id| *id != leader);
+        for member in followers {
+            session.act(Action::Crash { member }).unwrap();
+            crate::trial::ask(&mut session, 0, leader, quorum_kv::Request::put("a", "1"));
+            for _ in 0..10 {
+                session.advance(20_000);
+                let told = Names::default().plain(&sentence(&session, &Names::default()));
+                let is_ambiguous = |it: &[u8]| matches!(it, [b'0'..=b'9', b'.', b' ', b'0'..=b'9']);
+                assert!(!told.as_bytes().windows(4).any(is_ambiguous), "{told}");
+            }
+        }
     }
 
     #[test]

@@ -182,7 +182,7 @@ fn logs_of_the_same_length_agree_only_if_they_end_alike() {
     let sentence = Names::default().plain(&frame(&session).sentence);
     assert_eq!(
         sentence,
-        format!("infra{new} leads term 2. 2 members lack some of its entries")
+        format!("infra{new} leads term 2. Some of its entries are missing on 2 members")
     );
 }
 
@@ -278,7 +278,7 @@ fn the_sentence_tells_the_life_of_a_write() {
     said(
         &mut session,
         &format!(
-            "{} commits entry 2: a majority of 3 has stored it",
+            "{} commits entry 2: 2 of 3 members have stored it, a majority",
             name(leader)
         ),
     );

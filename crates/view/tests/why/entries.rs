@@ -88,7 +88,7 @@ fn an_entry_of_a_leader_in_the_minority_names_the_cut_for_each_missing_copy() {
     tells(
         &session,
         &why,
-        &format!("A majority of 5 is 3; infra{leader} knows of 2"),
+        &format!("A commit needs 3 of 5 voters; infra{leader} knows of 2"),
     );
     for id in far {
         let sentence = format!("The network between infra{leader} and infra{id} is cut");

@@ -25,7 +25,7 @@ fn a_write_in_the_minority_waits_and_is_lost_when_another_has_its_place() {
         "Why does put name joe wait?"
     );
     links(&session, &waits, "It is entry");
-    tells(&session, &waits, "A majority of 5 is 3");
+    tells(&session, &waits, "A commit needs 3 of 5 voters");
     assert_eq!(links(&session, &waits, "is cut"), cut);
     session.advance(2 * SECOND);
     let failed = why(&session, Topic::Operation(operation));

@@ -331,7 +331,7 @@ fn two_leaders_of_one_term_are_both_called_so_and_their_logs_do_not_agree() {
     );
     let sentence = page.run.sentence();
     assert!(
-        sentence.ends_with("2 members lack some of its entries"),
+        sentence.ends_with("Some of its entries are missing on 2 members"),
         "{sentence}"
     );
 }

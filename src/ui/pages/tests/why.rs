@@ -43,7 +43,7 @@ fn an_entry_and_its_command_wait_because_of_the_cut() {
     let question = drawn.text("[data-testid=why-question]");
     assert_eq!(question, "Why is entry 2 not committed?");
     let facts = page.chain();
-    let of_majority = format!("A majority of 5 is 3; infra{leader} knows of 2");
+    let of_majority = format!("A commit needs 3 of 5 voters; infra{leader} knows of 2");
     assert!(facts.contains(&of_majority), "{facts}");
     assert_eq!(facts.matches(" is cut").count(), 3, "{facts}");
     assert_eq!(
@@ -101,7 +101,7 @@ fn an_entry_that_is_certain_says_why_it_is_not_committed() {
     let question = drawn.text("[data-testid=why-question]");
     assert_eq!(question, "Why is entry 3 not committed?");
     let facts = page.chain();
-    assert!(facts.contains("A majority of 3 is 2"), "{facts}");
+    assert!(facts.contains("A commit needs 2 of 3 voters"), "{facts}");
 }
 
 #[test]
