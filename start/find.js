@@ -43,5 +43,10 @@ export function find(typed, texts) {
   const best = Math.max(...points);
   // A question fits if it has half of what is typed, or much of an error message.
   const least = best < Math.min(sum / 2, 40) ? Infinity : best / 2;
-  return [...points.keys()].filter((i) => points[i] >= least).sort((a, b) => points[b] - points[a]);
+  // Several questions list the same error message. The one with more of its words in the title comes first.
+  const inTitle = phrases.map(([title]) => all.filter((word) => !filler.test(word) && title.includes(word)).length);
+  return [...points.keys()].filter((i) => points[i] >= least).sort((a, b) => points[b] - points[a] || inTitle[b] - inTitle[a]);
 }
+
+/** Returns the keyword that explains a match best, or nothing if only the title or the answer matches. */
+export const bestKeyword = (typed, keywords) => keywords[find(typed, keywords)[0]] ?? '';

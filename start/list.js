@@ -1,7 +1,7 @@
 // The list of questions: shows those that fit what is typed, the best one first.
 
 import './bar.js';
-import { find } from './find.js';
+import { bestKeyword, find } from './find.js';
 
 const at = (id) => document.getElementById(id);
 
@@ -13,6 +13,7 @@ function show() {
   const typed = field.value.trim();
   const places = typed ? find(typed, texts) : [];
   found.replaceChildren(...places.map((place) => items[place].cloneNode(true)));
+  for (const item of found.children) item.querySelector('.matches').textContent = bestKeyword(typed, item.dataset.words.split('; '));
   [at('groups').hidden, found.hidden] = [Boolean(typed), !places.length];
   const { dataset } = at('result');
   at('result').textContent = typed && (places.length ? dataset.found.replace('{n}', places.length) : dataset.none);

@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 
 import { root } from '../../scripts/tools.mjs';
-import { find } from '../../start/find.js';
+import { bestKeyword, find } from '../../start/find.js';
 import { test } from './support.mjs';
 
 const read = (file) => readFileSync(path.join(root, file), 'utf8');
@@ -35,6 +35,20 @@ test('a few words find their question, in both languages, with a mistake, and wh
   for (const [question, all] of Object.entries(typed)) {
     for (const words of all) assert.equal(found(words, 'pt')[0], question, words);
   }
+});
+
+test('questions that list the same error are ordered by their titles, and include the slow disk', () => {
+  const timedOut = found('etcdserver: request timed out', 'en');
+  assert.equal(timedOut[0], 'timed-out');
+  assert.ok(timedOut.includes('leader-changes'), timedOut.join());
+  assert.deepEqual(found('kubectl hangs', 'en').slice(0, 4), ['two-of-three-down', 'do-pods-keep-running', 'one-of-two-down', 'leader-changes']);
+});
+
+test('a result names the keyword that matches', () => {
+  const keyword = (typed, name) => bestKeyword(typed, entries.find((entry) => entry.name === name).words);
+  for (const name of found('etcdserver: request timed out', 'en')) assert.match(keyword('etcdserver: request timed out', name), /request timed out/, name);
+  assert.equal(keyword('disk full', 'database-space-exceeded'), 'disk full');
+  assert.equal(keyword('pizza', 'ports'), '');
 });
 
 test('what no question answers finds none', () => {

@@ -65,6 +65,7 @@ fn item(question: &Question) -> Html {
         <li data-words={question.entry.words.join("; ")}>
             <a href={format!("{}/{}", document.name, file_name(language()))}>
                 {thumbnail(question.key_state())}<b>{document.title()}</b><span>{with_code(answer)}</span>
+                <small class="matches" data-label={say!("question.matches")}></small>
             </a>
         </li>
     }
