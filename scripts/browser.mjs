@@ -33,35 +33,34 @@ export function launch(...more) {
  *
  * `options` are Playwright's context options, those of `show`, and `first`: a function that runs in each page before everything else.
  */
-export async function open(browser, url, { width = 1440, height = 900, first = () => {}, firstVisit, theme, parts, ...others } = {}) {
+export async function open(browser, url, { width = 1440, height = 900, first = () => {}, theme, parts, ...others } = {}) {
   const context = await browser.newContext({ viewport: { width, height }, ...others });
   await context.addInitScript(first);
-  return show(context, url, { width, height, firstVisit, theme, parts });
+  return show(context, url, { width, height, theme, parts });
 }
 
 /**
  * Opens the page at `url` as a new tab, and waits until what the address asks for is there.
  *
  * `options`: `width` and `height` of the window in CSS pixels (1440 × 900), `theme` ('light' or 'dark', what the system prefers),
- * `firstVisit` (true: with the hints of the first visit), `parts` (what an earlier visit has left open of the workbench: 'left', 'log',
+ * `parts` (what an earlier visit has left open of the workbench: 'left', 'log',
  * 'inspector').
  *
  * The page that is returned carries `problems`: everything that it wrote to the console as a warning or an error,
  * every exception that it did not catch and every request that failed, from its first moment on.
  */
-export async function show(context, url, { width = 1440, height = 900, theme = 'light', firstVisit = false, parts = [] } = {}) {
+export async function show(context, url, { width = 1440, height = 900, theme = 'light', parts = [] } = {}) {
   // Long enough for a busy machine.
   context.setDefaultTimeout(120_000);
   const page = await context.newPage();
   await page.setViewportSize({ width, height });
   await page.emulateMedia({ colorScheme: theme });
-  await page.addInitScript(([firstVisit, parts]) => {
+  await page.addInitScript((parts) => {
     // A frame in a sandbox has no storage.
     try {
-      if (!firstVisit) localStorage.setItem('quorum.hints', 'seen');
       for (const name of parts) if (!localStorage.getItem(`quorum.${name}`)) localStorage.setItem(`quorum.${name}`, 'open');
     } catch {}
-  }, [firstVisit, parts]);
+  }, parts);
   page.problems = [];
   page.on('console', (message) => {
     if (['error', 'warning'].includes(message.type())) page.problems.push(`console.${message.type()}: ${message.text()}`);

@@ -67,7 +67,7 @@ async function showStep({ title, html, placeholder, layout }, parts) {
   document.documentElement.dataset.previewed = '';
   preview.innerHTML = html.map((i) => parts[i]).join('');
   for (const one of preview.querySelectorAll('[data-style]')) /** @type {HTMLElement} */ (one).style.cssText = one.getAttribute('data-style') ?? '';
-  const absent = [stored('hints') && '.hints', stored('marks') && '.new-marks', parameters.has('alone') && '.topbar select'];
+  const absent = [stored('marks') && '.new-marks', parameters.has('alone') && '.topbar select'];
   if (parameters.get('alone') !== 'marked') absent.push('.lesson-question > .small');
   for (const selector of absent) if (selector) preview.querySelector(selector)?.remove();
   fitAnswers();

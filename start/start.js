@@ -96,7 +96,7 @@ const open = async () => {
   setTimeout(() => navigator.serviceWorker.register('./offline.js').catch(() => {}), keepsAfter);
 };
 handleStaticButtons();
-if (!playground) document.getElementById('first-frame').remove();
+if (!playground || location.hash.includes('r=')) document.getElementById('first-frame').remove();
 // The playground is visible before the course below it is laid out.
 if (playground === 'home') seen(show);
 const wishes = new URLSearchParams(location.search);

@@ -11,14 +11,13 @@
 //! | hook | what |
 //! |---|---|
 //! | `.member[data-member=4]` with `data-role`, `data-term` | a member on the stage; roles: follower, pre-candidate, candidate, leader, crashed |
-//! | `[data-voter][data-ballot]` | a candidate's ballot: not-asked, in-flight, granted, refused |
 //! | `[data-flight]`, `[data-testid=loss]` | a message on its way; a lost one |
 //! | `[data-client="client A"]` | a client's card |
 //! | `[data-testid=wall]` | a cut; a click heals it |
-//! | `[data-vital=writes]`, `can-lose`, `term`, `revision`; `.vitals[data-leader=infra1]` | the vitals; who leads |
+//! | `[data-vital=writes]`, `can-lose`, `term`, `revision`, `violated`; `.vitals[data-leader=infra1]` | the vitals; who leads |
 //! | `[data-testid=sentence]` | the sentence below the stage |
 //! | `.logrow[data-member=4] .cell[data-index=8]` with `data-state`, `data-term` | a log entry; states: committed, stored, unsynced, missing, snapshot |
-//! | `[data-testid=answer]` with `data-outcome`, `data-member` | an operation; outcomes: pending, done, failed, unknown |
+//! | `[data-testid=answer]` with `data-outcome`, `data-member`; `.write-state` | an operation; outcomes: pending, done, failed, unknown |
 //! | `[data-testid=member] [data-fact=commit]`, `log`, `applied`, `voted`, `leader`, `disk`, `revision` | the inspector |
 //! | `[data-testid=keys] [data-key=name]` | a key in the inspector |
 //! | `#tab-keys`, `#tab-clients`, `#tab-checks` | the other tabs |
@@ -26,14 +25,14 @@
 //! | `[data-testid=clients]`, `clients-tip`, `clients-chosen`, `operation` | the operations of clients, and the page of one |
 //! | `[data-testid=checks] [data-property]` with `data-verdict`: ok, faint, warn, error; `evidence` | the checks |
 //! | `.split-dock`, `.split-side` | the edges that a person can drag |
-//! | `[data-testid=clock]`, `steps`, `seed`, `speed` | the transport |
+//! | `[data-testid=clock]`, `speed`; `.clock[data-step][data-seed]` | the transport |
 //! | `[data-testid=why]`, `why-question`, `why-rule`; `.why-chain li` with `.moment` | an answer: the question, the rule, the facts with their moments |
 //! | `[data-testid=certainty][data-verdict=certain]`, `open`, `gone`; `.future` | the line of certainty, with a row for each future |
 //! | `[data-testid=life-card]`, `life` | the life of an entry: the card, the table |
 //! | `[data-testid=sequence]`, `sequence-tip`, `sequence-chosen`; `.sq-plot`, `.sq-name[data-lane]`; a class per look, see `view::sequence::Look` | the sequence view |
 //! | `.tl-area`, `.tl-playhead`, `.tl-elected`, `.tl-crash`, `.tl-cut`, `.tl-branch` | the timeline: one path per look, one button per branch |
 //! | `[data-testid=outage]`, `outages`; `.tl-write`, `.tl-unknown`, `.tl-selected` | in the timeline: how long nobody could write, and the sum; the marks of requests |
-//! | `main[data-log][data-inspector]`, `#open-left`, `#open-log`, `#open-inspector` | the parts that can be opened, and their buttons |
+//! | `main[data-inspector]`, `#open-left`, `#open-log`, `#open-inspector` | the parts that can be opened, and their buttons |
 //! | `[data-testid=stands]` | what the console says while the run is paused |
 //! | `[data-testid=time-tip]`, `time-told` | the tooltip of the timeline; the result of the last step, undo or branch |
 //! | `[data-branch]`, `[data-testid=compared]` | the panel of the branches |
@@ -47,8 +46,8 @@
 //! | `#lesson-next` with `data-plays` | the button that leads on in a lesson, and whether it skips a story that plays |
 //! | `html[data-settled]`; `.chunk-note`, `.chunk-place` | the chunks of the program that come unasked are there; what says that one is not |
 //! | `[data-press]`, `[data-testid=status]`, `.pg-tour[data-step]`, `.pg-write`, `.suggested` | the playground: its buttons, status line, tour, writes, and the highlighted button |
-//! | `.meter[data-state][data-shown]`, `.applied`, `.unapplied`, `.stale`, `.side-tint[data-quorum]` | the stage with values |
-//! | `#sheet-log`, `#sheet-write`, `#sheet-member` with `data-open` | parts that are sheets where there is little room |
+//! | `.meter[data-state][data-shown]`, `.applied`, `.unapplied`, `.stale`, `.side-tint[data-quorum]` | the replication on the stage |
+//! | `#sheet-log`, `#sheet-write`, `#sheet-member` | the log, the dock and the inspector |
 
 pub mod app;
 pub mod browser;

@@ -198,8 +198,8 @@ function actsUntilDrawn(page) {
 export function pageTest(name, { paused = false, address = '?workbench', look = accessible, alone = false, previews = false, main = false, soak = false, ...options }, body) {
   const tier = main ? '@main' : '@ci';
   test(name, { tag: soak ? '@soak' : tier }, async ({ profiles, parts: left }, info) => {
-    const { width, height, theme, firstVisit, parts = left, ...context } = options;
-    const shown = { width, height, theme, firstVisit, parts };
+    const { width, height, theme, parts = left, ...context } = options;
+    const shown = { width, height, theme, parts };
     const url = profiles.site.url + address + (paused ? '&play=no' : '');
     const page = alone
       ? await open(profiles.browser, url, { first, ...shown, ...context })

@@ -4,9 +4,10 @@
 //! down for messages that change something, and runs in real time while the cluster waits for a timeout.
 
 use crate::members::{is_awake, nodes};
-use crate::packets::is_routine;
+use crate::packets::{is_routine, vote_of};
 use crate::replication::reach::reaches_quorum;
-use quorum_cluster::{Action, ClientId, Packet, World};
+use crate::shop::{is_quiet, is_with_resident};
+use quorum_cluster::{Action, Address, ClientId, Packet, World};
 use quorum_raft::{Index, Message, Node, NodeId, Payload, Role, Term};
 use quorum_sim::SimTime;
 use quorum_timeline::{Session, Standing};
@@ -20,6 +21,8 @@ const LOOK_AHEAD_STEPS: u64 = 400;
 pub enum Tempo {
     /// A request, a replication message, a vote or a disk write is in flight.
     SlowMotion,
+    /// The same on a slow link or disk, where slow motion would take too long.
+    Slow,
     /// Only a timeout can change anything.
     RealTime,
     /// Nothing is pending.
@@ -33,7 +36,16 @@ impl Tempo {
         match self {
             Tempo::SlowMotion => 70,
             Tempo::RealTime => 1,
-            Tempo::Idle => 10,
+            Tempo::Slow | Tempo::Idle => 10,
+        }
+    }
+
+    /// Returns the tempo at which something that takes `us` microseconds can be watched within about three seconds.
+    fn for_duration(us: u64) -> Tempo {
+        match us {
+            ..=40_000 => Tempo::SlowMotion,
+            40_001..=300_000 => Tempo::Slow,
+            _ => Tempo::RealTime,
         }
     }
 }
@@ -55,7 +67,10 @@ impl Phase {
         let world = session.world();
         let repeating = repeating(session);
         Phase {
-            tempo: tempo(world, &repeating),
+            tempo: match is_under_steady_load(session) {
+                true => Tempo::SlowMotion,
+                false => tempo(world, &repeating),
+            },
             leaders: { leaders(world) }
                 .map(|node| (node.term(), node.commit_index()))
                 .collect(),
@@ -77,12 +92,23 @@ impl Phase {
             let mut committed = leader.entries(before.next()..=leader.commit_index());
             committed.any(|entry| entry.payload != Payload::Noop)
         };
-        leaders(later).any(has_news) && !has_workload(later)
+        // Nobody waits for the commits of a workload, or for the lease renewals of the Kubernetes demo.
+        let is_background =
+            has_workload(later) || later.has_shop() && self.tempo == Tempo::RealTime;
+        !is_background && leaders(later).any(has_news)
     }
+}
+
+/// Returns whether a workload is running and can commit. The speed is then fixed, or it would change with every request.
+pub fn is_under_steady_load(session: &Session) -> bool {
+    has_workload(session.world()) && session.chronicle().outage_at(session.position()).is_none()
 }
 
 /// Returns the next moment within `us` microseconds at which playback changes its speed or holds.
 pub fn next_change(session: &Session, us: u64) -> Option<SimTime> {
+    if is_under_steady_load(session) {
+        return None;
+    }
     let (phase, mut found) = (Phase::of(session), None);
     session.look_ahead_within(us, LOOK_AHEAD_STEPS, &mut |world| {
         let changes =
@@ -113,22 +139,32 @@ fn has_workload(world: &World) -> bool {
 }
 
 fn tempo(world: &World, repeating: &[NodeId]) -> Tempo {
-    let matters = |packet: &Packet| match packet {
+    let (has_load, has_shop) = (has_workload(world), world.has_shop());
+    if has_load && world.takes_writes() {
+        return Tempo::SlowMotion;
+    }
+    let matters = |ends: (Address, Address), packet: &Packet| match packet {
         Packet::Raft(envelope) => match envelope.message {
             Message::PreVoteRequest { .. } => !repeating.contains(&envelope.from),
             Message::PreVoteResponse { .. } => !repeating.contains(&envelope.to),
-            _ => !is_routine(world, packet),
+            // During an outage under load, only the election is worth slow motion.
+            _ if has_load => vote_of(&envelope.message).is_some(),
+            _ => !is_routine(world, packet) && !is_quiet(world, ends, packet),
         },
-        _ => true,
+        _ => !has_load && !is_with_resident(ends),
     };
-    let mut moving = world.flights().filter(|(_, flight)| flight.held.is_none());
-    let mut disks = world.members().filter(|member| is_awake(member));
-    // Under continuous load the speed would change with every request.
-    if has_workload(world)
-        || moving.any(|(_, flight)| matters(&flight.payload))
-        || disks.any(|member| member.disk().next_sync().is_some())
-    {
-        return Tempo::SlowMotion;
+    let moving = world.flights().map(|(_, flight)| flight);
+    let moving = moving.filter(|it| it.held.is_none() && matters((it.from, it.to), &it.payload));
+    let disks = world
+        .members()
+        .filter(|it| !has_load && !has_shop && is_awake(it));
+    let syncs = disks.filter_map(|member| Some(member.disk().next_sync()?.since(world.now())));
+    let durations = moving.map(|it| it.arrives.since(it.departs)).chain(syncs);
+    if let Some(shortest_us) = durations.min() {
+        return Tempo::for_duration(shortest_us);
+    }
+    if has_load || has_shop {
+        return Tempo::RealTime;
     }
     // Once all members without a quorum ask for pre-votes, no timeout changes anything.
     let may_change = |node: &Node| node.role() != Role::PreCandidate || reaches_quorum(world, node);
@@ -142,6 +178,9 @@ fn tempo(world: &World, repeating: &[NodeId]) -> Tempo {
 /// Returns the members without a quorum, if one of them has already finished a round of pre-votes.
 fn repeating(session: &Session) -> Vec<NodeId> {
     let world = session.world();
+    if nodes(world).all(|node| matches!(node.role(), Role::Follower | Role::Leader)) {
+        return Vec::new();
+    }
     let outnumbered = nodes(world).filter(|node| !reaches_quorum(world, node));
     let outnumbered: Vec<NodeId> = outnumbered.map(Node::id).collect();
     let network = world.options().network;

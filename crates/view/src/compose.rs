@@ -2,7 +2,7 @@
 
 use super::ballots::ballots;
 use super::client::client_views;
-use super::flights::{losses, under_way};
+use super::flights::{Labeller, label, labelled_flight, labelled_losses};
 use super::frame::*;
 use super::inspector::member::first_keys;
 use super::log::matrix;
@@ -30,6 +30,10 @@ pub fn frame(session: &Session) -> Frame {
 }
 
 pub(crate) fn compose(session: &Session) -> Frame {
+    compose_labelled(session, &label)
+}
+
+pub(crate) fn compose_labelled(session: &Session, label: Labeller) -> Frame {
     let world = session.world();
     let groups = groups(world);
     let last = world.present().map(last_index).max().unwrap_or_default();
@@ -64,9 +68,9 @@ pub(crate) fn compose(session: &Session) -> Frame {
         faults: machine::faults(world, &names),
         flights: world
             .flights()
-            .map(|flight| under_way(flight, world, &names))
+            .map(|flight| labelled_flight(flight, world, &names, label))
             .collect(),
-        losses: losses(session, &names),
+        losses: labelled_losses(session, &names, label),
         clients: client_views(session),
         sentence: sentence(session, &names),
         log: LogMatrix {

@@ -19,14 +19,6 @@ const LOSS_SHOWN_US: u64 = 25_000;
 pub(super) type Labeller<'a> =
     &'a dyn Fn(&World, (Address, Address), &Packet, &Names) -> MessageLabel;
 
-pub(super) fn under_way(
-    flight: (FlightId, &Flight<Address, Arc<Packet>>),
-    world: &World,
-    names: &Names,
-) -> FlightView {
-    labelled_flight(flight, world, names, &label)
-}
-
 pub(super) fn labelled_flight(
     (id, flight): (FlightId, &Flight<Address, Arc<Packet>>),
     world: &World,
@@ -53,10 +45,6 @@ pub(super) fn label(
         label.label.clear();
     }
     label
-}
-
-pub(super) fn losses(session: &Session, names: &Names) -> Vec<LossView> {
-    labelled_losses(session, names, &label)
 }
 
 pub(super) fn labelled_losses(session: &Session, names: &Names, label: Labeller) -> Vec<LossView> {

@@ -15,15 +15,21 @@ pub fn log_matrix(world: &World, first: Index, last: Index) -> LogMatrix {
 
 pub(crate) fn matrix(world: &World, (first, last): (Index, Index), names: &Names) -> LogMatrix {
     let lives = lives(world);
-    let rows = world
-        .present()
-        .map(|member| LogRow {
+    // Most members have the same entry at an index, and decoding it is the expensive part of a frame.
+    let mut labels: Vec<Option<(&Entry, String)>> = (first.0..=last.0).map(|_| None).collect();
+    let mut rows = Vec::new();
+    for member in world.present() {
+        let cells = (first.0..=last.0).zip(&mut labels).map(|(index, known)| {
+            cell(member, Index(index), |entry| match known {
+                Some((same, label)) if *same == entry => label.clone(),
+                _ => known.insert((entry, label(entry, &lives, names))).1.clone(),
+            })
+        });
+        rows.push(LogRow {
             member: member.id(),
-            cells: (first.0..=last.0)
-                .map(|i| cell(member, Index(i), &lives, names))
-                .collect(),
-        })
-        .collect();
+            cells: cells.collect(),
+        });
+    }
     LogMatrix {
         first,
         last,
@@ -58,11 +64,10 @@ fn label(entry: &Entry, lives: &[(LeaseId, u64)], names: &Names) -> String {
     }
 }
 
-pub(crate) fn cell(
-    member: &Member,
+pub(crate) fn cell<'a>(
+    member: &'a Member,
     index: Index,
-    lives: &[(LeaseId, u64)],
-    names: &Names,
+    label: impl FnOnce(&'a Entry) -> String,
 ) -> LogCell {
     let Some(entry) = entry(member, index) else {
         return LogCell {
@@ -85,7 +90,7 @@ pub(crate) fn cell(
     LogCell {
         state,
         term: entry.term,
-        label: label(entry, lives, names),
+        label: label(entry),
     }
 }
 

@@ -3,8 +3,9 @@
 use super::frame::{RecentEvent, Span};
 use super::inspector::checks::in_words;
 use super::member_names::Names;
-use super::members::{campaigner, entry, leader, leading, next_timeout, term_of, voters};
+use super::members::{campaigner, entry, leader, leading, next_timeout, nodes, term_of, voters};
 use super::packets::ends_of;
+use super::replication::reach::reaches_quorum;
 use super::shop;
 use super::wording::describe::Fill::{Member as Name, Word};
 use super::wording::describe::{NEWS_US, Words};
@@ -13,7 +14,7 @@ use quorum_raft::electorate::majority;
 use quorum_raft::{Ballot, Event, Index, Message, Node, NodeId, Role};
 use quorum_sim::Flight;
 use quorum_timeline::{Fate, Session};
-use quorum_words::key;
+use quorum_words::{key, tell};
 
 /// How many recent events a frame has.
 const RECENT: usize = 60;
@@ -26,6 +27,10 @@ pub(super) fn sentence(session: &Session, names: &Names) -> Vec<Span> {
     let outage = session.chronicle().outage_at(session.position());
     // That nobody can write matters more than the next of many requests.
     let has_load = |id| session.world().workload_of(ClientId(id)).is_some();
+    // Members without a quorum repeat their pre-votes in vain, and the cause matters more than each round.
+    if let Some(cause) = outage.and_then(|_| no_quorum(session.world())) {
+        return news(session, names, is_cause_or_result).unwrap_or(cause);
+    }
     let is_told = match outage.is_some() && (0..ClientId::COUNT).any(has_load) {
         true => is_rare,
         false => is_of_interest,
@@ -33,6 +38,26 @@ pub(super) fn sentence(session: &Session, names: &Names) -> Vec<Span> {
     let told =
         news(session, names, is_told).or_else(|| outage.and_then(|_| no_writes(session, names)));
     told.unwrap_or_else(|| waiting(session.world(), names))
+}
+
+/// Returns the sentence for a cluster without a leader, in which no member can reach a quorum.
+fn no_quorum(world: &World) -> Option<Vec<Span>> {
+    let has_chance = |node: &Node| node.role() == Role::Leader || reaches_quorum(world, node);
+    if nodes(world).next().is_none() || nodes(world).any(has_chance) {
+        return None;
+    }
+    let total = voters(world).len();
+    let sentence = tell!("said.quorum-lost", quorum = majority(total), total = total);
+    Some(vec![Span::Text(sentence)])
+}
+
+fn is_cause_or_result(fact: &Fact) -> bool {
+    match fact {
+        Fact::Learned { event, .. } => {
+            matches!(event, Event::RoleChanged { role, .. } if *role == Role::Follower)
+        }
+        _ => is_rare(fact),
+    }
 }
 
 /// Whether a fact is more than the routine of a shop.

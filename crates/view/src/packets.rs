@@ -65,7 +65,10 @@ pub(super) fn is_routine(world: &World, packet: &Packet) -> bool {
         return false;
     };
     match envelope.message {
-        Message::Heartbeat { .. } | Message::HeartbeatResponse { .. } => true,
+        // A heartbeat with a round confirms the leader for a linearizable read.
+        Message::Heartbeat { round, .. } | Message::HeartbeatResponse { round, .. } => {
+            round.is_none()
+        }
         Message::AppendRequest {
             ref entries,
             commit,

@@ -15,7 +15,6 @@ impl App {
         page.run.allowed = parameters.allowed.clone();
         if let Some(show) = parameters.show.take() {
             (page.layout.show, page.kind, page.is_embedded) = (show, &Embedded, true);
-            page.layout.hints = false;
         }
         if parameters.scenarios {
             page.layout.open(ViewId::Scenarios);

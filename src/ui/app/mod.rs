@@ -105,9 +105,6 @@ impl Component for App {
         preferences::restore(&mut page);
         let link = browser::linked_run();
         let lesson = browser::lesson().filter(|_| link.is_none());
-        // A link leads to a moment of a run, which no hint should cover.
-        let is_workbench = link.is_none() && lesson.is_none() && !page.is_playground();
-        page.layout.hints = is_workbench && preferences::is_first_visit();
         // A lesson that is shown alone is in no course.
         let alone = browser::parameter("alone");
         page.tools.lesson.is_marked = alone.as_deref() == Some("marked");

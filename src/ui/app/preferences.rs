@@ -20,17 +20,16 @@ const LANGUAGE: &str = "quorum.language";
 const SIDEBAR: &str = "quorum.left";
 const LOG: &str = "quorum.log";
 const INSPECTOR: &str = "quorum.inspector";
-const HINTS: &str = "quorum.hints";
 const LESSONS: &str = "quorum.lessons";
 const MARKS: &str = "quorum.marks";
 const OWN_LESSON: &str = "quorum.own-lesson";
 const TOUR: &str = "quorum.tour";
 /// Windows with room for more tools beside the stage.
 const ROOMY: &str = "(min-width: 75em) and (min-height: 38.75em)";
-/// Windows with room for the logs below the stage.
+/// Windows whose top bar has the button that closes the logs.
 const HIGH: &str = "(min-width: 55em) and (min-height: 38.75em)";
-/// Windows in which a sheet covers the stage.
-const PHONE: &str = "(width < 37.5em)";
+/// Windows with room for only one panel at a time: phones, upright or sideways.
+const PHONE: &str = "(width < 37.5em), (height < 30em)";
 /// The texts of the crash message. They are written in advance, since a crashed program cannot write them.
 const CRASH_TEXTS: [(&str, Key); 5] = [
     ("#broken h2", key!("broken.title")),
@@ -45,7 +44,7 @@ pub fn is_roomy() -> bool {
     media_matches(ROOMY) && !is_framed()
 }
 
-/// Whether a sheet covers the stage.
+/// Whether there is room for only one panel at a time.
 pub fn is_phone() -> bool {
     media_matches(PHONE)
 }
@@ -68,7 +67,7 @@ pub fn restore(page: &mut Page) {
     page.dark = looks_dark();
     let was_open = |name| stands(name) && recall(name).is_some_and(|before| before == "open");
     page.layout.sidebar_open = was_open(SIDEBAR);
-    page.layout.log_stands = was_open(LOG);
+    page.layout.log_stands = !stands(LOG) || recall(LOG).is_none_or(|before| before != "closed");
     page.layout.inspector_stands = was_open(INSPECTOR);
     let lesson = &mut page.tools.lesson;
     lesson.progress = Progress::from_text(&recall(LESSONS).unwrap_or_default());
@@ -84,13 +83,6 @@ fn stands(name: &str) -> bool {
         SIDEBAR | INSPECTOR => is_roomy(),
         _ => true,
     }
-}
-
-/// Whether this is the first visit. The next call returns `false`.
-pub fn is_first_visit() -> bool {
-    let first = recall(HINTS).is_none();
-    remember(HINTS, "seen");
-    first
 }
 
 pub fn has_finished_tour() -> bool {

@@ -1,7 +1,7 @@
 //! The static parts of `index.html`: the home page around the playground, and the preview that precedes the app.
 //! `start/early-press.js` handles their buttons.
 
-use super::address::{go_to, names_run, parameter};
+use super::address::{go_to, lesson, parameter};
 use super::{find, is_framed, mark_root, window};
 
 /// The event that the window gets after a press of a static button: see [`take_press`].
@@ -24,7 +24,7 @@ pub fn playground_url() -> Option<PlaygroundUrl> {
         return Some(PlaygroundUrl::Home);
     }
     let mut others = ["show", "workbench", "proofs", "incident"].into_iter();
-    let asks_for_other = names_run() || others.any(|name| parameter(name).is_some());
+    let asks_for_other = lesson().is_some() || others.any(|name| parameter(name).is_some());
     (parameter("playground").is_some() && !asks_for_other).then_some(PlaygroundUrl::Alone)
 }
 

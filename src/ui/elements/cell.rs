@@ -4,12 +4,16 @@ use crate::cluster::shop::is_lease;
 use crate::view::{CellState, LogCell};
 use crate::words::{Key, key, say, tell};
 
+/// The label of the entry that starts a term, in a frame.
+const NO_OP: &str = "∅";
+
 pub fn cell_text(cell: &LogCell) -> String {
     let text = match cell.state {
         CellState::Snapshot => say!("log.snap"),
         CellState::Missing => "",
         // Until it is stored, a crash would take it away.
         CellState::Unsynced => "…",
+        _ if cell.label == NO_OP => say!("value.no-op"),
         _ => short(&cell.label),
     };
     text.to_owned()
@@ -36,13 +40,17 @@ pub fn cell_label(index: u64, cell: &LogCell) -> String {
         CellState::Missing | CellState::Snapshot => key!("log.cell-none"),
         _ => key!("log.cell"),
     };
+    let label = match &cell.label[..] {
+        NO_OP => say!("value.no-op"),
+        label => label,
+    };
     let state = say(state_names(cell.state).1);
     tell(
         key,
         &[
             ("index", &index),
             ("term", &cell.term),
-            ("label", &cell.label),
+            ("label", &label),
             ("state", &state),
         ],
     )

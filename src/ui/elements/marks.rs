@@ -15,7 +15,7 @@ pub enum Mark {
     Leader,
     /// The plain circle of a follower.
     Follower,
-    /// The dots of a candidate.
+    /// The dashed circle of a candidate.
     Candidate,
     /// The cross over a crashed member.
     Crashed,
@@ -33,27 +33,34 @@ pub enum Mark {
     Pod,
     /// A customer before a pod that does not run.
     Unanswered,
-    /// A message that only says "I am alive".
+    /// A heartbeat, or another routine message.
     Alive,
+    /// The value in a member's circle.
+    Value,
+    /// The quorum meter.
+    Meter,
 }
 
 impl Mark {
     /// The marks of every cluster, in the order in which they are explained.
-    pub const ALL: [Mark; 10] = [
+    pub const ALL: [Mark; 13] = [
         Mark::Leader,
         Mark::Follower,
         Mark::Candidate,
         Mark::Crashed,
         Mark::Timer,
         Mark::Term,
+        Mark::Value,
+        Mark::Meter,
         Mark::Request,
         Mark::Answer,
+        Mark::Alive,
         Mark::Committed,
         Mark::Stored,
     ];
 
     /// The marks that only a cluster with a shop has.
-    const OF_SHOP: [Mark; 3] = [Mark::Pod, Mark::Unanswered, Mark::Alive];
+    const OF_SHOP: [Mark; 2] = [Mark::Pod, Mark::Unanswered];
 
     /// What it looks like, and its meaning: a name, a full stop, and more about it.
     fn explained(self) -> (Html, Key) {
@@ -78,8 +85,8 @@ impl Mark {
             Mark::Pod => (shop(true), key!("marks.pod")),
             Mark::Unanswered => (shop(false), key!("marks.unanswered")),
             Mark::Alive => {
-                let line = html! { <path class="quiet-line" d="M-14 4L14 -8" /> };
-                (member("follower", line), key!("marks.alive"))
+                let dot = html! { <g class="flight dot"><circle r="4" /></g> };
+                (member("follower", dot), key!("marks.alive"))
             }
             Mark::Leader => {
                 let crown =
@@ -87,16 +94,17 @@ impl Mark {
                 (member("leader", crown), key!("marks.leader"))
             }
             Mark::Follower => (member("follower", disc()), key!("marks.follower")),
-            Mark::Candidate => {
-                let ballots = html! {
-                    <>
-                        {disc()}
-                        <g class="ballot" data-ballot="granted"><circle r="2.5" cy="-6" /></g>
-                        <g class="ballot"><circle r="2.5" cx="-5" cy="4" /></g>
-                        <g class="ballot"><circle r="2.5" cx="5" cy="4" /></g>
-                    </>
-                };
-                (member("candidate", ballots), key!("marks.candidate"))
+            Mark::Candidate => (member("candidate", disc()), key!("marks.candidate")),
+            Mark::Value => {
+                let value = html! { <>{disc()}<text class="applied" text-anchor="middle" y="4" font-size="11">{VALUE}</text></> };
+                (member("follower", value), key!("marks.value"))
+            }
+            Mark::Meter => {
+                let slots = [(-26, true), (-13, true), (0, false), (16, false), (29, false)].map(|(x, is_filled)| {
+                    html! { <g class="slot" data-filled={is_filled.to_string()}><circle cx={x.to_string()} r="5" /></g> }
+                });
+                let meter = html! { <g class="meter">{for slots}<rect class="meter-tick" x="7" y="-8" width="2" height="16" /></g> };
+                (member("follower", meter), key!("marks.meter"))
             }
             Mark::Crashed => {
                 let cross = html! { <>{disc()}<path class="cross" d="M-8 -8L8 8M8 -8L-8 8" /></> };
@@ -114,8 +122,8 @@ impl Mark {
                 let term = html! { <text class="term" text-anchor="middle" y="4">{"T1"}</text> };
                 (member("follower", term), key!("marks.term"))
             }
-            Mark::Request => (message("request", "append 3"), key!("marks.request")),
-            Mark::Answer => (message("", "✓ 3"), key!("marks.answer")),
+            Mark::Request => (message("request", VALUE), key!("marks.request")),
+            Mark::Answer => (message("", "✓"), key!("marks.answer")),
             Mark::Committed => (cell("committed"), key!("marks.committed")),
             Mark::Stored => (cell("stored"), key!("marks.stored")),
         }

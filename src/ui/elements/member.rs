@@ -17,10 +17,7 @@ pub fn crown(radius: f64, scale: f64) -> Html {
         tenths(scale)
     );
     html! {
-        <>
-            <circle class="halo" r={tenths(radius + 10.0 * scale)} />
-            <path class="crown" transform={place} d="M-11 0l4 -11l7 7l7 -7l4 11z" />
-        </>
+        <path class="crown" transform={place} d="M-11 0l4 -11l7 7l7 -7l4 11z" />
     }
 }
 

@@ -21,6 +21,7 @@ mod spans;
 mod term;
 mod text;
 mod through;
+mod write_state;
 
 pub use button::{
     BACK, FORWARD, button, click, close_button, icon_button, play_again, play_button, segment,
@@ -45,3 +46,4 @@ pub use spans::sentence;
 pub use term::term_style;
 pub use text::{error, feed, pair};
 pub use through::{choose_member, through};
+pub(crate) use write_state::{quorum_dots, tone_name};

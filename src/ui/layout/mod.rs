@@ -32,8 +32,6 @@ pub enum Message {
     Understood,
     /// Prints the lesson or the run.
     Print,
-    /// Closes the hints of the first visit.
-    HintsRead,
     /// Tries again to load the chunks of the program that have failed.
     TryAgain,
     /// Changes the language of the page.

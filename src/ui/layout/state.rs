@@ -10,7 +10,7 @@ pub struct Layout {
     /// The view of the stage.
     pub stage: ViewId,
     pub dock: ViewId,
-    /// Whether the logs stand below the stage, where there is room.
+    /// Whether the logs are shown.
     pub log_stands: bool,
     /// Whether the inspector stands beside the stage, where there is room.
     pub inspector_stands: bool,
@@ -23,11 +23,9 @@ pub struct Layout {
     pub sidebar_fits: bool,
     /// Whether Escape leaves the sidebar open: it stands beside the stage, and the focus is elsewhere.
     pub sidebar_stays: bool,
-    /// Whether a sheet covers the stage, as on a phone: then none opens by itself.
+    /// Whether only one panel has room, as on a phone: then none opens by itself.
     pub sheets_cover: bool,
     pub panel: Option<ViewId>,
-    /// Whether the hints of the first visit are open.
-    pub hints: bool,
     /// The area that is open as a sheet, where there are sheets.
     pub sheet: Option<Area>,
 }
@@ -38,7 +36,7 @@ impl Default for Layout {
             show: Vec::new(),
             stage: ViewId::Stage,
             dock: ViewId::Write,
-            log_stands: false,
+            log_stands: true,
             inspector_stands: false,
             inspector: ViewId::Selected,
             sidebar: ViewId::Scenarios,
@@ -47,7 +45,6 @@ impl Default for Layout {
             sidebar_stays: false,
             sheets_cover: false,
             panel: None,
-            hints: false,
             sheet: None,
         }
     }
@@ -128,6 +125,16 @@ impl Layout {
         selector(view.row().button)
     }
 
+    /// Returns the panel that is shown where only one has room.
+    pub fn single_panel(&self) -> Area {
+        match self.sheet {
+            _ if self.is_open(ViewId::Cut) => Area::Panel,
+            Some(sheet) => sheet,
+            None if self.sidebar_open => Area::Sidebar,
+            None => Area::Log,
+        }
+    }
+
     /// Closes the panel and the sheet, which cover the page.
     pub fn close_over(&mut self) {
         (self.panel, self.sheet) = (None, None);
@@ -142,6 +149,8 @@ impl Layout {
 
     pub fn toggle_sheet(&mut self, area: Area) {
         self.make_room(area);
+        self.panel.take_if(|panel| *panel == ViewId::Cut);
+        self.log_stands |= area == Area::Log;
         self.sheet = Some(area).filter(|area| self.sheet != Some(*area));
     }
 }
@@ -188,10 +197,9 @@ mod tests {
     }
 
     #[test]
-    fn the_logs_and_the_inspector_come_when_they_are_asked_for() {
+    fn the_logs_are_open_at_first_and_the_inspector_on_request() {
         let mut layout = Layout::default();
-        assert!(!layout.log_stands && !layout.inspector_stands);
-        toggle(&mut layout, ViewId::Log);
+        assert!(layout.log_stands && !layout.inspector_stands);
         layout.open(ViewId::Why);
         assert!(layout.log_stands && layout.inspector_stands);
         layout.close_over();

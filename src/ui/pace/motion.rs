@@ -41,13 +41,6 @@ impl FlightPath {
     fn is_under_way(&self, now: SimTime) -> bool {
         self.stopped.is_some() || self.stop < 1.0 || (self.sent..=self.arrives).contains(&now)
     }
-
-    /// The trail behind the message, as an SVG path.
-    pub fn trail(&self) -> String {
-        let whole = Point::new(self.start.x - self.end.x, self.start.y - self.end.y);
-        let tail = Point::default().towards(whole, TRAIL);
-        format!("M0 0L{} {}", tenths(tail.x), tenths(tail.y))
-    }
 }
 
 /// What changes as time passes.
@@ -99,9 +92,6 @@ impl Moment {
         }
     }
 }
-
-/// How much of the path a trail covers.
-const TRAIL: f64 = 0.16;
 
 impl Moving {
     /// The attribute that changes, or `None` for the text; and its value at a moment.

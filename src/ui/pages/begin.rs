@@ -15,7 +15,9 @@ impl Page {
     pub(crate) fn first_workbench() -> Page {
         let (members, seed) = FIRST;
         let first = Session::new(Preset::default().with_members(members), seed);
-        Page::new(first.expect("the first cluster is a valid one"))
+        let mut page = Page::new(first.expect("the first cluster is a valid one"));
+        page.run.playback.set_automatic();
+        page
     }
 
     /// Applies what the address asks for, as soon as its run or its lesson is loaded.
@@ -35,7 +37,9 @@ impl Page {
         if let Some(at) = parameters.at {
             self.run.go_to(at);
         }
-        if let Some(play) = parameters.play {
+        // A lesson decides by itself when it plays.
+        let was_started = parameters.has_poster && !self.tools.lesson.is_here();
+        if let Some(play) = parameters.play.or(was_started.then_some(true)) {
             self.run.playback.playing = play && self.tools.lesson.decides(&self.run).is_none();
         }
         if let Some(at) = parameters.at {
@@ -82,7 +86,10 @@ impl Page {
         self.adopt(session, false);
         if let Some((position, fits)) = self.left.take() {
             self.run.playback.playing = position.playing;
-            self.run.playback.set_speed(Speed::at(position.speed));
+            match position.speed {
+                Some(step) => self.run.playback.set_speed(Speed::at(step)),
+                None => self.run.playback.set_automatic(),
+            }
             if let Some((watched, open)) = position.scenario.filter(|_| fits) {
                 self.tools.scenarios.watch_again(watched, &self.run);
                 self.layout.sidebar_open = open;

@@ -87,6 +87,7 @@ chunk! { playground with the tools of Chunk::Playground {
     fn draw(page: &Page) -> Html { Playground::view(page) }
     /// Counts wall-clock time. Returns whether the status line has to change.
     fn pass(page: &mut Page, wall_us: u64) -> bool { page.tools.playground.pass(wall_us, &mut page.run) }
+    fn take_over(page: &mut Page) -> bool { page.tools.playground.take_over(&mut page.run) }
     fn resume_after_action(page: &mut Page) -> bool { page.tools.playground.resume_after_action(&mut page.run) }
 }}
 

@@ -4,7 +4,7 @@ use super::{Kind, Page, Place, chunks};
 use crate::ui::elements::button;
 use crate::ui::layout;
 use crate::ui::run::{Chunk, ViewId};
-use crate::ui::tools::{log, sentence, timeline};
+use crate::ui::tools::{log, timeline};
 use crate::words::say;
 use yew::prelude::*;
 
@@ -16,31 +16,39 @@ impl Kind for Embedded {
     }
 
     fn classes(&self, _: &Page) -> Classes {
-        classes!("lesson", "embedded")
+        classes!("embedded")
     }
 
     fn draw(&self, page: &Page) -> Html {
         let run = &page.run;
         let shows = |view| page.layout.show.contains(&view);
-        let with_needed = [ViewId::Log, ViewId::Write, ViewId::Console]
+        let parts = [
+            (ViewId::Log, "has-log"),
+            (ViewId::Write, "has-form"),
+            (ViewId::Console, "has-console"),
+        ];
+        let has = parts
             .into_iter()
-            .any(shows)
-            .then_some("with-needed");
+            .filter(|(view, _)| shows(*view))
+            .map(|(_, class)| class);
+        let panels = html! {
+            <>
+                if shows(ViewId::Log) { {log::view(run, log::Look::Usual)} }
+                if shows(ViewId::Write) { <div class="write">{page.write()}</div> }
+                if shows(ViewId::Console) { <div class="write console-dock">{page.console()}</div> }
+            </>
+        };
         html! {
             <>
-                <main class={classes!("lesson-world", with_needed)}>
+                <main>
                     <h1 class="visually-hidden">{say!("top.brand")}</h1>
-                    <div class="stagewrap">{page.stage()}</div>
-                    {sentence::view(run, &page.said)}
-                    if shows(ViewId::Log) { <div class="needed">{log::view(run, true, log::Look::Usual)}</div> }
-                    if shows(ViewId::Write) { <div class="needed"><div class="write">{page.write()}</div></div> }
-                    if shows(ViewId::Console) { <div class="needed"><div class="write">{page.console()}</div></div> }
-                    if shows(ViewId::Branches) { {page.once_loaded(Chunk::Workbench, chunks::workbench::draw_timeline)} }
-                    <footer class="transport" aria-label={say!("play.title")}>
-                        {timeline::small(run)}
-                        {button("btn ghost", say!("embed.full"), layout::Message::Full)}
-                    </footer>
+                    {page.bench(html! { <div class="stagewrap">{page.stage()}</div> }, has.collect(), panels)}
                 </main>
+                <footer class="transport" aria-label={say!("play.title")}>
+                    if shows(ViewId::Branches) { {page.once_loaded(Chunk::Workbench, chunks::workbench::draw_timeline)} }
+                    {timeline::small(run)}
+                    {button("btn ghost", say!("embed.full"), layout::Message::Full)}
+                </footer>
                 {log::card(&page.tools.log)}
                 {page.panels()}
             </>

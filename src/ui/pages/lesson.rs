@@ -190,7 +190,7 @@ impl Page {
                         {lesson::morals(state)}
                     } else {
                         <div class="stagewrap">
-                            if state.guide().is_some() { {stage::picture(&self.tools.stage, run)} }
+                            if state.guide().is_some() { {stage::picture(&self.tools.stage, run, state.asks_now(run))} }
                             {lesson::curtain(state)}
                         </div>
                     }
@@ -290,7 +290,7 @@ fn lesson_log(state: &lesson::State, run: &Run) -> Html {
     });
     html! {
         <>
-            {log::view(run, true, log::Look::Taught { tells_certain })}
+            {log::view(run, log::Look::Taught { tells_certain })}
             <p class="log-legend" aria-hidden="true">
                 {for legend}
                 if tells_certain { <span><b class="certain">{say!("log.underlined")}</b>{say!("log.certain")}</span> }

@@ -88,7 +88,6 @@ impl Page {
     /// Goes there, or back to the workbench.
     pub(super) fn be(&mut self) {
         if self.can_be() {
-            self.layout.hints = false;
             self.turn_to(&Member);
             self.effects.push(Effect::Focus("#know-leave"));
         } else if self.kind.name() == Member.name() {

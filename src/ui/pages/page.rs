@@ -281,9 +281,7 @@ impl Page {
                 self.tools.picture.present(&mut self.run, window);
                 self.tools.stage.close_bar();
                 self.layout.close_over();
-                self.layout.hints = false;
             }
-            ViewId::Search => self.layout.hints = false,
             ViewId::Settings => self.tools.settings.present(&self.run),
             ViewId::Share => {
                 let explores = self.tools.lesson.is_exploring(&self.run);
@@ -317,10 +315,7 @@ impl Page {
     fn answer(&mut self, view: ViewId) -> bool {
         // In a lesson. Elsewhere the view takes the focus itself.
         self.focus(Some("#lesson-why"));
-        let opens = self.open(view);
-        // The hints would cover the answer, and somebody who asks does not need them.
-        self.layout.hints &= !opens;
-        opens
+        self.open(view)
     }
 
     fn toggle(&mut self, view: ViewId) {
@@ -338,7 +333,11 @@ impl Page {
     pub(super) fn arrange(&mut self, message: layout::Message) {
         match message {
             layout::Message::ToggleSidebar => self.toggle(self.layout.sidebar),
-            layout::Message::ToggleSheet(area) => self.layout.toggle_sheet(area),
+            layout::Message::ToggleSheet(area) => {
+                // On a phone, the action bar would take its room from the panel.
+                self.tools.stage.close_bar();
+                self.layout.toggle_sheet(area);
+            }
             layout::Message::ShowLesson(alone) => self.show_lesson(alone),
             layout::Message::ToggleTheme => self.dark = !self.dark,
             layout::Message::Speak(language) => self.speak(language),
@@ -352,7 +351,6 @@ impl Page {
             }
             layout::Message::Understood => self.mistakes.clear(),
             layout::Message::TryAgain => self.try_again(),
-            layout::Message::HintsRead => self.layout.hints = false,
             layout::Message::Escape => self.escape(),
         }
     }
@@ -409,7 +407,7 @@ impl Page {
         if !keys {
             self.layout.inspector = ViewId::Selected;
         }
-        // If the action bar offers commands, the inspector need not open. On a phone it would also cover the members.
+        // If the action bar offers commands, the inspector need not open. On a phone it would also displace another panel.
         let has_bar = self.tools.stage.bar && self.run.selection.commands.iter().any(is_in_bar);
         if !has_bar && (by_key || !self.layout.sheets_cover) {
             self.layout.open(self.layout.inspector);
@@ -439,11 +437,10 @@ impl Page {
                 self.layout.close(ViewId::Why);
             }
             self.turn_to(&Lesson);
-        } else {
+        } else if !(self.is_playground() && self.is_embedded && chunks::playground::take_over(self))
+        {
             self.turn_to(self.home());
         }
-        // Somebody who opens a run needs no hints.
-        self.layout.hints = false;
         self.apply_url_parameters();
     }
 
@@ -476,9 +473,7 @@ impl Page {
         }
         if self.layout.sidebar_open && !self.layout.sidebar_stays {
             self.close(self.layout.sidebar);
-            return;
         }
-        self.layout.hints = false;
     }
 }
 

@@ -20,7 +20,7 @@ impl Playground {
         });
         html! {
             <>
-                {page.playground(stage::with_values(&page.run, wires.collect(), None))}
+                {page.playground(stage::of_playground(&page.run, wires.collect(), None))}
                 {log::card(&page.tools.log)}
                 {page.panels()}
             </>
@@ -69,9 +69,7 @@ impl Kind for Playground {
     }
 
     fn leave(&self, page: &mut Page) {
-        let playback = &mut page.run.playback;
-        playback.set_speed(playback.speed);
-        playback.wait = Wait::Not;
+        page.run.playback.wait = Wait::Not;
         (page.run.key, page.run.notice) = (None, None);
     }
 }
@@ -82,6 +80,8 @@ impl Page {
     pub(crate) fn new_playground(alone: bool, has_finished_tour: bool) -> Page {
         let mut page = Page::new(new_cluster(TOUR_MEMBERS));
         (page.kind, page.is_embedded) = (&Playground, alone);
+        // A recording that the playground cannot continue opens with these parts instead.
+        page.layout.show = vec![ViewId::Log, ViewId::Write];
         page.run.playback.set_automatic();
         let state = &mut page.tools.playground;
         state.has_finished_tour = has_finished_tour;

@@ -28,7 +28,6 @@ pub fn pressed(name: &str) -> Option<Message> {
         "show-lesson" => layout::Message::ShowLesson(argument.parse().ok()?).into(),
         "speak" => layout::Message::Speak(Language::of_tag(argument)?).into(),
         "theme" => layout::Message::ToggleTheme.into(),
-        "hints-read" => layout::Message::HintsRead.into(),
         _ => return None,
     })
 }

@@ -131,7 +131,7 @@ fn step(step: &PrintedStep) -> Html {
                 </>
             };
             (
-                html! { <div class="scaled" style={format!("--high:{height:.0}px")}>{stage::still(run, (BESIDE.0, height))}</div> },
+                html! { <div class="scaled" style={format!("--high:{height:.0}px")}>{stage::still_of_step(run, (BESIDE.0, height), step.asks)}</div> },
                 tables,
             )
         }

@@ -17,8 +17,9 @@ impl Page {
             self.schedule.pass(wall_us);
             if self.is_playground() {
                 let has_news = chunks::playground::pass(self, wall_us);
-                self.has_turned |= has_news || self.run.rate() != rate;
+                self.has_turned |= has_news;
             }
+            self.has_turned |= self.run.playback.is_automatic() && self.run.rate() != rate;
             if !self.run.playback.playing {
                 // The run has stopped by itself, so no later frame looks at it.
                 self.refresh();
@@ -61,7 +62,9 @@ impl Page {
             }
             self.run.refresh(self.looks_ahead_us());
         }
-        let side = all || self.run.is_side_behind() && self.schedule.is_side_due();
+        // A moment that automatic playback holds is there to be read.
+        let is_due = self.schedule.is_side_due() || self.run.playback.waits();
+        let side = all || self.run.is_side_behind() && is_due;
         if side {
             self.run.refresh_side();
             self.schedule.side_is_new();
@@ -87,7 +90,7 @@ impl Page {
         match self.run.incident {
             // A lesson is about its own run.
             Some(_) => self.run.highlights.refresh(Highlights::default()),
-            None => self.run.highlights = self.tools.lesson.highlights.clone(),
+            None => self.run.highlight(self.tools.lesson.highlights.clone()),
         }
     }
 

@@ -6,6 +6,9 @@ use crate::timeline::{OpenError, Position, Saved};
 use crate::ui::run::Chunk;
 use crate::ui::tools::scenarios::Watched;
 
+/// The word for automatic speed, in place of the step of a fixed one.
+const AUTOMATIC: &str = "auto";
+
 /// The position in a run, and how the run was shown.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct SavedPosition {
@@ -18,8 +21,8 @@ pub struct SavedPosition {
     /// Where the branch ends.
     pub end: Position,
     pub playing: bool,
-    /// The step of the speed, from 0.
-    pub speed: usize,
+    /// The step of the speed, from 0; `None` for automatic speed.
+    pub speed: Option<usize>,
     /// The scenario that is being watched, and whether the sidebar is open.
     pub scenario: Option<(Watched, bool)>,
 }
@@ -33,7 +36,7 @@ impl SavedPosition {
     /// The present position of the page's run. `code`: the code of the run, or its checksum.
     pub fn of(page: &Page, code: &str) -> SavedPosition {
         let session = &page.run.session;
-        let current = session.current_branch();
+        let (current, playback) = (session.current_branch(), page.playback_of_run());
         let mut branches = session.branches();
         SavedPosition {
             code: checksum(code).to_owned(),
@@ -42,8 +45,8 @@ impl SavedPosition {
                 .unwrap_or_default(),
             playhead: session.position(),
             end: session.end(),
-            playing: page.playback_of_run().playing,
-            speed: page.playback_of_run().speed.step(),
+            playing: playback.playing,
+            speed: (!playback.is_automatic()).then(|| playback.speed.step()),
             scenario: (page.tools.scenarios.watched(&page.run))
                 .map(|watched| (watched, page.layout.sidebar_open)),
         }
@@ -53,7 +56,10 @@ impl SavedPosition {
         let (playhead, end) = (self.playhead, self.end);
         let places = [playhead.step, playhead.time.0, end.step, end.time.0];
         let places = places.map(|number| number.to_string()).join(" ");
-        let (code, branch, speed) = (&self.code, self.branch, self.speed);
+        let (code, branch) = (&self.code, self.branch);
+        let speed = self
+            .speed
+            .map_or(AUTOMATIC.to_owned(), |step| step.to_string());
         let mut text = format!(
             "{code} {branch} {places} {} {speed}",
             u8::from(self.playing)
@@ -81,7 +87,10 @@ impl SavedPosition {
             playhead: place(2)?,
             end: place(4)?,
             playing: number(6)? == 1,
-            speed: index(7)?,
+            speed: match *words.get(7)? {
+                AUTOMATIC => None,
+                _ => Some(index(7)?),
+            },
             scenario: None,
         };
         // A lesson has no scenario to continue, and may lack the workbench.
@@ -148,7 +157,7 @@ mod tests {
             playhead: place(17, 4_000),
             end: place(20, 5_001),
             playing: true,
-            speed: 5,
+            speed: Some(5),
             scenario: None,
         };
         let watched = Watched {
@@ -194,7 +203,7 @@ mod tests {
             playhead: session.position(),
             end,
             playing: false,
-            speed: 3,
+            speed: Some(3),
             scenario: None,
         };
         let mut saved = Saved::from_text(&code).unwrap();
@@ -216,7 +225,7 @@ mod tests {
             playhead: session.position(),
             end: place(MAX_STEPS + 1, 900_000_000),
             playing: true,
-            speed: 3,
+            speed: Some(3),
             scenario: None,
         };
         assert_eq!(saved_run(&code, Some(&position)).unwrap(), session.save());
@@ -235,7 +244,7 @@ mod tests {
             playhead: place(5, 5),
             end: place(9, 9),
             playing: false,
-            speed: 3,
+            speed: Some(3),
             scenario: None,
         };
         let mut saved = Saved::from_text(&code).unwrap();

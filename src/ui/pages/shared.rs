@@ -2,11 +2,11 @@
 
 use super::keys::help as keys;
 use super::{Page, chunks};
-use crate::ui::elements::{DefinitionBox, button, click};
+use crate::ui::elements::{DefinitionBox, button};
 use crate::ui::layout;
 use crate::ui::run::{Chunk, ViewId};
 use crate::ui::tools::picture::Seen;
-use crate::ui::tools::{embed, help, picture, sequence, share, stage, timeline, write};
+use crate::ui::tools::{embed, help, picture, sentence, sequence, share, stage, timeline, write};
 use crate::words::{language, say};
 use yew::prelude::*;
 
@@ -31,6 +31,25 @@ impl Page {
         stage::view(&self.tools.stage, &self.run, self.can_be())
     }
 
+    /// Renders the cluster with its status line, and the `panels` beside or below it. `styles/bench.css` arranges them.
+    pub(super) fn bench(&self, stage: Html, has: Classes, panels: Html) -> Html {
+        let (run, state) = (&self.run, &self.tools.stage);
+        let class = classes!(
+            "bench-grid",
+            has,
+            self.layout.is_open(ViewId::Cut).then_some("has-cut"),
+            stage::has_action_bar(state, run).then_some("has-bar"),
+        );
+        html! {
+            <div class="bench">
+                <div {class}>
+                    <div class="stagecol">{stage}{sentence::view(run, &self.said)}</div>
+                    <div class="desk">{stage::cut_panel(state, run)}{panels}</div>
+                </div>
+            </div>
+        }
+    }
+
     pub(super) fn console(&self) -> Html {
         self.once_loaded(Chunk::Console, chunks::console::draw)
     }
@@ -41,7 +60,7 @@ impl Page {
         // During a quiet time the rate is higher, but then there is nothing to read.
         let rate = playback.rate().min(playback.speed.us_per_ms());
         let followed = page.schedule.can_be_followed(rate);
-        write::view(&page.tools.write, &page.run, followed)
+        write::view(&page.tools.write, &page.run, followed, !page.kind.leads())
     }
 
     /// What *Save picture* would save.
@@ -72,7 +91,7 @@ impl Page {
         }
     }
 
-    /// Panels, dialogs and hints, which cover everything else.
+    /// Panels and dialogs, which cover everything else.
     pub(super) fn panels(&self) -> Html {
         let (page, tools) = (self, &self.tools);
         html! {
@@ -82,7 +101,6 @@ impl Page {
                 }
                 if !page.mistakes.is_empty() { {mistakes(&page.mistakes)} }
                 {share::dialogs(&tools.share)}
-                if page.layout.hints { {hints()} }
                 <DefinitionBox />
             </>
         }
@@ -92,21 +110,6 @@ impl Page {
 /// The dialog with the keys. `can_act`: whether a person can do anything to the members.
 fn help(can_act: bool, has_shop: bool) -> Html {
     help::dialog(&keys(can_act), can_act, has_shop)
-}
-
-/// The hints of the first visit.
-fn hints() -> Html {
-    html! {
-        <aside class="hints" aria-label={say!("hints.title")}>
-            <ol>
-                <li>{say!("hints.member")}</li>
-                <li>{say!("hints.cut")}</li>
-                <li>{say!("hints.time")}</li>
-            </ol>
-            <button type="button" class="btn primary" data-press="hints-read"
-                onclick={click(layout::Message::HintsRead)}>{say!("hints.read")}</button>
-        </aside>
-    }
 }
 
 /// A note about the parameters of the address that could not be read.

@@ -20,7 +20,6 @@ impl Page {
         }
         let has_run = kind.has_run();
         if !has_run {
-            self.layout.hints = false;
             self.run.playback.playing = false;
         }
         let shows_incident = self.run.incident.is_some();

@@ -14,6 +14,8 @@ pub struct UrlParameters {
     pub at: Option<SimTime>,
     pub speed: Option<Speed>,
     pub play: Option<bool>,
+    /// Whether the user has pressed a poster to load the app.
+    pub(crate) has_poster: bool,
     /// Other settings with which the run is compared.
     pub compare: Option<String>,
     /// The parts that are shown beside the stage; `None` for the whole workbench.
@@ -83,6 +85,7 @@ impl UrlParameters {
                     _ => return Err("play=yes, play=no".to_owned()),
                 });
             }
+            "poster" => self.has_poster = true,
             "workbench" => self.scenarios = value == "scenarios",
             "compare" => self.compare = Some(value.to_owned()),
             "show" => self.show = Some(list(name, value, &ViewId::EMBEDDED)?),

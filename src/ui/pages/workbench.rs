@@ -1,12 +1,12 @@
 //! The workbench: everything at once.
 
 use super::{Kind, Page, Place, chunks};
-use crate::ui::elements::{click, close_button, icon_button, sheet_head, tab};
+use crate::ui::elements::{click, close_button, icon_button, tab};
 use crate::ui::layout::{self, Edge, brand, edge, language_button, lesson_switch, theme_button};
 use crate::ui::pace::Slot;
 use crate::ui::run::{Area, Chunk, Navigation, ViewId};
 use crate::ui::tools::{
-    inspector, log, picture, sentence, sequence, settings, share, stage, timeline, vitals, what_if,
+    inspector, log, picture, sequence, settings, share, stage, timeline, vitals, what_if,
 };
 use crate::words::say;
 use yew::prelude::*;
@@ -16,22 +16,31 @@ pub struct Workbench;
 impl Workbench {
     pub(super) fn view(page: &Page) -> Html {
         let (run, layout, tools) = (&page.run, &page.layout, &page.tools);
+        let has = classes!(
+            layout.log_stands.then_some("has-log"),
+            if layout.dock == ViewId::Console {
+                "has-console"
+            } else {
+                "has-form"
+            },
+        );
+        let panels = html! {
+            <>
+                if layout.log_stands { {log::view(run, log::Look::Usual)} }
+                {page.turns.show(Slot::Write, || page.dock())}
+            </>
+        };
         html! {
             <>
                 {page.turns.show(Slot::TopBar, || page.top_bar())}
-                <main data-log={layout.log_stands.to_string()} data-inspector={layout.inspector_stands.to_string()}>
+                <main data-inspector={layout.inspector_stands.to_string()}>
                     if layout.sidebar_open { {page.sidebar()} }
-                    <div class="stagecol">
-                        {page.stages()}
-                        {sentence::view(run, &page.said)}
-                        {log::view(run, layout.sheet == Some(Area::Log), log::Look::Usual)}
-                        {page.turns.show(Slot::Write, || page.dock())}
-                    </div>
+                    {page.bench(page.stages(), has, panels)}
                     {page.turns.show(Slot::Inspector, || page.inspector())}
                     {log::card(&tools.log)}
                 </main>
                 <footer class="transport" aria-label={say!("play.title")}>
-                    {timeline::transport(&tools.timeline, run, page.sheet_buttons())}
+                    {timeline::transport(&tools.timeline, run, page.sheet_buttons(), tools.lesson.is_here())}
                     {page.turns.show(Slot::Timeline, || page.timeline())}
                     {page.turns.show(Slot::Clock, || timeline::clock(run, layout.is_open(ViewId::Branches)))}
                 </footer>
@@ -50,10 +59,16 @@ impl Kind for Workbench {
     /// through the page again whenever anything in it changes.
     fn classes(&self, page: &Page) -> Classes {
         let layout = &page.layout;
-        let has_scenario = layout.is_open(ViewId::Scenarios) && page.tools.scenarios.is_watching();
         classes!(
+            "workbench",
+            match layout.single_panel() {
+                Area::Dock => "single-dock",
+                Area::Inspector => "single-inspector",
+                Area::Sidebar => "single-sidebar",
+                Area::Panel => "single-cut",
+                Area::Log | Area::Stage => "single-log",
+            },
             layout.sidebar_open.then_some("with-left"),
-            has_scenario.then_some("with-scenario"),
             (layout.sheet == Some(Area::Inspector)).then_some("with-member"),
             page.tools
                 .timeline
@@ -61,7 +76,6 @@ impl Kind for Workbench {
                 .has_marks
                 .then_some("under-load"),
             (layout.stage == ViewId::Strip).then_some("with-strip"),
-            (layout.dock == ViewId::Console).then_some("with-console"),
         )
     }
 
@@ -143,7 +157,7 @@ impl Page {
         }
     }
 
-    /// Stands beside the stage where there is room. Elsewhere it is a drawer over the stage, and on a phone a sheet.
+    /// Renders the sidebar. It stands beside the stage, or below it on an upright phone.
     fn sidebar(&self) -> Html {
         let open = self.layout.sidebar;
         let tabs = ViewId::of(Area::Sidebar);
@@ -177,17 +191,14 @@ impl Page {
         )
     }
 
-    /// The form that writes and reads, or the console, below the logs.
+    /// Renders the form that writes and reads, or the console.
     fn dock(&self) -> Html {
         let layout = &self.layout;
         let views = ViewId::of(Area::Dock);
         let views = views.map(|view| view_button(view, view == layout.dock, "view"));
-        let (title, is_sheet) = (say!("write.title"), layout.sheet == Some(Area::Dock));
-        let close = layout::Message::ToggleSheet(Area::Dock);
         html! {
-            <section class="write sheet" id="sheet-write" data-open={is_sheet.to_string()} aria-label={title}>
+            <section class={classes!("write", (layout.dock == ViewId::Console).then_some("console-dock"))} id="sheet-write" aria-label={say!("write.title")}>
                 {edge(Edge::Dock)}
-                {sheet_head(title, Html::default(), close)}
                 <div class="views" role="group" aria-label={say!("console.views")}>{for views}</div>
                 {match layout.dock {
                     ViewId::Console => self.console(),
@@ -204,20 +215,24 @@ impl Page {
         inspector::view(layout.inspector, body, run, is_sheet, edge(Edge::Side))
     }
 
-    /// The buttons that open areas as sheets, where there is little room.
+    /// Renders the buttons that choose a panel, where there is little room.
     fn sheet_buttons(&self) -> Html {
         let layout = &self.layout;
         let button = |class: &'static str, area: Area, text: &'static str| {
             html! {
                 <button type="button" {class} onclick={click(layout::Message::ToggleSheet(area))}
-                    aria-expanded={(layout.sheet == Some(area)).to_string()}>{text}</button>
+                    aria-expanded={(layout.single_panel() == area).to_string()}>{text}</button>
             }
+        };
+        let is_displaced = match layout.sheet {
+            Some(sheet) => layout.sheets_cover || sheet == Area::Inspector,
+            None => false,
         };
         html! {
             <nav class="sheets" aria-label={say!("play.sheets")}>
-                {sidebar_button("open-left-sheet", "btn sheet-button", layout.sidebar_open)}
-                {button("btn sheet-button", Area::Log, say!("play.sheet-log"))}
-                {button("btn sheet-button", Area::Dock, say!("play.sheet-write"))}
+                {sidebar_button("open-left-sheet", "btn sheet-button", layout.sidebar_open && !is_displaced)}
+                {button("btn single-button", Area::Log, say!("play.sheet-log"))}
+                {button("btn single-button", Area::Dock, say!("play.sheet-write"))}
                 {button("btn drawer-button", Area::Inspector, say!("play.sheet-member"))}
             </nav>
         }
@@ -234,8 +249,12 @@ fn view_button(view: ViewId, shown: bool, class: &'static str) -> Html {
 
 /// A button that opens the sidebar. There is one in the top bar, and one among those of the sheets.
 fn sidebar_button(id: &'static str, class: &'static str, open: bool) -> Html {
+    let navigation = match open {
+        true => Navigation::Close(ViewId::Scenarios),
+        false => Navigation::Open(ViewId::Scenarios),
+    };
     html! {
         <button type="button" {class} {id} aria-expanded={open.to_string()} title={say!("sidebar.title")}
-            onclick={click(Navigation::Toggle(ViewId::Scenarios))}>{say!("sidebar.scenarios")}</button>
+            onclick={click(navigation)}>{say!("sidebar.scenarios")}</button>
     }
 }

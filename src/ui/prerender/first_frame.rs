@@ -29,7 +29,7 @@ pub(super) async fn first_frame() -> String {
 }
 
 async fn still_stage(run: &Run, class: &str, (width, height): (f64, f64)) -> String {
-    let stage = stage::with_values(run, Vec::new(), Some((width, height)));
+    let stage = stage::of_playground(run, Vec::new(), Some((width, height)));
     let still = StillAt(run.session.now());
     let html = render(
         html! { <ContextProvider<StillAt> context={still}>{stage}</ContextProvider<StillAt>> },

@@ -31,7 +31,6 @@ pub(super) async fn files(content: &Content) -> Result<Files, String> {
         }
         for kind in [&Workbench as &dyn Kind, &Proofs, &Incident] {
             let mut page = Page::first_workbench();
-            page.layout.hints = true;
             page.turn_to(kind);
             let mut parts = Parts::default();
             let preview =

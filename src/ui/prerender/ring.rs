@@ -1,9 +1,9 @@
 //! A placeholder for the stage: the members on their ring, in a box of any size. Posters and previews show it.
 
 use crate::raft::NodeId;
-use crate::ui::tools::stage::zoom;
+use crate::ui::tools::stage::{Surroundings, layout, zoom};
 use crate::view::stage::cut::polyline;
-use crate::view::stage::geometry::{Point, StageLayout, ring_angle, tenths};
+use crate::view::stage::geometry::{Point, ring_angle, tenths};
 use serde_json::json;
 use yew::prelude::*;
 
@@ -68,15 +68,14 @@ pub(super) fn layout_table(members: usize, in_lesson: bool) -> String {
             .collect::<Vec<u32>>()
     };
     let ids: Vec<NodeId> = (1..=members as u64).map(NodeId).collect();
-    let lay_out = if in_lesson {
-        StageLayout::of_lesson
-    } else {
-        StageLayout::new
+    let page = match in_lesson {
+        true => Surroundings::Lesson,
+        false => Surroundings::Workbench,
     };
     let ring = |width: u32, height: u32| {
         let size = (f64::from(width), f64::from(height));
         let zoom = zoom(size, false);
-        let layout = lay_out(&ids, size.0 / zoom, size.1 / zoom);
+        let layout = layout(&ids, (size.0 / zoom, size.1 / zoom), zoom, page);
         [layout.centre.y, layout.axes.0, layout.axes.1, layout.radius]
             .map(|pixels| (pixels * zoom).round() as i32)
     };

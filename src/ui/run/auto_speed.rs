@@ -3,7 +3,7 @@
 use super::{Run, Wait};
 use crate::sim::SimTime;
 use crate::ui::pace::LONGEST_FRAME_US;
-use crate::view::auto_speed::{Phase, needs_grace_period, next_change};
+use crate::view::auto_speed::{Phase, is_under_steady_load, needs_grace_period, next_change};
 
 /// The time for which playback holds a commit or an election win, in microseconds of wall-clock time.
 const HOLD_US: u64 = 800_000;
@@ -22,10 +22,16 @@ impl Run {
             // The playhead can be between two events of the same moment, and time has to pass for the second one to run.
             let until_event = self
                 .next_event()
+                .filter(|_| !is_under_steady_load(&self.session))
                 .map(|at| at.since(self.session.now()).max(1));
             let (us, spent_us) = self.playback.pass_up_to(left_us, until_event);
             left_us -= spent_us;
-            self.advance_to(self.session.now().after(us), enough);
+            let until = self.session.now().after(us);
+            if let Some(stop) = self.stops_at.filter(|stop| stop.time <= until) {
+                self.go(stop);
+                break;
+            }
+            self.advance_to(until, enough);
             if phase.is_decided_in(self.session.world()) {
                 self.playback.wait = Wait::Looks(HOLD_US);
             }

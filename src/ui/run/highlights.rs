@@ -19,6 +19,10 @@ impl Highlights {
         halos.any(|halo| matches!(halo, Halo::Members(members) if members.contains(&id)))
     }
 
+    pub fn has_messages(&self) -> bool {
+        self.halos.contains(&Halo::Messages)
+    }
+
     pub fn links(&self) -> impl Iterator<Item = (NodeId, NodeId)> {
         self.halos.iter().filter_map(|halo| match halo {
             Halo::Link(from, to) => Some((*from, *to)),
@@ -33,7 +37,7 @@ impl Highlights {
             Address::Member(id) => self.member(id),
             Address::Client(_) => false,
         });
-        match self.halos.contains(&Halo::Messages) {
+        match self.has_messages() {
             true => Some(true),
             false => ends.then_some(false),
         }

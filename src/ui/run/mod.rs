@@ -38,10 +38,10 @@ use crate::timeline::{BranchId, Position, Session};
 use crate::view::commands::{self, Target, Way};
 use crate::view::incident::Replay;
 use crate::view::inspector::why::Topic;
-use crate::view::replication::{self, Overwrites, Replication};
+use crate::view::replication::{self, Labelling, Replication, ShownKey};
 use crate::view::shop::{ShopView, shop_view};
-use crate::view::stage::{LookAhead, look_ahead};
-use crate::view::{Frame, MessageView, Scene, Wording, WritesView, message_view};
+use crate::view::stage::LookAhead;
+use crate::view::{Frame, MessageView, Wording, WritesView, message_view};
 use crate::words::{key, language, say, tell};
 use std::rc::Rc;
 
@@ -83,11 +83,13 @@ pub struct Run {
     pub side_frame: SharedFrame,
     /// The shop above the ring, at the same moment as [`Run::frame`].
     pub shop: Option<Shared<ShopView>>,
-    /// The key whose values the stage shows, if any.
+    /// The only key of the playground, whose log cells show just its values. `None` on other pages.
     pub key: Option<&'static str>,
-    /// The replication of that key, at the same moment as [`Run::frame`].
-    pub replication: Option<Shared<Replication>>,
-    overwrites: Overwrites,
+    /// The key that the members show on other pages.
+    pub shown_key: ShownKey,
+    /// The replication of the key, at the same moment as [`Run::frame`].
+    pub replication: Shared<Replication>,
+    cache: replication::Cache,
     /// What will happen until [`Run::ahead_us`] is over. Its messages are in the frame.
     ahead: LookAhead,
     /// The end of a quiet time, if it is a long one. Until then time passes faster.
@@ -105,8 +107,7 @@ pub struct Run {
 impl Run {
     /// Plays a session, with its first member selected.
     pub fn new(session: Session) -> Run {
-        let frame = SharedFrame::new(Scene::frame(&session));
-        Run {
+        let mut run = Run {
             playback: Playback::playing(),
             number: 0,
             member: NodeId(1),
@@ -121,12 +122,13 @@ impl Run {
             notice: None,
             status: None,
             effects: Vec::new(),
-            side_frame: frame.clone(),
-            frame,
+            side_frame: SharedFrame::default(),
+            frame: SharedFrame::default(),
             shop: shop_view(&session).map(Shared::new),
             key: None,
-            replication: None,
-            overwrites: Overwrites::default(),
+            shown_key: ShownKey::default(),
+            replication: Shared::default(),
+            cache: replication::Cache::default(),
             ahead: LookAhead::default(),
             wakes: None,
             stops_at: None,
@@ -135,7 +137,11 @@ impl Run {
             versions: [0; 3],
             incident: None,
             session,
-        }
+        };
+        let frame = run.compose(0);
+        run.frame.refresh(frame);
+        run.side_frame = run.frame.clone();
+        run
     }
 
     /// A run for a picture: it stands still.
@@ -168,6 +174,7 @@ impl Run {
         let session = &self.session;
         let branch = (self.number, session.current_branch(), session.edits());
         let shown = (self.selection.clone(), self.question, self.views.clone());
+        let shown = (shown, self.shown_key.clone());
         let incident = self.incident.as_ref().map(|it| Rc::as_ptr(it.drawn()));
         let position = (self.scene().position(), incident);
         (position, branch, self.playback, shown, language())
@@ -206,6 +213,9 @@ impl Run {
     pub fn adopt(&mut self, session: Session, plays: bool) -> Session {
         let mut next = Run::new(session);
         next.playback.set_speed(self.playback.speed);
+        if self.playback.is_automatic() {
+            next.playback.set_automatic();
+        }
         next.playback.playing = plays;
         next.number = self.number + 1;
         next.status = self.status.take();
@@ -216,6 +226,7 @@ impl Run {
     /// Forgets what belongs to the run that the session was before.
     pub fn renew(&mut self) {
         self.number += 1;
+        (self.shown_key, self.cache) = Default::default();
         self.selection = Shared::new(Selection::new(&self.session));
         (self.question, self.stops_at, self.wakes, self.rush) = (None, None, None, None);
     }
@@ -226,20 +237,14 @@ impl Run {
         self.rush = self.rush.filter(|_| self.playback.playing);
         self.versions[Priority::Stage as usize] += 1;
         if let Some(incident) = &self.incident {
-            self.frame.refresh(incident.frame());
+            let frame = incident.frame();
+            self.replication.refresh(Replication::of_incident(&frame));
+            self.frame.refresh(frame);
             self.shop = None;
             return self.refresh_selection();
         }
         self.hurry();
-        let mut frame = Scene::frame(&self.session);
-        self.ahead = match (ahead_us, self.key) {
-            (0, _) => LookAhead::default(),
-            (us, None) => look_ahead(&self.session, us),
-            (us, Some(key)) => replication::look_ahead(&self.session, us, key),
-        };
-        self.drop_flights_after_speed_change();
-        self.refresh_replication(&mut frame);
-        frame.flights.append(&mut self.ahead.flights);
+        let frame = self.compose(ahead_us);
         self.frame.refresh(frame);
         match (&mut self.shop, shop_view(&self.session)) {
             (Some(shown), Some(shop)) => shown.refresh(shop),
@@ -249,18 +254,36 @@ impl Run {
         self.refresh_selection();
     }
 
-    /// Computes the replication of [`Run::key`], and labels the messages and the log of the frame with its values.
-    fn refresh_replication(&mut self, frame: &mut Frame) {
+    /// Computes the replication of the shown key, and returns a frame whose messages are labelled with its values.
+    fn compose(&mut self, ahead_us: u64) -> Frame {
         let session = &self.session;
-        let state = self.key.map(|key| {
-            let state = Replication::new(session, key, &mut self.overwrites);
+        self.shown_key.update(session);
+        let key = self.key.unwrap_or(self.shown_key.get());
+        let is_about_messages =
+            self.highlights.has_messages() || matches!(self.selection.target, Target::Message(_));
+        let labelling = Labelling::new(key, is_about_messages);
+        let mut frame = labelling.frame(session);
+        let state = Replication::new(session, key, &mut self.cache);
+        if self.key.is_some() {
             let columns = (frame.log.first, frame.log.last);
             frame.log.rows = replication::value_rows(session, key, columns, &state.overwritten);
-            frame.flights = replication::flights(session, key);
-            frame.losses = replication::losses(session, key);
-            state
-        });
-        Shared::refresh_option(&mut self.replication, state);
+        }
+        self.replication.refresh(state);
+        self.ahead = match ahead_us {
+            0 => LookAhead::default(),
+            us => labelling.look_ahead(session, us),
+        };
+        self.drop_flights_after_speed_change();
+        frame.flights.append(&mut self.ahead.flights);
+        frame
+    }
+
+    /// Sets the highlights. Heartbeats get their labels while a lesson refers to the messages.
+    pub fn highlight(&mut self, highlights: Shared<Highlights>) {
+        let before = std::mem::replace(&mut self.highlights, highlights);
+        if before.has_messages() != self.highlights.has_messages() {
+            self.refresh(self.ahead_us);
+        }
     }
 
     /// Sends requests and commands to this member from now on.

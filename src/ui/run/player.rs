@@ -6,7 +6,7 @@ use crate::sim::SimTime;
 use crate::timeline::Position;
 use crate::ui::pace::Coming;
 use crate::view::{Scene, shop};
-use crate::words::tell;
+use crate::words::{say, tell};
 
 /// How many steps happen before the run asks whether there is enough: about a millisecond of 25 members.
 const STEPS_AT_ONCE: u64 = 50;
@@ -42,7 +42,13 @@ impl Run {
     pub fn speed_words(&self) -> (String, String) {
         let speed = self.playback.speed;
         if self.incident.is_none() {
-            return (speed.words(), speed.description());
+            return match self.playback.is_automatic() {
+                true => (
+                    self.playback.present_words(),
+                    say!("speed.automatic").to_owned(),
+                ),
+                false => (speed.words(), speed.description()),
+            };
         }
         let times = format!("{}×", speed.times());
         let told = tell!("incident.pace", times = times);

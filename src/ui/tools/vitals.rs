@@ -21,17 +21,17 @@ struct Shown {
 }
 
 fn vital(name: Html, key: &'static str, value: String) -> Html {
-    html! { <div class="vital">{name}<b data-vital={key}>{value}</b></div> }
+    html! { <div class={classes!("vital", format!("vital-{key}"))}>{name}<b data-vital={key}>{value}</b></div> }
 }
 
-/// Whether anybody can write, and how many more members may fail as long as that is so.
+/// Renders the availability for writes, and the number of further failures that the cluster tolerates.
 fn writes(vitals: &Vitals) -> Html {
     let (class, told) = match vitals.writes {
-        WritesView::Possible => ("vital", say!("vital.writes-yes").to_owned()),
+        WritesView::Possible => ("vital available", say!("vital.available").to_owned()),
         WritesView::Starting => ("vital", say!("vital.writes-starting").to_owned()),
         WritesView::NoneFor(us) => (
             "vital warn",
-            tell!("vital.writes-none", time = duration(us)),
+            tell!("vital.unavailable", time = duration(us)),
         ),
     };
     let can_lose = vitals
@@ -39,7 +39,7 @@ fn writes(vitals: &Vitals) -> Html {
         .filter(|_| vitals.writes == WritesView::Possible);
     html! {
         <>
-            <div {class}><span>{say!("vital.writes")}</span><b data-vital="writes">{told}</b></div>
+            <div {class} title={say!("vital.availability")}><b data-vital="writes">{told}</b></div>
             if let Some(more) = can_lose {
                 {vital(define(key!("word.quorum"), say!("vital.can-lose")), "can-lose", tell!("vital.more", n = more))}
             }
@@ -58,10 +58,10 @@ impl Memo for Shown {
         };
         html! {
             <section class="vitals" aria-label={say!("top.vitals")} style={term_style(vitals.term)} data-leader={leader}>
+                if vitals.violated { {violation()} }
                 {writes(vitals)}
                 {vital(define(key!("word.term"), say!("vital.term")), "term", told(vitals.term.0))}
                 {vital(define(key!("word.revision"), say!("vital.revision")), "revision", told(vitals.revision))}
-                {safe(vitals)}
                 if !vitals.modified.is_empty() {
                     <div class="vital warn" title={vitals.modified.join(", ")}>
                         <span>{say!("vital.modified")}</span>
@@ -73,15 +73,11 @@ impl Memo for Shown {
     }
 }
 
-/// Whether a property was violated; a click shows all of them.
-fn safe(vitals: &Vitals) -> Html {
-    let (class, sign, word) = match vitals.violated {
-        true => ("vital safe error", "✕", say!("vital.violated")),
-        false => ("vital safe", "✓", say!("vital.safe")),
-    };
+/// Renders the notice that a safety property is violated. A click shows all properties.
+fn violation() -> Html {
     html! {
-        <button type="button" {class} title={say!("vital.checks")} onclick={click(Navigation::Open(ViewId::Checks))}>
-            <b data-vital="safe">{sign}{" "}{word}</b>
+        <button type="button" class="vital violated" title={say!("vital.checks")} onclick={click(Navigation::Open(ViewId::Checks))}>
+            <b data-vital="violated">{"✕ "}{say!("vital.violated")}</b>
             <span class="visually-hidden">{", "}{say!("vital.checks")}</span>
         </button>
     }

@@ -134,7 +134,7 @@ pub fn knowledge(
             .ok_or_else(silence),
         // Only the leader knows how long a lease lives.
         log: log
-            .map(|index| (index, cell(member, index, &[], &names)))
+            .map(|index| (index, cell(member, index, |entry| names.entry_label(entry))))
             .collect(),
         facts: facts::facts(member, timer.map(|timer| timer.fires.since(now)), &names),
         deed: deed.map(|deed| names.plain(&deed.sentence)),

@@ -3,9 +3,10 @@
 use super::KEY;
 use super::writes::{Response, Tone, WriteState, WriteView};
 use crate::members::groups;
-use quorum_cluster::{Action, ClientId, World};
+use quorum_cluster::{Action, ClientId, OperationId, World};
 use quorum_kv::Request;
 use quorum_raft::NodeId;
+use quorum_timeline::Session;
 use quorum_words::{say, tell};
 
 /// Client A, in the left corner, and client B, in the right one.
@@ -26,6 +27,8 @@ pub struct Clients {
     via: [NodeId; 2],
     /// The text that was typed since the client's last write.
     typed: [Option<String>; 2],
+    /// The last operation before the visitor took over.
+    setup: OperationId,
 }
 
 /// A client, ready to be drawn.
@@ -77,6 +80,19 @@ impl Clients {
         Clients {
             via: via.map(NodeId),
             typed: [None, None],
+            setup: OperationId(1),
+        }
+    }
+
+    /// Like [`Clients::new`], for a run that the visitor takes over at its playhead.
+    pub fn of(session: &Session) -> Clients {
+        let finished = session
+            .operations()
+            .iter()
+            .take_while(|it| it.returned.is_some());
+        Clients {
+            setup: finished.last().map(|it| it.id).unwrap_or_default(),
+            ..Clients::new(session.options().members)
         }
     }
 
@@ -124,10 +140,8 @@ impl Clients {
 
     /// Returns the card of a client. `writes` has the newest first.
     pub fn card(&self, client: ClientId, writes: &[WriteView]) -> ClientCard {
-        // The first write belongs to the setup.
-        let visitors = &writes[..writes.len().saturating_sub(1)];
-        let own = || visitors.iter().filter(|write| write.client == client);
-        let latest = own().next();
+        let own = || writes.iter().filter(|write| write.client == client);
+        let latest = own().next().filter(|write| write.operation > self.setup);
         let waiting = latest.filter(|write| write.response == Response::Waiting);
         let suggestion = || {
             let rounds = (1..).map(|round: u32| {

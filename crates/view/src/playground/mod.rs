@@ -21,10 +21,14 @@ pub use status::{Status, status};
 pub use tour::{Control, Prompt, TOUR_MEMBERS, TOUR_STEPS, Tour};
 pub use writes::{LossCause, Response, Tone, WriteState, WriteView};
 
+use crate::frame::MemberView;
+use crate::replication::{Cache, Replication};
 use crate::settings::Preset;
-use quorum_cluster::{Action, World};
+use quorum_cluster::{Action, Member, World};
 use quorum_kv::Request;
+use quorum_raft::{ConfState, NodeId};
 use quorum_timeline::Session;
+use quorum_words::say;
 use std::ops::RangeInclusive;
 
 /// The key that both clients write.
@@ -57,6 +61,33 @@ pub fn new_cluster(members: usize) -> Session {
     session.act(first).expect("the first write is valid");
     settle(&mut session);
     session
+}
+
+/// Returns whether the playground can continue a run. It has no controls or sentences for anything but crashes and partitions.
+pub fn can_continue(session: &Session) -> bool {
+    let (world, frame) = (session.world(), crate::compose::compose(session));
+    let size = session.options().members;
+    let ids: Vec<NodeId> = (1..=size as u64).map(NodeId).collect();
+    let is_plain =
+        |member: &MemberView| member.machine.remarks.is_empty() && member.machine.failure.is_none();
+    let is_partition = !Replication::new(session, "", &mut Cache::default())
+        .sides
+        .is_empty();
+    SIZES.contains(&size)
+        && world.conf() == ConfState::voters(ids.clone())
+        && world.members().map(Member::id).eq(ids)
+        && !world.has_shop()
+        && frame
+            .clients
+            .iter()
+            .all(|client| client.load.is_none() && !client.busy)
+        && frame.members.iter().all(is_plain)
+        && frame
+            .links
+            .iter()
+            .all(|link| is_partition && link.label == say!("state.cut"))
+        && frame.faults.is_empty()
+        && frame.vitals.modified.is_empty()
 }
 
 /// Returns whether there is a leader, and all running members have applied its whole log.

@@ -3,17 +3,21 @@
 use super::KEY;
 use super::writes::{LossCause, Response, WriteState, WriteView};
 use crate::members::{entry, last_index, nodes, stored_index};
-use crate::replication::entries::{Put, commit_of, committed_index, newest_entries, written_value};
+use crate::replication::entries::{commit_of, committed_index, newest_entries, written_value};
 use crate::replication::meter::{acknowledged, can_commit};
 use crate::replication::reach::reaches_quorum;
+use crate::wording::labels::text;
 use quorum_cluster::{
     Address, ClientError, Fact, LossReason, Member, Operation, OperationId, Outcome, Packet, World,
 };
-use quorum_raft::{Event, Index, Message, Node, NodeId, Role};
-use quorum_timeline::Session;
+use quorum_kv::Request;
+use quorum_raft::{Entry, Event, Index, Message, Node, NodeId, Role, Term};
+use quorum_timeline::{Fate, Session};
 
 /// The number of writes in the list.
 const LISTED: usize = 100;
+/// The number of entries at the end of a log that are searched for those writes.
+const SEARCHED: usize = 400;
 
 /// The writes of one branch that can never be committed. Finding out why reads the trace, so the result is cached.
 #[derive(Clone, Debug, Default)]
@@ -24,17 +28,34 @@ pub struct Outcomes {
 }
 
 impl Outcomes {
-    /// Returns the writes before the playhead, newest first. Another branch needs another `Outcomes`.
+    /// Returns the playground's writes before the playhead, newest first. Another branch needs another `Outcomes`.
     pub fn writes(&mut self, session: &Session) -> Vec<WriteView> {
+        let newest = session.operations().iter().rev().take(LISTED);
+        let writes =
+            newest.filter(|it| it.request().and_then(|it| written_value(it, KEY)).is_some());
+        self.of(session, writes.collect())
+    }
+
+    /// Returns the states of these operations, which must be writes. Only a put has a value.
+    pub fn of(&mut self, session: &Session, writes: Vec<&Operation>) -> Vec<WriteView> {
+        if writes.is_empty() {
+            return Vec::new();
+        }
         let (world, logs) = (session.world(), Logs::of(session));
         let voters = world.conf().voters;
         let view = |operation: &Operation| {
-            let value = written_value(operation.request()?, KEY)?;
-            let put = logs.puts.iter().find(|put| put.operation == operation.id);
-            let state = self.state(session, &logs, operation, put);
+            let value = match operation.request()? {
+                Request::Put(put) => text(&put.value),
+                _ => String::new(),
+            };
+            let proposal = logs
+                .proposals
+                .iter()
+                .find(|proposal| proposal.operation == operation.id);
+            let state = self.state(session, &logs, operation, proposal);
             let is_failed = matches!(state, WriteState::Discarded | WriteState::Lost(_));
-            let put = put.filter(|_| !is_failed);
-            let mut copies = put.map_or_else(Vec::new, |put| copies(world, put));
+            let proposal = proposal.filter(|_| !is_failed);
+            let mut copies = proposal.map_or_else(Vec::new, |proposal| copies(world, proposal));
             copies.retain(|id| voters.contains(id));
             Some(WriteView {
                 operation: operation.id,
@@ -46,11 +67,10 @@ impl Outcomes {
                 response: Response::of(operation),
                 copies: copies.len(),
                 voters: voters.len(),
-                term: put.map(|put| put.term),
+                term: proposal.map(|proposal| proposal.term),
             })
         };
-        let newest = session.operations().iter().rev().take(LISTED);
-        newest.filter_map(view).collect()
+        writes.into_iter().filter_map(view).collect()
     }
 
     fn state(
@@ -58,28 +78,32 @@ impl Outcomes {
         session: &Session,
         logs: &Logs,
         operation: &Operation,
-        put: Option<&Put>,
+        proposal: Option<&Proposal>,
     ) -> WriteState {
         let (id, world, step) = (operation.id, session.world(), session.steps());
         let mut failed = self.failed.iter();
         if let Some((.., state)) = failed.find(|(other, since, _)| *other == id && *since <= step) {
             return *state;
         }
-        let state = match (put, &operation.returned) {
+        let state = match (proposal, &operation.returned) {
             (_, Some((_, Outcome::Answered(_)))) => return WriteState::Committed,
-            (Some(put), returned) if logs.is_committed(put) => {
-                let at = commit_of(session, put.index).map(|(_, at)| at);
+            (Some(proposal), returned) if logs.is_committed(proposal) => {
+                let at = commit_of(session, proposal.index).map(|(_, at)| at);
                 return match returned {
                     Some((gave_up, _)) if at > Some(*gave_up) => WriteState::CommittedLate,
                     _ => WriteState::Committed,
                 };
             }
             // A running member has yet to overwrite its copy, which is worth watching.
-            (Some(put), _) if logs.rules_out(put) && holders(world, put).next().is_none() => {
+            (Some(proposal), _)
+                if logs.rules_out(proposal) && holders(world, proposal).next().is_none() =>
+            {
                 WriteState::Discarded
             }
-            (Some(put), None) => return in_log(world, put),
+            (Some(proposal), None) => return in_log(world, proposal),
             (Some(_), Some(_)) => return WriteState::Unknown,
+            // Its entry is in a snapshot, or far back in the log.
+            (None, _) if is_certain(session, id) => return WriteState::Committed,
             (None, returned) => match before_log(world, id) {
                 Some(state) if returned.is_none() => return state,
                 Some(_) => return WriteState::Unknown,
@@ -91,9 +115,36 @@ impl Outcomes {
     }
 }
 
+/// The log entry of a write.
+struct Proposal {
+    operation: OperationId,
+    index: Index,
+    term: Term,
+}
+
+impl Proposal {
+    fn of(entry: &Entry) -> Option<Proposal> {
+        Some(Proposal {
+            operation: OperationId::of(&entry.payload)?,
+            index: entry.index,
+            term: entry.term,
+        })
+    }
+
+    /// Returns whether the member's log contains this entry. By Log Matching, index and term identify it.
+    fn is_in_log_of(&self, member: &Member) -> bool {
+        entry(member, self.index).is_some_and(|entry| entry.term == self.term)
+    }
+}
+
+fn is_certain(session: &Session, write: OperationId) -> bool {
+    let fate = session.chronicle().fate_of(write, session.position());
+    matches!(fate, Some(Fate::Certain(_)))
+}
+
 /// The writes in the logs of all members and in the appends between them.
 struct Logs<'a> {
-    puts: Vec<Put>,
+    proposals: Vec<Proposal>,
     committed: Index,
     /// The member with the most up-to-date log, which contains every committed entry.
     reference: Option<&'a Member>,
@@ -111,7 +162,8 @@ impl<'a> Logs<'a> {
         let term_in_reference = |index| Some(entry(reference?, index)?.term);
         // By Log Matching, another log equals the reference up to the last entry that both have.
         let diverging = world.members().flat_map(|member| {
-            newest_entries(member).take_while(|it| term_in_reference(it.index) != Some(it.term))
+            let entries = newest_entries(member).take(SEARCHED);
+            entries.take_while(|it| term_in_reference(it.index) != Some(it.term))
         });
         let in_flight = world.flights().flat_map(|(_, it)| match &*it.payload {
             Packet::Raft(envelope) => match &envelope.message {
@@ -120,51 +172,57 @@ impl<'a> Logs<'a> {
             },
             _ => &[],
         });
-        let entries = reference.into_iter().flat_map(newest_entries);
+        let entries = reference
+            .into_iter()
+            .flat_map(newest_entries)
+            .take(SEARCHED);
         let entries = entries.chain(diverging).chain(in_flight);
         Logs {
-            puts: entries.filter_map(|entry| Put::of(entry, KEY)).collect(),
+            proposals: entries.filter_map(Proposal::of).collect(),
             committed: committed_index(session),
             reference,
         }
     }
 
-    fn is_committed(&self, put: &Put) -> bool {
-        put.index <= self.committed && self.reference.is_some_and(|it| put.is_in_log_of(it))
+    fn is_committed(&self, proposal: &Proposal) -> bool {
+        proposal.index <= self.committed
+            && self.reference.is_some_and(|it| proposal.is_in_log_of(it))
     }
 
     /// Returns whether the committed log leaves no place for an uncommitted entry: its index is taken, or its term is over.
-    fn rules_out(&self, put: &Put) -> bool {
+    fn rules_out(&self, proposal: &Proposal) -> bool {
         let last = self.reference.and_then(|it| entry(it, self.committed));
-        put.index <= self.committed || last.is_some_and(|last| last.term > put.term)
+        proposal.index <= self.committed || last.is_some_and(|last| last.term > proposal.term)
     }
 }
 
 /// Returns the running members that have the entry.
-fn holders<'a>(world: &'a World, put: &'a Put) -> impl Iterator<Item = &'a Node> {
-    nodes(world).filter(|node| node.term_at(put.index) == Some(put.term))
+fn holders<'a>(world: &'a World, proposal: &'a Proposal) -> impl Iterator<Item = &'a Node> {
+    nodes(world).filter(|node| node.term_at(proposal.index) == Some(proposal.term))
 }
 
 /// Returns the leader of the highest term among the members that have the entry.
-fn counting_leader<'a>(world: &'a World, put: &'a Put) -> Option<&'a Node> {
-    let leaders = holders(world, put).filter(|node| node.role() == Role::Leader);
+fn counting_leader<'a>(world: &'a World, proposal: &'a Proposal) -> Option<&'a Node> {
+    let leaders = holders(world, proposal).filter(|node| node.role() == Role::Leader);
     leaders.max_by_key(|node| node.term())
 }
 
-fn copies(world: &World, put: &Put) -> Vec<NodeId> {
-    if let Some(leader) = counting_leader(world, put).filter(|it| it.term() == put.term) {
-        return acknowledged(leader, put.index);
+fn copies(world: &World, proposal: &Proposal) -> Vec<NodeId> {
+    if let Some(leader) = counting_leader(world, proposal).filter(|it| it.term() == proposal.term) {
+        return acknowledged(leader, proposal.index);
     }
-    let has_it = |member: &&Member| put.is_in_log_of(member) && put.index <= stored_index(member);
+    let has_it =
+        |member: &&Member| proposal.is_in_log_of(member) && proposal.index <= stored_index(member);
     world.members().filter(has_it).map(Member::id).collect()
 }
 
 /// Returns the state of an uncommitted write that has a log entry.
-fn in_log(world: &World, put: &Put) -> WriteState {
-    let awaits_election =
-        || !world.takes_writes() && holders(world, put).any(|node| reaches_quorum(world, node));
-    match counting_leader(world, put) {
-        Some(leader) if can_commit(world, leader, put.index) => WriteState::Replicating,
+fn in_log(world: &World, proposal: &Proposal) -> WriteState {
+    let awaits_election = || {
+        !world.takes_writes() && holders(world, proposal).any(|node| reaches_quorum(world, node))
+    };
+    match counting_leader(world, proposal) {
+        Some(leader) if can_commit(world, leader, proposal.index) => WriteState::Replicating,
         None if awaits_election() => WriteState::NoLeader,
         _ => WriteState::NoMajority,
     }

@@ -170,7 +170,8 @@ impl Situation<'_> {
     fn election(&self) -> Option<Status> {
         let mut meters = self.replication.meters.iter();
         let meter = meters.find(|meter| {
-            !matches!(meter.subject, Subject::Write { .. }) && meter.state != MeterState::NoQuorum
+            matches!(meter.subject, Subject::Votes | Subject::PreVotes)
+                && meter.state != MeterState::NoQuorum
         })?;
         let is_candidate =
             |node: &&Node| node.role() == Role::Candidate && node.term() == meter.term;
@@ -330,7 +331,9 @@ impl Situation<'_> {
             ("copies", word(agreeing)),
             ("value", Span::Code(format!("{KEY} = {value}"))),
         ];
-        let text = if self.voters == 1 {
+        let text = if applied.is_none() && self.running() == self.voters {
+            key!("status.no-value")
+        } else if self.voters == 1 {
             key!("status.alone")
         } else if self.running() < self.voters {
             key!("status.degraded")

@@ -30,11 +30,6 @@ impl Put {
             value: written_value(command.request()?, key)?,
         })
     }
-
-    /// Returns whether the member's log contains this entry. By Log Matching, index and term identify it.
-    pub fn is_in_log_of(&self, member: &Member) -> bool {
-        entry(member, self.index).is_some_and(|entry| entry.term == self.term)
-    }
 }
 
 /// Returns the value that a request writes to the key.
@@ -49,11 +44,6 @@ pub(crate) fn written_value(request: &Request, key: &str) -> Option<String> {
 pub(crate) fn newest_entries(member: &Member) -> impl Iterator<Item = &Entry> {
     let indexes = (1..=last_index(member).0).rev();
     indexes.map_while(|index| entry(member, Index(index)))
-}
-
-/// Returns the writes of the key in a member's log, newest first.
-pub(crate) fn newest_puts<'a>(member: &'a Member, key: &'a str) -> impl Iterator<Item = Put> + 'a {
-    newest_entries(member).filter_map(|entry| Put::of(entry, key))
 }
 
 /// Returns the elections, crashes and commits before the playhead, newest first.

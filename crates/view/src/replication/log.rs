@@ -12,6 +12,8 @@ use quorum_words::say;
 
 /// The time for which an overwritten entry stays in view, in microseconds: about a second in slow motion.
 const OVERWRITTEN_SHOWN_US: u64 = 14_000;
+/// The size of the largest cluster whose overwritten entries are shown. Each of them costs a replay.
+const MAX_MEMBERS: usize = 9;
 
 /// An entry that a member has removed from its log, because it conflicted with the leader's.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -26,24 +28,27 @@ pub struct Overwritten {
 
 /// The entries that were overwritten a moment ago. Finding them replays part of the run, so they are cached.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
-pub struct Overwrites {
+pub(super) struct Overwrites {
     /// The positions of the truncations that `entries` was computed for.
     truncations: Vec<Position>,
+    key: String,
     entries: Vec<Overwritten>,
 }
 
 impl Overwrites {
     /// Returns the entries that were overwritten just before the playhead.
     pub(super) fn recent(&mut self, session: &Session, key: &str) -> &[Overwritten] {
+        if key.is_empty() || session.world().present().count() > MAX_MEMBERS {
+            return &[];
+        }
         let recent = session.trace().iter().rev();
         let truncations: Vec<(Position, NodeId, Index, Index)> = recent
             .take_while(|event| session.now().since(event.time) <= OVERWRITTEN_SHOWN_US)
             .filter_map(truncation)
             .collect();
         let positions: Vec<Position> = truncations.iter().map(|(at, ..)| *at).collect();
-        if positions != self.truncations {
-            self.truncations = positions;
+        if positions != self.truncations || key != self.key {
+            (self.truncations, self.key) = (positions, key.to_owned());
             self.entries.clear();
             for (at, member, from, to) in truncations {
                 let before = Position {
@@ -94,11 +99,9 @@ pub fn value_rows(
                 label: { old.value.clone() }.unwrap_or_else(|| say!("value.no-op").to_owned()),
             };
         }
-        let mut cell = cell(member, index, &[], &names);
-        if let Some(label) = entry(member, index).and_then(|entry| label(entry, key)) {
-            cell.label = label;
-        }
-        cell
+        cell(member, index, |entry| {
+            label(entry, key).unwrap_or_else(|| names.entry_label(entry))
+        })
     };
     let row = |member: &Member| LogRow {
         member: member.id(),

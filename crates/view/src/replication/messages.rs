@@ -3,8 +3,9 @@
 
 use super::entries::{Put, written_value};
 use super::text::truncate;
-use crate::flights::{labelled_flight, labelled_losses};
-use crate::frame::{FlightView, LossView};
+use crate::compose::compose_labelled;
+use crate::flights::label;
+use crate::frame::Frame;
 use crate::member_names::Names;
 use crate::packets::is_routine;
 use crate::stage::LookAhead;
@@ -18,36 +19,54 @@ use quorum_words::say;
 /// The width of a value in a label, in columns.
 const VALUE_COLUMNS: usize = 7;
 
-/// Returns the messages in flight.
-pub fn flights(session: &Session, key: &str) -> Vec<FlightView> {
-    let (world, names) = (session.world(), Names::of(session.world()));
-    let flights = world.flights();
-    flights
-        .map(|flight| labelled_flight(flight, world, &names, &labeller(key)))
-        .collect()
+/// The labels of a stage that shows the values of a key.
+#[derive(Clone, Copy, Debug)]
+#[non_exhaustive]
+pub struct Labelling<'a> {
+    key: &'a str,
+    labels_all: bool,
 }
 
-/// Returns the labelled messages that were lost a moment ago.
-pub fn losses(session: &Session, key: &str) -> Vec<LossView> {
-    let mut losses = labelled_losses(session, &Names::of(session.world()), &labeller(key));
-    losses.retain(|loss| !loss.flight.label.is_empty());
-    losses
-}
+impl<'a> Labelling<'a> {
+    /// With `labels_all`, heartbeats and other routine messages keep their labels too.
+    pub fn new(key: &'a str, labels_all: bool) -> Labelling<'a> {
+        Labelling { key, labels_all }
+    }
 
-/// Like [`crate::stage::look_ahead`], with the labels of this module.
-pub fn look_ahead(session: &Session, us: u64, key: &str) -> LookAhead {
-    look_ahead_labelled(session, us, &labeller(key))
-}
-
-fn labeller(key: &str) -> impl Fn(&World, (Address, Address), &Packet, &Names) -> MessageLabel {
-    move |world, _, packet, names| {
-        let mut label = names.packet_label(packet);
-        if is_routine(world, packet) {
-            label.label.clear();
-        } else if let Some(text) = short_label(packet, key) {
-            label.label = text;
+    /// Like [`crate::frame()`], with these labels. Only labelled messages count as lost.
+    pub fn frame(self, session: &Session) -> Frame {
+        let mut frame = compose_labelled(session, &self.labeller());
+        frame.losses.retain(|loss| !loss.flight.label.is_empty());
+        // A held message waits for the user, who has to know what it is.
+        let flights = frame.flights.iter_mut().zip(session.world().flights());
+        for (view, (_, flight)) in flights {
+            if view.stopped.is_some() && view.label.is_empty() {
+                view.label = frame.names.packet_label(&flight.payload).label;
+            }
         }
-        label
+        frame
+    }
+
+    /// Like [`crate::stage::look_ahead`], with these labels.
+    pub fn look_ahead(self, session: &Session, us: u64) -> LookAhead {
+        look_ahead_labelled(session, us, &self.labeller())
+    }
+
+    fn labeller(self) -> impl Fn(&World, (Address, Address), &Packet, &Names) -> MessageLabel {
+        move |world, ends, packet, names| {
+            let mut label = label(world, ends, packet, names);
+            if label.label.is_empty() {
+                return label;
+            }
+            let short = match is_routine(world, packet) {
+                true => Some(String::new()),
+                false => short_label(packet, self.key),
+            };
+            if let Some(text) = short.filter(|text| !(self.labels_all && text.is_empty())) {
+                label.label = text;
+            }
+            label
+        }
     }
 }
 

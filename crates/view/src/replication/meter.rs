@@ -2,15 +2,15 @@
 //!
 //! The counts and the verdict come from the counting member's own state. The trace only supplies the order of arrival.
 
-use super::entries::{Put, commit_of, committed_index, newest_puts, past_marks};
+use super::entries::{Put, commit_of, committed_index, past_marks};
 use super::reach::{is_quorum, reaches_quorum, supporters, voter_sets};
-use crate::frame::Span;
+use crate::frame::{BallotView, MemberView, Span};
 use crate::members::nodes;
 use crate::wording::phrase::phrase;
 use quorum_base::SharedSort;
 use quorum_cluster::{Fact, OperationId, World};
 use quorum_raft::electorate::majority;
-use quorum_raft::{Ballot, ConfState, Event, Index, Node, NodeId, Role, Term, VoteVerdict};
+use quorum_raft::{Ballot, ConfState, Entry, Event, Index, Node, NodeId, Role, Term, VoteVerdict};
 use quorum_timeline::{Happening, Session};
 use quorum_words::{key, say, tell};
 use std::cmp::Reverse;
@@ -21,6 +21,8 @@ const RESULT_SHOWN_US: u64 = 150_000;
 const RESULT_SHOWN_UNDER_LOAD_US: u64 = 5_000;
 /// The number of trace events that are searched for the order of arrival.
 const TRACE_WINDOW: usize = 3_000;
+/// The number of entries on each side of the commit index that are searched for a write.
+const LOG_WINDOW: u64 = 100;
 
 /// A count towards a quorum.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -39,12 +41,14 @@ pub struct Meter {
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Subject {
-    /// The acknowledgements of a write.
+    /// The acknowledgements of a put of the key that is shown.
     Write {
         operation: OperationId,
         index: Index,
         value: String,
     },
+    /// The acknowledgements of any other request: a delete, a transaction, a membership change.
+    Entry(Index),
     Votes,
     PreVotes,
 }
@@ -80,6 +84,7 @@ impl Meter {
                 key!("meter.write"),
                 &[("value", Span::Code(shorten(value)))],
             ),
+            Subject::Entry(index) => vec![Span::Text(tell!("meter.entry", index = index))],
             Subject::Votes => phrase(key!("meter.votes"), &member),
             Subject::PreVotes => phrase(key!("meter.pre-votes"), &member),
         }
@@ -131,21 +136,26 @@ pub(super) fn meter(session: &Session, key: &str, group: &[NodeId]) -> Option<Me
 
 /// Follows the oldest pending write, and shows the result of a count for a moment.
 fn leader_meter(session: &Session, key: &str, leader: &Node) -> Option<Meter> {
-    let member = session.world().member(leader.id())?;
     // A new leader may not know yet that its predecessor has committed an entry.
-    let committed = committed_index(session);
-    let is_open = |put: &Put| {
-        put.index > leader.commit_index() && (put.term == leader.term() || put.index > committed)
+    let (commit, committed) = (leader.commit_index(), committed_index(session));
+    let requested = |index: u64| {
+        leader
+            .entry(Index(index))
+            .filter(|it| is_of_user(session, it))
     };
-    let pending = newest_puts(member, key).take_while(is_open).last();
+    let pending = (commit.0 + 1..=leader.last_index().0.min(commit.0 + LOG_WINDOW))
+        .filter_map(requested)
+        .find(|entry| entry.term == leader.term() || entry.index > committed);
     let shown_us = match pending {
         Some(_) => RESULT_SHOWN_UNDER_LOAD_US,
         None => RESULT_SHOWN_US,
     };
     let is_recent = |at| session.now().since(at) <= shown_us;
-    let newest = newest_puts(member, key).find(|put| put.index <= leader.commit_index());
-    let just_committed = newest.filter(|put| {
-        commit_of(session, put.index).is_some_and(|(reached, at)| {
+    let newest = (commit.0.saturating_sub(LOG_WINDOW)..=commit.0)
+        .rev()
+        .find_map(requested);
+    let just_committed = newest.filter(|entry| {
+        commit_of(session, entry.index).is_some_and(|(reached, at)| {
             is_recent(at) && leader.term_at(reached) == Some(leader.term())
         })
     });
@@ -153,10 +163,18 @@ fn leader_meter(session: &Session, key: &str, leader: &Node) -> Option<Meter> {
         .take_while(|mark| is_recent(mark.at.time))
         .any(|mark| mark.what == Happening::Elected(leader.id(), leader.term()));
     match (just_committed, pending) {
-        (Some(put), _) => Some(write_meter(session, leader, put)),
+        (Some(entry), _) => Some(write_meter(session, leader, entry, key)),
         _ if just_elected => Some(campaign_meter(session, leader)),
-        (None, pending) => Some(write_meter(session, leader, pending?)),
+        (None, pending) => Some(write_meter(session, leader, pending?, key)),
     }
+}
+
+/// Returns whether a client has requested an entry. The Kubernetes demo's own components write all the time, and don't count.
+fn is_of_user(session: &Session, entry: &Entry) -> bool {
+    OperationId::of(&entry.payload).is_some_and(|id| {
+        let operation = session.operations().get(id.0 as usize - 1);
+        operation.is_none_or(|operation| !operation.client.is_resident())
+    })
 }
 
 /// Returns the members whose acknowledgement of the entry at `index` the leader has counted, including its own disk.
@@ -172,22 +190,23 @@ pub(crate) fn can_commit(world: &World, leader: &Node, index: Index) -> bool {
     is_quorum(leader.conf(), &possible.concat())
 }
 
-fn write_meter(session: &Session, leader: &Node, put: Put) -> Meter {
-    let mut counted = acknowledged(leader, put.index);
-    let since_appended = events_of(session, leader.id())
-        .take_while(|event| !matches!(event, Event::Appended { first, .. } if *first <= put.index));
+fn write_meter(session: &Session, leader: &Node, entry: &Entry, key: &str) -> Meter {
+    let mut counted = acknowledged(leader, entry.index);
+    let since_appended = events_of(session, leader.id()).take_while(
+        |event| !matches!(event, Event::Appended { first, .. } if *first <= entry.index),
+    );
     let newest_first: Vec<NodeId> = since_appended
         .filter_map(|event| match event {
-            Event::Matched { node, match_index } if *match_index >= put.index => Some(*node),
+            Event::Matched { node, match_index } if *match_index >= entry.index => Some(*node),
             _ => None,
         })
         .collect();
     counted.shared_sort_by_key(|id| newest_first.iter().rev().position(|other| other == id));
-    let state = if leader.commit_index() >= put.index {
+    let state = if leader.commit_index() >= entry.index {
         MeterState::Committed
-    } else if put.term < leader.term() && is_quorum(leader.conf(), &counted) {
+    } else if entry.term < leader.term() && is_quorum(leader.conf(), &counted) {
         MeterState::EarlierTerm
-    } else if can_commit(session.world(), leader, put.index) {
+    } else if can_commit(session.world(), leader, entry.index) {
         MeterState::Counting
     } else {
         MeterState::NoQuorum
@@ -195,10 +214,13 @@ fn write_meter(session: &Session, leader: &Node, put: Put) -> Meter {
     Meter {
         member: leader.id(),
         term: leader.term(),
-        subject: Subject::Write {
-            operation: put.operation,
-            index: put.index,
-            value: put.value,
+        subject: match Put::of(entry, key) {
+            Some(put) => Subject::Write {
+                operation: put.operation,
+                index: put.index,
+                value: put.value,
+            },
+            None => Subject::Entry(entry.index),
         },
         tallies: tallies(leader.conf(), &counted),
         state,
@@ -238,6 +260,23 @@ fn campaign_meter(session: &Session, node: &Node) -> Meter {
         },
         tallies: tallies(node.conf(), &counted),
         state,
+    }
+}
+
+/// Counts the ballots in a frame, for a scene without a trace.
+pub(super) fn of_ballots(candidate: &MemberView) -> Meter {
+    let ballots = &candidate.ballots;
+    let granted = ballots.iter().filter(|it| it.1 == BallotView::Granted);
+    Meter {
+        member: candidate.id,
+        term: candidate.term,
+        subject: Subject::Votes,
+        tallies: vec![Tally {
+            counted: granted.map(|(voter, _)| *voter).collect(),
+            voters: ballots.len(),
+            quorum: majority(ballots.len()),
+        }],
+        state: MeterState::Counting,
     }
 }
 

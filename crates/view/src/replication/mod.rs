@@ -4,6 +4,7 @@
 //! These types complement [`Frame`](crate::Frame), which cannot get new fields because programs construct it.
 
 pub(crate) mod entries;
+mod key;
 mod log;
 mod messages;
 pub(crate) mod meter;
@@ -14,13 +15,15 @@ mod tests;
 mod text;
 mod values;
 
-pub use log::{Overwrites, Overwritten, value_rows};
-pub use messages::{flights, look_ahead, losses};
+pub use key::ShownKey;
+pub use log::{Overwritten, value_rows};
+pub use messages::Labelling;
 pub use meter::{Meter, MeterState, Subject, Tally};
 pub use sides::Side;
 pub use text::{columns, truncate};
 pub use values::{MemberValue, Unapplied};
 
+use crate::frame::Frame;
 use quorum_raft::{NodeId, Role};
 use quorum_timeline::Session;
 
@@ -28,7 +31,8 @@ use quorum_timeline::Session;
 #[derive(Clone, PartialEq, Debug, Default)]
 #[non_exhaustive]
 pub struct Replication {
-    pub key: &'static str,
+    /// Empty if no key is shown.
+    pub key: String,
     /// One item per member, in the order of the ids.
     pub values: Vec<MemberValue>,
     /// At most one meter per side of the network.
@@ -41,10 +45,18 @@ pub struct Replication {
     pub overwritten: Vec<Overwritten>,
 }
 
+/// The results that are too expensive to compute for every frame.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct Cache {
+    overwrites: log::Overwrites,
+    disks: values::Disks,
+}
+
 impl Replication {
-    /// Computes the state of `key` at the playhead. Pass the same `overwrites` for all frames of a run.
-    pub fn new(session: &Session, key: &'static str, overwrites: &mut Overwrites) -> Replication {
-        let overwritten = overwrites.recent(session, key).to_vec();
+    /// Computes the state of `key` at the playhead. Pass the same `cache` for all frames of a run.
+    pub fn new(session: &Session, key: &str, cache: &mut Cache) -> Replication {
+        let overwritten = cache.overwrites.recent(session, key).to_vec();
         let world = session.world();
         let groups = crate::members::groups(world);
         let leaders = crate::members::nodes(world).filter(|node| node.role() == Role::Leader);
@@ -54,8 +66,8 @@ impl Replication {
             followers.map(|follower| (leader.id(), follower))
         });
         Replication {
-            key,
-            values: values::values(session, key, &groups, &overwritten),
+            key: key.to_owned(),
+            values: values::values(session, key, &groups, &overwritten, &mut cache.disks),
             meters: groups
                 .iter()
                 .filter_map(|group| meter::meter(session, key, group))
@@ -63,6 +75,16 @@ impl Replication {
             sides: sides::sides(world, &groups),
             heartbeats: heartbeats.collect(),
             overwritten,
+        }
+    }
+
+    /// Returns the little that a frame of a real cluster tells: the votes that its latest candidate is known to have.
+    pub fn of_incident(frame: &Frame) -> Replication {
+        let candidates = frame.members.iter().filter(|it| !it.ballots.is_empty());
+        let latest = candidates.max_by_key(|member| member.term);
+        Replication {
+            meters: latest.map(meter::of_ballots).into_iter().collect(),
+            ..Replication::default()
         }
     }
 

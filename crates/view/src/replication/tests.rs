@@ -44,7 +44,7 @@ fn entry_of_an_earlier_term_on_a_majority_is_not_committed() {
     let mut captions = Vec::new();
     for _ in 0..200 {
         session.step();
-        let meters = Replication::new(&session, "name", &mut Overwrites::default())
+        let meters = Replication::new(&session, "name", &mut Cache::default())
             .meters
             .into_iter();
         let writes = meters.filter(|it| matches!(it.subject, Subject::Write { .. }));

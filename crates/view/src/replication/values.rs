@@ -1,13 +1,18 @@
 //! The value that each member has for a key, and whether it is stale.
 
-use super::entries::{Put, newest_entries, newest_puts, past_marks, written_value};
+use super::entries::{Put, newest_entries, written_value};
 use super::log::Overwritten;
-use crate::members::stored_index;
+use crate::members::{last_index, stored_index};
 use crate::wording::labels::text;
-use quorum_cluster::{Fact, Member, Outcome, StateCopy, TICK_US};
-use quorum_raft::{NodeId, Role, Term};
+use quorum_cluster::{Fact, Member, Outcome, TICK_US, World};
+use quorum_kv::{Revision, Store};
+use quorum_raft::{Index, NodeId, Role, Term};
+use quorum_sim::SimTime;
 use quorum_timeline::{Happening, Session};
 use quorum_words::{say, tell};
+
+/// The number of recent operations or entries that are searched for writes of the key.
+const WINDOW: usize = 200;
 
 /// One member's copy of the key.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -55,53 +60,101 @@ impl MemberValue {
     }
 }
 
+/// The stores of the crashed members. Each is rebuilt from the disk once, and again if the disk changes.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Disks(Vec<(DiskState, Store)>);
+
+/// A member, with its applied index, its last index and the index of its snapshot.
+type DiskState = (NodeId, [Index; 3]);
+
+impl Disks {
+    fn update(&mut self, world: &World) {
+        let mut known = std::mem::take(&mut self.0);
+        for member in world.present().filter(|member| member.server().is_none()) {
+            let snapshot = member.stored().snapshot.index;
+            let indexes = [member.applied_index(), last_index(member), snapshot];
+            let state = (member.id(), indexes);
+            self.0
+                .push(match known.iter().position(|it| it.0 == state) {
+                    Some(place) => known.swap_remove(place),
+                    None => (state, member.directory().store(world.options())),
+                });
+        }
+    }
+
+    fn store<'a>(&'a self, member: &'a Member) -> Option<&'a Store> {
+        let on_disk = || Some(&self.0.iter().find(|it| it.0.0 == member.id())?.1);
+        member.server().map(|it| it.store()).or_else(on_disk)
+    }
+}
+
 pub(super) fn values(
     session: &Session,
     key: &str,
     groups: &[Vec<NodeId>],
     overwritten: &[Overwritten],
+    disks: &mut Disks,
 ) -> Vec<MemberValue> {
-    let latest_term = past_marks(session).find_map(|mark| match mark.what {
-        Happening::Elected(_, term) => Some(term),
-        _ => None,
-    });
+    if !key.is_empty() {
+        disks.update(session.world());
+    }
+    let (updated, acknowledged) = (just_applied(session), acknowledged_writes(session, key));
     let value = |member: &Member| {
-        let node = member.server().map(|server| server.node());
         let group = groups.iter().find(|group| group.contains(&member.id()));
+        let pair = disks.store(member).and_then(|it| it.get(key.as_bytes()));
         MemberValue {
             member: member.id(),
-            applied: applied(member, key),
-            is_new: has_just_applied(session, member.id()),
+            applied: pair.map(|pair| text(&pair.value)),
+            is_new: updated.contains(&member.id()),
             unapplied: discarded(member.id(), overwritten).or_else(|| unapplied(member, key)),
-            is_stale: group.is_some_and(|group| is_stale(session, member, key, group)),
-            is_stale_leader: node
-                .is_some_and(|node| node.role() == Role::Leader && Some(node.term()) < latest_term),
+            is_stale: group.is_some_and(|it| is_stale(session, member, &acknowledged, it)),
+            is_stale_leader: is_stale_leader(session, member),
         }
     };
     session.world().present().map(value).collect()
 }
 
-fn applied(member: &Member, key: &str) -> Option<String> {
-    let stored = |store: &quorum_kv::Store| Some(text(&store.get(key.as_bytes())?.value));
-    if let Some(server) = member.server() {
-        return stored(server.store());
-    }
-    // The store is gone with the process, but the disk has the entries that it was built from.
-    let committed = newest_puts(member, key).find(|put| put.index <= member.applied_index());
-    let in_snapshot = || stored(StateCopy::of(&member.stored().snapshot.data)?.store());
-    committed.map(|put| put.value).or_else(in_snapshot)
+fn is_stale_leader(session: &Session, member: &Member) -> bool {
+    let node = member.server().map(|server| server.node());
+    let Some(term) = node
+        .filter(|it| it.role() == Role::Leader)
+        .map(|it| it.term())
+    else {
+        return false;
+    };
+    // A restored cluster can run beside the original one, with terms of its own.
+    let cluster_of = |id| session.world().member(id).map(|it| it.owner().cluster);
+    let marks = session.chronicle().rare_marks().iter().rev();
+    let mut past = marks.filter(|mark| mark.at.step <= session.steps());
+    let latest = past.find_map(|mark| match mark.what {
+        Happening::Elected(id, term) if cluster_of(id) == Some(member.owner().cluster) => {
+            Some(term)
+        }
+        _ => None,
+    });
+    Some(term) < latest
 }
 
-fn has_just_applied(session: &Session, id: NodeId) -> bool {
+/// Returns the members that have applied a write a moment ago.
+fn just_applied(session: &Session) -> Vec<NodeId> {
     const JUST_US: u64 = 10_000;
     let events = session.trace().iter().rev();
-    let mut recent = events.take_while(|event| session.now().since(event.time) <= JUST_US);
-    recent.any(|event| matches!(event.fact, Fact::Applied { member, operation: Some(_), .. } if member == id))
+    let recent = events.take_while(|event| session.now().since(event.time) <= JUST_US);
+    let members = recent.filter_map(|event| match event.fact {
+        Fact::Applied {
+            member,
+            operation: Some(_),
+            ..
+        } => Some(member),
+        _ => None,
+    });
+    members.collect()
 }
 
 fn unapplied(member: &Member, key: &str) -> Option<Unapplied> {
     let put = newest_entries(member)
         .take_while(|entry| entry.index > member.applied_index())
+        .take(WINDOW)
         .filter(|entry| entry.index <= stored_index(member))
         .find_map(|entry| Put::of(entry, key))?;
     Some(Unapplied {
@@ -122,27 +175,34 @@ fn discarded(member: NodeId, overwritten: &[Overwritten]) -> Option<Unapplied> {
     })
 }
 
-/// Returns whether a running member lacks a write whose client got an OK. A follower normally applies a write a moment
-/// after that OK. So it gets a heartbeat interval, unless no member of its `group` has applied the write either.
-fn is_stale(session: &Session, member: &Member, key: &str, group: &[NodeId]) -> bool {
-    /// The number of recent operations that are checked.
-    const WINDOW: usize = 200;
+/// Returns the recent writes of the key whose clients got an OK: the time of each response, and its revision.
+fn acknowledged_writes(session: &Session, key: &str) -> Vec<(SimTime, Revision)> {
+    let recent = session.operations().iter().rev().take(WINDOW);
+    let writes = recent.filter_map(|operation| {
+        let Some((at, Outcome::Answered(answer))) = &operation.returned else {
+            return None;
+        };
+        written_value(operation.request()?, key).map(|_| (*at, answer.revision()))
+    });
+    writes.collect()
+}
+
+/// Returns whether a running member lacks an `acknowledged` write. A follower normally applies a write a moment after the
+/// client's OK. So it gets a heartbeat interval, unless no member of its `group` has applied the write either.
+fn is_stale(
+    session: &Session,
+    member: &Member,
+    acknowledged: &[(SimTime, Revision)],
+    group: &[NodeId],
+) -> bool {
     let world = session.world();
     let revision = |member: &Member| Some(member.server()?.store().revision());
     let Some(own) = revision(member) else {
         return false;
     };
-    let peers = group.iter().filter_map(|id| revision(world.member(*id)?));
-    let newest_nearby = peers.max().unwrap_or(own);
+    let peers = || group.iter().filter_map(|id| revision(world.member(*id)?));
     let grace_us = world.options().raft.heartbeat_interval * TICK_US;
-    let mut recent = session.operations().iter().rev().take(WINDOW);
-    recent.any(|operation| {
-        let Some((at, Outcome::Answered(answer))) = &operation.returned else {
-            return false;
-        };
-        let writes_key = |request| written_value(request, key).is_some();
-        answer.revision() > own
-            && (answer.revision() > newest_nearby || session.now().since(*at) > grace_us)
-            && operation.request().is_some_and(writes_key)
+    acknowledged.iter().any(|(at, written)| {
+        *written > own && (session.now().since(*at) > grace_us || peers().all(|it| it < *written))
     })
 }

@@ -14,16 +14,32 @@ use std::f64::consts::TAU;
 const FULL_LABEL: (f64, f64) = (150.0, 44.0);
 const SHORT_LABEL: (f64, f64) = (58.0, 32.0);
 
+/// The number of sides that get a meter and a label. Searching for their places takes time.
+const LABELLED_SIDES: usize = 5;
+
+/// A stage that is divided into the sides of a partition.
+#[derive(Clone, PartialEq, Debug)]
+#[non_exhaustive]
+pub struct Division {
+    /// The lines between the sides.
+    pub cuts: Vec<Cut>,
+    /// One region for each side, or one for the whole stage.
+    pub regions: Vec<Region>,
+    /// The areas of the members, cards, controls, meters and labels.
+    taken: Vec<Area>,
+}
+
 /// The part of the stage that belongs to one side.
 #[derive(Clone, PartialEq, Debug)]
 #[non_exhaustive]
 pub struct Region {
     /// One polygon for each run of neighbours. Empty without a partition.
     pub polygons: Vec<Vec<Point>>,
+    pub members: Vec<NodeId>,
     /// The centre of the side's label, and whether there is room for its verdict. `None` if there is no room at all.
     pub label: Option<(Point, bool)>,
-    /// The centre of the side's quorum meter.
-    pub meter: Point,
+    /// The centre of the side's quorum meter. `None` if there are too many sides.
+    pub meter: Option<Point>,
 }
 
 /// A client's card, and the member at the other end of its wire.
@@ -34,14 +50,15 @@ pub fn wire_start(card: &Area) -> Point {
     Point::new((card.left + card.right) / 2.0, card.bottom)
 }
 
-/// Returns the lines between the `sides`, and a region for each side. With fewer than two sides, the whole stage is one
-/// region.
+/// Divides the stage into a region for each of the `sides`, and avoids the `cards` and the `reserved` areas. With fewer than
+/// two sides, the whole stage is one region.
 pub fn divide(
     layout: &StageLayout,
     sides: &[Vec<NodeId>],
     cards: &[Wired],
-) -> (Vec<Cut>, Vec<Region>) {
-    let mut taken = occupied(layout, cards);
+    reserved: &[Area],
+) -> Division {
+    let mut taken = [&occupied(layout, cards), reserved].concat();
     let meter = layout.meter_size(1);
     let margin = if meter.has_heading { 12.0 } else { 2.0 };
     let meter = (meter.width + margin, meter.height + margin);
@@ -52,38 +69,35 @@ pub fn divide(
         } else {
             0.0
         };
+        let wanted = layout.centre.moved(0.0, below);
+        let at = find_room(layout, meter, wanted, &[], &taken, &[]);
+        taken.push(Area::around(at, meter.0, meter.1));
         let whole = Region {
             polygons: Vec::new(),
+            members: layout.members.iter().map(|member| member.id).collect(),
             label: None,
-            meter: find_room(
-                layout,
-                meter,
-                layout.centre.moved(0.0, below),
-                &[],
-                &taken,
-                &[],
-            ),
+            meter: Some(at),
         };
-        return (Vec::new(), vec![whole]);
+        return Division {
+            cuts: Vec::new(),
+            regions: vec![whole],
+            taken,
+        };
     }
 
     let (cuts, polygons) = outlines(layout, sides, &taken, cards);
 
     // Meters matter more than labels, and the smallest side has the least room, so they choose first.
     let mut regions: Vec<Region> = Vec::new();
-    for (members, polygons) in sides.iter().zip(polygons).rev() {
-        let middle = centroid(layout, members);
-        let at = find_room(
-            layout,
-            meter,
-            middle,
-            &polygons,
-            &taken,
-            &links(layout, members, cards),
-        );
-        taken.push(Area::around(at, meter.0, meter.1));
+    for (side, (members, polygons)) in sides.iter().zip(polygons).enumerate().rev() {
+        let at = (side < LABELLED_SIDES).then(|| {
+            let (middle, links) = (centroid(layout, members), links(layout, members, cards));
+            find_room(layout, meter, middle, &polygons, &taken, &links)
+        });
+        taken.extend(at.map(|at| Area::around(at, meter.0, meter.1)));
         regions.push(Region {
             polygons,
+            members: members.clone(),
             label: None,
             meter: at,
         });
@@ -91,7 +105,7 @@ pub fn divide(
     regions.reverse();
     let is_roomy = layout.meter_size(1).has_heading;
     let sizes = &[FULL_LABEL, SHORT_LABEL][usize::from(!is_roomy)..];
-    for (members, region) in sides.iter().zip(&mut regions) {
+    for (members, region) in sides.iter().zip(&mut regions).take(LABELLED_SIDES) {
         let is_left = centroid(layout, members).x < layout.centre.x;
         let corner = Point::new(if is_left { 0.0 } else { layout.width }, layout.height);
         let (polygons, links) = (&region.polygons, links(layout, members, cards));
@@ -110,7 +124,65 @@ pub fn divide(
             region.label = Some((at, size == FULL_LABEL));
         }
     }
-    (cuts, regions)
+    Division {
+        cuts,
+        regions,
+        taken,
+    }
+}
+
+impl Division {
+    /// Returns the position in [`Division::regions`] of a member's region.
+    pub fn region_of(&self, member: NodeId) -> Option<usize> {
+        let mut regions = self.regions.iter();
+        regions.position(|region| region.members.contains(&member))
+    }
+
+    /// Returns the centre of a card of this size for each member in `talks_to`: near that member, outside the ring if there
+    /// is room, and on its side of a partition.
+    pub fn place_cards(
+        &self,
+        layout: &StageLayout,
+        talks_to: &[NodeId],
+        size: (f64, f64),
+    ) -> Vec<Point> {
+        /// The length of a wire on which a request can be read, in pixels.
+        const WIRE: f64 = 64.0;
+        let (size, mut taken) = ((size.0 + 8.0, size.1 + 8.0), self.taken.clone());
+        let place = |id: &NodeId| {
+            let (Some(member), Some(region)) = (layout.member(*id), self.region_of(*id)) else {
+                return layout.centre;
+            };
+            let region = &self.regions[region];
+            // There is usually more room beside the ring than above or below it.
+            let outwards = Point::at_angle(member.angle);
+            let aside = if outwards.x > 0.01 { 1.0 } else { -1.0 };
+            let reach = layout.rim() + WIRE + size.0 / 2.0;
+            let wanted = member
+                .at
+                .moved(aside * reach, outwards.y * layout.radius / 2.0);
+            let links = links(layout, &region.members, &[]);
+            let at = find_room(layout, size, wanted, &region.polygons, &taken, &links);
+            taken.push(Area::around(at, size.0, size.1));
+            at
+        };
+        talks_to.iter().map(place).collect()
+    }
+
+    /// Returns the centre of a caption in a free corner, preferably a lower one. It must not cover one of the `cards` either.
+    pub fn place_caption(
+        &self,
+        layout: &StageLayout,
+        size: (f64, f64),
+        cards: &[Area],
+    ) -> Option<Point> {
+        let middle = Point::new(layout.width / 2.0, layout.height / 2.0);
+        let corners = corners_of(middle, (layout.width - size.0, layout.height - size.1));
+        corners.into_iter().rev().find(|at| {
+            let area = Area::around(*at, size.0, size.1);
+            overlap(&area, &self.taken) + overlap(&area, cards) == 0.0
+        })
+    }
 }
 
 /// Returns the areas of the members and of the clients' cards.
@@ -174,7 +246,8 @@ fn links(layout: &StageLayout, members: &[NodeId], cards: &[Wired]) -> Vec<(Poin
         .iter()
         .filter_map(|id| Some(layout.member(*id)?.at))
         .collect();
-    let pairs = places.iter().enumerate();
+    // The links of a large side cover all of it.
+    let pairs = places.iter().enumerate().filter(|_| members.len() <= 9);
     let pairs = pairs.flat_map(|(i, a)| places[..i].iter().map(move |b| (*a, *b)));
     pairs.chain(wires(layout, cards)).collect()
 }
@@ -225,7 +298,7 @@ fn find_room(
         if cost < best.0 {
             cost += 3.0 * overlap(&Area::around(at, width, height), taken);
         }
-        if cost < best.0 && !polygons.is_empty() {
+        if cost < best.0 {
             // A box at the edge of the stage touches the polygon's outline.
             let corners = corners_of(at, (width - 2.0, height - 2.0));
             let outside = corners.iter().filter(|it| !contains(polygons, **it));
@@ -235,8 +308,10 @@ fn find_room(
                     .iter()
                     .any(|(c, d)| crossing(*a, *b, *c, *d).is_some())
             };
-            cost += COST_OF_CORNER_OUTSIDE * outside.count() as f64;
-            cost += COST_OF_WRONG_SIDE * f64::from(!contains(polygons, at));
+            if !polygons.is_empty() {
+                cost += COST_OF_CORNER_OUTSIDE * outside.count() as f64;
+                cost += COST_OF_WRONG_SIDE * f64::from(!contains(polygons, at));
+            }
             cost += COST_OF_LINK * f64::from(links.iter().any(crosses));
         }
         if cost < best.0 {
@@ -405,9 +480,12 @@ mod tests {
     fn members_are_readable_and_the_meter_covers_none_of_them() {
         for_each_layout(|layout, cards| {
             assert!(layout.radius >= 16.0, "{layout:?}");
-            let (cuts, regions) = divide(layout, &[], cards);
+            let Division { cuts, regions, .. } = divide(layout, &[], cards, &[]);
             assert_eq!(
-                (cuts.len(), covered(layout, cards, regions[0].meter)),
+                (
+                    cuts.len(),
+                    covered(layout, cards, regions[0].meter.unwrap())
+                ),
                 (0, 0.0),
                 "{layout:?}"
             );
@@ -423,12 +501,15 @@ mod tests {
             {
                 let (minority, majority) =
                     (1..=5).map(NodeId).partition(|id| minority.contains(&id.0));
-                for region in divide(layout, &[majority, minority], cards).1 {
+                for region in divide(layout, &[majority, minority], cards, &[]).regions {
                     assert!(
-                        region.label.is_some() && contains(&region.polygons, region.meter),
+                        region.label.is_some() && contains(&region.polygons, region.meter.unwrap()),
                         "{layout:?}"
                     );
-                    assert!(covered(layout, cards, region.meter) < 100.0, "{layout:?}");
+                    assert!(
+                        covered(layout, cards, region.meter.unwrap()) < 100.0,
+                        "{layout:?}"
+                    );
                 }
             }
         });

@@ -51,7 +51,7 @@ impl Answers {
     }
 }
 
-fn shown(operations: &Operations) -> impl ExactSizeIterator<Item = &Operation> {
+pub(super) fn shown(operations: &Operations) -> impl ExactSizeIterator<Item = &Operation> {
     let latest = operations.iter().rev().filter(|it| !it.client.is_of_shop());
     let latest: Vec<&Operation> = latest.take(SHOWN).collect();
     latest.into_iter().rev()

@@ -2,6 +2,8 @@
 
 mod answers;
 mod request;
+mod states;
 
 pub use answers::{Answer, Answers};
 pub use request::{Verb, choose_client, request, request_error};
+pub use states::WriteStates;

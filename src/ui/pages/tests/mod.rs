@@ -171,7 +171,6 @@ fn another_cluster_keeps_what_was_chosen_for_the_page_and_forgets_the_rest() {
 #[test]
 fn escape_closes_one_thing_at_a_time() {
     let mut page = page(5);
-    page.layout.hints = true;
     page.send(Navigation::Select(Target::Member(NodeId(2)), false));
     page.send(toggle(ViewId::Help));
     page.send(layout::Message::Escape);
@@ -180,17 +179,6 @@ fn escape_closes_one_thing_at_a_time() {
     assert!(page.tools.stage.bar);
     page.send(layout::Message::Escape);
     assert!(!page.tools.stage.bar);
-    assert!(page.layout.hints);
-    page.send(layout::Message::Escape);
-    assert!(!page.layout.hints);
-}
-
-#[test]
-fn hints_go_once_they_are_read() {
-    let mut page = page(3);
-    page.layout.hints = true;
-    page.send(layout::Message::HintsRead);
-    assert!(!page.layout.hints);
 }
 
 #[test]

@@ -367,7 +367,7 @@ fn workbench_continues_the_run_and_keeps_the_saved_one() {
         page.send(leave);
         assert_eq!(page.kind.name(), "workbench");
         assert_eq!(page.run.session.position() == position, is_same_run);
-        assert!(!page.run.playback.is_automatic() && page.run.replication.is_none());
+        assert!(page.run.playback.is_automatic() && page.run.key.is_none());
         assert_eq!(page.tools.share.before().map(|it| &it[..]), Some(&code[..]));
     }
 }

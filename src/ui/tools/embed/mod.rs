@@ -8,6 +8,7 @@ mod tests;
 use crate::ui::run::{Effect, Permission, Run, Tool, ViewId};
 use crate::view::embed::{Embedding, Form, Lesson, PICTURE, Subject, letters, picture};
 use crate::view::frame;
+use crate::view::playground::can_continue;
 use crate::words::say;
 pub use panel::dialog;
 
@@ -15,8 +16,8 @@ pub use panel::dialog;
 pub enum Message {
     /// Show the lesson, or the run as it is.
     Lesson(bool),
-    /// Show the whole workbench, or the stage with some parts.
-    Whole(bool),
+    /// Show the run on this page.
+    Page(Shown),
     /// Show the part at this place of [`ViewId::EMBEDDED`], or leave it out.
     Part(usize),
     /// Allow what is at this place of [`Permission::ALL`], or forbid it.
@@ -43,6 +44,17 @@ pub enum Message {
     Packed(Result<(), String>),
 }
 
+/// The page that shows an embedded run.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[non_exhaustive]
+pub enum Shown {
+    #[default]
+    Playground,
+    /// The stage with the chosen parts.
+    Parts,
+    Workbench,
+}
+
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct State {
     /// The run when the dialog was opened, as the fragment of a link, or why there is none.
@@ -53,7 +65,9 @@ pub struct State {
     /// The lesson that is open, if one is.
     lesson: Option<Lesson>,
     shows_run: bool,
-    whole: bool,
+    page: Shown,
+    /// Whether the playground can continue the run.
+    fits_playground: bool,
     /// Which parts differ from [`USUAL`].
     toggled: [bool; ViewId::EMBEDDED.len()],
     forbidden: [bool; Permission::ALL.len()],
@@ -80,7 +94,7 @@ impl Tool for State {
         self.copied = None;
         match message {
             Message::Lesson(lesson) => self.shows_run = !lesson,
-            Message::Whole(whole) => self.whole = whole,
+            Message::Page(page) => self.page = page,
             Message::Part(place) => self.toggled[place] = !self.toggled[place],
             Message::Allow(place) => self.forbidden[place] = !self.forbidden[place],
             Message::Step(text) => self.step = text,
@@ -102,10 +116,19 @@ impl State {
     pub fn take(&mut self, run: &Run, lesson: Option<Lesson>, shows_run: bool) {
         self.link = Some(run.link());
         self.shows_run = shows_run;
+        self.fits_playground = can_continue(&run.session);
         let now = frame(&run.session);
         (self.letters, self.picture) = (letters(&now.members), picture(&now));
         self.lesson = lesson;
         (self.copied, self.packed) = (None, None);
+    }
+
+    /// Returns the chosen page, or the nearest one that can show the run.
+    fn page(&self) -> Shown {
+        match self.page {
+            Shown::Playground if !self.fits_playground => Shown::Parts,
+            page => page,
+        }
     }
 
     /// Which parts are left out.
@@ -138,9 +161,17 @@ impl State {
                 names.join(",")
             }
         };
-        if self.chosen().is_none() && !self.whole {
+        if self.chosen().is_none() {
             let names = ViewId::EMBEDDED.map(|(name, _)| name);
-            parameters.push(("show", list(&names, &self.hidden(), "stage")));
+            match self.page() {
+                Shown::Playground => parameters.push(("playground", String::new())),
+                Shown::Parts => parameters.push(("show", list(&names, &self.hidden(), "stage"))),
+                Shown::Workbench => {}
+            }
+            // The playground plays by itself, and so does a run once its poster is pressed.
+            if self.at_once && self.page() != Shown::Playground {
+                parameters.push(("play", "yes".to_owned()));
+            }
         }
         if self.forbidden.contains(&true) {
             let names = Permission::ALL.map(|(name, _)| name);

@@ -1,4 +1,4 @@
-use super::{HEIGHTS, Message, State, package};
+use super::{HEIGHTS, Message, Shown, State, package};
 use crate::lessons::Packed;
 use crate::ui::browser::{copy, home, is_here_only};
 use crate::ui::elements::{Dialog, button, close_button, copied_words, segment, typed, typing};
@@ -54,7 +54,17 @@ impl State {
             };
             check(name, !self.hidden()[place], Message::Part(place))
         });
+        let pages = [
+            (Shown::Playground, say!("embed.playground")),
+            (Shown::Parts, say!("embed.parts")),
+            (Shown::Workbench, say!("embed.whole")),
+        ];
+        let pages = pages.into_iter().skip(usize::from(!self.fits_playground));
+        let pages =
+            pages.map(|(page, name)| segment(name, page == self.page(), Message::Page(page)));
+        let is_playground = self.chosen().is_none() && self.page() == Shown::Playground;
         let rights = Permission::ALL.into_iter().enumerate();
+        let rights = rights.filter(|(_, (_, it))| !is_playground || *it != Permission::Faults);
         let rights = rights.map(|(place, (_, permission))| {
             let name = say(match permission {
                 Permission::Time => key!("embed.time"),
@@ -76,8 +86,9 @@ impl State {
                 if self.chosen().is_none() {
                     <fieldset>
                         <legend>{say!("embed.shown")}</legend>
-                        {check(say!("embed.whole"), self.whole, Message::Whole(!self.whole))}
-                        if !self.whole { {for parts} }
+                        <div class="segments">{for pages}</div>
+                        if !self.fits_playground { <p class="dim">{say!("embed.no-playground")}</p> }
+                        if self.page() == Shown::Parts { {for parts} }
                     </fieldset>
                 }
                 <fieldset><legend>{say!("embed.allowed")}</legend>{for rights}</fieldset>

@@ -23,6 +23,7 @@ fn named(names: &[(&'static str, &str)]) -> Vec<(&'static str, String)> {
 #[test]
 fn the_run_is_shown_with_the_parts_and_the_rights_that_are_chosen() {
     let mut state = opened(None);
+    state.update(Message::Page(Shown::Parts), &mut Run::any());
     assert_eq!(
         parameters(&state),
         named(&[("show", "log,write"), ("poster", "fff")])
@@ -43,6 +44,7 @@ fn the_run_is_shown_with_the_parts_and_the_rights_that_are_chosen() {
         embedding.parameters,
         named(&[
             ("show", "write,timeline"),
+            ("play", "yes"),
             ("allow", "write,crash,cut,faults"),
             ("lang", "pt")
         ])
@@ -52,8 +54,8 @@ fn the_run_is_shown_with_the_parts_and_the_rights_that_are_chosen() {
         state.update(Message::Part(place), &mut Run::any());
     }
     assert_eq!(parameters(&state)[0].1, "stage");
-    state.update(Message::Whole(true), &mut Run::any());
-    assert_eq!(parameters(&state)[0].0, "allow");
+    state.update(Message::Page(Shown::Workbench), &mut Run::any());
+    assert_eq!(parameters(&state)[0].0, "play");
 }
 
 #[test]
@@ -78,4 +80,24 @@ fn the_lesson_that_is_open_is_shown_unless_the_moment_is_wanted() {
         state.embedding().unwrap().subject,
         Subject::Run(_)
     ));
+}
+
+#[test]
+fn playground_is_the_default_unless_it_cannot_continue_the_run() {
+    let state = opened(None);
+    assert_eq!(
+        parameters(&state),
+        named(&[("playground", ""), ("poster", "fff")])
+    );
+    assert!(
+        state
+            .embedding()
+            .unwrap()
+            .address("q/")
+            .starts_with("q/?playground&poster=fff#r=")
+    );
+    let large = Run::new(Session::new(WorldOptions::with_members(11), 7).unwrap());
+    let mut state = State::default();
+    state.take(&large, None, true);
+    assert_eq!(parameters(&state)[0], ("show", "log,write".to_owned()));
 }

@@ -113,7 +113,7 @@ impl Tool for State {
                 run.change_selection(|selection| selection.link = (from, to));
             }
             Message::Answer(message) => self.why.update(message, run),
-            Message::Keys(message) => self.keys.update(message),
+            Message::Keys(message) => self.keys.update_and_show(message, run),
             Message::Operations(message) => self.operations.update(message, run),
             Message::Places(message) => self.places.update(message, run),
         }

@@ -64,7 +64,9 @@ fn is_seen(mark: Mark, session: &Session, parts: &[Part]) -> bool {
         Mark::Crashed => nodes.any(|node| node.is_none()),
         Mark::Request | Mark::Answer => world.flights().next().is_some() && !world.has_shop(),
         // The words of a lesson tell what a shop is.
-        Mark::Pod | Mark::Unanswered | Mark::Alive => false,
+        Mark::Pod | Mark::Unanswered => false,
+        // These carry their own labels, or the text of a lesson explains them.
+        Mark::Value | Mark::Meter | Mark::Alive => false,
         Mark::Committed | Mark::Stored => {
             logs && nodes.flatten().any(|node| node.commit_index().0 > 0)
         }

@@ -193,7 +193,7 @@ impl Pace {
             None => speed_before(guide, &run.session, left),
         };
         let speed = speed(usual);
-        if speed != chosen {
+        if speed != chosen || run.playback.is_automatic() {
             run.playback.set_speed(speed);
         }
         self.set = Some(speed);

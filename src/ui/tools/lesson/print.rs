@@ -18,6 +18,8 @@ pub struct PrintedStep {
     /// The question that learners answer in their own words, with lines for that.
     pub explain: Html,
     pub run: Run,
+    /// Whether the step has a question, which its picture must not answer.
+    pub asks: bool,
     /// The parts of the page that it speaks of.
     pub parts: Vec<Part>,
     /// The member as which the learner decides, and the message at its door.
@@ -37,10 +39,10 @@ pub fn printed(state: &State) -> Option<Vec<PrintedStep>> {
         .map(|(step, question)| {
             guide.open(step, &mut session);
             let mut run = Run::still(session.clone());
-            run.highlights = Shared::new(Highlights {
+            run.highlight(Shared::new(Highlights {
                 halos: guide.halos().into_iter().cloned().collect(),
                 ..Highlights::default()
-            });
+            }));
             let explain = question.map(|text| {
                 let question = words(
                     &Words {
@@ -56,6 +58,7 @@ pub fn printed(state: &State) -> Option<Vec<PrintedStep>> {
                 words: step_words(&view::page(&guide, &session), &open.address),
                 explain: explain.unwrap_or_default(),
                 run,
+                asks: guide.step().question.is_some(),
                 parts: guide.step().parts().collect(),
                 decides: guide
                     .decision()

@@ -6,11 +6,10 @@ use super::cells;
 use super::row::{Row, offset};
 use crate::raft::{Index, NodeId, Term};
 use crate::ui::browser::SizeWatch;
-use crate::ui::elements::{define, sheet_head};
 use crate::ui::pace::{Memo, SharedList, keyed_memo, memo};
-use crate::ui::run::{Navigation, Run, ViewId};
+use crate::ui::run::Run;
 use crate::view::{CellState, LogRow, MemberView};
-use crate::words::{key, say};
+use crate::words::say;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -39,8 +38,6 @@ struct LogsProps {
     pub asked: Option<Index>,
     /// The entries that a lesson speaks of: see [`Row::spoken`].
     pub spoken: Vec<(Index, Option<Term>)>,
-    /// Whether the sheet is open, where there are sheets.
-    pub open: bool,
     /// Whether columns are wide where there is room for several of them.
     pub wide: bool,
     /// Whether the cells show values: see [`values`].
@@ -102,8 +99,8 @@ pub enum Look {
     },
 }
 
-/// Renders the logs. `open`: whether they are open as a sheet.
-pub fn view(run: &Run, open: bool, look: Look) -> Html {
+/// Renders the logs.
+pub fn view(run: &Run, look: Look) -> Html {
     let (frame, wide) = (&run.side_frame, look != Look::Usual);
     let certain = match look {
         Look::Taught {
@@ -113,18 +110,18 @@ pub fn view(run: &Run, open: bool, look: Look) -> Html {
     };
     html! {
         <Logs columns={frame.columns} {certain} rows={frame.rows.clone()} members={frame.members.clone()} selected={run.member}
-            asked={run.asked_entry()} spoken={spoken(run)} {open} {wide} />
+            asked={run.asked_entry()} spoken={spoken(run)} {wide} />
     }
 }
 
 /// Renders the logs of a run with a [`Run::key`]: larger cells that show its values, and nothing but the names beside them.
 pub fn values(run: &Run) -> Html {
     let frame = &run.frame;
-    let overwritten = run.replication.iter().flat_map(|it| &it.overwritten);
+    let overwritten = run.replication.overwritten.iter();
     let overwritten: Vec<_> = overwritten.map(|it| (it.member, it.index)).collect();
     html! {
         <Logs columns={frame.columns} certain={Index(0)} rows={frame.rows.clone()} members={frame.members.clone()}
-            selected={run.member} asked={run.asked_entry()} spoken={Vec::new()} open=true wide=false has_values=true {overwritten} />
+            selected={run.member} asked={run.asked_entry()} spoken={Vec::new()} wide=false has_values=true {overwritten} />
     }
 }
 
@@ -222,29 +219,17 @@ impl Component for Logs {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let props = ctx.props();
-        let head = html! {
-            <span class="legend faint">
-                if props.certain > Index(0) { <b class="certain">{say!("log.underlined")}</b>{" = "}{say!("log.certain")}{" · "} }
-                {say!("log.legend")}
-            </span>
-        };
         let (dense, selected) = (props.rows.len() > 6, props.selected);
-        let (class, head) = if props.has_values {
-            let legend = say!("value.log-legend");
-            (
-                "value-log",
-                html! { <><h2>{say!("log.title")}</h2><span class="legend">{legend}</span></> },
-            )
+        let class = if props.has_values {
+            "value-log"
         } else {
-            (
-                "logs sheet",
-                sheet_head(say!("log.title"), head, Navigation::Close(ViewId::Log)),
-            )
+            "logs"
         };
+        let head = html! { <><h2>{say!("log.title")}</h2><span class="legend">{say!("value.log-legend")}</span></> };
         html! {
             <section class={classes!(class, dense.then_some("dense"))} id="sheet-log"
-                style={format!("--column:{}px", self.column)} data-open={props.open.to_string()} aria-label={say!("log.title")}>
-                {head}
+                style={format!("--column:{}px", self.column)} aria-label={say!("log.title")}>
+                if props.has_values { {head} } else { <div class="sheet-head">{head}</div> }
                 <div class="scroller" ref={&self.scroller} tabindex="0" role="group"
                     aria-label={say!("log.title")} onscroll={ctx.link().callback(|_| MatrixMessage::Scrolled)}
                     onclick={cells::click} onmouseover={cells::hover} onfocusin={cells::focus} onmouseleave={cells::leave}
@@ -289,7 +274,6 @@ impl Logs {
                 name: member.name.clone(),
                 term: member.term,
                 role: member.role,
-                progress: member.progress,
                 first,
                 columns: (from, to),
                 column: self.column,
@@ -305,7 +289,7 @@ impl Logs {
         });
         html! {
             <div class="matrix" ref={&self.matrix} role="grid" aria-label={say!("log.title")}
-                aria-colcount={(count + 2).to_string()}>
+                aria-colcount={(count + 1).to_string()}>
                 {memo(head)}
                 {for rows}
             </div>
@@ -342,9 +326,6 @@ impl Memo for Head {
                 } else {
                     <div class="cells" style={offset(self.from, self.count, self.column)}>{for numbers}</div>
                 }
-                <span class="progress" role="columnheader">
-                    {define(key!("word.progress"), say!("log.progress"))}
-                </span>
             </div>
         }
     }

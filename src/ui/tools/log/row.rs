@@ -3,7 +3,7 @@
 use crate::raft::{Index, Term};
 use crate::ui::elements::{cell_label, cell_state, cell_text, role_name, term_style};
 use crate::ui::pace::{Memo, Shared};
-use crate::view::{CellState, LogCell, LogRow, RoleView, names};
+use crate::view::{CellState, LogCell, LogRow, RoleView};
 use crate::words::{say, tell};
 use yew::prelude::*;
 
@@ -13,15 +13,13 @@ pub fn offset(from: usize, count: usize, column: u32) -> String {
     format!("padding-left:{left}px;width:{width}px")
 }
 
-/// One member's log, with its name before it and its progress behind it.
+/// One member's log, with its name before it.
 #[derive(PartialEq)]
 pub struct Row {
     pub row: Shared<LogRow>,
     pub name: String,
     pub term: Term,
     pub role: RoleView,
-    /// What the leader knows of its log: match and next index.
-    pub progress: Option<(Index, Index)>,
     /// The index of the first column.
     pub first: u64,
     /// The columns that exist as elements, from the first one on.
@@ -44,11 +42,6 @@ impl Memo for Row {
         let cells = &self.row.cells;
         let (from, to) = (self.columns.0, self.columns.1.min(cells.len()));
         let shown = (from..to).map(|i| self.cell(self.first + i as u64, &cells[i]));
-        let progress = match (self.role, self.progress) {
-            (RoleView::Leader, None) => say!("role.leader").to_owned(),
-            (_, Some(progress)) => names::progress(progress),
-            (_, None) => "·".to_owned(),
-        };
         let crashed = (self.role == RoleView::Crashed).then_some("crashed");
         html! {
             <div class={classes!("logrow", crashed, self.selected.then_some("selected"))} role="row" data-role={role_name(self.role)} data-member={self.row.member.to_string()}>
@@ -57,7 +50,6 @@ impl Memo for Row {
                     <span class="term" style={term_style(self.term)}>{format!("T{}", self.term)}</span>
                 </span>
                 <div class="cells" style={offset(from.min(cells.len()), cells.len(), self.column)}>{for shown}</div>
-                <span class="progress" role="gridcell">{progress}</span>
             </div>
         }
     }
@@ -82,7 +74,7 @@ impl Row {
         } else {
             cell_text(cell)
         };
-        let is_no_op = has_value && cell.label == say!("value.no-op");
+        let is_no_op = text == say!("value.no-op");
         let class = classes!(
             "cell",
             asked,

@@ -1,8 +1,8 @@
 //! The cards of the two clients, in the upper corners of the stage.
 
-use super::writes::tone_name;
 use super::{Message, State};
 use crate::raft::NodeId;
+use crate::ui::elements::tone_name;
 use crate::ui::elements::{chosen, click, typing};
 use crate::ui::pace::{Memo, memo};
 use crate::ui::run::{Permission, Run, ask};

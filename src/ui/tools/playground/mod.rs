@@ -16,7 +16,7 @@ pub use writes::writes;
 use crate::cluster::{Action, ClientId};
 use crate::raft::NodeId;
 use crate::sim::SimTime;
-use crate::timeline::BranchId;
+use crate::timeline::{BranchId, Session};
 use crate::ui::pace::Shared;
 use crate::ui::run::{Chunk, Effect, Priority, Run, Speed, Tool, ViewId, Wait};
 use crate::view::playground::{
@@ -74,6 +74,8 @@ pub struct State {
     prompt: Option<Prompt>,
     crash_button: CrashButton,
     rewind: Rewind,
+    /// The run that the URL has opened, which *Reset* returns to.
+    origin: Option<Box<Session>>,
 }
 
 impl Default for State {
@@ -91,6 +93,7 @@ impl Default for State {
             prompt: None,
             crash_button: CrashButton::NoLeader,
             rewind: Rewind::default(),
+            origin: None,
         }
     }
 }
@@ -108,9 +111,10 @@ impl Tool for State {
     }
 
     fn refresh(&mut self, run: &Run) {
-        let (Some(replication), session) = (&run.replication, &run.session) else {
+        if run.key.is_none() {
             return;
-        };
+        }
+        let (replication, session) = (&run.replication, &run.session);
         let branch = Some((run.number, session.current_branch()));
         if self.outcomes.0 != branch {
             self.outcomes = (branch, Outcomes::default());
@@ -139,10 +143,21 @@ impl Tool for State {
 }
 
 impl State {
-    /// Takes over a run that [`playground::new_cluster`] has made.
+    /// Takes over a recorded run and plays it. Returns `false` if the playground cannot show it.
+    pub(crate) fn take_over(&mut self, run: &mut Run) -> bool {
+        let can_continue = playground::can_continue(&run.session);
+        if can_continue {
+            self.origin = Some(Box::new(run.session.clone()));
+            run.playback.playing = true;
+            self.start(run, false);
+        }
+        can_continue
+    }
+
+    /// Begins with the present run.
     pub fn start(&mut self, run: &mut Run, with_tour: bool) {
         run.key = Some(KEY);
-        self.clients = Clients::new(run.session.options().members);
+        self.clients = Clients::of(&run.session);
         self.tour = with_tour.then(Tour::default);
         self.status = StatusLine::of_new_cluster();
         self.edits = (run.number, run.session.edits());
@@ -233,11 +248,14 @@ impl State {
     }
 
     fn restart(&mut self, members: usize, with_tour: bool, run: &mut Run) {
-        let is_automatic = run.playback.is_automatic();
-        run.adopt(playground::new_cluster(members), true);
-        if is_automatic {
-            run.playback.set_automatic();
-        }
+        let origin = self
+            .origin
+            .as_deref()
+            .filter(|it| it.options().members == members);
+        let session = origin
+            .cloned()
+            .unwrap_or_else(|| playground::new_cluster(members));
+        run.adopt(session, true);
         self.start(run, with_tour);
         run.ask(Effect::Restarted);
     }

@@ -1,9 +1,8 @@
 //! The status line below the stage.
 
 use super::State;
-use super::writes::tone_name;
 use crate::cluster::ClientId;
-use crate::ui::elements::{button, sentence};
+use crate::ui::elements::{button, sentence, tone_name};
 use crate::ui::run::{Navigation, Run, ViewId};
 use crate::view::inspector::why::Topic;
 use crate::view::playground::{Status, Tone};

@@ -1,11 +1,11 @@
 //! The list of writes. A click on a row replays the write.
 
 use super::{Message, State};
-use crate::ui::elements::{click, term_style};
+use crate::ui::elements::{click, quorum_dots, term_style, tone_name};
 use crate::ui::pace::{Memo, Shared, keyed_memo};
 use crate::ui::run::{Permission, Run};
 use crate::view::Names;
-use crate::view::playground::{KEY, Tone, WriteView};
+use crate::view::playground::{KEY, WriteView};
 use crate::words::{say, tell};
 use yew::prelude::*;
 
@@ -26,15 +26,6 @@ pub fn writes(state: &State, run: &Run) -> Html {
     }
 }
 
-/// Returns the name of a tone for the style sheet.
-pub fn tone_name(tone: Tone) -> &'static str {
-    match tone {
-        Tone::Good => "good",
-        Tone::Warning => "warning",
-        _ => "neutral",
-    }
-}
-
 #[derive(PartialEq)]
 struct Row {
     write: WriteView,
@@ -47,11 +38,6 @@ impl Memo for Row {
         let write = &self.write;
         let via = self.names.member(write.via);
         let source = tell!("writes.source", client = write.letter(), member = via);
-        let copies = tell!("writes.copies", n = write.copies, total = write.voters);
-        let dots = (0..write.voters).map(|place| {
-            let has_tick = place + 1 == write.quorum();
-            html! { <i class={classes!((place < write.copies).then_some("filled"), has_tick.then_some("quorum"))}></i> }
-        });
         html! {
             <li>
                 <button type="button" class="pg-write" data-tone={tone_name(write.state.tone())} style={write.term.map(term_style)}
@@ -62,7 +48,7 @@ impl Memo for Row {
                     </span>
                     <span>
                         <span class="pg-source">{source}<span>{" · "}{write.response_text()}</span></span>{" "}
-                        <span class="pg-dots" role="img" aria-label={copies}>{for dots}</span>
+                        {quorum_dots(write)}
                     </span>
                 </button>
             </li>

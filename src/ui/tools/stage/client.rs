@@ -6,10 +6,14 @@ use crate::ui::elements::click;
 use crate::ui::pace::{Memo, Moving, Shared, mover};
 use crate::ui::run::{Navigation, ask};
 use crate::view::commands::Target;
-use crate::view::stage::geometry::{CLIENT_CARD, tenths, translate};
+use crate::view::stage::geometry::{tenths, translate};
 use crate::view::{ClientView, Names, OperationView, OutcomeView, names};
 use crate::words::{say, tell};
 use yew::prelude::*;
+
+/// The size of a card, and the distance from its centre at which messages start and end, in pixels.
+pub const CARD: (f64, f64) = (108.0, 36.0);
+pub const RIM: f64 = 40.0;
 
 #[derive(PartialEq)]
 pub struct ClientCard {
@@ -20,7 +24,7 @@ pub struct ClientCard {
 
 impl Memo for ClientCard {
     fn view(&self) -> Html {
-        let (client, (width, height)) = (&self.client, CLIENT_CARD);
+        let (client, (width, height)) = (&self.client, CARD);
         let own = self.places.actor(Address::Client(client.id));
         let other = self.places.actor(Address::Member(client.member));
         let Some(((at, _), (member, rim))) = own.zip(other) else {
@@ -36,7 +40,7 @@ impl Memo for ClientCard {
         };
         html! {
             <g class="client" data-client={client.id.to_string()}>
-                <line class="wire" x1={tenths(at.x)} y1={tenths(at.y)} x2={tenths(end.x)}
+                <line class={classes!("client-wire", (client.pending > 0).then_some("active"))} x1={tenths(at.x)} y1={tenths(at.y)} x2={tenths(end.x)}
                     y2={tenths(end.y)} />
                 <g transform={translate(at)} role="button" tabindex="0" {onkeydown}
                     onclick={click(Navigation::Select(target, false))} aria-label={name(client, &self.names)}>
@@ -44,9 +48,8 @@ impl Memo for ClientCard {
                         height={tenths(height)} rx="6" />
                 </g>
                 <g class="card-text" aria-hidden="true" transform={translate(at)}>
-                    <text class="name" y="-9">{client.name.clone()}</text>
-                    {pending(client)}
-                    {answer(client)}
+                    <text class="name" y="-4">{client.name.clone()}</text>
+                    {activity(client)}
                 </g>
             </g>
         }
@@ -77,8 +80,8 @@ fn name(client: &ClientView, names: &Names) -> String {
     )
 }
 
-/// The operation that the client waits for, or else what it does.
-fn pending(client: &ClientView) -> Html {
+/// Renders the operation that the client waits for, or else its workload, or else its last response.
+fn activity(client: &ClientView) -> Html {
     let operation = client.operation.as_ref();
     match operation.filter(|operation| operation.outcome == OutcomeView::Pending) {
         Some(operation) if !client.paused => {
@@ -89,7 +92,7 @@ fn pending(client: &ClientView) -> Html {
             let waiting = format!("{} … {more}", verb(operation));
             let waiting = Moving::Waiting(waiting, operation.called);
             html! {
-                <text class="operation" y="4">
+                <text class="operation" y="11">
                     if client.pending > 1 {
                         <title>{tell!("client.unanswered", n = client.pending)}</title>
                     }
@@ -101,30 +104,24 @@ fn pending(client: &ClientView) -> Html {
             let doing = match client.load {
                 _ if client.paused => say!("client.paused").to_owned(),
                 Some(rate) => tell!("client.rate", rate = rate),
-                None => say!("client.idle").to_owned(),
+                None => return last_response(client),
             };
-            html! { <text class="operation" y="4">{doing}</text> }
+            html! { <text class="operation" y="11">{doing}</text> }
         }
     }
 }
 
-/// The last answer that the client got.
-fn answer(client: &ClientView) -> Html {
+fn last_response(client: &ClientView) -> Html {
     let Some(last) = &client.last else {
-        return Html::default();
+        return html! { <text class="operation" y="11">{say!("client.idle")}</text> };
     };
     let sign = match &last.outcome {
         OutcomeView::Done(_) => "✓",
         OutcomeView::Failed(_) => "✕",
         _ => say!("client.unknown"),
     };
-    // A new answer is highlighted.
-    let new = client
-        .operation
-        .as_ref()
-        .is_some_and(|operation| operation.id == last.id);
     html! {
-        <text class={classes!("operation", new.then_some(names::outcome(&last.outcome)))} y="16">
+        <text class={classes!("operation", names::outcome(&last.outcome))} y="11">
             {format!("{} {sign}", verb(last))}
         </text>
     }

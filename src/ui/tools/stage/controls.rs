@@ -64,6 +64,10 @@ fn acts(bar: bool, selection: &Selection) -> bool {
     bar && selection.commands.iter().any(is_in_bar)
 }
 
+pub(crate) fn has_action_bar(state: &State, run: &Run) -> bool {
+    acts(state.bar, &run.selection)
+}
+
 /// The buttons beside the picture of a lesson; `None` if there are none now. `cuts`: whether the lesson offers to cut the
 /// network.
 pub fn tools(state: &State, run: &Run, cuts: bool) -> Option<Html> {
@@ -122,7 +126,7 @@ pub fn action_bar(props: &RingProps, places: &Places, grown: f64) -> Html {
                 .max(size.0 / 2.0);
             Point::new(x, size.1 / 2.0 / grown - shop.border)
         }
-        None => places.layout.box_beside(what, size, &places.clients),
+        None => places.layout.box_among(what, size, &places.taken),
     };
     let (left, top, width) = (
         tenths(at.x * grown),
@@ -137,6 +141,7 @@ pub fn action_bar(props: &RingProps, places: &Places, grown: f64) -> Html {
                 {say!("command.more")}
             </button>
             if can_be { {be_button()} }
+            {close_button("close-bar", Message::CloseBar)}
         </div>
     }
 }

@@ -1,5 +1,6 @@
 //! The panel that cuts the network: every member as a chip with its group.
 
+use super::network::side_letter;
 use super::{Fault, Message, State};
 use crate::ui::elements::{button, click, close_button, define, error, segment};
 use crate::ui::run::{Navigation, Run, ViewId};
@@ -14,15 +15,19 @@ pub fn cut_panel(state: &State, run: &Run) -> Html {
     }
     let (draft, chosen) = (&state.cut, state.way);
     let chips = draft.members.iter().map(|(id, group)| {
-        let side = char::from(b'A' + *group as u8).to_string();
+        let side = side_letter(*group).to_string();
+        let leads = run.frame.vitals.leader == Some(*id);
         html! {
             <button type="button" class="chip" onclick={click(Message::NextGroup(*id))} data-side={side.clone()}>
-                {run.frame.names.member(*id)}{" "}
+                <span>
+                    {run.frame.names.member(*id)}
+                    if leads { {" "}<small>{say!("role.leader")}</small> }
+                </span>{" "}
                 <span class="visually-hidden">{say!("stage.on-side")}</span>{" "}<b>{side}</b>
             </button>
         }
     });
-    let ways = [(Way::Both, "A ⇄"), (Way::There, "A →"), (Way::Back, "A ←")];
+    let ways = [(Way::Both, "X ⇄"), (Way::There, "X →"), (Way::Back, "X ←")];
     let ways = ways.map(|(way, sign)| segment(sign, way == chosen, Message::Way(way)));
     let sizes: Vec<String> = draft.sizes().iter().map(usize::to_string).collect();
     let cut = tell!("cut.do", sizes = sizes.join(" | "));
@@ -35,7 +40,7 @@ pub fn cut_panel(state: &State, run: &Run) -> Html {
             </div>
             <div class="chips" role="group" aria-label={say!("stage.cut-sides")}>{for chips}</div>
             {error("cut-error", run.notice_at(ViewId::Cut))}
-            <div class="row">
+            <div class="row cut-confirm">
                 {button("btn primary", cut, Message::Cut)}
                 if run.frame.groups.len() > 1 { {button("btn", say!("stage.heal"), Message::Heal(ViewId::Cut))} }
                 if groups < draft.members.len() {

@@ -1,6 +1,5 @@
 //! Messages on their way, and where they were lost.
 
-use super::value::centred_rect;
 use crate::ui::elements::{click, term_style};
 use crate::ui::pace::{FlightPath, Memo, Moving, Shared, mover};
 use crate::ui::run::Navigation;
@@ -13,7 +12,7 @@ use crate::view::stage::wording::loss_label;
 use crate::view::{FlightView, LossView, MessageShape};
 use yew::prelude::*;
 
-/// A message: a solid card for a request, a hollow pill for a reply, and a thin line if it has no label.
+/// A message: a solid card for a request, a hollow pill for a reply, and a dot if it has no label.
 #[derive(PartialEq)]
 pub struct Flight {
     pub flight: Shared<FlightView>,
@@ -23,44 +22,9 @@ pub struct Flight {
     pub highlighted: Option<bool>,
     /// The path of its label, while that can be read.
     pub label: Option<FlightPath>,
+    pub sizes: LargeSizes,
     /// The scale of small shapes, from 0 to 1.
     pub scale: f64,
-}
-
-/// A message on a stage with values: a card that shows its label all the way, or a dot if it has none.
-#[derive(PartialEq)]
-pub struct LargeFlight {
-    pub flight: Shared<FlightView>,
-    pub way: FlightPath,
-    pub sizes: LargeSizes,
-}
-
-impl Memo for LargeFlight {
-    fn view(&self) -> Html {
-        let flight = &self.flight;
-        if flight.label.is_empty() {
-            let dot = mover(
-                "svg",
-                "",
-                Moving::Flight(self.way),
-                html! { <circle r="4" /> },
-            );
-            return html! { <div class="flight dot" style={hue(flight)} aria-hidden="true">{dot}</div> };
-        }
-        let size = self.sizes.card(columns(&flight.label));
-        let (class, corner) = match flight.shape {
-            MessageShape::Request => ("flight request", 5.0),
-            MessageShape::Granted | MessageShape::Refused => ("flight reply", size.1 / 2.0),
-        };
-        let card = html! {
-            <>{centred_rect(size, corner)}<g font-size={tenths(self.sizes.chip_font)}><text dy="0.34em">{flight.label.clone()}</text></g></>
-        };
-        html! {
-            <div {class} style={hue(flight)} role="img" data-flight={flight.id.0.to_string()} aria-label={flight.description.clone()}>
-                {mover("svg", "", Moving::Flight(self.way), card)}
-            </div>
-        }
-    }
 }
 
 /// The size of a card without its label, in pixels.
@@ -71,11 +35,6 @@ fn width(label: &str) -> f64 {
     label.chars().count() as f64 * 6.7
 }
 
-/// The size of a card with this label.
-pub fn card(label: &str) -> (f64, f64) {
-    (width(label) + 12.0, 18.0)
-}
-
 fn hue(flight: &FlightView) -> &'static str {
     flight.term.map_or("--term:var(--ink2)", term_style)
 }
@@ -83,16 +42,20 @@ fn hue(flight: &FlightView) -> &'static str {
 impl Memo for Flight {
     fn view(&self) -> Html {
         let flight = &self.flight;
-        if flight.label.is_empty() && flight.stopped.is_none() && !self.selected {
-            let line = html! { <path class="quiet-line" d={self.way.trail()} /> };
+        let onclick = click(Navigation::Select(Target::Message(flight.id), false));
+        if flight.label.is_empty() {
+            let dot = html! { <circle r={tenths(2.0 + 2.0 * self.scale)} /> };
             return html! {
-                <div class="flight quiet" style={hue(flight)} aria-hidden="true">{mover("svg", "", Moving::Flight(self.way), line)}</div>
+                <div class="flight dot" style={hue(flight)} aria-hidden="true" data-flight={flight.id.0.to_string()} {onclick}>
+                    {mover("svg", "", Moving::Flight(self.way), dot)}
+                </div>
             };
         }
+        let card = self.sizes.card(columns(&flight.label));
         let bare = (BARE.0 * self.scale, BARE.1 * self.scale);
         let (shape, corner) = match flight.shape {
-            MessageShape::Request => ("request", "3"),
-            MessageShape::Granted | MessageShape::Refused => ("reply", "9"),
+            MessageShape::Request => ("request", 0.2),
+            MessageShape::Granted | MessageShape::Refused => ("reply", 0.5),
         };
         let held = flight.stopped.is_some();
         let class = classes!(
@@ -107,7 +70,7 @@ impl Memo for Flight {
         let frame = |(width, height): (f64, f64), grow: f64| {
             html! {
                 <rect x={tenths(-width / 2.0 - grow)} y={tenths(-height / 2.0 - grow)}
-                    width={tenths(width + 2.0 * grow)} height={tenths(height + 2.0 * grow)} rx={corner} />
+                    width={tenths(width + 2.0 * grow)} height={tenths(height + 2.0 * grow)} rx={tenths(corner * (height + 2.0 * grow))} />
             }
         };
         let shape = |size: (f64, f64)| {
@@ -120,16 +83,16 @@ impl Memo for Flight {
             }
         };
         let label = self.label.map(|path| {
-            let text = html! { <>{shape(card(&flight.label))}<text y="4">{flight.label.clone()}</text></> };
+            let text = html! {
+                <>{shape(card)}<g font-size={tenths(self.sizes.chip_font)}><text dy="0.34em">{flight.label.clone()}</text></g></>
+            };
             mover("svg", "label", Moving::Flight(path), text)
         });
         html! {
             <div {class} style={hue(flight)} role="img" data-spoken={highlighted} data-flight={flight.id.0.to_string()}
-                onclick={click(Navigation::Select(Target::Message(flight.id), false))}
-                aria-label={flight.description.clone()}>
-                {mover("svg", "", Moving::Flight(self.way), html! {
-                    <><path class="trail" d={self.way.trail()} />{shape(bare)}</>
-                })}
+                {onclick} aria-label={flight.description.clone()}>
+                // A label that is shown all the way needs no shape below it.
+                if self.label != Some(self.way) { {mover("svg", "", Moving::Flight(self.way), shape(bare))} }
                 {label}
             </div>
         }

@@ -1,11 +1,11 @@
 //! Decides which messages have a label, and when it is shown.
 
-use super::flight;
 use super::places::Places;
 use crate::sim::{FlightId, SimTime};
 use crate::ui::pace::{FlightPath, Shared};
 use crate::view::FlightView;
-use crate::view::stage::geometry::{Course, Shown};
+use crate::view::replication::columns;
+use crate::view::stage::geometry::{Area, Course, Shown};
 
 /// The area of the stage per message with a label, in square pixels. If there are more messages, only their shapes are
 /// drawn.
@@ -34,7 +34,8 @@ impl Labels {
         let most = (places.area() / ROOM).max(6.0) as usize;
         let before = std::mem::take(&mut self.known);
         let course = |flight: &Shared<FlightView>| {
-            let course = course(&places.way(flight)?, &flight.label, self.still);
+            let card = places.layout.large_sizes().card(columns(&flight.label));
+            let course = course(&places.way(flight)?, card, self.still);
             let known = before
                 .iter()
                 .find(|(id, old, _)| *id == flight.id && *old == course);
@@ -56,13 +57,26 @@ impl Labels {
             let beside: Vec<(Course, Option<Shown>)> = beside.collect();
             let has_room = beside.len() < most;
             decided[place] = Some(match has_room {
-                true => places.layout.label_times(course, &beside, &places.clients),
+                true => places
+                    .layout
+                    .label_times_among(course, &beside, &places.taken),
                 false => None,
             });
         }
         let known = courses.into_iter().zip(decided);
         let known = known.map(|((id, course, _), shown)| (id, course, shown.flatten()));
         self.known = known.collect();
+    }
+
+    /// Returns whether the label of a message covers one of the `areas` at this moment.
+    pub fn covers(&self, id: FlightId, now: SimTime, areas: &[Area]) -> bool {
+        let mut known = self.known.iter().filter(|(known, ..)| *known == id);
+        known.any(|(_, course, _)| {
+            let label = course
+                .at(now.0)
+                .map(|at| Area::around(at, course.card.0, course.card.1));
+            label.is_some_and(|label| areas.iter().any(|area| area.overlap(&label) > 0.0))
+        })
     }
 
     /// The path of a message's label, from where it is shown to where it disappears; `None` if it is never shown.
@@ -84,7 +98,7 @@ impl Labels {
     }
 }
 
-fn course(way: &FlightPath, label: &str, still: bool) -> Course {
+fn course(way: &FlightPath, card: (f64, f64), still: bool) -> Course {
     let stops = way.start.towards(way.end, way.stop);
     let whole = way.arrives.since(way.sent) as f64;
     let ends = way.sent.0 + (whole * way.stop) as u64;
@@ -95,6 +109,6 @@ fn course(way: &FlightPath, label: &str, still: bool) -> Course {
     Course {
         from: (start, way.sent.0),
         to: (end, ends),
-        card: flight::card(label),
+        card,
     }
 }

@@ -7,21 +7,20 @@ use crate::ui::elements::{click, crown, role_name, term_style, timer};
 use crate::ui::pace::{Memo, Shared};
 use crate::ui::run::{Control, Navigation, Request, ask};
 use crate::view::commands::{Command, Target};
-use crate::view::stage::geometry::{
-    LabelPlace, MemberPlace, Point, StageLayout, ring_angle, tenths, translate,
-};
+use crate::view::replication::truncate;
+use crate::view::stage::geometry::{LabelPlace, MemberPlace, StageLayout, tenths, translate};
 use crate::view::stage::wording::member_label;
-use crate::view::{BallotView, MemberView, RoleView, names};
+use crate::view::{MemberView, RoleView, names};
 use crate::words::{say, tell};
 use yew::prelude::*;
 
-/// The width of the frame around a short name, in pixels.
-const SHORTEST_TAG: f64 = 56.0;
+/// The smallest radius of a circle with two lines of text, in pixels.
+const TWO_LINES: f64 = 18.0;
 
 #[derive(PartialEq)]
 pub struct MemberMark {
     pub member: Shared<MemberView>,
-    /// What stands in its circle.
+    /// The number that its circle shows while there is no value to show.
     pub sign: String,
     pub places: Shared<Places>,
     /// Whether the inspector shows it.
@@ -32,59 +31,68 @@ pub struct MemberMark {
     pub is_you: bool,
     /// Its side of the cut.
     pub side: Option<char>,
-    /// Its value, if the stage shows values. A click then crashes or restarts it.
+    /// Whether its side has a quorum; `None` unless the sides are tinted.
+    pub side_has_quorum: Option<bool>,
+    /// Its copy of the key; `None` for a member of a real cluster.
     pub value: Option<ValueMark>,
+    pub hides_verdicts: bool,
+    /// Whether heartbeats reset its timer too often to watch.
+    pub has_steady_timer: bool,
 }
 
 impl Memo for MemberMark {
     fn view(&self) -> Html {
-        let member = &self.member;
-        let layout = &self.places.layout;
-        let (radius, arc, scale) = (layout.radius, layout.timer_radius(), layout.scale());
+        let (member, layout) = (&self.member, &self.places.layout);
         let Some(place) = layout.member(member.id) else {
             return Html::default();
         };
-        if let Some(value) = &self.value {
-            return self.with_value(value, place);
-        }
-        let select = Navigation::Select(Target::Member(member.id), false);
-        let onkeydown = by_key(select, self.selected);
-        let select = click(select);
-        let hue = hue(member);
-        let number = (radius * 0.5).clamp(11.0, 15.0);
-        let with_term = member.ballots.is_empty() && radius >= 20.0 && member.knows_term();
+        let (radius, arc) = (layout.radius, layout.timer_radius());
+        let (scale, decoration) = (layout.scale(), layout.large_sizes().decoration);
+        let is_playground = self.places.is_playground;
+        let (onclick, onkeydown) = match is_playground {
+            true => handlers(Control::Switch(Command::Crash, member.id), false),
+            false => handlers(
+                Navigation::Select(Target::Member(member.id), false),
+                self.selected,
+            ),
+        };
+        let (at, role, hue) = (translate(place.at), role_name(member.role), hue(member));
+        let (paused, spoken) = (
+            member.machine.paused.to_string(),
+            self.highlighted.to_string(),
+        );
         // The texts are outside the button, whose accessible name has them in words and in another order.
         html! {
             <>
-                <g class="member" role="button" tabindex="0" transform={translate(place.at)}
-                    style={hue} data-member={member.id.to_string()} data-role={role_name(member.role)}
-                    data-paused={member.machine.paused.to_string()}
-                    data-spoken={self.highlighted.to_string()}
-                    data-term={member.term.to_string()} aria-pressed={self.selected.to_string()}
-                    aria-label={member_label(member, self.side)} onclick={select.clone()} {onkeydown}>
-                    {disc(member.learner, "focus-ring", arc + 8.0 * scale)}
-                    if self.highlighted { <circle class="spoken-ring" r={tenths(arc + 10.0 * scale)} /> }
-                    if self.selected { {brackets(arc + 7.0 * scale, scale)} }
-                    if let Some(running) = member.timer { {timer(running, arc, scale)} }
-                    if member.role == RoleView::Leader { {crown(radius, scale)} }
+                <g class="member" role="button" tabindex="0" transform={at.clone()} style={hue}
+                    data-member={member.id.to_string()} data-role={role} data-term={member.term.to_string()}
+                    data-paused={paused.clone()} data-spoken={spoken.clone()} data-stale-leader={self.is_stale_leader().to_string()}
+                    aria-pressed={(!is_playground).then(|| self.selected.to_string())}
+                    aria-label={self.accessible_name()} onclick={onclick.clone()} {onkeydown}>
+                    if is_playground { <title>{self.action()}</title> }
+                    {disc(member.learner, "focus-ring", arc + 6.0 * scale)}
+                    if self.highlighted { <circle class="spoken-ring" r={tenths(arc + 5.0 * scale)} /> }
+                    if self.selected { {brackets(arc + 2.0 * scale, scale)} }
+                    if let Some(running) = member.timer {
+                        <g data-steady={self.has_steady_timer.to_string()}>
+                            <title>{say!("word.election-timer")}</title>
+                            {timer(running, arc, (radius / 50.0).max(0.6 * scale))}
+                        </g>
+                    }
+                    if member.role == RoleView::Leader { {crown(radius - 3.0 * decoration, decoration)} }
                     {disc(member.learner, "disc", radius)}
                     if member.machine.paused { {disc(member.learner, "hatching", radius)} }
-                    if member.role == RoleView::Crashed {
+                    if member.role == RoleView::Crashed && self.shown_value().is_none() {
                         <path class="cross" d={cross(radius * 0.62)} />
                     }
-                    {ballots(member, radius * 0.7)}
+                    if is_playground && place.label == LabelPlace::Below { {power_button(radius)} }
                 </g>
-                <g class="member-text" aria-hidden="true" data-of={member.id.to_string()} transform={translate(place.at)} style={hue}
-                    data-role={role_name(member.role)} data-paused={member.machine.paused.to_string()}
-                    data-spoken={self.highlighted.to_string()} onclick={select}>
-                    <text class="number" font-size={tenths(number)} y={tenths(number_height(with_term, radius, number))}>
-                        {self.sign.clone()}
-                    </text>
-                    if with_term {
-                        <text class="term-number" y={tenths(radius * 0.45)}>{format!("T{}", member.term)}</text>
-                    }
-                    {machine::badges(&member.machine, radius, scale)}
-                    {self.label(place)}
+                <g class="member-text" aria-hidden="true" data-of={member.id.to_string()} transform={at} style={hue}
+                    data-role={role} data-paused={paused} data-spoken={spoken} {onclick}>
+                    {self.content(place, layout)}
+                    {self.label(place, layout)}
+                    if let Some(value) = &self.value { {value.around(place, layout, self.hides_verdicts)} }
+                    if !is_playground { {machine::badges(&member.machine, radius, scale)} }
                 </g>
             </>
         }
@@ -108,23 +116,20 @@ fn disc(learner: bool, class: &'static str, radius: f64) -> Html {
     html! { <rect {class} x={start.clone()} y={start} width={side.clone()} height={side} rx="3" /> }
 }
 
-fn by_key<R: Request + Copy>(select: R, selected: bool) -> Callback<KeyboardEvent> {
-    Callback::from(move |event: KeyboardEvent| {
+/// Returns the handlers for a click and a key that both send this request.
+fn handlers<R: Request + Copy>(
+    select: R,
+    selected: bool,
+) -> (Callback<MouseEvent>, Callback<KeyboardEvent>) {
+    let by_key = Callback::from(move |event: KeyboardEvent| {
         // On the selected member, the space bar does nothing but play and pause.
         let here = event.key() == "Enter" || (event.key() == " " && !selected);
         if here {
             event.prevent_default();
             ask().emit(select);
         }
-    })
-}
-
-fn number_height(with_term: bool, radius: f64, size: f64) -> f64 {
-    if with_term {
-        -radius * 0.06
-    } else {
-        size * 0.35
-    }
+    });
+    (click(select), by_key)
 }
 
 fn cross(reach: f64) -> String {
@@ -133,107 +138,122 @@ fn cross(reach: f64) -> String {
 }
 
 impl MemberMark {
-    /// Renders the member with its value in the circle.
-    fn with_value(&self, mark: &ValueMark, place: &MemberPlace) -> Html {
-        let (member, layout) = (&self.member, &self.places.layout);
-        let (radius, arc, scale) = (
-            layout.radius,
-            layout.timer_radius(),
-            layout.large_sizes().decoration,
-        );
-        let toggle = Control::Switch(Command::Crash, member.id);
-        let action = match member.role {
-            RoleView::Crashed => tell!("value.restart", member = member.name),
-            _ => tell!("value.crash", member = member.name),
-        };
-        let (role, value) = (
-            names::role(member.role, member.term),
-            mark.value.description(mark.key),
-        );
-        let label = format!("{action} ({role}, {value})");
-        let (at, role) = (translate(place.at), role_name(member.role));
-        html! {
-            <>
-                <g class="member" role="button" tabindex="0" transform={at.clone()} style={hue(member)}
-                    data-member={member.id.to_string()} data-role={role} data-term={member.term.to_string()}
-                    data-stale-leader={mark.value.is_stale_leader.to_string()} aria-label={label}
-                    onclick={click(toggle)} onkeydown={by_key(toggle, false)}>
-                    <title>{action}</title>
-                    {disc(member.learner, "focus-ring", arc + 6.0)}
-                    if let Some(running) = member.timer {
-                        <g data-steady={mark.has_steady_timer.to_string()}>
-                            <title>{say!("word.election-timer")}</title>
-                            {timer(running, arc, (radius / 50.0).max(0.6))}
-                        </g>
-                    }
-                    if member.role == RoleView::Leader { {crown(radius - 3.0 * scale, scale)} }
-                    {disc(member.learner, "disc", radius)}
-                    if place.label == LabelPlace::Below { {power_button(radius)} }
-                </g>
-                <g class="member-text" aria-hidden="true" data-of={member.id.to_string()} transform={at} style={hue(member)}
-                    data-role={role} onclick={click(toggle)}>
-                    {mark.view(member, place, layout)}
-                </g>
-            </>
+    fn is_stale_leader(&self) -> bool {
+        !self.hides_verdicts
+            && self
+                .value
+                .as_ref()
+                .is_some_and(|it| it.value.is_stale_leader)
+    }
+
+    /// Returns the value for the circle, if there is one and it has room.
+    fn shown_value(&self) -> Option<&ValueMark> {
+        let value = self.value.as_ref().filter(|mark| !mark.key.is_empty());
+        value.filter(|_| self.places.layout.has_values())
+    }
+
+    /// Returns the effect of a click in the playground.
+    fn action(&self) -> String {
+        match self.member.role {
+            RoleView::Crashed => tell!("value.restart", member = self.member.name),
+            _ => tell!("value.crash", member = self.member.name),
         }
     }
 
-    /// The name, and a note below it.
-    fn label(&self, place: &MemberPlace) -> Html {
-        let (member, layout) = (&self.member, &self.places.layout);
-        // The label stays outside the ring around a member that a lesson highlights.
-        let ring = if self.highlighted {
-            14.0 * layout.scale()
-        } else {
-            0.0
+    fn accessible_name(&self) -> String {
+        let value = self.value.as_ref().filter(|mark| !mark.key.is_empty());
+        let value = value.map(|mark| truncate(&mark.value.description(&mark.key), 200));
+        match (value, &self.member) {
+            (Some(value), member) if self.places.is_playground => {
+                let role = names::role(member.role, member.term);
+                format!("{} ({role}, {value})", self.action())
+            }
+            (Some(value), member) => format!("{}, {value}", member_label(member, self.side)),
+            (None, member) => member_label(member, self.side),
+        }
+    }
+
+    /// Renders the text in the circle: the value or the number, below the key, the term or the number.
+    fn content(&self, place: &MemberPlace, layout: &StageLayout) -> Html {
+        let (member, radius, value) = (&self.member, layout.radius, self.shown_value());
+        let font = (radius * 0.28).clamp(10.0, 12.0);
+        let heading = match value {
+            Some(mark) if layout.has_key_line() => {
+                let columns = (radius * 1.5 / (font * 0.56)) as usize - 1;
+                Some(("applied-key", format!("{} =", truncate(&mark.key, columns))))
+            }
+            Some(_) if place.label == LabelPlace::Hidden => Some(("number", self.sign.clone())),
+            // The label has the term.
+            _ if layout.has_key_line() => None,
+            _ => (radius >= TWO_LINES && member.knows_term())
+                .then(|| ("term-number", format!("T{}", member.term))),
         };
-        let beside = layout.timer_radius() + 8.0 + ring;
-        let below = layout.radius + 12.0 + 13.0 * layout.scale();
-        let (x, y, anchor) = match place.label {
-            LabelPlace::Below | LabelPlace::Name => (0.0, below, "middle"),
-            LabelPlace::Left => (-beside, -2.0, "end"),
-            LabelPlace::Right => (beside, -2.0, "start"),
-            // Learners have to find themselves, however small the ring is.
-            LabelPlace::Hidden if self.is_you => (aside(layout, place.at, beside), 5.0, "middle"),
-            LabelPlace::Hidden => return Html::default(),
-        };
-        let name = match self.is_you {
-            true => say!("know.you").to_owned(),
-            false => member.name.clone(),
-        };
-        let side = self.side.map(|side| format!(" · {side}"));
-        let note = format!("{}{}", member.note, side.unwrap_or_default());
+        let drop = heading.as_ref().map_or(0.0, |_| (radius * 0.1).max(5.0));
+        let number = (radius * 0.56).max(11.0);
         html! {
             <>
-                if self.highlighted { {tag(&name, Point::new(x, y), anchor)} }
-                <text class="name" x={tenths(x)} y={tenths(y)} text-anchor={anchor}>{name}</text>
-                if !matches!(place.label, LabelPlace::Name | LabelPlace::Hidden) {
-                    <text class="note" x={tenths(x)} y={tenths(y + 14.0)} text-anchor={anchor}>{note}</text>
+                if let Some((class, text)) = heading {
+                    <text {class} y={tenths((-radius * 0.28).min(-4.0))} font-size={tenths(font)}>{text}</text>
+                }
+                if let Some(mark) = value {
+                    {mark.applied(layout, drop)}
+                } else {
+                    <text class="number" font-size={tenths(number)} y={tenths(number * 0.35 + drop)}>{self.sign.clone()}</text>
                 }
             </>
         }
     }
-}
 
-/// How far to the right of a member the middle of a short name is: outside the ring, unless the stage ends there.
-fn aside(layout: &StageLayout, at: Point, beside: f64) -> f64 {
-    let half = SHORTEST_TAG / 2.0;
-    let outside = (beside + half - 12.0).copysign(at.x - layout.centre.x);
-    match (half..=layout.width - half).contains(&(at.x + outside)) {
-        true => outside,
-        false => -outside,
+    /// Renders the name, and the role and the term below it.
+    fn label(&self, place: &MemberPlace, layout: &StageLayout) -> Html {
+        let (member, sizes) = (&self.member, layout.large_sizes());
+        let name = match self.is_you {
+            true => say!("know.you").to_owned(),
+            // Learners have to find themselves, however small the ring is.
+            false if place.label == LabelPlace::Hidden => return Html::default(),
+            false => member.name.clone(),
+        };
+        let is_stale_leader = self
+            .value
+            .as_ref()
+            .is_some_and(|it| it.value.is_stale_leader);
+        let role = match member.role {
+            _ if member.machine.paused => html! { {member.note} },
+            RoleView::Leader if self.is_stale_leader() => html! {
+                <tspan><title>{say!("word.stale-leader")}</title>{say!("value.stale-leader")}</tspan>
+            },
+            RoleView::Leader if is_stale_leader => html! { {say!("role.leader")} },
+            RoleView::PreCandidate => html! { {say!("value.pre-candidate")} },
+            _ => html! { {member.note} },
+        };
+        // A highlighted name has a frame, which needs a little room.
+        let lower = if self.highlighted { 3.0 } else { 0.0 };
+        let quorum = self.side_has_quorum.map(|has| has.to_string());
+        html! {
+            <g class="member-label" data-quorum={quorum} font-size={tenths(sizes.name_font)}>
+                if self.highlighted { {tag(&name, sizes.name_baseline, sizes.name_font)} }
+                <text class="name" y={tenths(sizes.name_baseline)}>{name}</text>
+                if place.label == LabelPlace::Below {
+                    <text class="note" y={tenths(sizes.role_baseline + lower)}>
+                        {role}
+                        if member.role != RoleView::Crashed && member.knows_term() {
+                            {" · "}
+                            <tspan><title>{say!("word.term")}</title>{tell!("value.term", term = member.term)}</tspan>
+                        }
+                    </text>
+                }
+            </g>
+        }
     }
 }
 
-/// The frame around the name of a member that a lesson highlights.
-fn tag(name: &str, at: Point, anchor: &str) -> Html {
-    let width = (name.chars().count() as f64 * 8.0 + 18.0).max(SHORTEST_TAG);
-    let left = match anchor {
-        "start" => at.x - 9.0,
-        "end" => at.x - width + 9.0,
-        _ => at.x - width / 2.0,
-    };
-    html! { <rect class="tag" x={tenths(left)} y={tenths(at.y - 16.0)} width={tenths(width)} height="22" rx="11" /> }
+/// Renders the frame around the name of a member that a lesson highlights.
+fn tag(name: &str, baseline: f64, font: f64) -> Html {
+    let (width, height) = (name.chars().count() as f64 * font * 0.52 + 14.0, font + 5.0);
+    html! {
+        <rect class="tag" x={tenths(-width / 2.0)} y={tenths(baseline - font * 0.35 - height / 2.0)} width={tenths(width)}
+            height={tenths(height)} rx={tenths(height / 2.0)} />
+    }
 }
 
 /// The mark of the selected member: four corners.
@@ -241,33 +261,4 @@ fn brackets(reach: f64, scale: f64) -> Html {
     let (r, s) = (tenths(reach), tenths(reach - 9.0 * scale));
     let d = format!("M-{r} -{s}V-{r}H-{s}M{s} -{r}H{r}V-{s}M{r} {s}V{r}H{s}M-{s} {r}H-{r}V{s}");
     html! { <path class="brackets" {d} /> }
-}
-
-/// The ballots of a candidate, placed as the members are.
-fn ballots(member: &MemberView, radius: f64) -> Html {
-    let ballots = &member.ballots;
-    // No two of them touch, on the smallest circle too.
-    let size = (radius * 2.0 / ballots.len().max(1) as f64).min(0.16 * radius);
-    let size = size.max(1.2);
-    let pips = ballots.iter().enumerate().map(|(i, (voter, ballot))| {
-        let angle = ring_angle(i, ballots.len());
-        let at = Point::at_angle(angle);
-        let place = translate(Point::new(radius * at.x, radius * at.y));
-        let (state, mark) = match ballot {
-            BallotView::NotAsked => ("not-asked", circle(size * 0.42)),
-            BallotView::InFlight => ("in-flight", circle(size)),
-            BallotView::Granted => ("granted", circle(size)),
-            BallotView::Refused => ("refused", html! { <path d={cross(size)} /> }),
-        };
-        html! {
-            <g class="ballot" transform={place} data-voter={voter.to_string()} data-ballot={state}>
-                {mark}
-            </g>
-        }
-    });
-    pips.collect()
-}
-
-fn circle(radius: f64) -> Html {
-    html! { <circle r={tenths(radius)} /> }
 }

@@ -2,29 +2,32 @@
 
 use crate::ui::elements::term_style;
 use crate::ui::pace::{Memo, Shared};
-use crate::view::replication::{Meter, MeterState, Replication, Tally, truncate};
+use crate::view::replication::{Meter, MeterState, Tally, truncate};
 use crate::view::stage::geometry::{MeterSize, Point, tenths, translate};
+use crate::view::stage::regions::Division;
 use crate::view::{Names, Span};
 use crate::words::say;
 use yew::prelude::*;
 
 /// The width of a value in the heading, in columns.
 const VALUE_COLUMNS: usize = 6;
+/// The smallest diameter of a slot that has room for a number, in pixels.
+const NUMBERED_SLOT: f64 = 12.0;
 
 /// The meter of each region of the stage. A meter that has ended is kept, so that it can fade out.
 #[derive(Default)]
 pub struct Meters(Vec<Option<(Meter, bool)>>);
 
 impl Meters {
-    pub fn refresh(&mut self, replication: &Replication) {
-        let regions = replication.sides.len().max(1);
+    pub fn refresh(&mut self, meters: &[Meter], division: &Division) {
+        let regions = division.regions.len();
         if self.0.len() != regions {
             self.0 = vec![None; regions];
         }
         self.0.iter_mut().flatten().for_each(|it| it.1 = false);
-        // Without sides there is one region, and the meter of the largest group comes first.
-        for meter in replication.meters.iter().rev() {
-            let region = replication.side_of(meter.member).unwrap_or(0);
+        // Several groups can share a region, and the meter of the largest group comes first.
+        for meter in meters.iter().rev() {
+            let region = division.region_of(meter.member).unwrap_or(0);
             self.0[region] = Some((meter.clone(), true));
         }
     }
@@ -96,7 +99,7 @@ fn slots(tally: &Tally, size: MeterSize, y: f64) -> Html {
         html! {
             <g class="slot" transform={translate(Point::new(x, y))} data-filled={member.is_some().to_string()}>
                 <circle r={tenths(size.slot / 2.0 - 0.5)} />
-                if let Some(member) = member { <text dy="0.36em">{member.to_string()}</text> }
+                if let Some(member) = member.filter(|_| size.slot >= NUMBERED_SLOT) { <text dy="0.36em">{member.to_string()}</text> }
             </g>
         }
     });

@@ -9,6 +9,7 @@ mod controls;
 mod cut_panel;
 mod cuts;
 mod flight;
+mod ground;
 mod keys;
 mod labels;
 mod machine;
@@ -35,9 +36,11 @@ use crate::view::commands::{Target, Way};
 use crate::view::replication::Replication;
 use crate::view::shop::ShopView;
 use crate::view::stage::CutDraft;
+pub(crate) use controls::has_action_bar;
 pub use controls::{notice, tools};
 pub use cut_panel::cut_panel;
 pub use cuts::Fault;
+pub(crate) use ground::{Surroundings, layout};
 use ring::Ring;
 pub(crate) use ring::zoom;
 use yew::prelude::*;
@@ -186,21 +189,17 @@ pub struct RingProps {
     pub notice: Option<String>,
     /// The size of the picture, if it does not have that of its place.
     pub size: Option<(f64, f64)>,
-    /// The additions of `with_values`.
-    #[prop_or_default]
-    pub values: Option<Values>,
-}
-
-/// The additions to a stage that shows the replication of a key.
-#[derive(Clone, PartialEq)]
-#[non_exhaustive]
-pub struct Values {
-    replication: Shared<Replication>,
-    wires: Vec<Wire>,
+    pub(crate) replication: Shared<Replication>,
+    /// Whether the unfinished meters, the tints of the sides and the *stale* badges are left out, since a question is open.
+    pub(crate) hides_verdicts: bool,
     /// Whether heartbeats are too frequent to watch, so that their links glow instead.
-    has_steady_heartbeats: bool,
+    pub(crate) has_steady_heartbeats: bool,
     /// The playhead, while no time passes.
-    stopped_at: Option<SimTime>,
+    pub(crate) stopped_at: Option<SimTime>,
+    /// Whether automatic playback holds a commit or an election win.
+    pub(crate) is_holding: bool,
+    /// The wires of the playground's two clients. `None` on other pages, where the stage draws the clients itself.
+    pub(crate) wires: Option<Vec<Wire>>,
 }
 
 /// The connection of a client whose card is in an upper corner, over the stage.
@@ -212,23 +211,14 @@ pub(crate) struct Wire {
     pub is_active: bool,
 }
 
-/// Renders the stage with each member's value, the quorum meters and the sides of a partition. A click on a member crashes
-/// or restarts it. The two upper corners stay free for the cards at the ends of the `wires`. Without a `size`, the stage
-/// fills its element.
-pub(crate) fn with_values(run: &Run, wires: Vec<Wire>, size: Option<(f64, f64)>) -> Html {
-    /// The highest rate at which single heartbeats are drawn, in microseconds of the run per millisecond.
-    const FASTEST_HEARTBEATS: f64 = 200.0;
-    let values = run.replication.clone().map(|replication| Values {
-        replication,
-        wires,
-        has_steady_heartbeats: run.rate() > FASTEST_HEARTBEATS,
-        stopped_at: (run.rate() == 0.0).then(|| run.session.now()),
-    });
+/// Renders the playground's stage. A click on a member crashes or restarts it. The two upper corners stay free for the cards
+/// at the ends of the `wires`. Without a `size`, the stage fills its element.
+pub(crate) fn of_playground(run: &Run, wires: Vec<Wire>, size: Option<(f64, f64)>) -> Html {
     let props = RingProps {
         member: NodeId(0),
         in_lesson: true,
         size,
-        values,
+        wires: Some(wires),
         ..live(&State::default(), run)
     };
     html! { <Ring ..props /> }
@@ -242,12 +232,14 @@ pub fn view(state: &State, run: &Run, can_be: bool) -> Html {
         notice: run.notice_at(ViewId::Stage),
         ..live(state, run)
     };
-    html! { <><Ring ..props />{cut_panel(state, run)}</> }
+    html! { <Ring ..props /> }
 }
 
 /// Renders the stage of a lesson, which has other places for the controls: see [`tools`], [`cut_panel`] and [`notice`].
-pub fn picture(state: &State, run: &Run) -> Html {
+/// `asks`: whether a question is open.
+pub fn picture(state: &State, run: &Run, asks: bool) -> Html {
     let props = RingProps {
+        hides_verdicts: asks,
         in_lesson: true,
         ..live(state, run)
     };
@@ -256,7 +248,15 @@ pub fn picture(state: &State, run: &Run) -> Html {
 
 /// Renders a picture of this size in which nothing moves, and nothing is selected.
 pub fn still(run: &Run, size: (f64, f64)) -> Html {
+    still_of_step(run, size, false)
+}
+
+/// Like [`still`], for a step of a lesson. `asks`: whether the step has a question.
+pub(crate) fn still_of_step(run: &Run, size: (f64, f64), asks: bool) -> Html {
     let props = RingProps {
+        hides_verdicts: asks,
+        has_steady_heartbeats: false,
+        stopped_at: Some(run.frame.time),
         member: NodeId(0),
         can_cut: false,
         in_lesson: true,
@@ -276,6 +276,14 @@ pub fn still(run: &Run, size: (f64, f64)) -> Html {
 }
 
 fn live(state: &State, run: &Run) -> RingProps {
+    /// The highest rate at which single heartbeats are drawn, in microseconds of the run per millisecond.
+    const FASTEST_HEARTBEATS: f64 = 200.0;
+    let (playback, rate) = (&run.playback, run.rate());
+    // A fixed speed hurries between two heartbeats, and still shows each of them.
+    let shown_rate = match playback.is_automatic() {
+        true => rate,
+        false => rate.min(playback.speed.us_per_ms()),
+    };
     RingProps {
         frame: run.frame.clone(),
         shop: run.shop.clone(),
@@ -289,6 +297,11 @@ fn live(state: &State, run: &Run) -> RingProps {
         cuts: false,
         notice: None,
         size: None,
-        values: None,
+        replication: run.replication.clone(),
+        hides_verdicts: false,
+        has_steady_heartbeats: shown_rate > FASTEST_HEARTBEATS && run.incident.is_none(),
+        stopped_at: (rate == 0.0).then(|| run.scene().position().time),
+        is_holding: playback.is_automatic() && playback.waits(),
+        wires: None,
     }
 }

@@ -7,7 +7,7 @@ use crate::raft::NodeId;
 use crate::ui::pace::{Memo, Shared};
 use crate::ui::run::{Highlights, ask};
 use crate::view::commands::Target;
-use crate::view::stage::cut::{self, Cut, polyline};
+use crate::view::stage::cut::{self, polyline};
 use crate::view::stage::geometry::{Point, tenths, translate, wave};
 use crate::view::{LinkView, Names};
 use crate::words::say;
@@ -22,7 +22,15 @@ pub fn side_of(sides: &[Vec<NodeId>], id: NodeId) -> Option<char> {
         return None;
     }
     let side = sides.iter().position(|side| side.contains(&id))?;
-    Some(char::from(b'A' + side as u8))
+    Some(side_letter(side))
+}
+
+/// Returns X, Y and Z for the first three sides, and then goes back from W. Clients have the letters from A on.
+pub fn side_letter(side: usize) -> char {
+    char::from(match side as u8 {
+        side @ 0..3 => b'X' + side,
+        side => b'Z' - side,
+    })
 }
 
 /// The links between the members.
@@ -186,9 +194,6 @@ fn trouble(places: &Places, link: &LinkView, written: bool, names: &Names) -> Op
     })
 }
 
-/// The width of a letter of the label, in pixels.
-const LETTER: f64 = 5.8;
-
 /// The cuts. Each can be dragged elsewhere, and is a button that heals it, unless somebody only looks on. `grab` is called
 /// when the pointer goes down on a cut, with the index of the cut.
 pub fn cuts(
@@ -197,7 +202,7 @@ pub fn cuts(
     grab: Option<&Callback<(usize, PointerEvent)>>,
 ) -> Html {
     let Some(grab) = grab else {
-        let seen = places.cuts.iter().map(|cut| {
+        let seen = places.cuts().iter().map(|cut| {
             let path = AttrValue::from(cut.path());
             html! {
                 <g class="wall" role="img" data-testid="wall" aria-label={names.cut_label(&cut.behind)}>
@@ -208,42 +213,29 @@ pub fn cuts(
         });
         return html! { <g>{for seen}</g> };
     };
-    let cuts = places.cuts.iter().enumerate().map(|(i, cut)| {
+    let cuts = places.cuts().iter().enumerate().map(|(i, cut)| {
         let behind = cut.behind.clone();
         let by_key = move |event: KeyboardEvent| {
             if matches!(event.key().as_str(), "Enter" | " ") {
                 event.prevent_default();
                 let around = behind.clone();
-                ask().emit(Message::MoveCut { around, to: Vec::new() });
+                ask().emit(Message::MoveCut {
+                    around,
+                    to: Vec::new(),
+                });
             }
         };
         let grab = grab.reform(move |event: PointerEvent| (i, event));
         let path = AttrValue::from(cut.path());
         html! {
-            <>
-                <g class="wall" role="button" tabindex="0" data-testid="wall" onpointerdown={grab.clone()}
-                    onkeydown={by_key} aria-label={names.cut_label(&cut.behind)}>
-                    <path class="wall-hit" d={path.clone()} />
-                    <path class="wall-glow" d={path.clone()} />
-                    <path class="wall-line" d={path} />
-                </g>
-                if i == 0 && !places.has_values() { {label(places, cut, grab)} }
-            </>
+            <g class="wall" role="button" tabindex="0" data-testid="wall" onpointerdown={grab}
+                onkeydown={by_key} aria-label={names.cut_label(&cut.behind)}>
+                <title>{say!("wall.label")}</title>
+                <path class="wall-hit" d={path.clone()} />
+                <path class="wall-glow" d={path.clone()} />
+                <path class="wall-line" d={path} />
+            </g>
         }
     });
     html! { <g>{for cuts}</g> }
-}
-
-/// Says what a drag and a click do, beside the end of the first cut, if there is room.
-fn label(places: &Places, cut: &Cut, onpointerdown: Callback<PointerEvent>) -> Html {
-    let words = say!("wall.label");
-    let size = (words.chars().count() as f64 * LETTER, 18.0);
-    let layout = &places.layout;
-    let Some(at) = layout.free_label_beside(&cut.points, size, &places.clients) else {
-        return Html::default();
-    };
-    html! {
-        <text class="wall-text" aria-hidden="true" {onpointerdown} x={tenths(at.x)} y={tenths(at.y + 4.0)}
-            text-anchor="middle">{words}</text>
-    }
 }

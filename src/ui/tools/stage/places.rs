@@ -1,137 +1,104 @@
 //! The positions of everything on the stage, and what is under the pointer.
 
-use super::RingProps;
-use super::flight;
+use super::ground::{Ground, Inputs};
+use super::{RingProps, client, flight};
 use crate::cluster::Address;
 use crate::raft::NodeId;
 use crate::ui::pace::{FlightPath, Shared};
 use crate::view::commands::Target;
 use crate::view::replication::columns;
 use crate::view::stage::cut::{self, Cut};
-use crate::view::stage::geometry::{
-    Area, Point, ShopLayout, StageLayout, is_roomy, lane, off_the_way,
-};
-use crate::view::stage::regions::{self, Region};
+use crate::view::stage::geometry::{Area, Point, lane, off_the_way};
+use crate::view::stage::regions;
 use crate::view::{FlightView, LinkView};
+use std::ops::Deref;
+use std::rc::Rc;
 
 /// How far a message gets on a cut link that no drawn cut crosses, as a fraction of its path.
 pub const CUT_AT: f64 = 0.5;
 
-/// How far from the centre of a client's card messages start and end, in pixels.
-const CARD_RIM: f64 = 46.0;
+/// The size of the caption that names the shown key, in pixels.
+pub const CAPTION: (f64, f64) = (76.0, 18.0);
 
-/// All positions, and what they depend on.
+/// All positions: those of the [`Ground`], and those of the clients.
 pub struct Places {
-    size: (f64, f64),
-    ids: Shared<Vec<NodeId>>,
+    ground: Rc<Ground>,
     groups: Shared<Vec<Vec<NodeId>>>,
     /// The links that have faults.
     pub links: Shared<Vec<LinkView>>,
     /// The member that each client talks to.
     talks_to: Vec<(Address, NodeId)>,
-    /// The positions in the shop, if there is one. The origin is below it.
-    pub shop: Option<ShopLayout>,
-    /// The positions of the members.
-    pub layout: StageLayout,
     /// The groups that are cut off. Groups that are not cut off are empty, so that the others keep their indexes.
     pub cut_off: Vec<Vec<NodeId>>,
     /// The positions of the clients' cards.
     pub clients: Vec<Point>,
-    pub cuts: Vec<Cut>,
-    /// The region of each side, or one for the whole stage. Empty unless the stage shows values.
-    pub regions: Vec<Region>,
+    /// The position of the caption that names the shown key, if the members have no room for it.
+    pub caption: Option<Point>,
+    /// The areas that labels and buttons must not cover: members, clients and controls.
+    pub taken: Vec<Area>,
+    pub is_playground: bool,
+}
+
+impl Deref for Places {
+    type Target = Ground;
+
+    fn deref(&self) -> &Ground {
+        &self.ground
+    }
 }
 
 fn talks_to(props: &RingProps) -> impl Iterator<Item = (Address, NodeId)> {
-    let wires = props.values.iter().flat_map(|values| &values.wires);
-    let clients = props
-        .frame
-        .clients
-        .iter()
-        .filter(|_| props.values.is_none());
+    let clients = props.frame.clients.iter().filter(|_| props.wires.is_none());
     let clients = clients.map(|client| (client.id, client.member));
+    let wires = props.wires.iter().flatten();
     let all = clients.chain(wires.map(|wire| (wire.client, wire.member)));
     all.map(|(client, member)| (Address::Client(client), member))
 }
 
-fn workers(props: &RingProps) -> Option<usize> {
-    props.shop.as_ref().map(|shop| shop.workers.len())
-}
-
-/// Returns the two upper corners that the playground's client cards cover. `styles/playground/clients.css` agrees.
-fn corner_cards((width, height): (f64, f64), zoom: f64) -> [Area; 2] {
-    let (inset, wide, bottom) = if is_roomy((width, height)) {
-        (14.0, 188.0, 128.0)
-    } else {
-        (8.0, 112.0, 82.0)
-    };
-    let [inset, wide, bottom] = [inset, wide, bottom].map(|pixels: f64| pixels / zoom);
-    [inset, width - inset - wide].map(|left| Area {
-        left,
-        top: 0.0,
-        right: left + wide,
-        bottom,
-    })
-}
-
 impl Places {
-    /// Computes all positions. `zoom` is the factor by which the stage is enlarged on screen.
-    pub fn new(size: (f64, f64), zoom: f64, props: &RingProps) -> Places {
+    /// Computes all positions, and takes what is still right from the `earlier` ones.
+    pub fn new(inputs: Inputs, props: &RingProps, earlier: Option<&Places>) -> Places {
+        let ground = match earlier.filter(|earlier| earlier.inputs == inputs) {
+            Some(earlier) => earlier.ground.clone(),
+            None => Rc::new(Ground::new(inputs)),
+        };
+        let (layout, division) = (&ground.layout, &ground.division);
         let talks_to: Vec<_> = talks_to(props).collect();
         let members: Vec<NodeId> = talks_to.iter().map(|(_, member)| *member).collect();
-        let shop = workers(props).map(|workers| ShopLayout::new(workers, size, props.in_lesson));
-        let cards = corner_cards(size, zoom);
-        let layout = match &shop {
-            _ if props.values.is_some() => StageLayout::large(&props.frame.ids, size, &cards),
-            Some(shop) => StageLayout::below_shop(&props.frame.ids, shop, size),
-            None if props.in_lesson => StageLayout::of_lesson(&props.frame.ids, size.0, size.1),
-            None => StageLayout::new(&props.frame.ids, size.0, size.1),
+        let is_playground = props.wires.is_some();
+        let clients = match is_playground {
+            true => ground.corners.iter().map(regions::wire_start).collect(),
+            false => division.place_cards(layout, &members, client::CARD),
         };
-        let cut_off = cut::cut_off(&props.frame.groups, &props.frame.links);
-        let (cuts, clients, regions) = match &props.values {
-            Some(values) => {
-                let sides = values.replication.sides.iter();
-                let sides: Vec<_> = sides.map(|side| side.members.clone()).collect();
-                let wired: Vec<_> = cards.into_iter().zip(members).collect();
-                let (cuts, regions) = regions::divide(&layout, &sides, &wired);
-                (
-                    cuts,
-                    cards.map(|card| regions::wire_start(&card)).to_vec(),
-                    regions,
-                )
-            }
-            None => {
-                let (cuts, clients) = cut::cuts_and_cards(&layout, &cut_off, &members);
-                (cuts, clients, Vec::new())
-            }
-        };
+        let cards = clients.iter().filter(|_| !is_playground);
+        let cards = cards.map(|at| Area::around(*at, client::CARD.0, client::CARD.1));
+        let cards: Vec<Area> = cards.collect();
+        let needs_caption = !is_playground && !layout.has_key_line();
         Places {
-            size,
-            ids: props.frame.ids.clone(),
             groups: props.frame.groups.clone(),
             links: props.frame.links.clone(),
             talks_to,
-            cuts,
-            regions,
+            cut_off: cut::cut_off(&props.frame.groups, &props.frame.links),
             clients,
-            cut_off,
-            shop,
-            layout,
+            caption: needs_caption
+                .then(|| division.place_caption(layout, CAPTION, &cards))
+                .flatten(),
+            taken: [layout.member_areas(), ground.corners.clone(), cards].concat(),
+            is_playground,
+            ground,
         }
     }
 
     /// Whether these positions are still right.
-    pub fn are_for(&self, size: (f64, f64), props: &RingProps) -> bool {
-        self.size == size
-            && self.shop.as_ref().map(|shop| shop.slabs.len()) == workers(props)
-            && self.ids == props.frame.ids
+    pub fn are_for(&self, inputs: &Inputs, props: &RingProps) -> bool {
+        self.inputs == *inputs
             && self.groups == props.frame.groups
             && self.links == props.frame.links
             && talks_to(props).eq(self.talks_to.iter().copied())
     }
 
-    pub fn has_values(&self) -> bool {
-        !self.regions.is_empty()
+    pub fn cuts(&self) -> &[Cut] {
+        &self.division.cuts
     }
 
     /// The centre of a member or a client, and how far from it messages start and end.
@@ -141,7 +108,7 @@ impl Places {
             Address::Client(_) => {
                 let i = self.talks_to.iter().position(|(id, _)| *id == actor)?;
                 // The position of a corner card is on its edge.
-                let rim = if self.has_values() { 4.0 } else { CARD_RIM };
+                let rim = if self.is_playground { 4.0 } else { client::RIM };
                 Some((*self.clients.get(i)?, rim))
             }
         }
@@ -166,33 +133,27 @@ impl Places {
 
     /// How large the stage is, in square pixels.
     pub fn area(&self) -> f64 {
-        self.size.0 * self.size.1
+        self.layout.width * self.layout.height
     }
 
     /// The path of a message, from the edge of its sender to that of its receiver.
     pub fn way(&self, flight: &FlightView) -> Option<FlightPath> {
-        let card = match self.has_values() {
-            true => self.layout.large_sizes().card(columns(&flight.label)),
+        let layout = &self.layout;
+        // Elsewhere, a label appears only where it has room.
+        let card = match self.is_playground {
+            true => layout.large_sizes().card(columns(&flight.label)),
             false => flight::BARE,
         };
         let (start, full_end) = self.lane(flight.from, flight.to, card)?;
-        let layout = &self.layout;
-        let beyond_names = |from, to| match self.has_values() {
-            true => layout.beyond_large_labels(from, to, card),
-            false => layout.beyond_names(from, to),
-        };
+        let beyond_names = |from, to| layout.beyond_large_labels(from, to, card);
         let (start, end) = (beyond_names(start, full_end), beyond_names(full_end, start));
         let ends = (flight.from, flight.to);
         let mut links = self.links.iter();
         let is_cut = links.any(|link| (link.cut || link.refused) && (link.from, link.to) == ends);
         // The cut may lie behind a name, where other messages end early.
-        let end = if is_cut && self.has_values() {
-            full_end
-        } else {
-            end
-        };
+        let end = if is_cut { full_end } else { end };
         let stop = match is_cut {
-            true => cut::meets_cut(&self.cuts, start, end).unwrap_or(CUT_AT),
+            true => cut::meets_cut(self.cuts(), start, end).unwrap_or(CUT_AT),
             false => 1.0,
         };
         Some(FlightPath {

@@ -70,7 +70,7 @@ impl Gesture {
     fn line(&self, places: &Places) -> Vec<Point> {
         match self {
             Gesture::Stroke(stroke) => stroke.clone(),
-            Gesture::Cut(place, from, to) => match places.cuts.get(*place) {
+            Gesture::Cut(place, from, to) => match places.cuts().get(*place) {
                 Some(cut) => cut::dragged(&cut.points, *from, *to),
                 None => Vec::new(),
             },
@@ -110,7 +110,7 @@ impl Gesture {
                 None
             }
             Gesture::Cut(place, from, to) => {
-                let around = places.cuts.get(*place)?.behind.clone();
+                let around = places.cuts().get(*place)?.behind.clone();
                 let to = match from.distance(*to) < CLICK {
                     true => Vec::new(),
                     false => Gesture::behind(places, &around, &self.line(places))?,
@@ -125,7 +125,7 @@ impl Gesture {
         let line = self.line(places);
         let sizes = match self {
             Gesture::Stroke(_) => sides(places, &line).map(|(a, b)| (a.len(), b.len())),
-            Gesture::Cut(place, ..) => places.cuts.get(*place).and_then(|cut| {
+            Gesture::Cut(place, ..) => places.cuts().get(*place).and_then(|cut| {
                 let behind = Gesture::behind(places, &cut.behind, &line)?.len();
                 Some((places.layout.members.len() - behind, behind))
             }),

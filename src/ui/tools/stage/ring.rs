@@ -1,25 +1,26 @@
 //! The picture of the ring: a component that knows its size, and what a pointer is doing on it.
 
 use super::controls::{action_bar, corner};
-use super::flight::{Flight, LargeFlight, Loss};
+use super::flight::{Flight, Loss};
+use super::ground::Inputs;
 use super::labels::Labels;
 use super::member::MemberMark;
 use super::meter::{MeterCard, Meters};
 use super::network::{Links, cuts, line, side_of};
-use super::places::Places;
+use super::places::{CAPTION, Places};
 use super::pointer::{Gesture, reach};
 use super::value::ValueMark;
-use super::{RingProps, Values};
-use super::{client::ClientCard, machine, shop, sides};
+use super::{RingProps, client::ClientCard, machine, shop, sides};
 use crate::cluster::Address;
-use crate::raft::NodeId;
 use crate::ui::browser::{SizeWatch, first_size, media_matches};
 use crate::ui::elements::error;
 use crate::ui::pace::{Shared, keyed_memo, memo};
 use crate::ui::run::ask;
 use crate::view::commands::Target;
-use crate::view::stage::geometry::{Point, tenths};
+use crate::view::replication::{MeterState, Side, truncate};
+use crate::view::stage::geometry::{Area, Point, tenths};
 use crate::view::{FlightView, MessageShape, names};
+use crate::words::tell;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -149,7 +150,7 @@ impl Component for Ring {
         };
         html! {
             // In Safari a stroke would select the names.
-            <div class={classes!("stage", props.bar.then_some("with-bar"), props.shop.is_some().then_some("with-shop"), props.values.is_some().then_some("with-values"))} ref={&self.node} data-alone={props.highlights.alone.to_string()}
+            <div class={classes!("stage", props.bar.then_some("with-bar"), props.shop.is_some().then_some("with-shop"))} ref={&self.node} data-alone={props.highlights.alone.to_string()}
                 onselectstart={|event: Event| event.prevent_default()}>
                 <svg {width} {height} viewBox={view_box} role="group" data-testid="stage"
                     aria-label={props.frame.names.stage_label(&props.frame.vitals, &props.frame.sides)}>
@@ -180,12 +181,25 @@ impl Ring {
         let known = self.places.as_ref();
         let grown = self.grown();
         let size = (self.size.0 / grown, self.size.1 / grown);
-        if measured && !known.is_some_and(|places| places.are_for(size, props)) {
-            self.places = Some(Shared::new(Places::new(size, grown, props)));
+        let inputs = Inputs::new(size, grown, props);
+        if measured && !known.is_some_and(|places| places.are_for(&inputs, props)) {
+            self.places = Some(Shared::new(Places::new(
+                inputs,
+                props,
+                known.map(|it| &**it),
+            )));
         }
-        if let Some(values) = &props.values {
-            self.meters.refresh(&values.replication);
-        } else if let Some(places) = &self.places {
+        let Some(places) = &self.places else {
+            return;
+        };
+        // A count in progress names the quorum, and tells whether it can be reached. A finished one is past.
+        let mut meters = props.replication.meters.clone();
+        if props.hides_verdicts {
+            meters.retain(|it| matches!(it.state, MeterState::Committed | MeterState::Elected));
+            self.meters = Meters::default();
+        }
+        self.meters.refresh(&meters, &places.division);
+        if !places.is_playground {
             self.labels.refresh(places, &props.frame.flights);
         }
     }
@@ -232,7 +246,7 @@ impl Ring {
             return drawn;
         }
         let places = self.places.as_ref().filter(|_| self.is_on_ground(event));
-        let places = places.filter(|places| !places.has_values());
+        let places = places.filter(|places| !places.is_playground);
         let hover = places.and_then(|places| places.link_at(at, reach(event)));
         let changed = hover != self.hover;
         self.hover = hover;
@@ -248,32 +262,26 @@ impl Ring {
             highlights: props.highlights.clone(),
             names: props.frame.names.clone(),
             hover: self.hover.filter(|_| self.gesture.is_none()),
-            heartbeats: props
-                .values
-                .as_ref()
-                .map_or_else(Default::default, |values| {
-                    (
-                        values.replication.heartbeats.clone(),
-                        values.has_steady_heartbeats,
-                    )
-                }),
+            heartbeats: (
+                props.replication.heartbeats.clone(),
+                props.has_steady_heartbeats,
+            ),
         };
-        let sides = props
-            .values
-            .as_ref()
-            .map(|values| &values.replication.sides);
+        let sides = tinted_sides(props);
         let grab = link.callback(|(cut, event)| RingMessage::Grab(cut, event));
         html! {
             <>
                 {machine::patterns()}
-                if let Some(sides) = sides { {sides::tints(places, sides)} }
+                {sides::tints(places, sides)}
                 {self.ground(ctx)}
                 {shop::view(props, places)}
                 {memo(links)}
                 // A card may have no other place than where a cut is, and must not hide it.
                 <g>{clients(props, places)}</g>
                 {cuts(places, &props.frame.names, props.can_cut.then_some(&grab))}
-                if let Some(sides) = sides { {sides::labels(places, sides)}<g>{self.meters(props, places)}</g> }
+                {sides::labels(places, sides)}
+                {caption(&props.replication.key, places)}
+                <g>{for self.meters(props, places).map(|(region, card)| keyed_memo(region as u64, card))}</g>
                 <g onpointerdown={link.callback(RingMessage::Down)} onpointermove={link.callback(RingMessage::Move)}
                     onpointerup={link.callback(|_| RingMessage::Cancel)}>{members(props, places)}</g>
                 <g>{losses(props, places)}</g>
@@ -297,65 +305,97 @@ impl Ring {
         }
     }
 
-    fn meters(&self, props: &RingProps, places: &Places) -> Html {
-        let cards = self.meters.iter().filter_map(|(region, meter, is_shown)| {
+    /// Returns the meters with the numbers of their regions.
+    fn meters(
+        &self,
+        props: &RingProps,
+        places: &Places,
+    ) -> impl Iterator<Item = (usize, MeterCard)> {
+        self.meters.iter().filter_map(|(region, meter, is_shown)| {
             let card = MeterCard {
                 meter: meter.clone(),
                 is_shown,
-                at: places.regions.get(region)?.meter,
+                at: places.division.regions.get(region)?.meter?,
                 size: places.layout.meter_size(meter.tallies.len()),
                 names: props.frame.names.clone(),
             };
-            Some(keyed_memo(region as u64, card))
-        });
-        cards.collect()
+            Some((region, card))
+        })
     }
 
     /// The messages, above everything else.
     fn flights(&self, props: &RingProps, places: &Places) -> Html {
-        let flights = &props.frame.flights;
-        if let Some(values) = &props.values {
+        let meters = self.meters(props, places).filter(|(_, card)| card.is_shown);
+        let meters =
+            meters.map(|(_, card)| Area::around(card.at, card.size.width, card.size.height));
+        let meters: Vec<Area> = meters.collect();
+        let is_drawn = |flight: &&Shared<FlightView>| {
             // Messages that have not left their sender yet would lie on top of each other while a commit is held.
-            let is_drawn = |it: &&Shared<FlightView>| {
-                Some(it.sent) != values.stopped_at
-                    && !(it.label.is_empty() && values.has_steady_heartbeats)
-            };
-            let cards = flights.iter().filter(is_drawn).filter_map(|flight| {
-                let card = LargeFlight {
-                    way: places.way(flight)?,
-                    flight: flight.clone(),
-                    sizes: places.layout.large_sizes(),
-                };
-                Some(keyed_memo(flight.id.0, card))
-            });
-            return cards.collect();
-        }
+            let is_at_sender =
+                (places.is_playground || props.is_holding) && Some(flight.sent) == props.stopped_at;
+            !(is_at_sender || flight.label.is_empty() && props.has_steady_heartbeats)
+        };
         let asks = |flight: &Shared<FlightView>| flight.shape == MessageShape::Request;
-        let parts = flights.iter().filter_map(|flight| {
-            let selected = props.selection.target == Target::Message(flight.id);
-            let way = places.way(flight)?;
-            let label = match selected {
-                true => Some(way),
-                false => self.labels.path(flight.id, &way),
-            };
-            let highlighted = props.highlights.flight(flight.from, flight.to);
-            let part = Flight {
-                way,
-                flight: flight.clone(),
-                selected,
-                // A text that speaks of messages means the questions, and not the answers to them.
-                highlighted: highlighted.filter(|itself| !itself || asks(flight)),
-                label,
-                scale: places.layout.scale(),
-            };
-            Some(keyed_memo(flight.id.0, part))
-        });
+        let parts = props
+            .frame
+            .flights
+            .iter()
+            .filter(is_drawn)
+            .filter_map(|flight| {
+                let selected = props.selection.target == Target::Message(flight.id);
+                let way = places.way(flight)?;
+                // A label may pass over a meter, but must not rest on it.
+                let rests_on_meter =
+                    |now| flight.stopped.is_none() && self.labels.covers(flight.id, now, &meters);
+                let label = if selected || places.is_playground {
+                    Some(way)
+                } else if props.stopped_at.is_some_and(rests_on_meter) {
+                    None
+                } else {
+                    self.labels.path(flight.id, &way)
+                };
+                let highlighted = props.highlights.flight(flight.from, flight.to);
+                let part = Flight {
+                    way,
+                    flight: flight.clone(),
+                    selected,
+                    // A text that speaks of messages means the questions, and not the answers to them.
+                    highlighted: highlighted.filter(|itself| !itself || asks(flight)),
+                    label,
+                    sizes: places.layout.large_sizes(),
+                    scale: places.layout.scale(),
+                };
+                Some(keyed_memo(flight.id.0, part))
+            });
         parts.collect()
     }
 }
 
+/// Returns the sides of a partition, unless a question is open.
+fn tinted_sides(props: &RingProps) -> &[Side] {
+    match props.hides_verdicts {
+        true => &[],
+        false => &props.replication.sides,
+    }
+}
+
+/// Renders the name of the shown key, if the members have no room for it.
+fn caption(key: &str, places: &Places) -> Html {
+    let Some(at) = places
+        .caption
+        .filter(|_| !key.is_empty() && places.layout.has_values())
+    else {
+        return Html::default();
+    };
+    html! {
+        <text class="key-caption" x={tenths(at.x - CAPTION.0 / 2.0 + 5.0)} y={tenths(at.y + 3.0)}>
+            {tell!("value.caption", key = truncate(key, 8))}
+        </text>
+    }
+}
+
 fn members(props: &RingProps, places: &Shared<Places>) -> Html {
-    let members = &props.frame.members;
+    let (members, replication) = (&props.frame.members, &props.replication);
     let names: Vec<&str> = members.iter().map(|member| &member.name[..]).collect();
     let members = members.iter().zip(names::signs(&names));
     let members = members.map(|(member, sign)| {
@@ -368,28 +408,28 @@ fn members(props: &RingProps, places: &Shared<Places>) -> Html {
             highlighted: is_you || props.highlights.member(member.id),
             is_you,
             side: side_of(&props.frame.sides, member.id),
-            value: { props.values.as_ref() }.and_then(|values| value_mark(values, member.id)),
+            side_has_quorum: { tinted_sides(props).iter() }
+                .find(|side| side.members.contains(&member.id))
+                .map(|side| side.has_quorum),
+            value: replication.value(member.id).map(|value| ValueMark {
+                key: replication.key.clone(),
+                value: value.clone(),
+            }),
+            hides_verdicts: props.hides_verdicts,
+            has_steady_timer: props.has_steady_heartbeats
+                && replication
+                    .heartbeats
+                    .iter()
+                    .any(|(_, to)| *to == member.id),
         };
         keyed_memo(member.id.0, mark)
     });
     members.collect()
 }
 
-fn value_mark(values: &Values, member: NodeId) -> Option<ValueMark> {
-    let replication = &values.replication;
-    let side = replication.side_of(member);
-    let mut heartbeats = replication.heartbeats.iter();
-    Some(ValueMark {
-        key: replication.key,
-        value: replication.value(member)?.clone(),
-        side_has_quorum: side.map(|side| replication.sides[side].has_quorum),
-        has_steady_timer: values.has_steady_heartbeats && heartbeats.any(|(_, to)| *to == member),
-    })
-}
-
 fn clients(props: &RingProps, places: &Shared<Places>) -> Html {
-    if let Some(values) = &props.values {
-        let wires = values.wires.iter().filter_map(|wire| {
+    if let Some(wires) = &props.wires {
+        let wires = wires.iter().filter_map(|wire| {
             let (from, _) = places.actor(Address::Client(wire.client))?;
             let (to, _) = places.actor(Address::Member(wire.member))?;
             Some(line(
@@ -421,11 +461,14 @@ fn clients(props: &RingProps, places: &Shared<Places>) -> Html {
 
 /// The crosses where messages were lost, with their names where there is room.
 fn losses(props: &RingProps, places: &Places) -> Html {
+    if props.frame.losses.is_empty() {
+        return Html::default();
+    }
     let losses = props.frame.losses.iter();
     let (losses, marks): (Vec<_>, Vec<_>) = losses
         .filter_map(|loss| Some((loss, Loss::mark(loss, &places.way(&loss.flight)?))))
         .unzip();
-    let sides = places.layout.sides(&marks, &places.clients);
+    let sides = places.layout.sides_among(&marks, places.taken.clone());
     let losses = losses.into_iter().zip(marks.iter().zip(sides));
     let losses = losses.map(|(loss, (mark, side))| {
         let (loss, at) = (loss.clone(), mark.at);

@@ -11,7 +11,7 @@ fn with_regions<'a>(
     places: &'a Places,
     sides: &'a [Side],
 ) -> impl Iterator<Item = (&'a Side, &'a Region)> {
-    sides.iter().zip(&places.regions)
+    sides.iter().zip(&places.division.regions)
 }
 
 /// Renders the tints, which lie behind everything else.

@@ -3,11 +3,11 @@
 use super::message::Message;
 use super::state::State;
 use crate::timeline::BranchId;
-use crate::ui::elements::{button, click, close_button, typed};
+use crate::ui::elements::{button, click, close_button, define, typed};
 use crate::ui::pace::{Memo, memo};
 use crate::ui::run::{Navigation, Run, ViewId, ask};
 use crate::view::timeline::{self, BranchView};
-use crate::words::{say, tell};
+use crate::words::{key, say, tell};
 use yew::prelude::*;
 
 pub fn branches(state: &State, run: &Run) -> Html {
@@ -21,6 +21,11 @@ pub fn branches(state: &State, run: &Run) -> Html {
                 <h2>{name}</h2>
                 {close_button("close-branches", close)}
             </div>
+            <p class="run-facts">
+                <span data-testid="steps">{define(key!("word.step"), tell!("play.steps", n = run.side_frame.step))}</span>
+                {" · "}
+                <span data-testid="seed">{define(key!("word.seed"), tell!("play.seed", n = run.session.seed()))}</span>
+            </p>
             if branches.is_empty() { <p class="dim">{say!("time.one-branch")}</p> }
             <ul>{for branches.iter().map(|branch| row(branch, state))}</ul>
             <p class="error" role="alert">{run.notice_at(ViewId::Branches)}</p>

@@ -1,15 +1,18 @@
-//! The time of the playhead, and its branch.
+//! The time of the playhead, and the button for the branches.
 
 use super::message::Message;
-use crate::ui::elements::{click, define, explained};
+use crate::ui::elements::{click, explained};
 use crate::ui::pace::{Moving, mover};
 use crate::ui::run::{Navigation, Run, ViewId};
-use crate::words::{key, say, tell};
+use crate::words::{key, say};
 use yew::prelude::*;
 
 /// `branches_open`: whether the panel of the branches is open.
 pub fn clock(run: &Run, branches_open: bool) -> Html {
-    let branch = run.branch_name(run.session.current_branch());
+    let branches = match run.session.branches().count() {
+        1 => say!("time.branches").to_owned(),
+        count => format!("{} ({count})", say!("time.branches")),
+    };
     let live = match run.session.is_live() {
         true => html! { <b class="live">{say!("time.live")}</b> },
         false => html! {
@@ -18,23 +21,16 @@ pub fn clock(run: &Run, branches_open: bool) -> Html {
         },
     };
     html! {
-        <div class="clock">
+        <div class="clock" data-step={run.side_frame.step.to_string()} data-seed={run.session.seed().to_string()}>
             <b class="time" data-testid="clock" role="timer" aria-label={say!("play.time")}>
                 {mover("span", "", Moving::Clock, Html::default())}
             </b>
             <span class="where">
-                {explained(key!("word.branch"), html! {
-                    <button type="button" class="btn ghost" id="branches"
-                        aria-label={tell!("time.on-branch", branch = branch)}
-                        aria-expanded={branches_open.to_string()}
-                        onclick={click(Navigation::Toggle(ViewId::Branches))}>{branch}</button>
-                })}
                 {live}
-            </span>
-            <span class="faint">
-                <span data-testid="steps">{define(key!("word.step"), tell!("play.steps", n = run.side_frame.step))}</span>
-                {" · "}
-                <span data-testid="seed">{define(key!("word.seed"), tell!("play.seed", n = run.session.seed()))}</span>
+                {explained(key!("word.branch"), html! {
+                    <button type="button" class="btn ghost" id="branches" aria-expanded={branches_open.to_string()}
+                        onclick={click(Navigation::Toggle(ViewId::Branches))}>{branches}</button>
+                })}
             </span>
         </div>
     }

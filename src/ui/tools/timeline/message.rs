@@ -7,6 +7,8 @@ pub enum Message {
     Play,
     /// Play at this step of the speed scale.
     Speed(usize),
+    /// Play at automatic speed.
+    Automatic,
     /// Play one step slower.
     Slower,
     /// Play one step faster.

@@ -80,6 +80,7 @@ impl Tool for State {
                 run.toggle();
             }
             Message::Speed(step) => run.playback.set_speed(Speed::at(step)),
+            Message::Automatic => run.playback.set_automatic(),
             Message::Slower => run.playback.set_speed(run.playback.speed.slower()),
             Message::Faster => run.playback.set_speed(run.playback.speed.faster()),
             Message::Step(landmark, forward) => self.step_to(landmark, forward, run),

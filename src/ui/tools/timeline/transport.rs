@@ -3,20 +3,23 @@
 use super::message::Message;
 use super::state::State;
 use crate::timeline::Landmark;
-use crate::ui::elements::{BACK, FORWARD, choose, explained, play_button, shape_button, typing};
+use crate::ui::elements::{BACK, FORWARD, choose, explained, play_button, shape_button, typed};
 use crate::ui::pace::{Memo, memo};
-use crate::ui::run::{Run, Speed};
+use crate::ui::run::{Run, Speed, ask};
 use crate::words::{Key, key, say};
 use yew::prelude::*;
 
-/// `sheets`: the buttons that open parts of the page on small screens.
-pub fn transport(state: &State, run: &Run, sheets: Html) -> Html {
+/// `sheets`: the buttons that open parts of the page on small screens. `has_lesson`: whether a lesson sets the speed.
+pub fn transport(state: &State, run: &Run, sheets: Html, has_lesson: bool) -> Html {
+    let playback = &run.playback;
+    let speed = (!playback.is_automatic()).then_some(playback.speed);
     html! {
         <div class="controls">
             {memo(Controls {
                 playing: run.playback.playing,
-                speed: run.playback.speed,
-                real_speed: run.playback.label(),
+                speed,
+                real_speed: speed.map_or_else(|| playback.present_label(), |_| playback.label()),
+                offers_automatic: !has_lesson,
                 step_by: state.step_by,
             })}
             {sheets}
@@ -27,9 +30,11 @@ pub fn transport(state: &State, run: &Run, sheets: Html) -> Html {
 #[derive(PartialEq)]
 struct Controls {
     playing: bool,
-    speed: Speed,
-    /// The same as a label, or a lower one if the machine is too slow.
+    /// The fixed speed; `None` for automatic speed.
+    speed: Option<Speed>,
+    /// The present speed as a label. It is lower than the chosen one if the machine is too slow.
     real_speed: String,
+    offers_automatic: bool,
     step_by: Landmark,
 }
 
@@ -80,16 +85,23 @@ impl Controls {
     }
 
     fn speed(&self) -> Html {
-        let oninput = typing(|step| {
-            let step = step.parse();
-            Message::Speed(step.unwrap_or(Speed::default().step()))
+        let onchange = ask().reform(|event: Event| {
+            typed(&event)
+                .parse()
+                .map_or(Message::Automatic, Message::Speed)
+        });
+        let fixed = (0..=Speed::FASTEST).map(Speed::at).map(|speed| {
+            html! { <option value={speed.step().to_string()} selected={Some(speed) == self.speed}>{speed.words()}</option> }
         });
         html! {
             <div class="speed">
                 <label for="speed">{say!("play.speed")}</label>
-                <input id="speed" type="range" min="0" max={Speed::FASTEST.to_string()} step="1"
-                    value={self.speed.step().to_string()} {oninput}
-                    aria-valuetext={self.speed.description()} />
+                <select id="speed" {onchange}>
+                    if self.offers_automatic {
+                        <option value="auto" selected={self.speed.is_none()}>{say!("playground.auto")}</option>
+                    }
+                    {for fixed}
+                </select>
                 <output for="speed" data-testid="speed">{self.real_speed.clone()}</output>
             </div>
         }

@@ -1,24 +1,29 @@
 //! The latest answers.
 
 use super::Message;
+use crate::raft::NodeId;
 use crate::sim::SimTime;
-use crate::ui::elements::{button, feed, play_again};
+use crate::ui::elements::{button, feed, play_again, quorum_dots, term_style, tone_name};
 use crate::ui::pace::{Memo, Moving, Shared, keyed_memo, mover};
 use crate::ui::run::Navigation;
 use crate::view::inspector::why::Topic;
-use crate::view::write::{Answer, Answers};
+use crate::view::playground::WriteView;
+use crate::view::write::{Answer, Answers, WriteStates};
 use crate::view::{Names, OperationView, OutcomeView, names};
-use crate::words::say;
+use crate::words::{say, tell};
 use yew::prelude::*;
 
 /// After this time, in microseconds of the run, a button leads to the answer.
 const LATE_US: u64 = 1_000_000;
 /// How many answers are drawn while nobody can follow what happens, since nobody scrolls back then.
 const IN_SIGHT: usize = 16;
+/// The number of voters whose dots fit into a line.
+const MAX_DOTS: usize = 9;
 
 #[derive(PartialEq)]
 pub struct AnswerList {
     pub answers: Shared<Answers>,
+    pub states: Option<Shared<WriteStates>>,
     /// Whether somebody can follow what happens.
     pub followed: bool,
     pub playing: bool,
@@ -38,7 +43,11 @@ impl Memo for AnswerList {
         let lines = answers.skip(hidden).map(|answer| {
             let pending = answer.operation.outcome == OutcomeView::Pending;
             let late = self.now.since(answer.operation.called) >= LATE_US;
+            let (id, states) = (answer.operation.id, self.states.as_ref());
+            let retry = states.and_then(|it| it.retry).filter(|it| it.0 == id);
             let line = Line {
+                state: states.and_then(|it| it.get(id)).cloned(),
+                retry_at: retry.map(|(_, leader)| leader),
                 answer: answer.clone(),
                 names: self.names.clone(),
                 delay: match self.playing {
@@ -72,6 +81,9 @@ enum Delay {
 #[derive(PartialEq)]
 struct Line {
     answer: Answer,
+    state: Option<WriteView>,
+    /// The leader that would commit this lost write now.
+    retry_at: Option<NodeId>,
     names: Shared<Names>,
     delay: Option<Delay>,
 }
@@ -92,12 +104,28 @@ impl Memo for Line {
                 <span class="who faint">{client.clone()}</span>
                 {" "}{button("why-more", say!("why.page.ask"), why)}
                 <div class="outcome">{outcome(operation)}{self.help()}</div>
+                if let Some(write) = &self.state { {self.progress(write)} }
             </li>
         }
     }
 }
 
 impl Line {
+    /// Renders the state of a write in the cluster.
+    fn progress(&self, write: &WriteView) -> Html {
+        // Without a term, its entry is in no log yet, or too far back to count its copies.
+        let has_dots = write.term.is_some() && write.voters <= MAX_DOTS;
+        html! {
+            <div class="write-state" data-tone={tone_name(write.state.tone())} style={write.term.map(term_style)}>
+                <b>{write.state_text()}</b>{" "}
+                if has_dots { {quorum_dots(write)} }
+                if let Some(leader) = self.retry_at {
+                    <span>{tell!("write.again", leader = self.names.member(leader))}</span>
+                }
+            </div>
+        }
+    }
+
     /// What somebody can do who waits for the answer.
     fn help(&self) -> Html {
         let (text, button) = match self.delay {

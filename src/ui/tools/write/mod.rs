@@ -7,8 +7,11 @@ pub use crate::view::write::Verb;
 
 use crate::cluster::{Action, OperationId};
 use crate::sim::SimTime;
+use crate::timeline::BranchId;
 use crate::ui::pace::{Shared, memo};
 use crate::ui::run::{Chunk, Effect, Goal, Run, Tool, ViewId};
+use crate::view::playground::Outcomes;
+use crate::view::write::WriteStates;
 use crate::view::write::{Answers, choose_client, request, request_error};
 use crate::view::{OutcomeView, client_views};
 use answers::AnswerList;
@@ -38,6 +41,9 @@ pub struct State {
     pub local: bool,
     /// The latest operations.
     pub answers: Shared<Answers>,
+    states: Shared<WriteStates>,
+    /// The cached outcomes, with the run and the branch that they belong to.
+    outcomes: (Option<(u64, BranchId)>, Outcomes),
 }
 
 impl Default for State {
@@ -47,6 +53,8 @@ impl Default for State {
             value: "joe".to_owned(),
             local: false,
             answers: Shared::default(),
+            states: Shared::default(),
+            outcomes: Default::default(),
         }
     }
 }
@@ -69,6 +77,15 @@ impl Tool for State {
         let operations = run.session.operations();
         if !self.answers.are_latest(operations) {
             self.answers = Shared::new(Answers::latest(operations));
+        }
+        let branch = Some((run.number, run.session.current_branch()));
+        if self.outcomes.0 != branch {
+            self.outcomes = (branch, Outcomes::default());
+        }
+        // The playground has a list of its own.
+        if run.key.is_none() {
+            let states = WriteStates::new(&run.session, &mut self.outcomes.1);
+            self.states.refresh(states);
         }
     }
 
@@ -121,11 +138,13 @@ fn go_to_answer(operation: OperationId, run: &mut Run) {
 }
 
 /// Renders the answers, and the form below them. `followed`: whether somebody can follow what happens.
-pub fn view(state: &State, run: &Run, followed: bool) -> Html {
+/// `shows_states`: whether a write says how far the cluster has got with it, which its client cannot know.
+pub fn view(state: &State, run: &Run, followed: bool, shows_states: bool) -> Html {
     html! {
         <>
             {memo(AnswerList {
                 answers: state.answers.clone(),
+                states: shows_states.then(|| state.states.clone()),
                 followed,
                 playing: run.playback.seems_to_play(),
                 now: state.pending_since(run.session.now()),

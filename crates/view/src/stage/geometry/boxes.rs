@@ -47,6 +47,11 @@ impl StageLayout {
         self.beside(what, size, &self.taken(cards)).1
     }
 
+    /// Returns the centre of a box beside a point and its surroundings, where it covers the least of the `taken` areas.
+    pub fn box_among(&self, what: (Point, f64), size: (f64, f64), taken: &[Area]) -> Point {
+        self.beside(what, size, taken).1
+    }
+
     /// The centre of a label of this size beside one end of a line, or where there is room along it.
     /// The line is given as points that are close together; the label is off it too.
     pub fn label_beside(&self, line: &[Point], size: (f64, f64), cards: &[Point]) -> Point {

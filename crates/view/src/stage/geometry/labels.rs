@@ -49,6 +49,16 @@ impl StageLayout {
             .iter()
             .map(|member| Area::around(member.at, reach, reach));
         taken.extend(outlines);
+        self.label_times_among(course, others, &taken)
+    }
+
+    /// Returns the longest time in which the label of a message covers none of the `taken` areas and none of the `others`.
+    pub fn label_times_among(
+        &self,
+        course: &Course,
+        others: &[(Course, Option<Shown>)],
+        taken: &[Area],
+    ) -> Option<Shown> {
         let (sent, arrives) = (course.from.1, course.to.1);
         let time = |moment: u64| sent + arrives.saturating_sub(sent) * moment / MOMENTS;
         let is_free = |moment: &u64| {

@@ -7,14 +7,25 @@ use quorum_raft::NodeId;
 /// The range of a member's radius, in pixels.
 const LARGEST: f64 = 50.0;
 const SMALLEST: f64 = 12.0;
+/// The radii of members without names, which show their numbers instead.
+const UNNAMED: [f64; 6] = [18.0, 16.0, 14.0, 12.0, 10.0, 8.0];
+/// The size of the largest cluster whose members stand at equal angles, and have numbered slots in the meter.
+const FEW: usize = 9;
 /// The smallest radius at which a member has a second line below its name.
 const SMALLEST_WITH_ROLE: f64 = 30.0;
+/// The largest ratio of a ring's width to its height.
+const FLATTEST: f64 = 2.8;
 /// The width of a character in the monospaced font, relative to the font size.
 const CHARACTER: f64 = 0.6;
 
-/// Returns whether a stage of this size has room for second lines: the members' roles, and the headings of meters.
+/// Returns whether a stage of this size has room for the playground's full client cards.
 pub fn is_roomy((width, height): (f64, f64)) -> bool {
     width >= 640.0 && height >= 400.0
+}
+
+/// Returns whether a stage of this size has room for second lines: the members' roles, and the headings of meters.
+fn has_second_lines(size: (f64, f64)) -> bool {
+    is_roomy(size) || size.0 >= 450.0 && size.1 >= 450.0
 }
 
 /// The sizes of the parts of a large member, in pixels. Positions are relative to its centre.
@@ -84,6 +95,7 @@ impl LargeSizes {
     fn bottom(&self, label: LabelPlace) -> f64 {
         match label {
             LabelPlace::Below => self.role_baseline + 4.0,
+            LabelPlace::Hidden => self.radius + 8.0,
             _ => self.name_baseline + 3.0,
         }
     }
@@ -105,28 +117,41 @@ pub struct MeterSize {
 impl StageLayout {
     /// Places members on a ring with circles as large as possible, clear of the `reserved` areas.
     pub fn large(ids: &[NodeId], size: (f64, f64), reserved: &[Area]) -> StageLayout {
-        let per_radius = if ids.len() <= 3 { 10.0 } else { 12.6 };
+        // A single member would look lost at the size that suits a ring.
+        let per_radius = match ids.len() {
+            ..=2 => 7.0,
+            3 => 10.0,
+            _ => 12.6,
+        };
         let largest = (size.1 / per_radius).min(size.0 / 12.6);
-        let mut radius = largest.clamp(22.0, LARGEST).floor();
+        let largest = largest.clamp(22.0, LARGEST).floor();
         // On a small stage, the meters of a partition need the whole width.
-        let aspects = if is_roomy(size) {
+        let aspects = if is_roomy(size) && ids.len() <= FEW {
             [1.25, 1.1, 1.5, 0.95, 1.9]
         } else {
             [1.6, 1.9, 1.25, 1.1, 0.95]
         };
-        while radius > SMALLEST {
-            // The ring becomes narrower, and then lower, to get out from under the corners.
-            for margin in [0.0, 15.0, 30.0, 50.0, 75.0] {
-                for aspect in aspects {
-                    let layout = ring(ids, size, radius, margin, aspect);
+        let named = (0..).map(|step| largest - 2.0 * f64::from(step));
+        let named = named.take_while(|radius| *radius > SMALLEST).map(|radius| {
+            match radius >= SMALLEST_WITH_ROLE && has_second_lines(size) {
+                true => (radius, LabelPlace::Below),
+                false => (radius, LabelPlace::Name),
+            }
+        });
+        let unnamed = UNNAMED.map(|radius| (radius, LabelPlace::Hidden));
+        // The ring becomes narrower, and then lower, to get out from under the corners.
+        let margins = &[0.0, 15.0, 30.0, 50.0, 75.0][..if reserved.is_empty() { 1 } else { 5 }];
+        for member in named.chain(unnamed) {
+            for margin in margins {
+                for aspect in aspects.into_iter().chain([FLATTEST]) {
+                    let layout = ring(ids, size, member, *margin, aspect);
                     if layout.is_clear_of(reserved) {
                         return layout;
                     }
                 }
             }
-            radius -= 2.0;
         }
-        ring(ids, size, SMALLEST, 0.0, 1.9)
+        ring(ids, size, unnamed[UNNAMED.len() - 1], 0.0, FLATTEST)
     }
 
     pub fn large_sizes(&self) -> LargeSizes {
@@ -135,8 +160,10 @@ impl StageLayout {
 
     /// Returns the size of a quorum meter with this many rows of slots.
     pub fn meter_size(&self, rows: usize) -> MeterSize {
-        let has_heading = is_roomy((self.width, self.height));
+        let has_heading = has_second_lines((self.width, self.height));
         let (slot, gap) = match (has_heading, self.members.len()) {
+            (true, count) if count > FEW => (8.0, 2.0),
+            (false, count) if count > FEW => (5.0, 1.0),
             (true, ..=5) if self.radius >= 44.0 => (26.0, 5.0),
             (true, ..=7) => (22.0, 4.0),
             (true, _) => (19.0, 3.0),
@@ -158,6 +185,29 @@ impl StageLayout {
         }
     }
 
+    /// Returns whether the members have room for the key above their values. Otherwise that line has the term.
+    pub fn has_key_line(&self) -> bool {
+        self.members.iter().all(|it| it.label == LabelPlace::Below)
+    }
+
+    /// Returns whether the circles have room for a value. Without a name, they need a line for the member's number too.
+    pub fn has_values(&self) -> bool {
+        self.radius >= 16.0 || self.members.iter().all(|it| it.label != LabelPlace::Hidden)
+    }
+
+    /// Returns whether there is room for the chips of unapplied writes.
+    pub fn has_chips(&self) -> bool {
+        self.members.len() <= FEW && self.has_values()
+    }
+
+    /// Returns the areas that the members always cover: without their chips.
+    pub fn member_areas(&self) -> Vec<Area> {
+        let areas = self.members.iter().map(|member| self.large_areas(member));
+        areas
+            .flat_map(|[circle, label, crown, _]| [circle, label, crown])
+            .collect()
+    }
+
     /// Returns the areas that a large member covers: circle, label, crown and chip.
     pub(crate) fn large_areas(&self, member: &MemberPlace) -> [Area; 4] {
         let (sizes, at, reach) = (self.large_sizes(), member.at, self.timer_radius() + 2.0);
@@ -166,9 +216,13 @@ impl StageLayout {
         };
         let label_width = match member.label {
             LabelPlace::Below => 124.0,
+            LabelPlace::Hidden => 0.0,
             _ => sizes.name_font * 3.4,
         };
-        let (width, height) = sizes.card(4);
+        let (width, height) = match self.has_chips() {
+            true => sizes.card(4),
+            false => (0.0, 0.0),
+        };
         let chip = sizes.chip(width, self.width - at.x);
         [
             Area::around(at, 2.0 * reach, 2.0 * reach),
@@ -182,6 +236,10 @@ impl StageLayout {
     /// is none in the first third.
     pub fn beyond_large_labels(&self, from: Point, to: Point, card: (f64, f64)) -> Point {
         const STEPS: u32 = 12;
+        // In a larger ring, messages pass so many labels that it is not worth the time.
+        if self.members.len() > FEW {
+            return from;
+        }
         let labels: Vec<Area> = self
             .members
             .iter()
@@ -209,12 +267,17 @@ impl StageLayout {
 }
 
 /// Fits a ring into the stage, `margin` pixels below its top, and at most `aspect` times as wide as high.
-fn ring(ids: &[NodeId], size: (f64, f64), radius: f64, margin: f64, aspect: f64) -> StageLayout {
+fn ring(
+    ids: &[NodeId],
+    size: (f64, f64),
+    (radius, label): (f64, LabelPlace),
+    margin: f64,
+    aspect: f64,
+) -> StageLayout {
     let ((width, height), sizes) = (size, LargeSizes::new(radius));
-    let (label, side) = if radius >= SMALLEST_WITH_ROLE && is_roomy(size) {
-        (LabelPlace::Below, 70.0)
-    } else {
-        (LabelPlace::Name, radius + 14.0)
+    let side = match label {
+        LabelPlace::Below => 70.0,
+        _ => radius + 14.0,
     };
     let angles = || (0..ids.len()).map(|place| ring_angle(place, ids.len()));
     let extent = |of: fn(Point) -> f64| angles().map(Point::at_angle).map(of).fold(0.0, f64::max);
@@ -242,12 +305,16 @@ fn ring(ids: &[NodeId], size: (f64, f64), radius: f64, margin: f64, aspect: f64)
         members: Vec::new(),
         controls: 0.0,
     };
+    let angles = match ids.len() {
+        ..=FEW => angles().collect(),
+        count => layout.even_angles(count),
+    };
     let place = |(id, angle): (&NodeId, f64)| MemberPlace {
         id: *id,
         at: layout.on_ring(angle, 1.0),
         angle,
         label,
     };
-    layout.members = ids.iter().zip(angles()).map(place).collect();
+    layout.members = ids.iter().zip(angles).map(place).collect();
     layout
 }

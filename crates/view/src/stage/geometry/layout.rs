@@ -257,7 +257,7 @@ impl StageLayout {
 
     /// Angles with the same distance along the ring between neighbours: where there are many on a flat
     /// ring, those at its ends would stand closer together than the others.
-    fn even_angles(&self, count: usize) -> Vec<f64> {
+    pub(super) fn even_angles(&self, count: usize) -> Vec<f64> {
         const PIECES: usize = 720;
         let point = |piece: usize| self.on_ring(ring_angle(piece, PIECES), 1.0);
         let lengths = (0..PIECES).map(|piece| point(piece).distance(point(piece + 1)));

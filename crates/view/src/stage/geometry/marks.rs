@@ -41,7 +41,11 @@ impl StageLayout {
     /// Which side of each mark has room for its name, if one has. A name lies on the stage and covers no member, no
     /// card of a client, no mark, and no name of a mark before it.
     pub fn sides(&self, marks: &[Mark], cards: &[Point]) -> Vec<Option<Side>> {
-        let mut taken = self.taken(cards);
+        self.sides_among(marks, self.taken(cards))
+    }
+
+    /// Returns the side of each mark on which its name covers none of the `taken` areas, no mark and no other name.
+    pub fn sides_among(&self, marks: &[Mark], mut taken: Vec<Area>) -> Vec<Option<Side>> {
         taken.extend(marks.iter().map(|mark| Area::around(mark.at, MARK, MARK)));
         let side = |mark: &Mark| {
             let mut sides = [Side::Left, Side::Right];

@@ -86,6 +86,16 @@ impl State {
         }
     }
 
+    /// Handles a message, and shows a key that it opens on the stage.
+    pub(super) fn update_and_show(&mut self, message: Message, run: &mut Run) {
+        let selects = matches!(message, Message::Open(_) | Message::Move(_));
+        self.update(message);
+        let open = self.open.as_ref().filter(|_| selects);
+        if let Some(key) = open.and_then(|key| std::str::from_utf8(key).ok()) {
+            run.shown_key.select(key);
+        }
+    }
+
     /// Scrolls to the top, since this is another list.
     fn begin_anew(&mut self) {
         self.rows.0 = 0;

@@ -1,0 +1,69 @@
+//! Chooses the key whose values the members show.
+
+use quorum_cluster::{Operation, OperationId};
+use quorum_kv::{Request, RequestOp};
+use quorum_sim::SimTime;
+use quorum_timeline::Session;
+
+/// The number of recent operations that are searched for a write.
+const WINDOW: usize = 200;
+
+/// The key that was last written or selected. A workload's writes count only until the user writes or selects a key.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[non_exhaustive]
+pub struct ShownKey {
+    key: String,
+    /// Whether the user has written or selected `key`.
+    is_chosen: bool,
+    /// The user's latest write at the last update.
+    seen: Option<(OperationId, SimTime)>,
+}
+
+impl ShownKey {
+    /// Returns the key, which is empty until the first write.
+    pub fn get(&self) -> &str {
+        &self.key
+    }
+
+    /// Shows this key until the user's next write.
+    pub fn select(&mut self, key: &str) {
+        (self.key, self.is_chosen) = (key.to_owned(), true);
+    }
+
+    /// Follows the writes before the playhead.
+    pub fn update(&mut self, session: &Session) {
+        let has_workload = |it: &Operation| session.world().workload_of(it.client).is_some();
+        let recent = session.operations().iter().rev().take(WINDOW);
+        let writes = recent.filter(|operation| !operation.client.is_of_shop());
+        let mut writes = writes.filter_map(|it| Some((it, written_key(it.request()?)?)));
+        let Some(latest) = writes.next() else {
+            return;
+        };
+        let mut all = [latest].into_iter().chain(writes);
+        match all.find(|(operation, _)| !has_workload(operation)) {
+            Some((operation, key)) => {
+                let write = Some((operation.id, operation.called));
+                if std::mem::replace(&mut self.seen, write) != write {
+                    self.select(key);
+                }
+            }
+            None if !self.is_chosen => self.key = latest.1.to_owned(),
+            None => {}
+        }
+    }
+}
+
+/// Returns the single key that a request puts or deletes, if it is text. For a transaction, that is its first such key.
+fn written_key(request: &Request) -> Option<&str> {
+    let key = match request {
+        Request::Put(put) => &put.key,
+        Request::DeleteRange(delete) if delete.range_end.is_empty() => &delete.key,
+        Request::Txn(txn) => txn.success.iter().find_map(|op| match op {
+            RequestOp::Put(put) => Some(&put.key),
+            RequestOp::DeleteRange(delete) if delete.range_end.is_empty() => Some(&delete.key),
+            _ => None,
+        })?,
+        _ => return None,
+    };
+    std::str::from_utf8(key).ok()
+}
