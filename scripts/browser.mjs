@@ -116,6 +116,6 @@ export async function underWrites(page, speed) {
   await page.getByLabel('requests a second').fill('50');
   await page.getByLabel('% reads').fill('0');
   await inspector.getByRole('button', { name: 'Send continuously' }).click();
-  await page.getByLabel('Speed', { exact: true }).fill(String(speed));
+  await page.getByLabel('Speed', { exact: true }).selectOption(String(speed));
   await page.keyboard.press('Escape');
 }

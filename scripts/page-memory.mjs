@@ -49,7 +49,7 @@ try {
         program: window.programMemory.buffer.byteLength / 1_024,
         elements: document.querySelectorAll('*').length,
         animations: document.getAnimations().length,
-        steps: Number(document.querySelector('[data-testid=steps]').textContent.replace(/\D/g, '')),
+        steps: Number(document.querySelector('.clock').dataset.step),
         recording: Object.values(sessionStorage).join('').length,
       })),
     };

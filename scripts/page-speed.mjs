@@ -185,7 +185,7 @@ try {
     await one.getByLabel('With a shop').setChecked(hasShop);
     await one.getByRole('button', { name: 'Start', exact: true }).click();
     await one.locator('.vitals[data-leader]').waitFor();
-    await one.getByLabel('Speed', { exact: true }).fill('5');
+    await one.getByLabel('Speed', { exact: true }).selectOption('5');
     await hide(one);
     clusters.push([one, await session(one)]);
   }

@@ -29,7 +29,7 @@ async function measure(members, requests) {
   await page.getByRole('button', { name: 'New cluster' }).click();
   await page.getByRole('textbox', { name: 'Members' }).fill(String(members));
   await page.getByRole('button', { name: 'Start', exact: true }).click();
-  await page.getByLabel('Speed', { exact: true }).fill('12');
+  await page.getByLabel('Speed', { exact: true }).selectOption('12');
   await page.locator('.vitals[data-leader]').waitFor();
   if (requests > 0) {
     await page.locator('#network').click();

@@ -125,7 +125,7 @@ const pictures = [
     async go(page) {
       await scenario(page, 'write-through-a-follower');
       await alone(page);
-      await page.getByLabel('Speed', { exact: true }).fill('9');
+      await page.getByLabel('Speed', { exact: true }).selectOption('9');
       await page.locator('footer').getByRole('button', { name: 'Play', exact: true }).click();
       await console_(page);
       await higher(page);

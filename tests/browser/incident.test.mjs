@@ -180,7 +180,7 @@ pageTest('long logs are read piece by piece, and that can be stopped', { address
 pageTest('it is played here by a simulated cluster', { address }, async (page) => {
   await read(page);
   await button(page, 'Play it here').click();
-  await page.getByTestId('steps').waitFor();
+  await page.locator('.clock[data-step]').waitFor();
   assert.equal(await page.locator('.member').count(), 3);
   assert.equal(new URL(page.url()).search, '?workbench');
   await page.keyboard.press('ArrowRight');
@@ -190,7 +190,7 @@ pageTest('it is played here by a simulated cluster', { address }, async (page) =
   await happened(page).waitFor();
   assert.match((await findings(page))[0], /the process of infra3 ended/);
   await page.goForward();
-  await page.getByTestId('steps').waitFor();
+  await page.locator('.clock[data-step]').waitFor();
 });
 
 pageTest('the answer says where to look, also if the worst finding cannot', { address }, async (page) => {
@@ -231,7 +231,7 @@ pageTest('from an incident one gets back to the lesson, also after it was played
   await heading.getByText(before).waitFor();
   await page.goForward();
   await button(page, 'Play it here').click();
-  await page.getByTestId('steps').waitFor();
+  await page.locator('.clock[data-step]').waitFor();
   await page.goBack();
   await happened(page).waitFor();
   await page.goBack();
@@ -243,5 +243,5 @@ pageTest('logs that are dropped on a run are read too', {}, async (page) => {
   assert.match(await page.locator('.remarks').textContent(), /no log of infra2 and infra3/);
   await button(page, 'Read other logs').click();
   await page.goBack();
-  await page.getByTestId('steps').waitFor();
+  await page.locator('.clock[data-step]').waitFor();
 });

@@ -6,12 +6,12 @@ import { readFileSync } from 'node:fs';
 
 import { test } from './support.mjs';
 
-/** The steps of the speed slider that the tests use. */
+/** The steps of the speed menu that the tests use. */
 export const speeds = { slowest: 0, slow: 3, twentieth: 5, real: 9, fastest: 12 };
 
 /**
  * Opens the pages of a test file with these parts of the workbench, as after an earlier visit: 'left' (the scenarios
- * and tools), 'log', 'inspector'. Without them there are the stage, the form and the timeline.
+ * and tools), 'log', 'inspector'. Without them there are the stage, the log, the form and the timeline.
  */
 export function leftOpen(...parts) {
   test.use({ parts });
@@ -49,10 +49,11 @@ export async function newCluster(page, members, seed = 7) {
   await page.locator('.member').nth(members - 1).waitFor();
 }
 
+/** Chooses a step of the speed menu, or 'auto'. */
 export async function setSpeed(page, step) {
-  const slider = page.locator('#speed');
-  await slider.fill(String(step));
-  await slider.blur(); // A slider keeps the arrow keys for itself.
+  const menu = page.locator('#speed');
+  await menu.selectOption(String(step));
+  await menu.blur(); // A menu keeps the arrow keys for itself.
 }
 
 /** Waits until the page has been drawn this many times. */
@@ -96,18 +97,19 @@ export function pressAtOnce([around, name]) {
 
 /** The number of events so far. */
 export async function steps(page) {
-  return Number((await page.getByTestId('steps').textContent()).replace(/\D/g, ''));
+  return Number(await page.locator('.clock').getAttribute('data-step'));
 }
 
 /** One event happens, and more until so many seconds have passed in the run; the page shows each. */
 export async function step(page, seconds = 0) {
   await page.evaluate(async (seconds) => {
     const text = (name) => document.querySelector(`[data-testid=${name}]`).textContent;
+    const count = () => document.querySelector('.clock').dataset.step;
     const end = Number.parseFloat(text('clock')) + seconds;
     do {
-      const before = text('steps');
+      const before = count();
       document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }));
-      while (text('steps') === before) await new Promise((done) => { setTimeout(done); });
+      while (count() === before) await new Promise((done) => { setTimeout(done); });
     } while (Number.parseFloat(text('clock')) < end);
   }, seconds);
 }
@@ -225,12 +227,12 @@ export async function untilAnswered(page) {
   return (await answers(page)).at(-1);
 }
 
-/** Cuts the network with the panel: these members on side B, all others on side A. */
-export async function cut(page, sideB) {
+/** Cuts the network with the panel: these members on side Y, all others on side X. */
+export async function cut(page, sideY) {
   await page.getByRole('button', { name: 'Cut', exact: true }).click();
   const chips = page.locator('.cut-panel .chip');
   for (let i = 0; i < await chips.count(); i++) {
-    const wanted = sideB.includes(i + 1) ? 'B' : 'A';
+    const wanted = sideY.includes(i + 1) ? 'Y' : 'X';
     if (await chips.nth(i).getAttribute('data-side') !== wanted) await chips.nth(i).click();
   }
   await page.getByRole('button', { name: /^Cut \d/ }).click();

@@ -32,6 +32,6 @@ pageTest('the page of the files is reached with the keyboard, and playing leaves
   await page.locator('#real-text').evaluate((area) => area.setSelectionRange(2, 9));
   await play(page);
   const before = await steps(page);
-  await until(page, (least) => Number(document.querySelector('[data-testid=steps]').textContent.replace(/\D/g, '')) > least, before + 200);
+  await until(page, (least) => Number(document.querySelector('.clock').dataset.step) > least, before + 200);
   assert.equal(await page.locator('#real-text').evaluate((area) => area.selectionEnd), 9);
 });

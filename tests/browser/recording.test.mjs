@@ -21,7 +21,7 @@ const sizes = [
 
 /** The visible state of the run. */
 async function seen(page) {
-  return [await steps(page), await clock(page), (await roles(page)).join(), await page.getByTestId('seed').textContent()];
+  return [await steps(page), await clock(page), (await roles(page)).join(), await page.locator('.clock').getAttribute('data-seed')];
 }
 
 /** A run with a crash in it, paused. */
@@ -269,7 +269,7 @@ pageTest('a link opens in a frame of another page, at its moment, and no hint co
   await host.setContent(`<h1>A course</h1><iframe src="${link}" width="800" height="500"></iframe>`);
   const frame = host.frameLocator('iframe');
   await frame.getByRole('button', { name: 'Play', exact: true }).waitFor();
-  assert.equal(await frame.getByTestId('seed').textContent(), before[3]);
+  assert.equal(await frame.locator('.clock').getAttribute('data-seed'), before[3]);
   assert.equal(await frame.locator('.member[data-role=crashed]').count(), 1);
   assert.equal(await frame.locator('.hints').count(), 0);
   await context.close();

@@ -115,7 +115,7 @@ async function longRun(page) {
   await setSpeed(page, speeds.fastest);
   await untilLeader(page);
   await underWrites(page, speeds.fastest);
-  await until(page, () => Number(document.querySelector('[data-testid=steps]').textContent.replace(/\D/g, '')) > 60_000);
+  await until(page, () => Number(document.querySelector('.clock').dataset.step) > 60_000);
   await pause(page);
 }
 

@@ -5,7 +5,7 @@
 
 use crate::members::{is_awake, nodes};
 use crate::packets::{is_routine, vote_of};
-use crate::replication::reach::reaches_quorum;
+use crate::reach::reaches_quorum;
 use crate::shop::{is_quiet, is_with_resident};
 use quorum_cluster::{Action, Address, ClientId, Packet, World};
 use quorum_raft::{Index, Message, Node, NodeId, Payload, Role, Term};

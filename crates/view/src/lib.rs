@@ -16,6 +16,7 @@ mod members;
 mod news;
 mod packets;
 mod quorums;
+mod reach;
 mod scene;
 mod table;
 #[cfg(test)]

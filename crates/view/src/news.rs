@@ -5,7 +5,7 @@ use super::inspector::checks::in_words;
 use super::member_names::Names;
 use super::members::{campaigner, entry, leader, leading, next_timeout, nodes, term_of, voters};
 use super::packets::ends_of;
-use super::replication::reach::reaches_quorum;
+use super::reach::reaches_quorum;
 use super::shop;
 use super::wording::describe::Fill::{Member as Name, Word};
 use super::wording::describe::{NEWS_US, Words};

@@ -26,7 +26,7 @@ const OWN_LESSON: &str = "quorum.own-lesson";
 const TOUR: &str = "quorum.tour";
 /// Windows with room for more tools beside the stage.
 const ROOMY: &str = "(min-width: 75em) and (min-height: 38.75em)";
-/// Windows whose top bar has the button that closes the logs.
+/// Windows in which closing the logs is a preference, and not a matter of room.
 const HIGH: &str = "(min-width: 55em) and (min-height: 38.75em)";
 /// Windows with room for only one panel at a time: phones, upright or sideways.
 const PHONE: &str = "(width < 37.5em), (height < 30em)";

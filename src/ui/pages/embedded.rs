@@ -4,7 +4,7 @@ use super::{Kind, Page, Place, chunks};
 use crate::ui::elements::button;
 use crate::ui::layout;
 use crate::ui::run::{Chunk, ViewId};
-use crate::ui::tools::{log, timeline};
+use crate::ui::tools::{log, stage, timeline};
 use crate::words::say;
 use yew::prelude::*;
 
@@ -42,7 +42,7 @@ impl Kind for Embedded {
             <>
                 <main>
                     <h1 class="visually-hidden">{say!("top.brand")}</h1>
-                    {page.bench(html! { <div class="stagewrap">{page.stage()}</div> }, has.collect(), panels)}
+                    {page.bench(html! { <div class="stagewrap">{stage::of_embed(&page.tools.stage, run)}</div> }, has.collect(), panels)}
                 </main>
                 <footer class="transport" aria-label={say!("play.title")}>
                     if shows(ViewId::Branches) { {page.once_loaded(Chunk::Workbench, chunks::workbench::draw_timeline)} }

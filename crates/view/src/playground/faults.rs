@@ -2,8 +2,8 @@
 
 use super::clients::{CLIENTS, Clients, is_running};
 use crate::members::{groups, leading};
+use crate::reach::is_quorum;
 use crate::replication::entries::past_marks;
-use crate::replication::reach::is_quorum;
 use quorum_cluster::{Action, Member, World};
 use quorum_raft::NodeId;
 use quorum_timeline::{Happening, Session, Standing};

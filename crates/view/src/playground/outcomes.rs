@@ -3,9 +3,9 @@
 use super::KEY;
 use super::writes::{LossCause, Response, WriteState, WriteView};
 use crate::members::{entry, last_index, nodes, stored_index};
+use crate::reach::reaches_quorum;
 use crate::replication::entries::{commit_of, committed_index, newest_entries, written_value};
 use crate::replication::meter::{acknowledged, can_commit};
-use crate::replication::reach::reaches_quorum;
 use crate::wording::labels::text;
 use quorum_cluster::{
     Address, ClientError, Fact, LossReason, Member, Operation, OperationId, Outcome, Packet, World,

@@ -7,7 +7,7 @@ use super::has_settled;
 use super::writes::{Response, WriteState, WriteView};
 use crate::frame::Span;
 use crate::members::{leading, nodes};
-use crate::replication::reach::reaches_quorum;
+use crate::reach::reaches_quorum;
 use crate::replication::{Replication, truncate};
 use crate::wording::phrase::{phrase, word};
 use quorum_cluster::{Action, ClientId, Member, World};

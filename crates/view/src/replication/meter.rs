@@ -3,9 +3,9 @@
 //! The counts and the verdict come from the counting member's own state. The trace only supplies the order of arrival.
 
 use super::entries::{Put, commit_of, committed_index, past_marks};
-use super::reach::{is_quorum, reaches_quorum, supporters, voter_sets};
 use crate::frame::{BallotView, MemberView, Span};
 use crate::members::nodes;
+use crate::reach::{is_quorum, reaches_quorum, supporters, voter_sets};
 use crate::wording::phrase::phrase;
 use quorum_base::SharedSort;
 use quorum_cluster::{Fact, OperationId, World};

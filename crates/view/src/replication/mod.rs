@@ -8,7 +8,6 @@ mod key;
 mod log;
 mod messages;
 pub(crate) mod meter;
-pub(crate) mod reach;
 mod sides;
 #[cfg(test)]
 mod tests;
@@ -24,6 +23,7 @@ pub use text::{columns, truncate};
 pub use values::{MemberValue, Unapplied};
 
 use crate::frame::Frame;
+use crate::reach;
 use quorum_raft::{NodeId, Role};
 use quorum_timeline::Session;
 

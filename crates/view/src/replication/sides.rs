@@ -1,7 +1,7 @@
 //! The sides of a network partition, and whether each has a quorum.
 
-use super::reach::is_quorum;
 use crate::members::is_awake;
+use crate::reach::is_quorum;
 use quorum_cluster::World;
 use quorum_raft::NodeId;
 use quorum_words::{key, say, tell};

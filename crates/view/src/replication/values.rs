@@ -101,10 +101,9 @@ pub(super) fn values(
     let (updated, acknowledged) = (just_applied(session), acknowledged_writes(session, key));
     let value = |member: &Member| {
         let group = groups.iter().find(|group| group.contains(&member.id()));
-        let pair = disks.store(member).and_then(|it| it.get(key.as_bytes()));
         MemberValue {
             member: member.id(),
-            applied: pair.map(|pair| text(&pair.value)),
+            applied: disks.store(member).and_then(|it| applied(member, it, key)),
             is_new: updated.contains(&member.id()),
             unapplied: discarded(member.id(), overwritten).or_else(|| unapplied(member, key)),
             is_stale: group.is_some_and(|it| is_stale(session, member, &acknowledged, it)),
@@ -112,6 +111,29 @@ pub(super) fn values(
         }
     };
     session.world().present().map(value).collect()
+}
+
+fn applied(member: &Member, store: &Store, key: &str) -> Option<String> {
+    let pair = store.get(key.as_bytes())?;
+    if member.server().is_some() || member.commit_index() == member.applied_index() {
+        return Some(text(&pair.value));
+    }
+    // The store of a disk also has the entries that were committed, but not yet applied, when the process ended.
+    let committed = newest_entries(member).filter(|entry| entry.index <= member.commit_index());
+    let mut puts = committed
+        .take(WINDOW)
+        .filter_map(|entry| Put::of(entry, key))
+        .peekable();
+    let early =
+        std::iter::from_fn(|| puts.next_if(|put| put.index > member.applied_index())).count();
+    match early as u64 {
+        0 => Some(text(&pair.value)),
+        early if early >= pair.version => None,
+        _ => Some(
+            puts.next()
+                .map_or_else(|| text(&pair.value), |put| put.value),
+        ),
+    }
 }
 
 fn is_stale_leader(session: &Session, member: &Member) -> bool {

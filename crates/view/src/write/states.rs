@@ -5,7 +5,7 @@ use crate::client::operation_view;
 use crate::frame::OutcomeView;
 use crate::members::leading;
 use crate::playground::{Outcomes, WriteState, WriteView};
-use crate::replication::reach::supporters;
+use crate::reach::supporters;
 use crate::settings::modified;
 use quorum_cluster::{Operation, OperationId, World};
 use quorum_raft::NodeId;

@@ -325,10 +325,9 @@ fn a_page_around_the_lesson_hears_of_both_answers() {
 fn two_leaders_of_one_term_are_both_called_so_and_their_logs_do_not_agree() {
     let mut page = deciding(1);
     page.decide(false);
-    assert_eq!(
-        page.drawn().texts(".member-text[data-role=leader] .note"),
-        ["leader"; 2]
-    );
+    let notes = page.drawn().texts(".member-text[data-role=leader] .note");
+    let roles: Vec<_> = notes.iter().map(|it| it.split(" · ").next()).collect();
+    assert_eq!(roles, [Some("leader"); 2]);
     let sentence = page.run.sentence();
     assert!(
         sentence.ends_with("Some of its entries are missing on 2 members"),

@@ -21,7 +21,7 @@ fn one_button_shows_what_a_member_knew_when_it_voted() {
         page.text("#know-who [selected]"),
         format!("You are infra{me}")
     );
-    assert_eq!(page.drawn().texts(".has .cell"), ["∅", "name=joe"]);
+    assert_eq!(page.drawn().texts(".has .cell"), ["no-op", "name=joe"]);
     assert_eq!(page.drawn().texts(".has .cloth"), ["out of your sight"; 4]);
     assert_eq!(page.drawn().buttons("Go to that moment").len(), 1);
     page.send(knowledge::Message::Vote);

@@ -10,6 +10,7 @@ mod homework;
 mod incident;
 mod lesson;
 mod lesson_files;
+mod majority;
 mod member;
 mod new_cluster;
 mod pace;

@@ -34,6 +34,9 @@ fn a_partition_from_the_planner_accepts_writes_only_with_a_majority() {
         assert!(drawn.has("[data-testid=wall]") && drawn.has("[data-testid=planner]"));
         assert_eq!(drawn.roles().len(), sides.iter().sum::<usize>());
         assert_eq!(drawn.roles().contains(&"leader"), has_majority, "{sides:?}");
-        assert_eq!(drawn.vital("writes").starts_with("none"), !has_majority);
+        assert_eq!(
+            drawn.vital("writes").starts_with("unavailable"),
+            !has_majority
+        );
     }
 }

@@ -529,7 +529,7 @@ impl Dice {
             43 => self.real().into(),
             44 => self.settings().into(),
             45 => self.share(page).into(),
-            46 => timeline::Message::Automatic.into(),
+            46 => crate::ui::tools::timeline::Message::Automatic.into(),
             _ => layout::Message::Escape.into(),
         }
     }

@@ -77,7 +77,8 @@ fn an_election_is_seen_vote_by_vote() {
     let candidate = ".member[data-role=candidate]";
     page.until(|page| page.has(candidate));
     let drawn = page.drawn();
-    assert_eq!(drawn.all(&format!("{candidate} [data-voter]")).len(), 5);
+    assert_eq!(drawn.all(".meter[data-shown=true] .slot").len(), 5);
+    assert!(drawn.text(".meter-title").starts_with("Votes for infra"));
     let name = drawn.attribute(candidate, "aria-label");
     assert!(name.contains(", candidate for term 1, "), "{name}");
     page.until(|page| page.has(".member[data-role=leader]"));
@@ -138,7 +139,7 @@ fn a_violation_has_its_evidence_and_the_rule_that_is_off() {
     let mut page = stale_read();
     page.send(Navigation::Open(ViewId::Checks));
     let drawn = page.drawn();
-    assert!(drawn.vital("safe").contains("violated"));
+    assert_eq!(drawn.vital("violated"), "✕ safety violated");
     let row = "[data-property=Linearizability]";
     assert_eq!(drawn.attribute(row, "data-verdict"), "error");
     assert!(drawn.text(row).contains("not linearizable"));
@@ -159,7 +160,7 @@ fn a_violation_has_its_evidence_and_the_rule_that_is_off() {
 
     page.press(&["Home"]);
     let drawn = page.drawn();
-    assert!(drawn.vital("safe").contains("safe"));
+    assert!(!drawn.has("[data-vital=violated]"));
     assert!(drawn.text(row).contains("holds so far, but is violated at"));
 }
 

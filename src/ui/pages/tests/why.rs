@@ -142,7 +142,7 @@ fn without_a_majority_the_crashes_explain_that_nobody_leads() {
     for member in [leader, other] {
         page.press(&[&member.to_string(), "c"]);
     }
-    assert_eq!(page.drawn().vital("writes"), "none for 0 ms");
+    assert_eq!(page.drawn().vital("writes"), "unavailable for 0 ms");
     assert!(
         !page.drawn().has("[data-vital=can-lose]"),
         "there is nothing to lose"

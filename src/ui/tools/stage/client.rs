@@ -1,6 +1,6 @@
 //! A client: a small card outside the ring, wired to the member that it talks to.
 
-use super::places::Places;
+use super::places::{CLIENT_CARD, Places};
 use crate::cluster::Address;
 use crate::ui::elements::click;
 use crate::ui::pace::{Memo, Moving, Shared, mover};
@@ -11,10 +11,6 @@ use crate::view::{ClientView, Names, OperationView, OutcomeView, names};
 use crate::words::{say, tell};
 use yew::prelude::*;
 
-/// The size of a card, and the distance from its centre at which messages start and end, in pixels.
-pub const CARD: (f64, f64) = (108.0, 36.0);
-pub const RIM: f64 = 40.0;
-
 #[derive(PartialEq)]
 pub struct ClientCard {
     pub client: Shared<ClientView>,
@@ -24,7 +20,7 @@ pub struct ClientCard {
 
 impl Memo for ClientCard {
     fn view(&self) -> Html {
-        let (client, (width, height)) = (&self.client, CARD);
+        let (client, (width, height)) = (&self.client, CLIENT_CARD);
         let own = self.places.actor(Address::Client(client.id));
         let other = self.places.actor(Address::Member(client.member));
         let Some(((at, _), (member, rim))) = own.zip(other) else {

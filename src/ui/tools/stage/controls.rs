@@ -18,11 +18,11 @@ pub fn corner(props: &RingProps) -> Html {
     let has_network = props.frame.ids.len() > 1 && props.can_cut;
     html! {
         <div class="stagebar">
-            if has_network {
+            if has_network && !props.is_embedded {
                 <button type="button" class="btn" id="network"
                     onclick={click(Navigation::Select(Target::Network, true))}>{say!("network.button")}</button>
-                {cut_button(props.cuts)}
             }
+            if has_network { {cut_button(props.cuts)} }
             {join(&props.frame)}
             if is_cut(&props.frame) && props.can_cut { {heal_button()} }
         </div>

@@ -15,6 +15,8 @@ pub(crate) enum Surroundings {
     Lesson,
     /// The switch between the views, and the buttons for the network.
     Workbench,
+    /// Only the buttons for a partition.
+    Embed,
     /// The cards of the two clients.
     Playground,
 }
@@ -24,6 +26,7 @@ impl Surroundings {
         match (&props.wires, props.in_lesson) {
             (Some(_), _) => Surroundings::Playground,
             (None, true) => Surroundings::Lesson,
+            (None, false) if props.is_embedded => Surroundings::Embed,
             (None, false) => Surroundings::Workbench,
         }
     }
@@ -34,6 +37,8 @@ impl Surroundings {
             Surroundings::Lesson => return Vec::new(),
             Surroundings::Playground if is_roomy(size) => (14.0, [(188.0, 128.0); 2]),
             Surroundings::Playground => (8.0, [(112.0, 82.0); 2]),
+            Surroundings::Embed if size.0 < NARROW => (4.0, [(0.0, 0.0), (108.0, 44.0)]),
+            Surroundings::Embed => (8.0, [(0.0, 0.0), (144.0, 50.0)]),
             Surroundings::Workbench if size.0 < NARROW => (4.0, [(92.0, 46.0), (112.0, 88.0)]),
             Surroundings::Workbench => (8.0, [(160.0, 70.0), (240.0, 50.0)]),
         };

@@ -189,6 +189,7 @@ pub struct RingProps {
     pub notice: Option<String>,
     /// The size of the picture, if it does not have that of its place.
     pub size: Option<(f64, f64)>,
+    pub(crate) is_embedded: bool,
     pub(crate) replication: Shared<Replication>,
     /// Whether the unfinished meters, the tints of the sides and the *stale* badges are left out, since a question is open.
     pub(crate) hides_verdicts: bool,
@@ -228,9 +229,16 @@ pub(crate) fn of_playground(run: &Run, wires: Vec<Wire>, size: Option<(f64, f64)
 pub fn view(state: &State, run: &Run, can_be: bool) -> Html {
     let props = RingProps {
         can_be,
-        cuts: run.views.contains(&ViewId::Cut),
-        notice: run.notice_at(ViewId::Stage),
-        ..live(state, run)
+        ..with_controls(state, run)
+    };
+    html! { <Ring ..props /> }
+}
+
+/// Renders the stage of an embedded page, which has fewer controls.
+pub(crate) fn of_embed(state: &State, run: &Run) -> Html {
+    let props = RingProps {
+        is_embedded: true,
+        ..with_controls(state, run)
     };
     html! { <Ring ..props /> }
 }
@@ -275,6 +283,14 @@ pub(crate) fn still_of_step(run: &Run, size: (f64, f64), asks: bool) -> Html {
     }
 }
 
+fn with_controls(state: &State, run: &Run) -> RingProps {
+    RingProps {
+        cuts: run.views.contains(&ViewId::Cut),
+        notice: run.notice_at(ViewId::Stage),
+        ..live(state, run)
+    }
+}
+
 fn live(state: &State, run: &Run) -> RingProps {
     /// The highest rate at which single heartbeats are drawn, in microseconds of the run per millisecond.
     const FASTEST_HEARTBEATS: f64 = 200.0;
@@ -297,6 +313,7 @@ fn live(state: &State, run: &Run) -> RingProps {
         cuts: false,
         notice: None,
         size: None,
+        is_embedded: false,
         replication: run.replication.clone(),
         hides_verdicts: false,
         has_steady_heartbeats: shown_rate > FASTEST_HEARTBEATS && run.incident.is_none(),

@@ -1,7 +1,7 @@
 //! The positions of everything on the stage, and what is under the pointer.
 
 use super::ground::{Ground, Inputs};
-use super::{RingProps, client, flight};
+use super::{RingProps, flight};
 use crate::cluster::Address;
 use crate::raft::NodeId;
 use crate::ui::pace::{FlightPath, Shared};
@@ -16,6 +16,10 @@ use std::rc::Rc;
 
 /// How far a message gets on a cut link that no drawn cut crosses, as a fraction of its path.
 pub const CUT_AT: f64 = 0.5;
+
+/// The size of a client's card, and the distance from its centre at which messages start and end, in pixels.
+pub const CLIENT_CARD: (f64, f64) = (108.0, 36.0);
+const CLIENT_RIM: f64 = 40.0;
 
 /// The size of the caption that names the shown key, in pixels.
 pub const CAPTION: (f64, f64) = (76.0, 18.0);
@@ -68,10 +72,10 @@ impl Places {
         let is_playground = props.wires.is_some();
         let clients = match is_playground {
             true => ground.corners.iter().map(regions::wire_start).collect(),
-            false => division.place_cards(layout, &members, client::CARD),
+            false => division.place_cards(layout, &members, CLIENT_CARD),
         };
         let cards = clients.iter().filter(|_| !is_playground);
-        let cards = cards.map(|at| Area::around(*at, client::CARD.0, client::CARD.1));
+        let cards = cards.map(|at| Area::around(*at, CLIENT_CARD.0, CLIENT_CARD.1));
         let cards: Vec<Area> = cards.collect();
         let needs_caption = !is_playground && !layout.has_key_line();
         Places {
@@ -108,7 +112,7 @@ impl Places {
             Address::Client(_) => {
                 let i = self.talks_to.iter().position(|(id, _)| *id == actor)?;
                 // The position of a corner card is on its edge.
-                let rim = if self.is_playground { 4.0 } else { client::RIM };
+                let rim = if self.is_playground { 4.0 } else { CLIENT_RIM };
                 Some((*self.clients.get(i)?, rim))
             }
         }

@@ -49,7 +49,10 @@ fn meter_fills_in_order_of_arrival_and_disappears_after_the_commit() {
             order = meter.tallies[0].counted.clone();
             captions.push(meter.caption(true));
         }
-        let flights = replication::flights(&fixture.session, KEY).into_iter();
+        let flights = replication::Labelling::new(KEY, false)
+            .frame(&fixture.session)
+            .flights
+            .into_iter();
         for label in flights.map(|flight| flight.label) {
             if !label.is_empty() && !labels.contains(&label) {
                 labels.push(label);
