@@ -78,3 +78,10 @@ pageTest('before anybody asks for anything the tab says how to, and the first wr
   await until(page, () => document.querySelector('.clients .sq-write'));
   await pause(page);
 });
+
+pageTest('the empty tab offers continuous requests', { paused: true }, async (page) => {
+  await openTab(page, 'clients');
+  await page.getByRole('button', { name: 'Send requests continuously …' }).click();
+  await page.getByTestId('client').getByRole('button', { name: 'Send continuously' }).click();
+  await page.locator('.stagewrap').getByText('20 a second').waitFor();
+});

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 
 import { root } from '../../scripts/tools.mjs';
+import { pasted, spreadsheet } from './consumer.mjs';
 import { accessible, pageTest } from './support.mjs';
 
 const lesson = readFileSync(`${root}/docs/homework.md`, 'utf8').split(/^````.*\n/m)[1];
@@ -14,7 +15,8 @@ const button = (place, name) => place.getByRole('button', { name, exact: true })
 async function giveOut(page) {
   await page.getByRole('textbox', { name: 'Your own lesson' }).fill(lesson);
   await button(page, 'Share').click();
-  return page.getByLabel('Link to this lesson').inputValue();
+  await page.getByText('Copied.').waitFor();
+  return pasted(page);
 }
 
 /** A phone that has never seen the page, with the first task done. */
@@ -30,8 +32,17 @@ async function student(page, link) {
 async function copy(phone, name) {
   await phone.getByLabel('Your name').fill(name);
   await phone.getByLabel('Your name').press('Enter');
-  return phone.getByLabel('The proof, as a link').inputValue();
+  await phone.getByText('Copied.').waitFor();
+  return pasted(phone);
 }
+
+pageTest('the buttons of the editor stay clear of its focus ring', { address: '?lesson=' }, async (page) => {
+  for (const viewport of [{ width: 1280, height: 720 }, { width: 390, height: 664 }]) {
+    await page.setViewportSize(viewport);
+    const [above, field] = [await button(page, 'Read it').boundingBox(), await page.getByRole('textbox', { name: 'Your own lesson' }).boundingBox()];
+    assert.ok(field.y - (above.y + above.height) >= 8, `${viewport.width}`);
+  }
+});
 
 pageTest('a run that no longer does its task is not handed in', { address: '?lesson=keys' }, async (page) => {
   let text = lesson;
@@ -102,7 +113,11 @@ pageTest('one student finishes, one copies, one stops halfway, and the table say
 
   await button(page, 'Copy table').click();
   await page.getByText('Copied').waitFor();
-  assert.ok((await page.locator('#proofs-cells-0').inputValue()).includes(why.replace('\n', ' ')));
+  const [headings, ...students] = spreadsheet(await pasted(page));
+  assert.deepEqual(students.map(([name]) => name).toSorted(), ['Ana Souza', 'Cai Lin', 'Eva Lima', 'Fin Ito']);
+  assert.deepEqual([headings, ...students].map((cells) => cells.length), [11, 11, 11, 11, 11]);
+  const explanations = headings.findIndex((heading) => heading.startsWith('Only one of the two'));
+  assert.equal(students.find(([name]) => name === 'Ana Souza')[explanations], why);
 
   await page.getByRole('button', { name: 'Play the run of Ana Souza: 2. Two leaders' }).click();
   await page.getByRole('dialog').getByText('four of five answer it').waitFor();

@@ -8,6 +8,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gunzipSync } from 'node:zlib';
 
+import { pasted } from './consumer.mjs';
 import { pressAtOnce, steps, until } from './quorum.mjs';
 import { accessible, accessibleInBothThemes, pageTest } from './support.mjs';
 
@@ -81,7 +82,7 @@ pageTest('the incident is played, stepped through, dragged and zoomed, by keys t
   assert.equal(await page.locator('.sq-name').count(), 3);
 });
 
-pageTest('members get other names, and what is shared holds nothing real', { address, permissions: ['clipboard-read', 'clipboard-write'] }, async (page) => {
+pageTest('members get other names, and what is shared holds nothing real', { address }, async (page) => {
   await read(page);
   await page.locator('.names summary').click();
   await page.getByLabel('Member 3').fill('blue');
@@ -91,7 +92,8 @@ pageTest('members get other names, and what is shared holds nothing real', { add
   await page.locator('.share-incident summary').click();
   assert.equal(await page.getByLabel('Replace names, addresses and keys').isChecked(), true);
   await button(page, 'Copy a report for a ticket').click();
-  const report = await page.evaluate(() => navigator.clipboard.readText());
+  const report = await pasted(page);
+  assert.equal(report, await page.locator('#incident-report').inputValue());
   assert.match(report, /the process of infra3 ended/);
   assert.doesNotMatch(report, /blue|10\.0\.0\./);
   const saved = page.waitForEvent('download');
@@ -99,7 +101,7 @@ pageTest('members get other names, and what is shared holds nothing real', { add
   const file = await (await saved).path();
   assert.doesNotMatch(readFileSync(file, 'utf8'), /blue|10\.0\.0\./);
   await button(page, 'Copy a link').click();
-  const link = await page.locator('#incident-link').inputValue();
+  const link = await pasted(page);
   const told = (await findings(page)).map((told) => told.replace('blue', 'infra3'));
 
   await page.goto('about:blank');

@@ -5,6 +5,7 @@ import { readFileSync, readdirSync } from 'node:fs';
 
 import { isThere } from '../../scripts/browser.mjs';
 import { root } from '../../scripts/tools.mjs';
+import { saved } from './consumer.mjs';
 import { cut, member, send, step, stepUntil, until } from './quorum.mjs';
 import { accessible, pageTest } from './support.mjs';
 
@@ -12,11 +13,6 @@ const button = (page, name) => page.getByRole('button', { name, exact: true });
 /** The first cluster, which has its leader by then: infra3. */
 const address = '?workbench&at=3&play=no';
 const arrived = (page) => page.getByTestId('clock').getByText('3.000 s').waitFor();
-
-async function saved(page, name) {
-  const [download] = await Promise.all([page.waitForEvent('download'), button(page, name).click()]);
-  return readFileSync(await download.path());
-}
 
 const asAddress = (bytes, type) => `data:image/${type};base64,${bytes.toString('base64')}`;
 

@@ -136,6 +136,9 @@ pageTest('a pasted error finds its question, and other words say that there is n
   const field = page.getByRole('searchbox');
   await field.fill('Error from server: etcdserver: mvcc: database space exceeded');
   await page.locator('#found li').first().getByText('What does "database space exceeded" mean?').waitFor();
+  await field.fill('etcdserver: request timed out');
+  const slowDisk = page.locator('#found li', { hasText: 'change its leader all the time' });
+  assert.equal(await slowDisk.locator('.matches').innerText(), 'etcdserver: request timed out');
   await field.fill('pizza');
   await page.getByText('No question has these words.').waitFor();
   await page.getByRole('button', { name: 'unhealthy cluster' }).click();

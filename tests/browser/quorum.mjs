@@ -9,6 +9,9 @@ import { test } from './support.mjs';
 /** The steps of the speed menu that the tests use. */
 export const speeds = { slowest: 0, slow: 3, twentieth: 5, real: 9, fastest: 12 };
 
+/** The URL fragment of a run with five members and 20 requests a second. Its leader, infra3, crashes at 7.295 s; it ends after 14 s. */
+export const crashUnderLoad = '#r=AicIBxIbEOgHGNAPIGRwwJaxAnjAn6sDgAIBiAIEkAIAKJAlMK_ZjwYKKAIw4hQ4st6jAxQI9gEQmaXfAdICCRIHFAoAMgoAAAoIww4QlfvdATADOlFxxg';
+
 /**
  * Opens the pages of a test file with these parts of the workbench, as after an earlier visit: 'left' (the scenarios
  * and tools), 'log', 'inspector'. Without them there are the stage, the log, the form and the timeline.

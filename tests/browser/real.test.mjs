@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 
+import { pasted } from './consumer.mjs';
 import { leftOpen, play, setSpeed, speeds, steps, until } from './quorum.mjs';
 import { pageTest } from './support.mjs';
 import { openTool } from './tabs.mjs';
@@ -11,12 +12,12 @@ leftOpen('left', 'inspector');
 
 const text = (page) => page.locator('#real-text').inputValue();
 
-pageTest('a file is copied and saved', { paused: true, permissions: ['clipboard-read', 'clipboard-write'] }, async (page) => {
+pageTest('a file is copied and saved', { paused: true }, async (page) => {
   await openTool(page, 'For real');
   const shown = await text(page);
   await page.getByRole('button', { name: 'Copy', exact: true }).click();
   assert.equal(await page.locator('.real [role=status]').textContent(), 'Copied.');
-  assert.equal(await page.evaluate(() => navigator.clipboard.readText()), shown);
+  assert.equal(await pasted(page), shown);
   const [download] = await Promise.all([
     page.waitForEvent('download'),
     page.getByRole('button', { name: 'Download', exact: true }).click(),

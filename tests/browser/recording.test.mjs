@@ -8,6 +8,7 @@ import path from 'node:path';
 import {
   clock, frames, leftOpen, member, newCluster, pause, play, roles, setSpeed, speeds, steps, untilLeader,
 } from './quorum.mjs';
+import { pasted } from './consumer.mjs';
 import { accessibleInBothThemes, pageTest } from './support.mjs';
 
 leftOpen('left');
@@ -53,13 +54,13 @@ async function openFile(page, text) {
 
 for (const size of sizes) {
   pageTest(`share copies a link and says how long it is, ${size.width}×${size.height}`,
-    { soak: size.width !== 390, ...size, look: accessibleInBothThemes, permissions: ['clipboard-read', 'clipboard-write'] }, async (page) => {
+    { soak: size.width !== 390, ...size, look: accessibleInBothThemes }, async (page) => {
       await something(page);
       const link = await share(page);
       assert.match(link, /^http.*#r=[\w-]+$/);
       assert.equal(await page.getByTestId('link-length').textContent(), `${link.length} characters`);
       await page.getByText('Copied.').waitFor();
-      assert.equal(await page.evaluate(() => navigator.clipboard.readText()), link);
+      assert.equal(await pasted(page), link);
       const panel = await page.getByRole('region', { name: 'Share' }).boundingBox();
       assert.ok(panel.x >= 0 && panel.x + panel.width <= size.width, 'the panel is in the window');
       await page.keyboard.press('Escape');

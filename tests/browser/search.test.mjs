@@ -52,6 +52,28 @@ pageTest('a condition of the script language is looked for, by a worker', {}, as
   await page.locator('.member[data-role=leader]').nth(1).waitFor();
 });
 
+for (const [width, height] of [[1280, 720], [390, 664]]) {
+  pageTest(`a lost write is shown without scrolling, and opens with its answer, at ${width}`, { width, height, soak: width === 390 }, async (page) => {
+    await open(page);
+    const overflow = await page.getByTestId('search').evaluate((form) => form.scrollWidth - form.clientWidth);
+    assert.equal(overflow, 0, 'the suggestions wrap');
+    const rules = page.getByLabel('Rule of Raft that is switched off');
+    await rules.selectOption(await rules.locator('option', { hasText: 'votes only for a candidate' }).first().textContent());
+    await page.getByRole('button', { name: 'A confirmed write is lost' }).click();
+    await begin(page);
+    await page.locator('[data-shortest=true]').waitFor();
+    const failure = page.getByTestId('search-failure');
+    const isInView = await failure.evaluate((one) => {
+      const { left, top, bottom } = one.getBoundingClientRect();
+      return [top + 2, bottom - 2].every((y) => document.elementFromPoint(left + 2, y) === one);
+    });
+    assert.ok(isInView);
+    const [, command] = /is lost: (.+), by client/.exec(await failure.textContent());
+    await page.getByRole('button', { name: 'Watch it' }).click();
+    assert.equal(await page.getByTestId('why-question').textContent(), `Why is ${command} lost?`);
+  });
+}
+
 pageTest('with all of Raft it goes on until it is stopped', {}, async (page) => {
   await open(page);
   await begin(page);

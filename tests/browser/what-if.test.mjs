@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 
+import { pasted } from './consumer.mjs';
 import { act, clock, leftOpen, member, newCluster, pause, play, setSpeed, speeds, untilLeader, watch } from './quorum.mjs';
 import { accessible, pageTest } from './support.mjs';
 
@@ -55,6 +56,10 @@ pageTest('a longer election timeout is compared with the run, and the other run 
   await page.getByRole('button', { name: 'Watch the other run' }).click();
   await page.getByText('This is the other run, at the same moment.').first().waitFor({ state: 'attached' });
   assert.equal(await clock(page), before);
+  await accessible(page);
+  await page.getByRole('button', { name: 'Back to your run' }).click();
+  await page.getByRole('button', { name: 'Watch the other run' }).waitFor();
+  assert.deepEqual((await row(page, 'Leaderless')).map(ms), [here, there]);
 });
 
 pageTest('many seeds are tried while the page goes on, and can be stopped', {}, async (page) => {
@@ -112,7 +117,7 @@ pageTest('a link holds the comparison', {}, async (page) => {
   await compare(page, '3000');
   const figures = row(page, 'Leaderless');
   await page.getByRole('button', { name: 'Link to this comparison' }).click();
-  const link = await page.locator('#compare-link').inputValue();
+  const link = await pasted(page);
   await page.goto(link);
   await page.locator('[data-figure=Leaderless]').waitFor();
   assert.deepEqual(await row(page, 'Leaderless'), await figures);

@@ -3,9 +3,7 @@
 import assert from 'node:assert/strict';
 
 import { underWrites } from '../../scripts/browser.mjs';
-import {
-  clock, cut, leftOpen, newCluster, pause, roles, send, setSpeed, speeds, step, stepUntil, steps, untilAnswered, untilLeader,
-} from './quorum.mjs';
+import { clock, crashUnderLoad, cut, leftOpen, newCluster, pause, roles, send, setSpeed, speeds, step, stepUntil, steps, untilAnswered, untilLeader } from './quorum.mjs';
 import { pageTest } from './support.mjs';
 
 leftOpen('log', 'inspector');
@@ -135,4 +133,14 @@ pageTest('a key selects a mark and says which, and Tab goes on to its futures', 
   await page.keyboard.press('Tab');
   await page.keyboard.press('Tab');
   assert.equal(await page.locator('.future:focus').count(), 1);
+});
+
+pageTest('retried attempts have their own marker, and none of them is called a failure', { address: `?workbench&at=14&play=no${crashUnderLoad}` }, async (page) => {
+  await page.getByTestId('signs').getByText('retried').waitFor();
+  assert.equal(await page.locator('.tl-failed').count(), 0);
+  const marker = await page.locator('[data-testid=timeline] .tl-retried').boundingBox();
+  await page.mouse.click(marker.x + marker.width - 3, marker.y + marker.height / 2);
+  assert.equal(await page.getByTestId('why-question').textContent(), 'Why was put load/3 0.1.193 retried?');
+  await page.locator('.why-chain li', { hasText: 'and succeeded' }).getByRole('button', { name: 'Why?' }).click();
+  await page.getByText('Entry 80 is committed').waitFor();
 });

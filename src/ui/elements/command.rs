@@ -19,8 +19,8 @@ pub fn CommandText(props: &CommandTextProps) -> Html {
         move |_: MouseEvent| copied.set(code.cast::<Element>().map(|code| copy_text(&code)))
     };
     // A line may break between words, but not at the dashes of an option.
-    let words = props.text.split_inclusive([' ', '\n']).map(|word| {
-        let end = word.trim_end_matches([' ', '\n']).len();
+    let words = props.text.split_inclusive([' ', '\t', '\n']).map(|word| {
+        let end = word.trim_end_matches([' ', '\t', '\n']).len();
         html! { <><span>{word[..end].to_owned()}</span>{word[end..].to_owned()}</> }
     });
     let name = match *copied {

@@ -23,8 +23,10 @@ pub fn sheet(table: &Table) -> String {
     let rows = table.rows.iter().map(|row| cells(table, row));
     let absent =
         { table.absent.iter() }.map(|name| vec![name.clone(), say!("proofs.no-proof").to_owned()]);
+    let columns = headings.len();
     let lines = [headings].into_iter().chain(rows).chain(absent);
-    let line = |cells: Vec<String>| {
+    let line = |mut cells: Vec<String>| {
+        cells.resize(columns, String::new());
         cells
             .iter()
             .map(|text| cell(text))

@@ -375,6 +375,7 @@ fn the_copied_table_has_the_whole_explanations_and_no_formula() {
         link(&eva),
     ]
     .join(" ");
+    let long = long.trim_end();
     let expected = format!(
         "Name\tResult\t1. One\tActions\t3. Three\tActions\tWhy does it stop?\tRemarks\tAlso sent\n\
          '=1+1\tFinished.\treached\t1\treached\t2\t\"'-{long}\nend\"\t\t\n\

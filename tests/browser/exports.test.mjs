@@ -1,0 +1,101 @@
+// Copied texts and saved images, read back as their consumers do. The tests of sharing, homework, comparisons, incidents and
+// "For real" do the same for their own exports.
+
+import assert from 'node:assert/strict';
+
+import { pasted, saved, viewed } from './consumer.mjs';
+import { crashUnderLoad, until } from './quorum.mjs';
+import { pageTest } from './support.mjs';
+
+const button = (page, name) => page.getByRole('button', { name, exact: true });
+
+/**
+ * Returns the share of a PNG's drawn pixels that differ from an SVG at the same size.
+ * @param {import('@playwright/test').Page} page
+ * @param {Buffer} png
+ * @param {Buffer} svg
+ * @returns {Promise<number>}
+ */
+function difference(page, png, svg) {
+  return page.evaluate(async (files) => {
+    const images = files.map((src) => Object.assign(new Image(), { src }));
+    await Promise.all(images.map((image) => image.decode()));
+    const { width, height } = images[0];
+    const [one, other] = images.map((image) => {
+      const pen = new OffscreenCanvas(width, height).getContext('2d');
+      pen.drawImage(image, 0, 0, width, height);
+      return pen.getImageData(0, 0, width, height).data;
+    });
+    let [drawn, wrong] = [0, 0];
+    for (let at = 0; at < one.length; at += 4) {
+      if (Math.abs(one[at] - one[0]) > 70) drawn++;
+      if (Math.abs(one[at] - other[at]) > 70) wrong++;
+    }
+    return wrong / drawn;
+  }, [`data:image/png;base64,${png.toString('base64')}`, `data:image/svg+xml;base64,${svg.toString('base64')}`]);
+}
+
+/**
+ * Saves an image in both formats, checks that they agree and that no text is clipped, and returns its texts.
+ * @param {import('@playwright/test').Page} page
+ * @param {string} name The button's name, without the format.
+ * @returns {Promise<string>}
+ */
+async function savedTexts(page, name) {
+  const [svg, png] = [await saved(page, `${name} as SVG`), await saved(page, `${name} as PNG`)];
+  const { texts, clipped } = await viewed(page, svg);
+  assert.deepEqual(clipped, []);
+  const share = await difference(page, png, svg);
+  assert.ok(share < 0.02, `${share} of the PNG differs from the SVG`);
+  return texts.join('\n');
+}
+
+pageTest('a saved picture and a saved strip contain no tooltip', { address: `?workbench&at=8.1&play=no${crashUnderLoad}` }, async (page) => {
+  await until(page, () => document.querySelector('.stagewrap text title'));
+  const tooltip = /Requests without an answer/;
+  assert.match(await page.locator('.stagewrap text title').first().textContent(), tooltip);
+  await button(page, 'Share').click();
+  const picture = await savedTexts(page, 'Save picture');
+  assert.match(picture, /^\w+ … \+\d+ \d+ ms$/m);
+  assert.doesNotMatch(picture, tooltip);
+
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('End');
+  await button(page, 'Share').click();
+  await button(page, 'Save as a strip …').click();
+  const strip = await savedTexts(page, 'Save strip');
+  assert.doesNotMatch(strip, tooltip);
+  assert.match(strip, /^infra3 crashed/m);
+});
+
+pageTest('a saved sequence diagram has the members and their messages', { address: '?workbench&at=3&play=no' }, async (page) => {
+  await page.getByTestId('clock').getByText('3.000 s').waitFor();
+  await button(page, 'Sequence').click();
+  const { texts, clipped } = await viewed(page, await saved(page, 'Save as SVG'));
+  assert.ok(texts.includes('infra1') && texts.includes('infra5'), texts.join('|'));
+  assert.deepEqual(clipped, []);
+  await button(page, 'Share').click();
+  assert.match(await savedTexts(page, 'Save picture'), /^infra5$/m);
+});
+
+pageTest('each form of the embed code is pasted as it is shown, and its poster is an image', { paused: true }, async (page) => {
+  await button(page, 'Share').click();
+  await button(page, 'Embed in your page …').click();
+  for (const form of ['HTML', '<quorum-cluster>', 'Markdown']) {
+    await button(page, form).click();
+    await button(page, 'Copy').click();
+    assert.equal(await pasted(page), await page.locator('#embed-code').inputValue(), form);
+  }
+  const { texts, clipped } = await viewed(page, await saved(page, 'Save the picture'));
+  assert.ok(texts.length > 0);
+  assert.deepEqual(clipped, []);
+});
+
+pageTest('a command of a lesson is pasted with its spaces, tabs and line breaks', { address: '?lesson=' }, async (page) => {
+  const command = 'etcdctl put  name\tjoe \\\n  --endpoints=127.0.0.1:2379';
+  const lesson = ['---', 'title: Copy', 'minutes: 1', 'learn: Commands.', '---', '```quorum', 'start 3 members', '```', '## Type', 'Type this.', '', '```', command, '```', ''];
+  await page.getByRole('textbox', { name: 'Your own lesson' }).fill(lesson.join('\n'));
+  await button(page, 'Read it').click();
+  await button(page.locator('.command-text'), 'Copy').click();
+  assert.equal(await pasted(page), command);
+});
