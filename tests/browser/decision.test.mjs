@@ -103,11 +103,11 @@ pageTest('a reload after a wrong answer asks the same decision again', { soak: t
 
 pageTest('the pages that need no program have the words of a decision, and not its marks', { address: 'lessons/you-are-infra3/' }, async (page) => {
   const first = await page.locator('article section').first().evaluate((section) => section.textContent);
-  assert.match(first, /same term\.\s*Do I vote for infra5\?.*Answer.*I vote once in a term/is);
+  assert.match(first, /same term\.\s*Do you vote for infra5\?.*Answer.*Vote only once in a term/is);
   assert.doesNotMatch(await page.locator('article').evaluate((all) => all.textContent), /as infra3|without \S+-|start 5/);
   await page.goto(new URL('../../questions/two-leaders/', page.url()).href);
   await page.getByRole('link', { name: 'You are infra3' }).click();
-  await page.getByRole('heading', { name: 'A client reads from me' }).waitFor();
+  await page.getByRole('heading', { name: 'A client reads from you' }).waitFor();
   await page.getByTestId('mail').waitFor();
 });
 

@@ -9,6 +9,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { isThere } from '../../scripts/browser.mjs';
 import { serve } from '../../scripts/static-server.mjs';
 import { root } from '../../scripts/tools.mjs';
+import { outOfView } from './look.mjs';
 import { accessible, pageTest } from './support.mjs';
 
 const address = '?lesson=leader-crashes';
@@ -161,6 +162,21 @@ pageTest('on a phone a cut and a write are made below the picture', { address: '
   await page.getByRole('button', { name: 'Put', exact: true }).tap();
   assert.deepEqual(await outOfSight(page, '.member .disc'), []);
 });
+
+for (const size of [{ width: 1366, height: 680 }, { width: 390, height: 664, hasTouch: true, isMobile: true }]) {
+  pageTest(`a puzzle shows why an attempt fails without scrolling, ${size.width} px wide`, { address: '?lesson=one-rule-less', ...size }, async (page) => {
+    const put = page.getByRole('button', { name: 'Put', exact: true });
+    const place = await put.boundingBox();
+    assert.equal(await page.getByRole('button', { name: 'Delete' }).count(), 0, 'deleting the key is no solution');
+    await put.click();
+    await page.locator('.goal[data-reached=true]').waitFor();
+    await page.locator('.member[data-member="1"]').click();
+    await page.getByRole('button', { name: 'Crash', exact: true }).click();
+    await page.getByTestId('almost').waitFor();
+    assert.deepEqual(await page.evaluate(outOfView), []);
+    assert.deepEqual(await put.boundingBox(), place, 'the form stays where it is');
+  });
+}
 
 pageTest('on a phone the menu of a lesson turns the theme', { address, width: 390, height: 664, hasTouch: true, isMobile: true }, async (page) => {
   await heading(page, 'One member leads').waitFor();

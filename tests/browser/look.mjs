@@ -157,3 +157,30 @@ export async function look(stands) {
   if (excess > 0) faults.add(`${excess} px too wide`);
   return [...faults];
 }
+
+/** Lists what a student needs now and would have to scroll to: answers, goals, controls, and the beginning of any feedback. */
+export function outOfView() {
+  const faults = [];
+  const all = (selector) => [...document.querySelectorAll(selector)].filter((one) => one.checkVisibility());
+  /** Checks an element from its top down to `most` pixels, against the window and everything that clips it. */
+  const check = (one, most = Infinity) => {
+    const { top, height, left, right } = one.getBoundingClientRect();
+    const bottom = top + Math.min(height, most);
+    let hidden = Math.max(-top, bottom - innerHeight);
+    for (let up = one.parentElement; up !== document.body; up = up.parentElement) {
+      if (getComputedStyle(up).overflow === 'visible') continue;
+      const area = up.getBoundingClientRect();
+      hidden = Math.max(hidden, area.top - top, bottom - area.bottom, area.left - left, right - area.right);
+    }
+    if (hidden > 2) faults.push(`${Math.round(hidden)} px of ${one.id || one.className || one.tagName} “${one.textContent.trim().slice(0, 30)}” are out of view`);
+  };
+  for (const one of all('button.choice, .goal, .write :is(input, select, .btn, .answers, .screen)')) check(one);
+  const twoLines = 40;
+  for (const one of all('.choice-reply, .seen, .goes-on, .known')) check(one, twoLines);
+  for (const one of all('[data-testid=hint] > p:last-of-type')) check(one, 1.5 * twoLines);
+
+  const screen = document.querySelector('.about-console .screen');
+  const lines = screen && Math.floor(screen.clientHeight / parseFloat(getComputedStyle(screen).lineHeight));
+  if (screen && lines < (innerWidth < 600 ? 8 : 16)) faults.push(`the console shows only ${lines} lines`);
+  return faults;
+}

@@ -7,7 +7,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 
 import { languages } from './content.mjs';
-import { look } from './look.mjs';
+import { look, outOfView } from './look.mjs';
 import { frames, skip } from './quorum.mjs';
 import { accessible, pageTest } from './support.mjs';
 
@@ -29,6 +29,9 @@ function randomWindow(random) {
   const between = (from, to) => Math.round(from * (to / from) ** random());
   return { width: between(320, 2_560), height: between(400, 1_440), isFramed: random() < 0.3 };
 }
+
+/** Two laptops and a phone. In these windows, a student never scrolls to answer a question or to do a task. */
+const commonWindows = [[1366, 680], [1280, 720], [390, 664]].map(([width, height]) => ({ width, height, isFramed: false }));
 
 class Walk {
   constructor(page, lesson, random) {
@@ -54,11 +57,21 @@ class Walk {
       const { width, height, isFramed } = size;
       this.faults.push(...found.map((fault) => `${this.lesson}, ${where}, ${width}×${height}${isFramed ? ' in a frame' : ''}: ${fault}`));
     }
-    await this.resize(this.size);
+    await this.seeWithoutScrolling(where);
     // Before a decision a phone shows one log, and after it all of them.
     const room = await this.page.locator(this.decides ? '.lesson-picture' : '.stage').evaluate((stage) => stage.clientHeight);
     this.room ??= room;
     if (Math.abs(room - this.room) > 2) this.faults.push(`${this.lesson}, ${where}: the picture was ${this.room} px high, and is ${room}`);
+  }
+
+  /** Checks in each of the common windows that the answers, the task and the feedback are in view. */
+  async seeWithoutScrolling(where) {
+    for (const size of commonWindows) {
+      await this.resize(size);
+      const found = await this.page.evaluate(outOfView);
+      this.faults.push(...found.map((fault) => `${this.lesson}, ${where}, ${size.width}×${size.height}: ${fault}`));
+    }
+    await this.resize(this.size);
   }
 
   /** Presses a button without looking for it: whether it can be seen is another question. */
@@ -93,6 +106,7 @@ class Walk {
       else await this.page.evaluate(() => { window.passed += 21_000; });
       await frames(this.page, 10);
     }
+    await this.seeWithoutScrolling('with its last hint');
     await button.evaluate((one) => one.click());
     await this.page.waitForFunction(() => {
       window.passed += 500;

@@ -135,6 +135,25 @@ fn a_proof_stays_valid_when_the_story_before_its_task_is_divided_anew() {
     );
 }
 
+/// A key such as `a` reads as a word of the sentence around it.
+#[test]
+fn lesson_texts_name_no_key_of_one_letter() {
+    for folder in std::fs::read_dir(files::path("../lessons")).unwrap() {
+        let path = folder.unwrap().path().join("en.md");
+        let text = std::fs::read_to_string(&path).unwrap_or_default();
+        let keys = text
+            .lines()
+            .filter_map(|line| line.strip_prefix("put ")?.split(' ').next());
+        for key in keys.filter(|key| key.len() == 1) {
+            assert!(
+                !text.contains(&format!("`{key}`")),
+                "{}: {key}",
+                path.display()
+            );
+        }
+    }
+}
+
 /// The page plays the whole lesson before it shows the first step, so each event delays the start.
 #[test]
 fn a_lesson_opens_after_few_simulated_events() {

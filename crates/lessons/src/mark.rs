@@ -29,6 +29,8 @@ pub enum Part {
     Controllers,
     /// `worker3`
     Worker(ClientId),
+    /// `milestones`: the events of the latest write, before and after it became certain.
+    Milestones,
 }
 
 /// Something that a text refers to. Which member is the leader, say, is decided at the moment that the text describes.

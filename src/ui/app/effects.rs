@@ -1,7 +1,7 @@
 //! What only a browser can do: the rest of the effects, background work, and what the embedding page is told.
 
 use super::{App, AppMessage, later};
-use crate::ui::browser::{self, Host, find, focus, load_text, save_file};
+use crate::ui::browser::{self, Host, focus, load_text, save_file};
 use crate::ui::pages::Reported;
 use crate::ui::run::Effect;
 use crate::ui::tools::lesson;
@@ -40,11 +40,6 @@ impl App {
             Effect::Print => {
                 // The browser stands still while its dialog is open, so Yew finishes first.
                 Timeout::new(0, browser::print).forget();
-                false
-            }
-            // If it is not drawn yet, a later frame shows it.
-            Effect::Reveal(selector) if find(selector).is_some() => {
-                browser::scroll_to(selector, ".lesson-text");
                 false
             }
             _ => true,

@@ -112,6 +112,7 @@ chunk! { workbench with the tools of Chunk::Workbench {
     fn draw_timeline(page: &Page) -> Html { tools::timeline::view(&page.tools.timeline, &page.run) }
     fn draw_answer(page: &Page) -> Html { tools::inspector::page(&page.tools.inspector, ViewId::Why, &page.run) }
     fn draw_futures(page: &Page) -> Html { tools::inspector::why::futures(&page.tools.inspector.why) }
+    fn draw_milestones(page: &Page) -> Html { tools::inspector::why::milestones(&page.tools.inspector.why, &page.run.frame.names) }
     fn printout(page: &Page) -> Option<Html> { page.make_printout() }
 
     fn prepare(page: &mut Page, view: ViewId) { page.prepare(view) }

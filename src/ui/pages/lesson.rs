@@ -1,6 +1,7 @@
 //! Renders a lesson: its words with the tools of a task, the picture beside them, and the controls of the run.
 
 use super::{Kind, Page, Place, chunks};
+use crate::kv::Request;
 use crate::lessons::{Part, Phase};
 use crate::raft::NodeId;
 use crate::ui::browser::{close_menu, find, focus};
@@ -40,7 +41,7 @@ impl Lesson {
                 </header>
                 <main>
                     <section class={classes!("words", answers.then_some("with-answer"))} aria-label={say!("lesson.face")}>
-                        {lesson::reader(state, page.lesson_tools())}
+                        {lesson::reader(state, page.lesson_tool(Part::Write, Page::write))}
                         if answers { {page.lesson_answer()} }
                         {stage::cut_panel(&page.tools.stage, run)}
                         {stage::notice(run)}
@@ -67,10 +68,15 @@ impl Kind for Lesson {
     /// The kind of step, for the style sheet: it `asks` or `does`, has few members, and tables beside the ring.
     fn classes(&self, page: &Page) -> Classes {
         let state = &page.tools.lesson;
-        let tables = [Part::Keys, Part::Log, Part::Futures];
+        let tables = [Part::Keys, Part::Log, Part::Futures, Part::Milestones];
         let tables = tables.into_iter().filter(|part| state.shows(*part)).count();
         // Whoever watches a future needs the ring.
         let has_futures = state.names(Part::Futures) && !state.is_exploring(&page.run);
+        let has_console = page.has_lesson_tool(Part::Console);
+        // Beside a shop or the form, the console is a second tool, and gets less room.
+        let is_about_console = has_console && page.run.shop.is_none() && !state.shows(Part::Write);
+        let reads = state.sends(|request| matches!(request, Request::Range(_)));
+        let deletes = state.sends(|request| matches!(request, Request::DeleteRange(_)));
         classes!(
             "lesson",
             state.kind(),
@@ -82,6 +88,11 @@ impl Kind for Lesson {
             (tables > 0).then_some("with-table"),
             (tables > 1).then_some("with-tables"),
             has_futures.then_some("with-futures"),
+            state.shows(Part::Milestones).then_some("with-milestones"),
+            has_console.then_some("has-console"),
+            is_about_console.then_some("about-console"),
+            reads.then_some("reads"),
+            deletes.then_some("deletes"),
             page.run.shop.is_some().then_some("with-shop"),
             page.layout.is_open(ViewId::Cut).then_some("with-cut"),
             state.sums_up().then_some("with-morals"),
@@ -197,6 +208,8 @@ impl Page {
                     {self.lesson_table(Part::Keys, || lesson::stored(state, run))}
                     {self.lesson_table(Part::Log, || lesson_log(state, run))}
                     {self.lesson_table(Part::Futures, || self.once_loaded(Chunk::Workbench, chunks::workbench::draw_futures))}
+                    {self.lesson_table(Part::Milestones, || self.once_loaded(Chunk::Workbench, chunks::workbench::draw_milestones))}
+                    {self.lesson_tool(Part::Console, Page::console)}
                 </div>
                 <div class="lesson-tools" data-used={tools.is_some().to_string()}>{marks_button(run.shop.is_some())}{tools.unwrap_or_default()}</div>
                 <div class="lesson-say" data-plays={plays.to_string()}>
@@ -243,22 +256,19 @@ impl Page {
         let highlighted = self.run.highlights.part(part).to_string();
         let named = state.names(part).to_string();
         // The logs scroll by themselves.
-        let tabindex = (part == Part::Keys).then_some("0");
+        let tabindex = matches!(part, Part::Keys | Part::Milestones).then_some("0");
         html! { <div class="lesson-table" data-spoken={highlighted} data-named={named} {tabindex}>{draw()}</div> }
     }
 
-    /// What a task is done with: the form that writes, and the console.
-    fn lesson_tools(&self) -> Html {
+    fn has_lesson_tool(&self, part: Part) -> bool {
         let state = &self.tools.lesson;
-        let tool = |part: Part, draw: fn(&Page) -> Html| {
-            let is_there = state.shows(part) && state.phase() != Some(Phase::Finished);
-            let highlighted = self.run.highlights.part(part).to_string();
-            match is_there {
-                true => html! { <div class="write" data-spoken={highlighted}>{draw(self)}</div> },
-                false => Html::default(),
-            }
-        };
-        html! { <>{tool(Part::Write, Page::write)}{tool(Part::Console, Page::console)}</> }
+        state.shows(part) && state.phase() != Some(Phase::Finished)
+    }
+
+    /// The write form or the console, if the step has it.
+    fn lesson_tool(&self, part: Part, draw: fn(&Page) -> Html) -> Html {
+        let highlighted = self.run.highlights.part(part).to_string();
+        html! { if self.has_lesson_tool(part) { <div class="write" data-spoken={highlighted}>{draw(self)}</div> } }
     }
 
     /// The answer to a question, below the text.
@@ -278,7 +288,7 @@ impl Page {
 /// The logs, with a legend below them.
 fn lesson_log(state: &lesson::State, run: &Run) -> Html {
     // No sign is there before the lesson has told what it means.
-    let tells_certain = state.has_named(Part::Futures);
+    let tells_certain = state.has_shown_certainty();
     let states = [
         ("committed", key!("log.committed")),
         ("stored", key!("log.stored")),

@@ -198,11 +198,6 @@ impl Page {
                 }
                 Effect::Say(text) => self.run.status = Some(text),
                 Effect::Trouble(text) => self.tools.share.tell_trouble(text),
-                Effect::Reveal(_) => {
-                    // Only the latest wish counts.
-                    self.effects.retain(|it| !matches!(it, Effect::Reveal(_)));
-                    self.effects.push(effect);
-                }
                 Effect::Focus(_)
                 | Effect::Load(..)
                 | Effect::Address(_)

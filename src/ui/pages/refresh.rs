@@ -1,7 +1,6 @@
 //! Refreshes what the page shows of the run.
 
 use super::{Page, chunks};
-use crate::lessons::Part;
 use crate::raft::NodeId;
 use crate::ui::run::{Chunk, Highlights, Upkeep, ViewId};
 
@@ -81,7 +80,7 @@ impl Page {
     pub(super) fn refresh_tools(&mut self) {
         chunks::keep_up(&mut self.tools, Upkeep::Refresh(&self.run));
         // `Page::arrive` refreshes them once the chunk is loaded.
-        if self.tools.lesson.shows(Part::Futures) && Chunk::Workbench.is_loaded() {
+        if self.tools.lesson.shows_certainty() && Chunk::Workbench.is_loaded() {
             chunks::workbench::refresh_futures(self);
         }
         if let Some(member) = self.kind.member(self) {

@@ -123,7 +123,9 @@ fn lesson_page_has_the_moral_of_a_decision() {
     files.insert("lessons/keys/en.md".into(), text);
     let site = site_of(files).unwrap();
     let answers = select(body(&site, "lessons/keys/"), "details p", "");
-    assert!(answers.contains(&"I vote once in a term. A term has one leader at most.".to_owned()));
+    assert!(
+        answers.contains(&"Vote only once in a term. A term has one leader at most.".to_owned())
+    );
 }
 
 #[test]

@@ -2,6 +2,7 @@
 
 use super::urls::file_name;
 use crate::lessons::{Block, Link, Span, Text};
+use crate::ui::tools::lesson::code_spans;
 use crate::words::{Key, Piece, language, pieces};
 use yew::prelude::*;
 
@@ -83,16 +84,7 @@ fn code(text: &str) -> Html {
 
 /// Renders plain text in which backticks mark code, such as the front matter's `learn`.
 pub(super) fn with_code(text: &str) -> Html {
-    let parts = text.split('`').enumerate();
-    parts
-        .map(|(i, part)| {
-            if i % 2 == 1 {
-                code(part)
-            } else {
-                html! { {part.to_owned()} }
-            }
-        })
-        .collect()
+    spans(&code_spans(text))
 }
 
 /// Renders text in which command-line options such as `--force-new-cluster` do not wrap at their hyphens.

@@ -34,8 +34,6 @@ pub enum Effect {
     Type(String),
     /// Fills the form that writes with a key and a value.
     Fill(String, String),
-    /// Scrolls until this element is in sight, by its selector.
-    Reveal(&'static str),
     /// Closes the buttons beside what is selected on the stage.
     CloseBar,
     /// Loads a text from this address, which is relative to the page, and gives it to whoever has asked.

@@ -12,13 +12,14 @@ use std::ops::Range;
 /// How many things can have a halo at the same time.
 pub const MAX_MARKS: usize = 3;
 
-const PARTS: [(&str, Part); 6] = [
+const PARTS: [(&str, Part); 7] = [
     ("write", Part::Write),
     ("log", Part::Log),
     ("keys", Part::Keys),
     ("timeline", Part::Timeline),
     ("console", Part::Console),
     ("futures", Part::Futures),
+    ("milestones", Part::Milestones),
 ];
 
 /// What a text can refer to if there is a shop, besides its workers.

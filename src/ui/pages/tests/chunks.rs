@@ -192,7 +192,7 @@ fn a_chunk_that_has_failed_is_tried_again_only_when_somebody_asks() {
 fn what_a_step_shows_comes_first_and_has_its_place_meanwhile() {
     let cases = [
         ("talk-to-etcd", Chunk::Console, "#console-line"),
-        ("when-certain", Chunk::Workbench, ".future"),
+        ("when-certain", Chunk::Workbench, ".milestones"),
     ];
     for (name, chunk, selector) in cases {
         let mut page = early(name);

@@ -48,7 +48,7 @@ const DECISIONS: [(&str, &str, &[&str]); 8] = [
     ("client B request · 1 ms agoget name", "A normal read is never old.", &["client A put name ann OK", "✕ client B get name joe"]),
     ("No message for 1.1 s.", "", &["✕ client A put name joe no answer until it gives up"]),
     ("infra1 answerIt is term 3.I have stored up to entry 1.", "What is committed is never replaced.",
-        &["client B get y --consistency=s 1", "✕ client C get y --consistency=s there is no such key"]),
+        &["client B get city --consistency=s rome", "✕ client C get city --consistency=s there is no such key"]),
 ];
 
 #[test]
@@ -111,6 +111,20 @@ fn each_wrong_answer_shows_who_suffers_and_then_the_right_one_leads_on() {
         end.text(".morals tbody tr")
             .ends_with("A term has one leader at most.")
     );
+}
+
+#[test]
+fn election_timer_of_a_decision_is_as_short_as_in_other_lessons() {
+    for number in 1..=DECISIONS.len() {
+        let has = deciding(number).text(".has");
+        if let Some((_, left)) = has.split_once("It runs out in ") {
+            let (amount, unit) = left.split_once(char::is_whitespace).unwrap();
+            let is_short = unit.starts_with("ms") || amount.parse::<f64>().unwrap() <= 2.0;
+            assert!(is_short, "decision {number}: {left}");
+        } else {
+            assert_ne!(number, 1, "a follower sees its timer");
+        }
+    }
 }
 
 #[test]

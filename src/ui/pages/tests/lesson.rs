@@ -164,7 +164,11 @@ fn the_workbench_shows_the_same_run_and_has_the_words_at_its_side() {
 
 #[test]
 fn a_step_shows_the_futures_of_the_latest_write_and_later_ones_underline_what_is_certain() {
-    let mut page = learning("when-certain");
+    let text = fs::read_to_string("lessons/when-certain/en.md").unwrap();
+    let mut page = page(5);
+    page.send(lesson::Message::File(Ok(
+        text.replace("#milestones", "#futures")
+    )));
     page.send(lesson::Message::Step(3));
     assert!(page.drawn().has(".logs") && !page.drawn().has("[data-certain=true]"));
     page.send(lesson::Message::Step(4));
@@ -179,6 +183,74 @@ fn a_step_shows_the_futures_of_the_latest_write_and_later_ones_underline_what_is
     assert!(!drawn.has(".future"));
     assert_eq!(drawn.texts("[data-certain=true]").last().unwrap(), "6");
     assert!(!drawn.has(".cell[data-index='6'][data-state=committed]"));
+}
+
+#[test]
+fn milestones_separate_the_time_at_risk_from_certain_committed_and_acknowledged() {
+    let mut page = learning("when-certain");
+    page.send(lesson::Message::Step(4));
+    let drawn = page.drawn();
+    assert_eq!(
+        drawn.texts(".milestones h2"),
+        [
+            "If the power fails now, it may be lost.",
+            "Certain after 18 ms"
+        ]
+    );
+    let at_risk = drawn.texts(".at-risk li");
+    let disks = at_risk.iter().filter(|it| it.ends_with("has it on disk"));
+    assert_eq!(disks.count(), 2, "{at_risk:?}");
+    let safe = drawn.texts(".safe li");
+    let ends = ["on disk: certain", "knows: committed", "hears OK"];
+    assert_eq!(safe.len(), ends.len());
+    assert!(
+        safe.iter().zip(ends).all(|(it, end)| it.ends_with(end)),
+        "{safe:?}"
+    );
+    page.send(lesson::Message::Step(6));
+    let drawn = page.drawn();
+    assert!(!drawn.has(".milestones"));
+    assert_eq!(drawn.texts("[data-certain=true]").last().unwrap(), "6");
+}
+
+#[test]
+fn summary_of_a_lesson_renders_backticks_as_code() {
+    let mut page = learning("talk-to-etcd");
+    page.send(lesson::Message::Step(5));
+    assert_eq!(page.text(".known code"), "etcdctl");
+    assert!(!page.text(".lesson-text").contains('`') && !page.tools.lesson.said.contains('`'));
+}
+
+#[test]
+fn legend_waits_for_a_step_that_is_about_the_ring() {
+    let mut page = learning("talk-to-etcd");
+    page.send(lesson::Message::Step(3));
+    assert!(!page.drawn().has(".new-marks"));
+    assert!(learning("leader-crashes").drawn().has(".new-marks"));
+}
+
+#[test]
+fn console_task_has_the_console_beside_the_ring_and_no_form_of_an_earlier_task() {
+    for (name, step) in [("talk-to-etcd", 2), ("majority-lost", 4)] {
+        let mut page = learning(name);
+        page.send(lesson::Message::Step(step));
+        let drawn = page.drawn();
+        assert!(
+            drawn.has(".about-console .lesson-picture .console"),
+            "{name}"
+        );
+        assert!(!drawn.has(".write-form"), "{name}");
+    }
+}
+
+#[test]
+fn step_after_a_task_first_says_that_the_run_is_no_longer_the_students() {
+    let mut page = learning("pods");
+    page.send(lesson::Message::Step(4));
+    page.send(Control::Switch(Command::Restart, NodeId(3)));
+    page.watch(Phase::Done { by_learner: true });
+    page.send(lesson::Message::Next);
+    assert!(page.text(".lesson-text h1 + p").contains("its own run"));
 }
 
 #[test]

@@ -1,10 +1,9 @@
 //! Follows the run of a lesson: stops it where the lesson needs it, and sets the text for a screen reader.
 
 use super::proof::Proved;
-use super::{Open, State, decision, words};
-use crate::cluster::Action;
+use super::{CERTAINTY, Open, State, decision, requests, words};
 use crate::kv::Request;
-use crate::lessons::{Guide, GuideEvent, Part, Phase};
+use crate::lessons::{Guide, GuideEvent, Phase};
 use crate::timeline::RecordedAction;
 use crate::ui::run::{Effect, Navigation, Run, ViewId, Wait};
 use crate::view::lesson as view;
@@ -34,7 +33,6 @@ impl State {
         let is_new = self.pace.wait(wall_us, guide, &run.session);
         if is_new {
             self.said = last_hint(guide);
-            run.ask(Effect::Reveal(".lesson-hint"));
         }
         let has_news = self.pace.follow_story(guide, run);
         self.pace.set_speed(guide, run);
@@ -66,11 +64,6 @@ impl State {
                 }
                 let stands = self.open.as_ref().is_some_and(|open| open.guide.is_still());
                 run.playback.wait = if stands { Wait::Acts } else { Wait::Not };
-                // On a phone, the goals may be below the form.
-                run.ask(Effect::Reveal(match event {
-                    GuideEvent::Done => ".seen",
-                    _ => ".goals",
-                }));
                 self.said = say!("lesson.reached").to_owned();
             }
             GuideEvent::Stopped | GuideEvent::Opened => self.show_place(run),
@@ -117,9 +110,8 @@ impl State {
         if self.explained != Some((open.name.clone(), guide.number())) {
             self.explained = Some((open.name.clone(), guide.number()));
             self.met.leave();
-            // A step with a question or a task has enough to read, and one with futures has no ring.
-            let has_ring = !guide.step().parts().any(|part| part == Part::Futures);
-            if guide.phase() == Phase::Reading && has_ring {
+            // A step with a question or a task has enough to read, so the legend waits for one that is about the ring.
+            if guide.phase() == Phase::Reading && is_about_ring(guide) {
                 self.met.begin(&run.session, &guide.parts());
             }
         }
@@ -151,6 +143,13 @@ impl State {
     }
 }
 
+/// Whether the step plays a script or points at something, and no chart takes the place of the ring.
+fn is_about_ring(guide: &Guide) -> bool {
+    let step = guide.step();
+    let has_chart = step.parts().any(|part| CERTAINTY.contains(&part));
+    !has_chart && (!step.story.is_empty() || !guide.halos().is_empty())
+}
+
 fn last_hint(guide: &Guide) -> String {
     let hints = guide.hints();
     { hints.last() }.map_or_else(String::new, |hint| words::plain(hint.text))
@@ -159,10 +158,7 @@ fn last_hint(guide: &Guide) -> String {
 /// The key that a task asks for first, and its value, so that the form has both already. A task that asks for none has
 /// those with which every form begins.
 fn written(story: &[RecordedAction]) -> (String, String) {
-    let first = story.iter().find_map(|recorded| {
-        let Action::Request { request, .. } = &recorded.action else {
-            return None;
-        };
+    let first = requests(story).find_map(|request| {
         let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
         let value = match request {
             Request::Put(put) => text(&put.value),

@@ -22,13 +22,13 @@ pub fn exploring(state: &State) -> Html {
     }
 }
 
-/// Leads to the run in which the learner did the previous task, below the text of the next step.
+/// Leads to the run in which the learner did the previous task, above the text of the next step.
 pub(super) fn own_run(page: &LessonPage) -> Html {
     if !page.has_own_run {
         return Html::default();
     }
     html! {
-        <p class="small">
+        <p class="small own-run">
             {say!("lesson.its-run")}{" "}
             {button("quiet", say!("lesson.your-run"), Message::OwnRun)}
         </p>

@@ -1,7 +1,7 @@
 //! The button that leads forward. While answers to a question are below the edge of the text, it leads to them; and where
 //! the picture is above the text, they get the room that it can spare.
 
-use super::Message;
+use super::{Message, feedback};
 use crate::lessons::Phase;
 use crate::ui::browser::{ScrollWatch, SizeWatch, find, reveal, scroll_to, window_size};
 use crate::ui::run::ask;
@@ -162,9 +162,12 @@ pub fn settle(focused: &str) {
         let outcome =
             edges(".consequence").map(|it| shows(it.bottom() + ROOM).min(reply.top() + from));
         let least = shows(reply.bottom()).max(outcome.unwrap_or(0.0));
+        // A reply that is higher than the text area shows its beginning.
+        let least = least.min(reply.top() + from);
         least.max(question.top() + from - ROOM)
     });
     text.set_scroll_top(down.ceil() as i32);
+    feedback::reveal();
     // What the words speak of may be further down in a table.
     show_row(".stored [data-spoken=true]", ".lesson-table");
     show_row(".cell.asked", ".scroller");

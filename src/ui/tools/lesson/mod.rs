@@ -5,6 +5,7 @@
 
 mod chooser;
 mod decision;
+mod feedback;
 mod follow;
 mod foot;
 mod forward;
@@ -36,11 +37,12 @@ pub use proof::Edit;
 pub use reader::reader;
 pub use statement::run_statement;
 pub use stored::stored;
+pub use words::{code_spans, with_code};
 
 use crate::cluster::Action;
-use crate::kv::Revision;
+use crate::kv::{Request, Revision};
 use crate::lessons::{Forward, Guide, Homework, Part, Phase, Text};
-use crate::timeline::{OpenError, Position, Saved, Session};
+use crate::timeline::{OpenError, Position, RecordedAction, Saved, Session};
 use crate::ui::browser::Listed;
 use crate::ui::pace::Shared;
 use crate::ui::run::{Chunk, Highlights, Priority, Run, Tool};
@@ -52,6 +54,9 @@ use puzzle::Puzzle;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use yew::prelude::*;
+
+/// The parts that show when the latest write became certain.
+const CERTAINTY: [Part; 2] = [Part::Futures, Part::Milestones];
 
 /// What a person can ask of the lesson.
 #[derive(Clone, PartialEq, Debug)]
@@ -369,10 +374,34 @@ impl State {
     /// Whether a part of the page is shown in the present step: if the step names it and, in a task, if an earlier step
     /// did.
     pub fn shows(&self, part: Part) -> bool {
-        // The futures are no tool.
-        let does = self.guide().is_some_and(|guide| guide.task().is_some());
-        !self.sums_up()
-            && (self.names(part) || does && part != Part::Futures && self.has_named(part))
+        let task = self.guide().filter(|guide| guide.task().is_some());
+        let is_kept = task.is_some_and(|guide| match part {
+            // A task that is done in the console needs the room of the form.
+            Part::Write if self.names(Part::Console) => {
+                requests(&guide.place().actions).any(|request| request.key().is_some())
+            }
+            _ => !CERTAINTY.contains(&part),
+        });
+        !self.sums_up() && (self.names(part) || is_kept && self.has_named(part))
+    }
+
+    /// Whether the present step shows when the latest write became certain.
+    pub fn shows_certainty(&self) -> bool {
+        CERTAINTY.into_iter().any(|part| self.shows(part))
+    }
+
+    /// Whether the present step or an earlier one has shown when a write became certain.
+    pub fn has_shown_certainty(&self) -> bool {
+        CERTAINTY.into_iter().any(|part| self.has_named(part))
+    }
+
+    /// Whether a script of the lesson sends a request of this kind.
+    pub fn sends(&self, is_of_kind: fn(&Request) -> bool) -> bool {
+        let mut steps = self
+            .guide()
+            .into_iter()
+            .flat_map(|guide| &guide.played().steps);
+        steps.any(|step| requests(&step.actions).any(is_of_kind))
     }
 
     /// Whether the present step or an earlier one names a part of the page.
@@ -435,4 +464,12 @@ impl State {
             .position(|lesson| lesson.name == open.name)?;
         self.course.get(here + 1)
     }
+}
+
+/// The client requests among the actions of a script.
+fn requests(actions: &[RecordedAction]) -> impl Iterator<Item = &Request> {
+    actions.iter().filter_map(|one| match &one.action {
+        Action::Request { request, .. } => Some(request),
+        _ => None,
+    })
 }

@@ -1,11 +1,12 @@
 //! What a puzzle has below its goals: the number of moves, help for those who ask for it, and a new start.
 
+use super::feedback::Feedback;
 use super::words::{spans, words};
 use super::{Message, Open, State};
 use crate::lessons::{Guide, Help, Phase, Span};
 use crate::timeline::Session;
 use crate::ui::elements::button;
-use crate::ui::run::{Effect, Run};
+use crate::ui::run::Run;
 use crate::view::lesson::{LessonPage, Words};
 use crate::words::{say, tell};
 use yew::prelude::*;
@@ -55,12 +56,11 @@ impl State {
     }
 
     /// Gives the next hint to somebody who has asked for it. Whoever has done enough learns that instead.
-    pub(super) fn help(&mut self, run: &mut Run) {
+    pub(super) fn help(&mut self, run: &Run) {
         let Some(open) = &mut self.open else {
             return;
         };
         self.needs_time = open.guide.help(&run.session) == Help::Time;
-        run.ask(Effect::Reveal(".lesson-hint"));
         let hints = open.guide.hints();
         let hint = hints.last().filter(|_| !self.needs_time);
         self.said = match hint {
@@ -102,12 +102,22 @@ pub fn advice(page: &LessonPage, puzzle: &Puzzle, open: &Open, state: &State) ->
     if page.phase != Phase::Doing || !is_told {
         return Html::default();
     }
+    // The last paragraph is the one that stays in view, so the result of the latest move comes after the hint.
+    let notes = [
+        state.needs_time.then(|| say!("puzzle.time")),
+        puzzle.explores.then(|| say!("lesson.exploring")),
+    ];
+    let notes = notes.into_iter().flatten();
+    let text = { hint.map(|hint| super::words::plain(&hint.text)).into_iter() }
+        .chain(notes.clone().map(str::to_owned))
+        .chain(puzzle.near_miss.as_deref().map(plain));
     html! {
-        <div class="lesson-hint" data-testid="hint">
-            if puzzle.explores { <p>{say!("lesson.exploring")}</p> }
-            if let Some(why) = &puzzle.near_miss { <p data-testid="almost">{spans(why, &Words::default(), &open.address)}</p> }
-            if state.needs_time { <p>{say!("puzzle.time")}</p> }
-            if let Some(hint) = hint { {words(hint, &open.address)} }
-        </div>
+        <Feedback text={text.collect::<String>()}>
+            <div class="lesson-hint" data-testid="hint">
+                if let Some(hint) = hint { {words(hint, &open.address)} }
+                {for notes.map(|note| html! { <p>{note}</p> })}
+                if let Some(why) = &puzzle.near_miss { <p data-testid="almost">{spans(why, &Words::default(), &open.address)}</p> }
+            </div>
+        </Feedback>
     }
 }

@@ -2,11 +2,12 @@
 //! end.
 
 use super::decision::outcome;
+use super::feedback::Feedback;
 use super::foot::own_run;
 use super::own::{OWN, editor};
 use super::proof::{explain, proof};
 use super::puzzle::{advice, puzzle};
-use super::words::{plain_span, spans, words};
+use super::words::{plain, plain_span, spans, with_code, words};
 use super::{Message, Open, State};
 use crate::lessons::{Phase, Span};
 use crate::ui::browser::{can_fill_screen, fill_screen, home};
@@ -44,7 +45,7 @@ fn step(page: &LessonPage, open: &Open, state: &State, tools: Html) -> Html {
     // With a key for each step, the text of a new one is at its top.
     let place = format!("{number} {}", page.phase == Phase::Finished);
     if page.phase == Phase::Finished {
-        return html! { <div class="lesson-text" key={place}>{end(page, proof(open, state))}</div> };
+        return html! { <div class="lesson-step" key={place}><div class="lesson-text">{end(page, proof(open, state))}</div></div> };
     }
     let name = match state.shows_script {
         true => say!("lesson.hide-script"),
@@ -57,8 +58,8 @@ fn step(page: &LessonPage, open: &Open, state: &State, tools: Html) -> Html {
         decision.is_some() && page.answer.is_some(),
     );
     let full = Subject::Lesson(open.address.clone(), number).address("", &[]);
-    html! {
-        <div class="lesson-text" key={place} data-asks={asks(page)}>
+    let text = html! {
+        <div class="lesson-text" data-asks={asks(page)}>
             <div class="lesson-at">
                 <span data-testid="lesson-step">{tell!("lesson.step", n = number, all = all)}</span>
                 if can_fill_screen() {
@@ -82,18 +83,24 @@ fn step(page: &LessonPage, open: &Open, state: &State, tools: Html) -> Html {
             if page.phase == Phase::GoingOn {
                 <div class="goes-on">{afterword(open, say!("lesson.goes-on"))}</div>
             } else {
+                {own_run(page)}
                 if !has_decided { {words(&page.text, &open.address)} }
                 if !state.met.new.is_empty() {
                     <section class="new-marks" aria-label={say!("marks.new")}>{marks(&state.met.new)}</section>
                 }
                 {question(page, open, state.is_marked)}
                 {outcome(open)}
-                {tools}
-                {task(page, open, state)}
+                {feedback(page, open, state)}
                 if page.goals.0.is_empty() { {explain(open)} }
-                {own_run(page)}
             }
             {proof(open, state)}
+        </div>
+    };
+    // The goals and the form stay in view while the text above them scrolls.
+    html! {
+        <div class="lesson-step" key={place}>
+            {text}
+            if page.phase != Phase::GoingOn { <div class="lesson-task">{goals(page, open)}{tools}</div> }
         </div>
     }
 }
@@ -134,7 +141,7 @@ fn question(page: &LessonPage, open: &Open, is_marked: bool) -> Html {
         .enumerate()
         .map(|(place, choice)| answer(page, open, place, choice));
     html! {
-        <div class="lesson-question" id="lesson-question" role="group" tabindex="-1" aria-label={super::words::plain(&question.text)}>
+        <div class="lesson-question" id="lesson-question" role="group" tabindex="-1" aria-label={plain(&question.text)}>
             {words(question, &open.address)}
             <div class="choices">{for answers}</div>
             if is_marked && page.phase == Phase::Asking { <p class="small">{say!("lesson.marked")}</p> }
@@ -186,9 +193,8 @@ fn answer(page: &LessonPage, open: &Open, place: usize, choice: &[Span]) -> Html
     }
 }
 
-fn task(page: &LessonPage, open: &Open, state: &State) -> Html {
+fn goals(page: &LessonPage, open: &Open) -> Html {
     let (goals, reached) = &page.goals;
-    let is_done = matches!(page.phase, Phase::Done { .. });
     if goals.is_empty() {
         return Html::default();
     }
@@ -206,14 +212,21 @@ fn task(page: &LessonPage, open: &Open, state: &State) -> Html {
             </li>
         }
     });
-    let goals = html! { <ul class="goals">{for goals}</ul> };
-    let seen =
-        html! { if is_done { <div class="seen">{afterword(open, "")}{explain(open)}</div> } };
+    html! { <ul class="goals">{for goals}</ul> }
+}
+
+/// The moves of a puzzle, and the hints or the conclusion of a task.
+fn feedback(page: &LessonPage, open: &Open, state: &State) -> Html {
+    let seen = html! {
+        if matches!(page.phase, Phase::Done { .. }) {
+            <Feedback text=""><div class="seen">{afterword(open, "")}{explain(open)}</div></Feedback>
+        }
+    };
     match &state.puzzle {
         Some(found) => {
-            html! { <>{goals}{puzzle(page, found)}{advice(page, found, open, state)}{seen}</> }
+            html! { <>{puzzle(page, found)}{advice(page, found, open, state)}{seen}</> }
         }
-        None => html! { <>{goals}{seen}{help(page, open, state.pace.offers)}</> },
+        None => html! { <>{seen}{help(page, open, state.pace.offers)}</> },
     }
 }
 
@@ -222,13 +235,18 @@ fn help(page: &LessonPage, open: &Open, offers: bool) -> Html {
     if page.phase != Phase::Doing || (hints.is_empty() && !offers) {
         return Html::default();
     }
+    let offer = offers.then(|| say!("lesson.show-me"));
+    let text = hints.iter().map(|hint| plain(&hint.text));
+    let text: String = text.chain(offer.map(str::to_owned)).collect();
     let hints = hints.iter().map(|hint| words(hint, &open.address));
     html! {
-        <div class="lesson-hint" data-testid="hint">
-            <h2>{say!("lesson.hint")}</h2>
-            {for hints}
-            if offers { {button("btn", say!("lesson.show-me"), Message::ShowMe)} }
-        </div>
+        <Feedback {text}>
+            <div class="lesson-hint" data-testid="hint">
+                <h2>{say!("lesson.hint")}</h2>
+                {for hints}
+                if let Some(offer) = offer { {button("btn", offer, Message::ShowMe)} }
+            </div>
+        </Feedback>
     }
 }
 
@@ -238,12 +256,12 @@ fn end(page: &LessonPage, proof: Html) -> Html {
         <>
             <div class="lesson-at of-all"><span>{page.title.clone()}</span></div>
             <h1 id="lesson-words" tabindex="-1">{say!("lesson.known")}</h1>
-            <p class="known">{learn.clone()}</p>
+            <p class="known">{with_code(learn)}</p>
             {proof}
             if let Some(more) = more {
                 <div class="lesson-hint">
                     <h2>{say!("lesson.more")}</h2>
-                    <p>{more.clone()}</p>
+                    <p>{with_code(more)}</p>
                 </div>
             }
         </>

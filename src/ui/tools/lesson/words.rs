@@ -122,6 +122,21 @@ fn styled(span: &Span, text: &str) -> Html {
     }
 }
 
+/// Splits plain text in which backticks mark code, such as the front matter's `learn`.
+pub fn code_spans(text: &str) -> Vec<Span> {
+    let spans = text.split('`').enumerate().map(|(place, part)| Span {
+        text: part.to_owned(),
+        code: place % 2 == 1,
+        ..Span::default()
+    });
+    spans.collect()
+}
+
+/// Renders plain text in which backticks mark code.
+pub fn with_code(text: &str) -> Html {
+    code_spans(text).iter().map(plain_span).collect()
+}
+
 /// The text without its formatting.
 pub fn plain(text: &Text) -> String {
     text.spans().map(|span| span.text.as_str()).collect()
@@ -132,7 +147,7 @@ pub fn said(page: &LessonPage) -> String {
     let question = page.question.as_ref().map(|(words, _)| plain(&words.text));
     let reply = page.reply.as_ref().map(|(words, _)| plain(&words.text));
     match page.phase {
-        Phase::Finished => page.end.0.clone(),
+        Phase::Finished => page.end.0.replace('`', ""),
         Phase::Stopped => reply.unwrap_or_default(),
         Phase::Reading | Phase::Asking | Phase::Doing => {
             let texts = [

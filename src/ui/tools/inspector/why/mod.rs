@@ -3,6 +3,7 @@
 //! The answers come from [`crate::view::inspector::why`].
 
 mod line;
+mod milestones;
 mod panel;
 #[cfg(test)]
 mod tests;
@@ -15,6 +16,7 @@ use crate::ui::run::{Run, ViewId};
 use crate::view::certainty::{Certainty, actions, certainty, latest_write};
 use crate::view::inspector::why::{Offer, Tone, Topic, Why, offers, why};
 use crate::words::{say, tell};
+pub use milestones::milestones;
 pub use panel::{futures, panel};
 
 /// What a person can ask of an answer.

@@ -1,0 +1,43 @@
+//! The milestones of a write, for a lesson: a list of what happened to it, divided at the moment when it became certain.
+
+use super::State;
+use crate::ui::elements::sentence;
+use crate::view::Names;
+use crate::view::certainty::{Certainty, Told, Verdict};
+use crate::words::say;
+use yew::prelude::*;
+
+/// Renders the milestones of the latest write.
+pub fn milestones(state: &State, names: &Names) -> Html {
+    let content = match &state.latest.certainty {
+        Some(certainty) => periods(certainty, names),
+        None => html! { <p class="faint">{say!("certain.no-write")}</p> },
+    };
+    html! { <div class="milestones">{content}</div> }
+}
+
+fn periods(certainty: &Certainty, names: &Names) -> Html {
+    let certain = certainty.marks.iter().find(|mark| mark.is_certain);
+    let since = certain.map(|mark| certainty.axis.begin.after(mark.at_us));
+    let is_before = |event: &Told| since.is_none_or(|since| event.at < since);
+    let (before, after) = certainty
+        .told
+        .split_at(certainty.told.partition_point(is_before));
+    let period = |class: &'static str, heading: &str, events: &[Told]| {
+        let events = events.iter().map(|event| {
+            html! { <li><span class="ms">{format!("{} ms", event.ms)}</span>{" "}<span>{sentence(&event.sentence, names)}</span></li> }
+        });
+        html! { <section {class}><h2>{heading.to_owned()}</h2><ol>{for events}</ol></section> }
+    };
+    html! {
+        <>
+            <p><code>{certainty.command.clone()}</code></p>
+            if certainty.verdict == Verdict::Certain {
+                {period("at-risk", say!("certain.may-be-lost"), before)}
+                {period("safe", &certainty.answer, after)}
+            } else {
+                {period("at-risk", &certainty.remark, before)}
+            }
+        </>
+    }
+}

@@ -1,0 +1,42 @@
+//! Keeps the feedback on a task in view: a hint, the reason why an attempt does not count, or the conclusion.
+
+use crate::ui::browser::{SizeWatch, find};
+use yew::prelude::*;
+
+/// The space that is left above and below the feedback, in pixels.
+const MARGIN: f64 = 6.0;
+
+#[derive(Properties, PartialEq)]
+pub struct FeedbackProps {
+    /// The text of the feedback. Each change scrolls it into view.
+    pub text: String,
+    pub children: Html,
+}
+
+/// Scrolls the lesson text to its children when they appear or change, and when the text area is resized.
+#[function_component]
+pub fn Feedback(props: &FeedbackProps) -> Html {
+    use_effect_with(props.text.clone(), |_| {
+        let watch = find(".lesson-text").map(|text| SizeWatch::new(text, |_, _| reveal()));
+        move || drop(watch)
+    });
+    html! { <div class="lesson-feedback">{props.children.clone()}</div> }
+}
+
+/// Scrolls to the end of the feedback, but never past the beginning of the conclusion or of the latest hint.
+pub(super) fn reveal() {
+    // Scrolling would move the field away from a student who is typing an explanation.
+    if find(".lesson-feedback textarea:focus").is_some() {
+        return;
+    }
+    let edges = |selector| find(selector).map(|found| found.get_bounding_client_rect());
+    let (Some(text), Some(all)) = (find(".lesson-text"), edges(".lesson-feedback")) else {
+        return;
+    };
+    let latest = edges(".lesson-feedback > .lesson-hint > p:last-of-type");
+    let latest = latest.as_ref().unwrap_or(&all);
+    let area = text.get_bounding_client_rect();
+    let below = (all.bottom() + MARGIN - area.bottom()).max(0.0);
+    let down = below.min(latest.top() - MARGIN - area.top());
+    text.set_scroll_top(text.scroll_top() + down.ceil() as i32);
+}
