@@ -232,10 +232,10 @@ const pictures = [
       await page.keyboard.press('Escape');
       await page.locator('#cut').click();
       const panel = page.locator('.cut-panel');
-      await panel.getByRole('button', { name: 'A →' }).click();
+      await panel.getByRole('button', { name: 'X →' }).click();
       await panel.getByRole('button', { name: 'Lose', exact: true }).click();
       await page.locator('#cut').click();
-      await panel.getByRole('button', { name: 'A →' }).click();
+      await panel.getByRole('button', { name: 'X →' }).click();
     },
   },
   {

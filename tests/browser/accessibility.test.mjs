@@ -49,7 +49,8 @@ function cutOff(page) {
         const { width } = words.getBoundingClientRect();
         words.remove();
         // There is an arrow beside the text.
-        if (element.clientWidth - parseFloat(style.paddingLeft) - 12 < width) found.push(`${name} hides what is chosen`);
+        // An invisible menu lies over a label that shows the choice.
+        if (style.opacity !== '0' && element.clientWidth - parseFloat(style.paddingLeft) - 12 < width) found.push(`${name} hides what is chosen`);
       }
       if (!ends && element.scrollWidth > element.clientWidth + 1) found.push(`${name} is cut off`);
       let around = element.parentElement;

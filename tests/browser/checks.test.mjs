@@ -16,8 +16,9 @@ const checked = async (page, name) =>
 pageTest('every property is listed with a count that grows, and its sentence opens', {}, async (page) => {
   await setSpeed(page, speeds.fastest);
   await untilLeader(page);
-  await page.locator('[data-vital=safe]').click();
-  assert.match(await page.locator('[data-vital=safe]').textContent(), /safe/);
+  if (!(await page.locator('.inspector').isVisible())) await page.locator('#open-inspector').click();
+  await page.locator('#tab-checks').click();
+  assert.equal(await page.locator('[data-vital=violated]').count(), 0);
   await page.locator('[data-property]').nth(12).waitFor();
   assert.equal(await verdict(page, 'Election Safety'), 'ok');
   assert.equal(await verdict(page, 'Linearizability'), 'faint', 'nobody has asked for anything');
@@ -35,17 +36,17 @@ pageTest('every property is listed with a count that grows, and its sentence ope
 pageTest('one steps to a violation and back, and reads what contradicts what', {}, async (page) => {
   await staleRead(page);
   await pause(page);
-  const violated = () => page.locator('[data-vital=safe]').textContent();
+  const violated = () => page.locator('.vitals').textContent();
   const sentence = page.getByTestId('sentence');
   await page.getByLabel('Step by').selectOption('violation');
   await page.keyboard.press('Home');
-  assert.match(await violated(), /safe/);
+  assert.doesNotMatch(await violated(), /violated/);
   await page.getByRole('button', { name: 'Go to the next one' }).click();
   assert.match(await violated(), /violated/);
   assert.match(await sentence.textContent(), /is violated: client \w: put name ann → OK, but client \w: get name → name joe/);
   const there = await steps(page);
   await page.keyboard.press('ArrowLeft');
-  assert.match(await violated(), /safe/);
+  assert.doesNotMatch(await violated(), /violated/);
   await page.keyboard.press('End');
   await page.getByRole('button', { name: 'Go back to the one before' }).click();
   assert.equal(await steps(page), there);

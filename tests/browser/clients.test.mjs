@@ -48,7 +48,7 @@ pageTest('operations that contradict each other are framed, and lead to the evid
   await pause(page);
   await openTab(page, 'clients');
   await plot(page).locator('.sq-contradiction').first().waitFor({ state: 'attached' });
-  await page.locator('[data-vital=safe]').click();
+  await page.locator('[data-vital=violated]').click();
   const linear = page.locator('[data-property="Linearizability"]');
   assert.equal(await linear.getAttribute('data-verdict'), 'error');
   await linear.locator('.asked', { hasText: 'get name' }).first().click();

@@ -69,7 +69,7 @@ pageTest('a press on Skip when the story has just ended does not skip what came 
 pageTest('the client of a leader that is cut off stands on its side of the cut', { address: `${address}&step=5`, width: 1377, height: 727 }, async (page) => {
   await decide(page, 1);
   const isCrossed = await page.locator('.wall-line').evaluate((line) => {
-    const card = document.querySelector('[data-client="client B"]').getBoundingClientRect();
+    const card = document.querySelector('[data-client="client B"] rect').getBoundingClientRect();
     const points = Array.from({ length: 200 }, (_, i) => line.getPointAtLength(line.getTotalLength() * i / 199).matrixTransform(line.getScreenCTM()));
     return points.some(({ x, y }) => card.left < x && x < card.right && card.top < y && y < card.bottom);
   });

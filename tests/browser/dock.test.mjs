@@ -9,8 +9,13 @@ leftOpen('inspector');
 
 const height = (page) => page.locator('.write').evaluate((one) => one.getBoundingClientRect().height);
 const width = (page) => page.locator('.inspector').evaluate((one) => one.getBoundingClientRect().width);
-const dock = (page) => page.getByRole('separator', { name: 'Height of the panel below the logs' });
+const dock = (page) => page.getByRole('separator', { name: 'Height of the console' });
 const side = (page) => page.getByRole('separator', { name: 'Width of the inspector' });
+
+async function openConsole(page) {
+  await page.keyboard.press('/');
+  await page.locator('.screen').waitFor();
+}
 
 async function drag(page, handle, dx, dy) {
   const area = await handle.boundingBox();
@@ -23,8 +28,7 @@ async function drag(page, handle, dx, dy) {
 }
 
 pageTest('the dock is made higher by dragging its edge, and stays so after a reload', { paused: true }, async (page) => {
-  await page.keyboard.press('/');
-  await page.locator('.screen').waitFor();
+  await openConsole(page);
   const before = await height(page);
   await drag(page, dock(page), 0, -120);
   const after = await height(page);
@@ -33,12 +37,14 @@ pageTest('the dock is made higher by dragging its edge, and stays so after a rel
   assert.ok(screen > 220, `the room is the console's: ${screen}`);
   await page.reload();
   await page.locator('.member').first().waitFor();
+  await openConsole(page);
   assert.ok(Math.abs(await height(page) - after) < 2);
   await dock(page).dblclick();
   assert.ok(await height(page) < after - 60, 'a double click brings the usual height back');
 });
 
 pageTest('the edges move with the keyboard and say where they are', { paused: true }, async (page) => {
+  await openConsole(page);
   const before = await height(page);
   await dock(page).focus();
   await page.keyboard.press('ArrowUp');
@@ -54,6 +60,7 @@ pageTest('the edges move with the keyboard and say where they are', { paused: tr
 });
 
 pageTest('however high the dock, the stage and the transport stay in sight', { paused: true }, async (page) => {
+  await openConsole(page);
   await dock(page).focus();
   await page.keyboard.press('End');
   const stage = await page.locator('.stage').boundingBox();

@@ -285,7 +285,7 @@ pageTest('the example of a course hears when its task is done', { height: 2000 }
   await page.locator('#cut').scrollIntoViewIfNeeded();
   const cut = page.locator('#cut').frameLocator('iframe');
   await cut.locator('#poster').click();
-  await cut.getByTestId('wall').first().waitFor();
+  await cut.getByTestId('wall').first().waitFor({ state: 'attached' });
   await page.locator('#task').scrollIntoViewIfNeeded();
   const task = page.locator('#task').frameLocator('iframe');
   await task.locator('#poster').click();

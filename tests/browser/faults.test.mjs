@@ -85,7 +85,11 @@ pageTest('a stroke across the ring cuts, a click on the wall heals', { main: tru
   await page.mouse.move(to.x, to.y + 60, { steps: 5 });
   await page.mouse.up();
   assert.match(await page.getByTestId('stage').getAttribute('aria-label'), /cut between infra1, infra2, infra3 and infra4, infra5/);
-  await page.locator('.wall-text').click();
+  const onWall = await page.locator('.wall-line').evaluate((line) => {
+    const { x, y } = line.getPointAtLength(line.getTotalLength() * 0.9).matrixTransform(line.getScreenCTM());
+    return [x, y];
+  });
+  await page.mouse.click(...onWall);
   assert.equal(await page.getByTestId('wall').count(), 0);
 });
 
@@ -108,7 +112,7 @@ pageTest('a stroke may begin at a member or its name, and a click there selects 
 pageTest('any two groups can be cut with the panel', { paused: true }, async (page) => {
   await cut(page, [1, 3]);
   assert.equal(await page.getByTestId('wall').count(), 2, 'members that are not neighbours get a wall each');
-  assert.match(await member(page, 3).getAttribute('aria-label'), /side B of the cut/);
+  assert.match(await member(page, 3).getAttribute('aria-label'), /side Y of the cut/);
   await cut(page, [5]);
   assert.match(await page.getByTestId('stage').getAttribute('aria-label'), /cut between infra1, infra2, infra3, infra4 and infra5/);
 });

@@ -31,7 +31,7 @@ pageTest('everything can be done with the keyboard alone', {}, async (page) => {
   await press('c', 'x');
   await until(page, () => document.activeElement?.classList.contains('chip'));
   await press(' ', 'Tab', 'Tab', 'Tab', 'Tab', 'Tab', 'Enter');
-  await page.getByTestId('wall').first().waitFor();
+  await page.getByTestId('wall').first().waitFor({ state: 'attached' });
   await press('?');
   await page.getByRole('dialog').waitFor();
   await press('Escape');
@@ -51,7 +51,7 @@ pageTest('every control is reachable with Tab, in reading order', { paused: true
     order.push(at);
   }
   const place = (text) => order.findIndex((one) => one.startsWith(text));
-  const wanted = ['new-cluster', 'term', 'infra1,', 'infra5,', 'cut', 'Replicated log', 'key', 'value', 'through', 'Put', 'Crash', 'Undo', 'Play', 'Step by', 'speed', 'Playhead', 'On main'];
+  const wanted = ['new-cluster', 'term', 'infra1,', 'infra5,', 'cut', 'Replicated log', 'key', 'value', 'through', 'Put', 'Crash', 'Undo', 'Play', 'Step by', 'speed', 'Playhead', 'branches'];
   const places = wanted.map(place);
   assert.ok(places.every((at) => at >= 0), `missing: ${wanted.filter((_, i) => places[i] < 0)} in ${order.join(' / ')}`);
   assert.deepEqual(places, [...places].sort((a, b) => a - b));
@@ -75,15 +75,14 @@ pageTest('the theme follows the system until somebody chooses, and is remembered
   assert.equal(await ground(), 'rgb(244, 243, 239)');
 });
 
-pageTest('on a phone the rest of the page is in sheets', { paused: true, width: 390, height: 844, hasTouch: true, isMobile: true }, async (page) => {
-  assert.equal(await page.locator('#sheet-log').isVisible(), false);
-  await page.getByRole('button', { name: 'Log', exact: true }).tap();
+pageTest('on a phone the rest of the page is shown one panel at a time', { paused: true, width: 390, height: 844, hasTouch: true, isMobile: true }, async (page) => {
   assert.equal(await page.locator('#sheet-log').isVisible(), true);
   await page.getByRole('button', { name: 'Write', exact: true }).tap();
   assert.equal(await page.locator('#sheet-log').isVisible(), false);
   await page.getByRole('button', { name: 'Put', exact: true }).tap();
   assert.equal((await answers(page)).length, 1);
-  await page.locator('#sheet-write').getByRole('button', { name: 'Close' }).tap();
+  await page.getByRole('button', { name: 'Log', exact: true }).tap();
+  assert.equal(await page.locator('#sheet-write').isVisible(), false);
   await member(page, 4).tap();
   assert.match(await page.getByTestId('member').textContent(), /infra4/);
   const small = await page.locator('button:visible').evaluateAll((all) =>

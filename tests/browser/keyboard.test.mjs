@@ -103,7 +103,7 @@ pageTest('everything is done by keyboard alone, and the focus is never lost', { 
   await press(page, ' ');
   await tabTo(page, /^Cut \d/);
   await press(page, 'Enter');
-  await page.getByTestId('wall').waitFor();
+  await page.getByTestId('wall').waitFor({ state: 'attached' });
   await tabTo(page, /^Heal/);
   await press(page, 'Enter');
   await page.getByTestId('wall').waitFor({ state: 'detached' });

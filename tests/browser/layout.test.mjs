@@ -54,16 +54,17 @@ for (const size of sizes) {
       const rows = new Set(buttons.map((box) => Math.round((box.top + box.bottom) / 2)));
       assert.equal(rows.size, 1, `one row: ${JSON.stringify(buttons)}`);
       // The numbers of the vitals stand in a line, and so do their names.
-      const numbers = await boxes(page, '.vital > b[data-vital]:not([data-vital=safe])');
+      const numbers = await boxes(page, '.vital > b[data-vital]');
       assert.ok(Math.max(...numbers.map((box) => box.bottom)) - Math.min(...numbers.map((box) => box.bottom)) < 2, JSON.stringify(numbers));
       // A cut brings a third button.
       await page.keyboard.press('x');
       await page.locator('.cut-panel .btn.primary').click();
       await page.keyboard.press('Escape');
       const controls = [...await boxes(page, '.stagebar .btn'), ...await boxes(page, '.stagewrap > .switch .btn')];
-      assert.equal(controls.length, 5);
+      // A narrow stage shows only the view that it can switch to.
+      assert.equal(controls.length, (await page.locator('.stage').boundingBox()).width < 520 ? 4 : 5);
       const members = await boxes(page, '.member .disc');
-      const cards = await boxes(page, '.client');
+      const cards = await boxes(page, '.client rect');
       for (const [i, one] of controls.entries()) {
         assert.ok(one.left >= 0 && one.right <= size.width, `${one.name} is in sight`);
         for (const other of [...controls.slice(i + 1), ...members, ...cards]) {
@@ -83,11 +84,9 @@ pageTest('at 1024 all five logs are in sight', { width: 1024, height: 768 }, asy
   assert.ok(rows.length > 0 && rows.every((row) => row.bottom <= edge + 1), `${edge}: ${JSON.stringify(rows.at(-1))}`);
 });
 
-pageTest('a wide and low window has buttons for its sheets', { width: 1320, height: 588, parts: false }, async (page) => {
-  for (const [name, sheet] of [['Log', '#sheet-log'], ['Write', '#sheet-write'], ['Scenarios', '#left']]) {
-    await page.locator('.sheets').getByRole('button', { name }).click();
-    await page.locator(sheet).waitFor();
-  }
+pageTest('a wide and low window shows the log and the form, and has buttons for the other panels', { width: 1320, height: 588, parts: [] }, async (page) => {
+  for (const name of ['Scenarios', 'Inspector']) await page.locator('.parts').getByRole('button', { name }).click();
+  for (const panel of ['#sheet-log', '#sheet-write', '#left', '#sheet-member']) await page.locator(panel).waitFor();
   assert.deepEqual(await cutOff(page), []);
 });
 
@@ -108,22 +107,23 @@ pageTest('on a phone the sheets are whole: their heads, the first log, the newes
     }
     if (name !== 'Log') await page.keyboard.press('Escape');
   }
-  const [head] = await boxes(page, '.logrow.head .progress');
+  const [head] = await boxes(page, '.logrow.head .index');
   const [edge] = await boxes(page, `.logrow[data-member="${leader}"] .rowname`);
   const [first] = await boxes(page, '.logrow[data-member="1"] .cell');
   assert.ok(first.top >= head.bottom - 1 && first.left >= edge.right - 1, JSON.stringify([head, edge, first]));
 });
 
-pageTest('the words at a wall lie over no member, no card and no control', { soak: true }, async (page) => {
+pageTest('the labels of the sides lie over no member and no control', { soak: true }, async (page) => {
   await setSpeed(page, speeds.fastest);
   const leader = await untilLeader(page);
   await pause(page);
   for (const side of [[1], [2, 3], [1, 2], [4, 5], [leader]]) {
     await cut(page, side);
     await member(page, side[0]).click();
-    const [words] = await boxes(page, '.wall-text');
+    const labels = await boxes(page, '.side-label');
+    assert.equal(labels.length, 2);
     const others = [...await boxes(page, '.member .disc'), ...await boxes(page, '.stagebar .btn'), ...await boxes(page, '.switch .btn')];
-    for (const other of others) assert.ok(!overlap(words, other), `${side}: the words lie over ${other.name}`);
+    for (const other of others) assert.ok(!labels.some((label) => overlap(label, other)), `${side}: a label lies over ${other.name}`);
     await page.getByRole('button', { name: 'Heal', exact: true }).first().click();
     await page.keyboard.press('Escape');
   }
@@ -145,6 +145,8 @@ for (const size of [[1440, 900], [1024, 768], [390, 844]].map(([width, height]) 
     await page.locator('#new-cluster').click();
     assert.deepEqual(await covered('.anchor > .panel'), [], 'nothing lies over the panel of the top bar');
     await page.keyboard.press('Escape');
+    // On a phone, the timeline and its buttons give way to the inspector.
+    if (size.width < 600) await page.locator('.sheets').getByRole('button', { name: 'Log' }).click();
     await page.locator('#branches').click();
     assert.deepEqual(await covered('.branches'), [], 'nor over the panel of the branches');
   });

@@ -57,7 +57,7 @@ const showsLoading = (page) => page.locator('#loading > [role=status] h1').evalu
 /** Returns the text and the box of everything that must not move. */
 const boxes = (page, container) => page.locator(container).evaluate(async (within) => {
   await document.fonts.ready;
-  const selector = '.topbar > *, .say > :not(.visually-hidden), .paste > *, footer .btn, .topbar .btn, .lesson-text, .lesson-text :is(h1, p, li, table, .choice), .lesson-foot, .lesson-picture, .stage, .transport, .hints';
+  const selector = '.topbar > *, .say > :not(.visually-hidden), .paste > *, footer .btn, .topbar .btn, .lesson-text, .lesson-text :is(h1, p, li, table, .choice), .lesson-foot, .lesson-picture, .stage, .transport';
   return [...within.querySelectorAll(selector)].map((one) => {
     const { x, y, width, height } = one.getBoundingClientRect();
     return [one.matches('h1, p, .choice') ? one.textContent : one.classList[0], ...[x, y, width, height].map(Math.round)];
@@ -183,7 +183,7 @@ for (const [query, size] of [
   ['workbench', { width: 850, height: 700 }],
   ['proofs', { width: 1280, height: 720 }],
 ]) {
-  pageTest(`nothing moves when the app takes over: ${query} at ${size.width}x${size.height}`, { ...start, firstVisit: true, ...size }, async (page) => {
+  pageTest(`nothing moves when the app takes over: ${query} at ${size.width}x${size.height}`, { ...start, ...size }, async (page) => {
     const releaseRing = await withhold(page, '**/previews/ring-*');
     const load = await preview(page, `${query}&play=no`);
     const before = await boxes(page, '#preview');

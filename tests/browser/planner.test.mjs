@@ -16,7 +16,7 @@ pageTest('what 3-2 leaves standing can be tried', {}, async (page) => {
   await openTool(page, 'Planner');
   await choose(page, 5);
   await page.locator('[data-shape="3-2"]').getByRole('button').click();
-  await page.getByTestId('wall').first().waitFor();
+  await page.getByTestId('wall').first().waitFor({ state: 'attached' });
   assert.equal(await page.getByTestId('planner').count(), 1, 'the planner stays');
   await until(page, () => Number(document.querySelector('[data-vital=term]').textContent) > 1);
   await untilLeader(page);
@@ -39,5 +39,5 @@ pageTest('the planner is used with the keyboard alone', {}, async (page) => {
   assert.equal(await text(page, 'planner-quorum'), '3');
   await play(page);
   await page.locator('[data-shape="2-2"] button').press('Enter');
-  await page.getByTestId('wall').first().waitFor();
+  await page.getByTestId('wall').first().waitFor({ state: 'attached' });
 });

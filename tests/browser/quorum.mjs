@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
 import { test } from './support.mjs';
 
 /** The steps of the speed menu that the tests use. */
-export const speeds = { slowest: 0, slow: 3, twentieth: 5, real: 9, fastest: 12 };
+export const speeds = { slowest: 0, slow: 3, fiftieth: 4, twentieth: 5, real: 9, fastest: 12 };
 
 /** The URL fragment of a run with five members and 20 requests a second. Its leader, infra3, crashes at 7.295 s; it ends after 14 s. */
 export const crashUnderLoad = '#r=AicIBxIbEOgHGNAPIGRwwJaxAnjAn6sDgAIBiAIEkAIAKJAlMK_ZjwYKKAIw4hQ4st6jAxQI9gEQmaXfAdICCRIHFAoAMgoAAAoIww4QlfvdATADOlFxxg';
@@ -239,5 +239,5 @@ export async function cut(page, sideY) {
     if (await chips.nth(i).getAttribute('data-side') !== wanted) await chips.nth(i).click();
   }
   await page.getByRole('button', { name: /^Cut \d/ }).click();
-  await page.getByTestId('wall').first().waitFor();
+  await page.getByTestId('wall').first().waitFor({ state: 'attached' });
 }

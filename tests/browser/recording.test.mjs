@@ -242,27 +242,7 @@ pageTest('other errors do not claim that the program broke', {}, async (page) =>
   assert.equal(await page.getByRole('dialog').count(), 0);
 });
 
-for (const size of sizes) {
-  pageTest(`the first visit has a running cluster and three hints, never again after, ${size.width}×${size.height}`,
-    { soak: size.width !== 390, ...size, firstVisit: true }, async (page) => {
-      const hints = page.getByRole('complementary', { name: 'Three hints' });
-      await hints.waitFor();
-      assert.equal(await hints.getByRole('listitem').count(), 3);
-      await page.locator('footer').getByRole('button', { name: 'Pause' }).waitFor();
-      const box = await hints.boundingBox();
-      assert.ok(box.x >= 0 && box.x + box.width <= size.width && box.y + box.height <= size.height);
-      const stage = await page.locator('.stage').boundingBox();
-      if (await page.locator('#left').count()) assert.ok(box.x + box.width <= stage.x, 'where there is room beside the stage, they are not on it');
-      await hints.getByRole('button', { name: 'Got it' }).click();
-      assert.equal(await hints.count(), 0);
-      await page.reload();
-      await page.locator('.member').first().waitFor();
-      assert.equal(await hints.count(), 0);
-    });
-}
-
-pageTest('a link opens in a frame of another page, at its moment, and no hint covers it', { firstVisit: true }, async (page) => {
-  await page.getByRole('button', { name: 'Got it' }).click();
+pageTest('a link opens in a frame of another page, at its moment', {}, async (page) => {
   await something(page);
   const [link, before] = [await share(page), await seen(page)];
   const context = await page.context().browser().newContext();
@@ -272,7 +252,6 @@ pageTest('a link opens in a frame of another page, at its moment, and no hint co
   await frame.getByRole('button', { name: 'Play', exact: true }).waitFor();
   assert.equal(await frame.locator('.clock').getAttribute('data-seed'), before[3]);
   assert.equal(await frame.locator('.member[data-role=crashed]').count(), 1);
-  assert.equal(await frame.locator('.hints').count(), 0);
   await context.close();
 });
 

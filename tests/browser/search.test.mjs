@@ -21,7 +21,7 @@ pageTest('without the majority rule two leaders are found, and the run is watche
   await page.locator('[data-shortest=true]').waitFor();
   assert.match(await page.getByTestId('search-failure').textContent(), /✕ \w+/);
   await page.locator('.search').getByRole('button', { name: 'Watch it' }).click();
-  await page.locator('[data-vital=safe]', { hasText: '✕' }).waitFor();
+  await page.locator('[data-vital=violated]', { hasText: '✕' }).waitFor();
 });
 
 pageTest('a condition of the script language is looked for, by a worker', {}, async (page) => {

@@ -93,7 +93,7 @@ pageTest('in the workbench, the ring below a shop is cut by a stroke, and a work
   await page.mouse.down();
   await page.mouse.move(right.x + 20, right.y + 2.2 * right.height, { steps: 8 });
   await page.mouse.up();
-  await member(page, 2).and(page.getByRole('button', { name: /side B/ })).waitFor();
+  await member(page, 2).and(page.getByRole('button', { name: /side Y/ })).waitFor();
   await worker(page, 1).click();
   const bar = await page.locator('.action-bar').boundingBox();
   const own = await worker(page, 1).boundingBox();

@@ -93,6 +93,7 @@ pageTest('the browser moves the playhead to where the clock is, whatever the spe
     assert.fail(`at ${speed}: ${JSON.stringify(seen)}`);
   };
   await noteTheClock(page);
+  await setSpeed(page, speeds.fiftieth);
   await agree(1 / 50);
   await setSpeed(page, speeds.real);
   await agree(1);
@@ -216,7 +217,7 @@ pageTest('acting in the past opens a branch: switch, rename, compare, delete', {
   await branches.last().click();
   assert.equal((await roles(page))[0], 'crashed');
 
-  await page.getByRole('button', { name: 'On branch 2: all branches' }).click();
+  await page.getByRole('button', { name: 'Branches (2)' }).click();
   const panel = page.getByRole('region', { name: 'Branches' });
   await panel.getByLabel('Name of branch 2').fill('without infra1');
   await panel.getByLabel('Name of branch 2').press('Enter');
@@ -247,7 +248,7 @@ pageTest('the name of a branch can be typed while the run plays', {}, async (pag
   await page.keyboard.press('1');
   await page.keyboard.press('c');
   await play(page);
-  await page.getByRole('button', { name: 'On branch 2: all branches' }).click();
+  await page.getByRole('button', { name: 'Branches (2)' }).click();
   const panel = page.getByRole('region', { name: 'Branches' });
   const name = panel.getByLabel('Name of branch 2');
   await name.fill('without infra1');

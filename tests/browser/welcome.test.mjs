@@ -144,7 +144,7 @@ const knowsMarks = (page) => page.addInitScript(() => {
 });
 
 for (const [address, width, height] of [['?workbench', 1440, 900], ['?workbench', 1024, 768], ['?workbench', 390, 844], ['?lesson=leader-crashes', 1440, 900], ['?lesson=leader-crashes', 390, 844]]) {
-  pageTest(`while the program comes the members stand where they will be: ${address} at ${width}x${height}`, { soak: width === 1024 || (width === 390) !== address.includes('lesson'), address: '?poster', previews: true, width, height, firstVisit: true }, async (page) => {
+  pageTest(`while the program comes the members stand where they will be: ${address} at ${width}x${height}`, { soak: width === 1024 || (width === 390) !== address.includes('lesson'), address: '?poster', previews: true, width, height, }, async (page) => {
     const centres = (selector) => page.locator(selector).evaluateAll((all) => all.map((one) => {
       const { x, y, width: side } = one.getBoundingClientRect();
       return [x + side / 2, y + side / 2];

@@ -12,11 +12,11 @@ const parts = { Scenarios: '#left', Log: '.logs', Inspector: '.inspector' };
 const opener = (page, name) => page.locator('.parts').getByRole('button', { name, exact: true });
 const explanation = (page) => page.locator('.definition:not([hidden])');
 
-pageTest('the workbench begins with ring, sentence, form and timeline; the rest comes when asked for, and stays', small, async (page) => {
-  for (const place of ['.stage', '[data-testid=sentence]', '.write-form', '.tl-area']) {
+pageTest('the workbench begins with ring, sentence, log, form and timeline; the rest comes when asked for, and stays', small, async (page) => {
+  for (const place of ['.stage', '[data-testid=sentence]', '.logs', '.write-form', '.tl-area']) {
     assert.ok(await page.locator(place).isVisible(), place);
   }
-  for (const [name, place] of Object.entries(parts)) {
+  for (const [name, place] of Object.entries(parts).filter(([name]) => name !== 'Log')) {
     assert.equal(await page.locator(place).isVisible(), false, name);
     await opener(page, name).click();
     await page.locator(place).waitFor();
@@ -76,7 +76,8 @@ pageTest('a selected member has its buttons beside it, or in the inspector, not 
 });
 
 pageTest('signs explain themselves when they are pointed at, and when they have the focus', { paused: true }, async (page) => {
-  for (const place of ['#branches', '[data-testid=steps] button', '[data-testid=seed] button', '.controls select']) {
+  await page.locator('#branches').click();
+  for (const place of ['#branches', '[data-testid=steps] button', '[data-testid=seed] button', '.buttons select']) {
     await page.locator(place).hover();
     const said = await explanation(page).textContent();
     assert.ok(said.length > 30, place);

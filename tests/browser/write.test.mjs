@@ -28,12 +28,13 @@ pageTest('name=joe is written through a follower, read from every member, and de
   assert.equal((await untilAnswered(page)).text, 'there is no such key');
 });
 
-for (const [width, height] of [[1440, 900], [390, 664]]) {
-  pageTest(`what was read stays in sight when the next requests are sent, at ${width}x${height}`, { soak: width !== 390, width, height, parts: [] }, async (page) => {
+// On a phone the cluster stays in view, which leaves room for one response.
+for (const [width, height, verbs] of [[1440, 900, ['put', 'get', 'delete', 'get']], [390, 664, ['put', 'get']]]) {
+  pageTest(`what was read is in sight after ${verbs.join(', ')}, at ${width}x${height}`, { soak: width !== 390, width, height, parts: [] }, async (page) => {
     await setSpeed(page, speeds.fastest);
     await untilLeader(page);
     if (width < 600) await page.getByRole('button', { name: 'Write', exact: true }).click();
-    for (const verb of ['put', 'get', 'delete', 'get']) {
+    for (const verb of verbs) {
       await send(page, verb, 'name', verb === 'put' ? 'joe' : undefined, 1);
       await untilAnswered(page);
     }

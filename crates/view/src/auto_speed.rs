@@ -134,7 +134,7 @@ fn leaders(world: &World) -> impl Iterator<Item = &Node> {
     nodes(world).filter(|node| node.role() == Role::Leader)
 }
 
-fn has_workload(world: &World) -> bool {
+pub(crate) fn has_workload(world: &World) -> bool {
     (0..ClientId::COUNT).any(|id| world.workload_of(ClientId(id)).is_some())
 }
 

@@ -5,6 +5,7 @@
 //! A [`Scene`] is anything with a time axis. Its [`Frame`] is all that is needed to draw a moment. The words are those of
 //! the Raft paper and of etcd. Data for a single part of the page is in the module with that part's name.
 
+mod attempts;
 mod ballots;
 mod client;
 mod compose;

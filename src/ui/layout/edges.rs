@@ -1,4 +1,4 @@
-//! The edges that a person can drag: the height of the dock below the logs, the width of the inspector.
+//! The edges that a person can drag: the height of the console, the width of the inspector.
 //!
 //! The chosen size is a CSS variable of the root element, so nothing is drawn again. The browser stores it.
 
@@ -57,11 +57,7 @@ impl Edge {
 pub fn restore_edges() {
     let style = |edge: Edge| Some(format!("{}:{}px;", edge.names().1, edge.chosen()?));
     let both = [Edge::Dock, Edge::Side].into_iter().filter_map(style);
-    let mut style: String = both.collect();
-    if Edge::Dock.chosen().is_some() {
-        // Somebody who makes the dock high accepts a smaller stage.
-        style.push_str("--stage-least:150px");
-    }
+    let style: String = both.collect();
     browser::mark_root("style", &style);
 }
 

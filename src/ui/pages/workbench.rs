@@ -198,7 +198,7 @@ impl Page {
         let views = views.map(|view| view_button(view, view == layout.dock, "view"));
         html! {
             <section class={classes!("write", (layout.dock == ViewId::Console).then_some("console-dock"))} id="sheet-write" aria-label={say!("write.title")}>
-                {edge(Edge::Dock)}
+                if layout.dock == ViewId::Console { {edge(Edge::Dock)} }
                 <div class="views" role="group" aria-label={say!("console.views")}>{for views}</div>
                 {match layout.dock {
                     ViewId::Console => self.console(),

@@ -42,8 +42,8 @@ async fn still_stage(run: &Run, class: &str, (width, height): (f64, f64)) -> Str
     );
     remove_attributes(&html, &["role", "tabindex", "aria-label", "aria-hidden"])
         .replace(
-            "class=\"stage ",
-            &format!("aria-hidden=\"true\" class=\"stage {class} "),
+            "class=\"stage\"",
+            &format!("aria-hidden=\"true\" class=\"stage {class}\""),
         )
         .replacen(
             "<svg ",

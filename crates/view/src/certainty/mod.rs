@@ -6,7 +6,7 @@ mod tests;
 
 pub use futures::{Future, Share, actions};
 
-use crate::client::operation;
+use crate::attempts::operation;
 use crate::frame::Span;
 use crate::inspector::why::{Life, life_until_answer};
 use crate::member_names::Names;

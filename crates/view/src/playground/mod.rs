@@ -21,6 +21,7 @@ pub use status::{Status, status};
 pub use tour::{Control, Prompt, TOUR_MEMBERS, TOUR_STEPS, Tour};
 pub use writes::{LossCause, Response, Tone, WriteState, WriteView};
 
+use crate::auto_speed::has_workload;
 use crate::frame::MemberView;
 use crate::replication::{Cache, Replication};
 use crate::settings::Preset;
@@ -77,10 +78,8 @@ pub fn can_continue(session: &Session) -> bool {
         && world.conf() == ConfState::voters(ids.clone())
         && world.members().map(Member::id).eq(ids)
         && !world.has_shop()
-        && frame
-            .clients
-            .iter()
-            .all(|client| client.load.is_none() && !client.busy)
+        && !has_workload(world)
+        && frame.clients.iter().all(|client| !client.busy)
         && frame.members.iter().all(is_plain)
         && frame
             .links

@@ -172,7 +172,7 @@ fn leader_meter(session: &Session, key: &str, leader: &Node) -> Option<Meter> {
 /// Returns whether a client has requested an entry. The Kubernetes demo's own components write all the time, and don't count.
 fn is_of_user(session: &Session, entry: &Entry) -> bool {
     OperationId::of(&entry.payload).is_some_and(|id| {
-        let operation = session.operations().get(id.0 as usize - 1);
+        let operation = crate::attempts::operation(session.operations(), id);
         operation.is_none_or(|operation| !operation.client.is_resident())
     })
 }

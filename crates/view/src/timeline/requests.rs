@@ -233,7 +233,7 @@ pub(crate) fn longest_wait(chronicle: &Chronicle, now: SimTime) -> Option<Operat
 
 /// A request, and how long it took or has waited at a moment: `client B: put name joe · 34 ms`.
 pub(crate) fn request_words(session: &Session, id: OperationId, now: SimTime) -> Option<String> {
-    let operation = client::operation(session.whole_operations(), id)?;
+    let operation = crate::attempts::operation(session.whole_operations(), id)?;
     let request = session.chronicle().request(id)?;
     let what = format!(
         "{}: {}",

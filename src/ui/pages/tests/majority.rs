@@ -90,7 +90,9 @@ fn write_and_failover_are_counted_within_the_playgrounds_waiting_times() {
     page.advance(500_000);
     page.act(Action::Crash { member: NodeId(3) });
     let seconds = page.play_until(METER, "3 of 5 · Elected");
-    assert!((3.0..7.0).contains(&seconds), "{seconds}");
+    // This seed's first vote splits, and each round takes as long as the playground's only one.
+    assert_eq!(page.drawn().vital("term"), "3");
+    assert!((3.0..6.1).contains(&(seconds / 2.0)), "{seconds}");
     assert_eq!(
         page.values(),
         ["joe"; 5],

@@ -228,11 +228,18 @@ impl MemberMark {
         };
         // A highlighted name has a frame, which needs a little room.
         let lower = if self.highlighted { 3.0 } else { 0.0 };
+        // Without names, the ring leaves no room below its lowest members.
+        let is_above = place.label == LabelPlace::Hidden && place.at.y > layout.centre.y;
+        let baseline = if is_above {
+            -layout.timer_radius() - 10.0
+        } else {
+            sizes.name_baseline
+        };
         let quorum = self.side_has_quorum.map(|has| has.to_string());
         html! {
             <g class="member-label" data-quorum={quorum} font-size={tenths(sizes.name_font)}>
-                if self.highlighted { {tag(&name, sizes.name_baseline, sizes.name_font)} }
-                <text class="name" y={tenths(sizes.name_baseline)}>{name}</text>
+                if self.highlighted { {tag(&name, baseline, sizes.name_font)} }
+                <text class="name" y={tenths(baseline)}>{name}</text>
                 if place.label == LabelPlace::Below {
                     <text class="note" y={tenths(sizes.role_baseline + lower)}>
                         {role}

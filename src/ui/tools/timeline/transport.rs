@@ -96,7 +96,7 @@ impl Controls {
         html! {
             <div class="speed">
                 <label for="speed">{say!("play.speed")}</label>
-                <select id="speed" {onchange}>
+                <select id="speed" aria-label={say!("play.speed")} {onchange}>
                     if self.offers_automatic {
                         <option value="auto" selected={self.speed.is_none()}>{say!("playground.auto")}</option>
                     }

@@ -6,7 +6,8 @@ mod tests;
 
 use super::keys::clipped;
 use super::operations::{contradiction, position, share_keys};
-use crate::client::{operation, operation_view};
+use crate::attempts::operation;
+use crate::client::operation_view;
 use crate::frame::OutcomeView;
 use crate::member_names::Names;
 use crate::rules;

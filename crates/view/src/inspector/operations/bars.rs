@@ -2,7 +2,8 @@
 
 use super::lanes::{Lane, Placed, is_unknown};
 use super::{BAR, ROW, Wanted, add_spot, contradiction, position};
-use crate::client::{operation, operation_view};
+use crate::attempts::operation;
+use crate::client::operation_view;
 use crate::frame::OutcomeView;
 use crate::inspector::keys::{clipped, legible};
 use crate::member_names::Names;

@@ -1,7 +1,7 @@
 //! The life of an entry: proposed, stored where and when, committed, applied.
 
 use super::case::Case;
-use crate::client::operation;
+use crate::attempts::operation;
 use crate::members::{entry, last_index, stored_index, term_of};
 use crate::packets::at;
 use crate::wording::labels::{call_line, command_line};

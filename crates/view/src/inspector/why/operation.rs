@@ -4,7 +4,7 @@ use super::case::{Case, LOOK_BACK, acted, envelope, reason};
 use super::life::{Copy, CopyState, Life, is_there, life_of};
 use super::vote::MessageFate;
 use super::{Reason, Tone, Topic, Why, leader, lease};
-use crate::client::{is_retried, operation};
+use crate::attempts::{is_retried, operation};
 use crate::frame::Span;
 use crate::members::leading;
 use crate::packets::{at, carries, flight_of};

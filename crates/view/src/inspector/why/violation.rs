@@ -3,7 +3,7 @@
 use super::case::{Case, acted, reason};
 use super::lease::{self, Lease};
 use super::{Reason, RuleView, Tone, Why};
-use crate::client::operation;
+use crate::attempts::operation;
 use crate::inspector::checks::{EvidenceView, evidence};
 use crate::inspector::operations::position;
 use crate::rules;

@@ -51,8 +51,8 @@ impl Names {
             outcome: Outcome::Failed(error),
             ..
         } = &event.fact
-            && let Some(attempt) = crate::client::operation(session.operations(), *operation)
-            && crate::client::is_retried(session, attempt)
+            && let Some(attempt) = crate::attempts::operation(session.operations(), *operation)
+            && crate::attempts::is_retried(session, attempt)
         {
             let mut words = Words::new(self, &term_of);
             let fills = [

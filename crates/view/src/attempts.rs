@@ -1,0 +1,15 @@
+//! Looks up the operations of a run, and their retries.
+
+use quorum_cluster::{Operation, OperationId};
+use quorum_timeline::{Operations, Session};
+
+/// The operation with this id. They are numbered from 1.
+pub(super) fn operation(all: &Operations, id: OperationId) -> Option<&Operation> {
+    all.get(usize::try_from(id.0.checked_sub(1)?).ok()?)
+}
+
+/// Returns whether an operation has failed, and its client has retried it or is about to.
+pub(crate) fn is_retried(session: &Session, operation: &Operation) -> bool {
+    let has_retry = session.chronicle().retries(operation.id).next().is_some();
+    operation.returned.is_some() && (has_retry || session.world().awaits_retry(operation))
+}
