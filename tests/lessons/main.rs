@@ -135,9 +135,9 @@ fn a_proof_stays_valid_when_the_story_before_its_task_is_divided_anew() {
     );
 }
 
-/// A key such as `a` reads as a word of the sentence around it.
+/// Without its value, a key such as `a` reads as a word of the sentence around it.
 #[test]
-fn lesson_texts_name_no_key_of_one_letter() {
+fn lesson_texts_name_no_bare_key_of_one_letter() {
     for folder in std::fs::read_dir(files::path("../lessons")).unwrap() {
         let path = folder.unwrap().path().join("en.md");
         let text = std::fs::read_to_string(&path).unwrap_or_default();
@@ -145,8 +145,10 @@ fn lesson_texts_name_no_key_of_one_letter() {
             .lines()
             .filter_map(|line| line.strip_prefix("put ")?.split(' ').next());
         for key in keys.filter(|key| key.len() == 1) {
+            let name = format!("`{key}`");
+            let mut after = text.split(&name).skip(1);
             assert!(
-                !text.contains(&format!("`{key}`")),
+                after.all(|rest| rest.starts_with(" = ")),
                 "{}: {key}",
                 path.display()
             );

@@ -52,17 +52,22 @@ pub fn spans(line: &[Span], words: &Words, from: &str) -> Html {
     let mut taken = 0;
     let each = line.iter().enumerate().map(|(place, span)| {
         let text = &span.text[std::mem::take(&mut taken)..];
-        let Some(link) = &span.link else {
+        // Code is an inline block, after which a line could break. Long code has to wrap within itself.
+        let is_short_code = span.code && text.len() <= 24;
+        if span.link.is_none() && !is_short_code {
             return styled(span, text);
-        };
-        // A punctuation mark after a link stays on the same line.
+        }
+        // A punctuation mark after a link or code stays on the same line.
         let next = line
             .get(place + 1)
             .filter(|next| next.link.is_none() && !next.code);
         let mark =
             next.and_then(|next| next.text.chars().next().filter(|mark| MARKS.contains(mark)));
         taken = mark.map_or(0, char::len_utf8);
-        let linked = linked(plain_span(span), link, words, from);
+        let linked = match &span.link {
+            Some(link) => linked(plain_span(span), link, words, from),
+            None => plain_span(span),
+        };
         match mark {
             Some(mark) => html! { <span class="together">{linked}{mark}</span> },
             None => linked,
