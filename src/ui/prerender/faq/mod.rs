@@ -4,6 +4,7 @@ mod animation;
 mod list;
 mod picture;
 mod question;
+mod quorum;
 
 pub(super) use picture::plain_cluster;
 

@@ -1,5 +1,6 @@
 //! The pictures of the FAQ: a simplified stage of a fixed size.
 
+use super::quorum::{meter, sides};
 use crate::ui::elements::{customer, pod};
 use crate::ui::prerender::content::{Event, Member, Outcome, Question, Role, State, Trouble};
 use crate::view::stage::cut::polyline;
@@ -49,7 +50,7 @@ fn ring(count: usize) -> (f64, Vec<Point>) {
     (radius, points.collect())
 }
 
-fn centroid(points: &[Point]) -> Point {
+pub(super) fn centroid(points: &[Point]) -> Point {
     let count = points.len() as f64;
     points.iter().fold(Point::new(0.0, 0.0), |sum, at| {
         sum.moved(at.x / count, at.y / count)
@@ -57,7 +58,7 @@ fn centroid(points: &[Point]) -> Point {
 }
 
 /// Returns the point at a distance from `from`, in the direction of `to`.
-fn step_towards(from: Point, to: Point, distance: f64) -> Point {
+pub(super) fn step_towards(from: Point, to: Point, distance: f64) -> Point {
     from.towards(to, distance / from.distance(to).max(1.0))
 }
 
@@ -123,16 +124,12 @@ impl Layout {
     }
 
     pub fn draw(&self, state: &State) -> Html {
-        let voters = state
-            .members
-            .iter()
-            .filter(|(_, member)| member.role != Role::Learner);
-        let voters: Vec<Point> = voters.map(|(id, _)| self.members[id]).collect();
-        let members = state
-            .members
-            .iter()
-            .map(|(id, member)| self.member(*id, member, caption(member, voters.len()), &voters));
-        [self.network(state)].into_iter().chain(members).collect()
+        let voters = state.members.values().filter(|it| it.role != Role::Learner);
+        let voters = voters.count();
+        let members = state.members.iter();
+        let members = members.map(|(id, member)| self.member(*id, member, caption(member, voters)));
+        let (tints, labels) = sides(state, &self.members, self.radius);
+        html! { <>{tints}{self.network(state)}{for members}{labels}</> }
     }
 
     fn network(&self, state: &State) -> Html {
@@ -175,20 +172,8 @@ impl Layout {
         html! { <>{lines("links", &links)}{lines("wires", &wires)}{for ports}{lines("cut", &partition(&nodes))}</> }
     }
 
-    fn member(
-        &self,
-        id: u64,
-        member: &Member,
-        caption: Option<&'static str>,
-        voters: &[Point],
-    ) -> Html {
+    fn member(&self, id: u64, member: &Member, caption: Option<&'static str>) -> Html {
         let (radius, role) = (self.radius, member.role);
-        // Each vote is drawn in the direction of its voter.
-        let center = centroid(voters);
-        let votes = member.votes.iter().zip(voters).map(|(is_granted, voter)| {
-            let at = step_towards(center, *voter, radius * 0.7).moved(-center.x, -center.y);
-            html! { <circle class={classes!("vote", is_granted.then_some("yes"))} r="5" cx={tenths(at.x)} cy={tenths(at.y)} /> }
-        });
         let (corner, side) = (tenths(1.0 - radius), tenths(2.0 * radius - 2.0));
         html! {
             <g class={classes!("one", role.acts_as_leader().then_some("leads"), member_hue(member))} data-role={role.name()}
@@ -202,7 +187,7 @@ impl Layout {
                 } else {
                     <circle class="disc" r={tenths(radius)} />
                 }
-                {for votes}
+                {meter(&member.votes, -radius - 14.0)}
                 if matches!(role, Role::Crashed | Role::RefusesToStart) { <path class="cross" d="M-18 -18l36 36m0 -36l-36 36" /> }
                 <text class="number" y="8">{id}</text>
                 <text class="name" y={tenths(radius + 21.0)}>{format!("infra{id}")}</text>
@@ -294,9 +279,10 @@ pub(super) fn clients(question: &Question, state: &State) -> Html {
         };
         html! {
             <p class="client" data-client={name.clone()} data-outcome={outcome}>
-                <small class={(title.is_none() && !has_several).then_some("plain")}>
+                <small>
                     {title.clone().unwrap_or_else(|| say!("question.client").to_owned())}
                     if has_several { {" "}{name.clone()} }
+                    {format!(" → infra{}", client.member)}
                 </small>
                 <code>{shorten_keys(&client.command)}</code><b>{response}</b>
             </p>
@@ -352,7 +338,7 @@ pub fn plain_cluster(count: usize) -> Html {
         sides: vec![ids.clone()],
         ..State::default()
     });
-    let members = ids.iter().map(|id| layout.member(*id, &member, None, &[]));
+    let members = ids.iter().map(|id| layout.member(*id, &member, None));
     svg([network].into_iter().chain(members).collect())
 }
 

@@ -1,0 +1,125 @@
+//! The quorum in the pictures of the FAQ: a candidate's meter, and the sides of a partition.
+
+use super::picture::{centroid, step_towards};
+use crate::raft::electorate::majority;
+use crate::ui::prerender::content::{Role, State};
+use crate::view::stage::cut::polyline;
+use crate::view::stage::geometry::{Point, tenths};
+use crate::words::tell;
+use std::collections::BTreeMap;
+use yew::prelude::*;
+
+/// Draws a slot for each voter at the height `y`, filled from the left, with a tick after the quorum.
+pub fn meter(votes: &[bool], y: f64) -> Html {
+    const PITCH: f64 = 15.0;
+    const TICK: f64 = 6.0;
+    if votes.is_empty() {
+        return Html::default();
+    }
+    let (granted, quorum) = (
+        votes.iter().filter(|it| **it).count(),
+        majority(votes.len()),
+    );
+    let left = -(votes.len() as f64 * PITCH + TICK) / 2.0;
+    let slots = (0..votes.len()).map(|slot| {
+        let x = left + (slot as f64 + 0.5) * PITCH + if slot < quorum { 0.0 } else { TICK };
+        html! { <circle class={classes!("vote", (slot < granted).then_some("yes"))} r="5" cx={tenths(x)} cy={tenths(y)} /> }
+    });
+    let tick = Point::new(left + quorum as f64 * PITCH + TICK / 2.0, y);
+    html! { <>{for slots}<path class="tick" d={polyline(&[tick.moved(0.0, -9.0), tick.moved(0.0, 9.0)])} /></> }
+}
+
+/// Returns a tint behind the members of each side, and a label with its number of running voters. Both are empty without a
+/// partition.
+pub fn sides(state: &State, places: &BTreeMap<u64, Point>, radius: f64) -> (Html, Html) {
+    let started = |id: &&u64| {
+        state
+            .members
+            .get(id)
+            .is_some_and(|it| it.role != Role::Unstarted)
+    };
+    let sides = state
+        .sides
+        .iter()
+        .map(|side| side.iter().filter(started).copied().collect());
+    let sides: Vec<Vec<u64>> = sides.filter(|side: &Vec<u64>| !side.is_empty()).collect();
+    if sides.len() < 2 {
+        return Default::default();
+    }
+    let points = |ids: &[u64]| -> Vec<Point> { ids.iter().map(|id| places[id]).collect() };
+    let center = centroid(&points(&sides.concat()));
+    let total = state
+        .members
+        .values()
+        .filter(|it| it.role != Role::Learner)
+        .count();
+    let each = sides.iter().map(|side| {
+        let roles = side.iter().map(|id| state.members[id].role);
+        let running = roles.filter(|role| role.is_running() && *role != Role::Learner).count();
+        let has_quorum = (running >= majority(total)).then_some("quorum");
+        let points = points(side);
+        let at = step_towards(center, centroid(&points), 42.0);
+        let tint = html! {
+            <path class={classes!("tint", has_quorum)} d={polyline(&points) + "z"} stroke-width={tenths(2.0 * radius + 30.0)} />
+        };
+        let label = html! {
+            <text class={classes!("side", has_quorum)} x={tenths(at.x)} y={tenths(at.y + 5.0)}>
+                {tell!("meter.count", n = running, total = total)}
+            </text>
+        };
+        (tint, label)
+    });
+    let (tints, labels): (Vec<Html>, Vec<Html>) = each.unzip();
+    (html! { {for tints} }, html! { {for labels} })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::ui::prerender::content::Member;
+
+    fn render(html: Html) -> String {
+        futures::executor::block_on(crate::ui::elements::render(html))
+    }
+
+    #[test]
+    fn meter_fills_from_the_left_and_marks_the_quorum() {
+        let html = render(meter(&[false, true, false, true, false], 0.0));
+        let filled: Vec<bool> = html
+            .split("<circle")
+            .skip(1)
+            .map(|it| it.contains("yes"))
+            .collect();
+        assert_eq!(filled, [true, true, false, false, false]);
+        // Between the third slot, at -3, and the fourth, at 18.
+        assert!(html.contains("M7.5"), "{html}");
+    }
+
+    #[test]
+    fn side_counts_only_its_running_members() {
+        for (third, label, green) in [(Role::Follower, "3 of 5", 1), (Role::Crashed, "2 of 5", 0)] {
+            let member = |id| Member {
+                role: if id == 3 { third } else { Role::Follower },
+                term: 1,
+                votes: Vec::new(),
+                trouble: None,
+                writes: Vec::new(),
+            };
+            let state = State {
+                members: (1..=5).map(|id| (id, member(id))).collect(),
+                sides: vec![vec![1, 2, 3], vec![4, 5]],
+                ..State::default()
+            };
+            let places = (1..=5).map(|id| (id, Point::new(id as f64, 0.0))).collect();
+            let (tints, labels) = sides(&state, &places, 40.0);
+            assert_eq!(render(tints).matches("quorum").count(), green);
+            assert!(
+                render(labels)
+                    .split("</text>")
+                    .next()
+                    .unwrap()
+                    .contains(label)
+            );
+        }
+    }
+}
