@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 
-import { answers, clock, leftOpen, pause, send, step, stepUntil, until, untilAnswered } from './quorum.mjs';
+import { answers, clock, leftOpen, pause, play, send, step, stepUntil, until, untilAnswered } from './quorum.mjs';
 import { pageTest } from './support.mjs';
 import { openTab, staleRead, three } from './tabs.mjs';
 
@@ -83,5 +83,7 @@ pageTest('the empty tab offers continuous requests', { paused: true }, async (pa
   await openTab(page, 'clients');
   await page.getByRole('button', { name: 'Send requests continuously …' }).click();
   await page.getByTestId('client').getByRole('button', { name: 'Send continuously' }).click();
-  await page.locator('.stagewrap').getByText('20 a second').waitFor();
+  await openTab(page, 'clients');
+  await play(page);
+  await until(page, () => document.querySelectorAll('.clients .sq-write').length > 0);
 });

@@ -54,12 +54,16 @@ for (const size of [{ width: 1320, height: 588 }, { width: 667, height: 375, ...
 pageTest('the speed menu follows the shortcuts, and returns to automatic speed', { address: elected, paused: true }, async (page) => {
   const menu = page.locator('#speed');
   assert.equal(await menu.inputValue(), 'auto');
+  await menu.selectOption('10');
   await menu.selectOption('9');
   await menu.selectOption('auto');
   await menu.blur();
-  await page.keyboard.press('+');
+  assert.equal(await menu.inputValue(), 'auto');
+  await menu.selectOption('9');
+  await menu.blur();
+  await page.keyboard.press(']');
   assert.deepEqual([await menu.inputValue(), await page.getByTestId('speed').textContent()], ['10', '2×']);
-  await page.keyboard.press('-');
+  await page.keyboard.press('[');
   assert.equal(await menu.inputValue(), '9');
 });
 

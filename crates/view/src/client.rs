@@ -2,8 +2,8 @@
 
 use super::frame::{ClientView, OperationView, OutcomeView};
 use super::wording::labels::{call_line, client_name, response_lines};
-use quorum_cluster::{Address, Operation, OperationId, Outcome};
-use quorum_timeline::{Operations, Session};
+use quorum_cluster::{Address, Operation, Outcome};
+use quorum_timeline::Session;
 
 /// How long a client's latest operation stays in sight after it ended, in microseconds.
 pub(super) const ANSWER_SHOWN_US: u64 = 400_000;

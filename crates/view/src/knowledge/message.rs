@@ -5,7 +5,7 @@ use crate::member_names::Names;
 use crate::wording::labels::call_line;
 use crate::wording::names::duration;
 use quorum_cluster::{Address, Fact, Packet, TraceEvent};
-use quorum_raft::{Envelope, Index, Message, Term, VoteVerdict};
+use quorum_raft::{Envelope, Index, Message, Payload, Term, VoteVerdict};
 use quorum_sim::SimTime;
 use quorum_words::{Key, key, say, tell};
 
@@ -137,7 +137,11 @@ fn says(envelope: &Envelope, names: &Names) -> Vec<Line> {
             let store = match &entries[..] {
                 [] => Line::of(key!("know.says.commit"), term, commit),
                 [one] => {
-                    let (index, label) = (one.index, names.entry_label(one));
+                    let label = match one.payload {
+                        Payload::Noop => say!("value.no-op").to_owned(),
+                        _ => names.entry_label(one),
+                    };
+                    let index = one.index;
                     Line::plain(tell!("know.says.store", index = index, label = label))
                 }
                 [first, .., last] => Line::plain(tell!(

@@ -19,7 +19,7 @@ pub use log::{Overwritten, value_rows};
 pub use messages::Labelling;
 pub use meter::{Meter, MeterState, Subject, Tally};
 pub use sides::Side;
-pub use text::{columns, truncate};
+pub use text::{columns, truncate, truncate_key};
 pub use values::{MemberValue, Unapplied};
 
 use crate::frame::Frame;

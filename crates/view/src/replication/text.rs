@@ -32,9 +32,32 @@ pub fn truncate(text: &str, limit: usize) -> String {
     text.chars().take_while(fits).chain(['…']).collect()
 }
 
+/// Shortens a key to `limit` columns. A path keeps its last segment, since the keys of Kubernetes all begin alike.
+pub fn truncate_key(key: &str, limit: usize) -> String {
+    match key.rsplit_once('/') {
+        Some((_, name)) if columns(key) > limit && !name.is_empty() => {
+            truncate(&format!("…/{name}"), limit)
+        }
+        _ => truncate(key, limit),
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn long_path_keeps_its_last_segment() {
+        for (key, shown) in [
+            ("/registry/pods/default/web", "…/web"),
+            ("/registry/namespaces/default", "…/defau…"),
+            ("load/3", "load/3"),
+            ("/registry/", "/regist…"),
+            ("temperature", "tempera…"),
+        ] {
+            assert_eq!(truncate_key(key, 8), shown);
+        }
+    }
 
     #[test]
     fn truncation_counts_columns_and_keeps_combining_marks() {

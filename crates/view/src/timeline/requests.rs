@@ -2,7 +2,6 @@
 //! answered request, the one that has waited longest, and every failure.
 
 use super::{TimelineView, Window};
-use crate::client;
 use crate::wording::labels::{call_line, client_name};
 use crate::wording::names::duration;
 use quorum_cluster::OperationId;

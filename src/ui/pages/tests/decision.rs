@@ -41,7 +41,7 @@ const DECISIONS: [(&str, &str, &[&str]); 8] = [
         &["client A put name joe OK", "client B put name ann OK", "✕ client A get name joe", "✕ client B get name ann"]),
     ("infra1 vote?Vote for me in term 3.My last entry is 3, of term 1.", "A confirmed write is never lost.",
         &["client A put name joe OK", "✕ client A get name ann"]),
-    ("infra1 append 4I lead term 3.Store entry 4: ∅My entry 3 is of term 2.", "All members carry out the same writes.",
+    ("infra1 append 4I lead term 3.Store entry 4: no-opMy entry 3 is of term 2.", "All members carry out the same writes.",
         &["client A put name joe OK", "✕ client A get name there is no such key"]),
     ("infra1 answerIt is term 2.", "", &["✕ client A put name joe no answer until it gives up"]),
     ("client B requestget name", "A normal read is never old.", &["client A put name ann OK", "✕ client B get name joe"]),

@@ -243,7 +243,21 @@ fn speed_is_automatic_unless_a_url_or_a_stored_position_names_one() {
 }
 
 #[test]
-fn open_question_hides_unfinished_counts_and_the_verdicts_on_the_sides() {
+fn lesson_shows_a_finished_meter_only_with_several_members_and_no_open_question() {
+    for (members, asks, is_shown) in [(5, false, true), (5, true, false), (1, false, false)] {
+        let mut page = Page::first_workbench();
+        page.run.session = Session::new(WorldOptions::with_members(members), 7).unwrap();
+        page.advance(3_000_000);
+        page.ask_for(Verb::Put, "name", "ann", 1);
+        page.advance(80_000);
+        let html = drawn::render(stage::picture(&page.tools.stage, &page.run, asks));
+        assert!(html.contains(">ann<"));
+        assert_eq!(html.contains("Committed"), is_shown, "{members} {asks}");
+    }
+}
+
+#[test]
+fn open_question_hides_counts_and_the_verdicts_on_the_sides() {
     let mut page = workbench();
     page.act(partition([2, 3]));
     page.ask_for(Verb::Put, "name", "ann", 3);

@@ -7,7 +7,7 @@ use crate::ui::elements::{click, crown, role_name, term_style, timer};
 use crate::ui::pace::{Memo, Shared};
 use crate::ui::run::{Control, Navigation, Request, ask};
 use crate::view::commands::{Command, Target};
-use crate::view::replication::truncate;
+use crate::view::replication::{truncate, truncate_key};
 use crate::view::stage::geometry::{LabelPlace, MemberPlace, StageLayout, tenths, translate};
 use crate::view::stage::wording::member_label;
 use crate::view::{MemberView, RoleView, names};
@@ -180,7 +180,10 @@ impl MemberMark {
         let heading = match value {
             Some(mark) if layout.has_key_line() => {
                 let columns = (radius * 1.5 / (font * 0.56)) as usize - 1;
-                Some(("applied-key", format!("{} =", truncate(&mark.key, columns))))
+                Some((
+                    "applied-key",
+                    format!("{} =", truncate_key(&mark.key, columns)),
+                ))
             }
             Some(_) if place.label == LabelPlace::Hidden => Some(("number", self.sign.clone())),
             // The label has the term.

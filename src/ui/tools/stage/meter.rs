@@ -60,7 +60,9 @@ impl Memo for MeterCard {
         let (heading, caption) = if size.has_heading {
             (31.0, 11.0)
         } else {
-            (8.0, 7.0)
+            // A tighter card has less room above its slots and below its caption.
+            let spare = size.height - meter.tallies.len() as f64 * (size.slot + 6.0);
+            (spare / 2.0 - 5.0, spare / 3.0 - 1.7)
         };
         let rows = meter.tallies.iter().enumerate().map(|(row, tally)| {
             let y = top + heading + size.slot / 2.0 + row as f64 * (size.slot + 6.0);

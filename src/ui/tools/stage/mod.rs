@@ -191,7 +191,7 @@ pub struct RingProps {
     pub size: Option<(f64, f64)>,
     pub(crate) is_embedded: bool,
     pub(crate) replication: Shared<Replication>,
-    /// Whether the unfinished meters, the tints of the sides and the *stale* badges are left out, since a question is open.
+    /// Whether the meters, the tints of the sides and the *stale* badges are left out, since a question is open.
     pub(crate) hides_verdicts: bool,
     /// Whether heartbeats are too frequent to watch, so that their links glow instead.
     pub(crate) has_steady_heartbeats: bool,

@@ -84,7 +84,7 @@ impl Memo for Links {
                 {self.mark("link selected", self.selected)}
                 {for wrong.iter().filter_map(|link| match is_severed(link, &wrong) {
                     true => severed(places, link, &self.names),
-                    false => trouble(places, link, written, &self.names),
+                    false => trouble(places, link, written && !repeats_label(places, link, &wrong), &self.names),
                 })}
             </g>
         }
@@ -137,6 +137,19 @@ fn severed(places: &Places, link: &LinkView, names: &Names) -> Option<Html> {
 
 fn cross(at: Point) -> Html {
     html! { <path class="cross" d="M-5 -5L5 5M5 -5L-5 5" transform={translate(at)} /> }
+}
+
+/// Returns whether the opposite direction has the same label, on the outer side of the link. The meter is on the inner side.
+fn repeats_label(places: &Places, link: &LinkView, all: &[&LinkView]) -> bool {
+    let is_twin = |it: &&LinkView| (it.to, it.from, &it.label) == (link.from, link.to, &link.label);
+    let is_inner = |(start, end): (Point, Point)| {
+        let centre = places.layout.centre;
+        (end.x - start.x) * (centre.y - start.y) > (end.y - start.y) * (centre.x - start.x) + 1.0
+    };
+    all.iter().any(is_twin)
+        && places
+            .lane(link.from, link.to, (0.0, 0.0))
+            .is_some_and(is_inner)
 }
 
 /// The faults of a link, drawn along the path of its messages: dashes and a cross if nothing passes, a wave for a delay,

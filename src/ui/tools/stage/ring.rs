@@ -17,7 +17,7 @@ use crate::ui::elements::error;
 use crate::ui::pace::{Shared, keyed_memo, memo};
 use crate::ui::run::ask;
 use crate::view::commands::Target;
-use crate::view::replication::{MeterState, Side, truncate};
+use crate::view::replication::{Side, truncate_key};
 use crate::view::stage::geometry::{Area, Point, tenths};
 use crate::view::{FlightView, MessageShape, names};
 use crate::words::tell;
@@ -192,13 +192,13 @@ impl Ring {
         let Some(places) = &self.places else {
             return;
         };
-        // A count in progress names the quorum, and tells whether it can be reached. A finished one is past.
-        let mut meters = props.replication.meters.clone();
-        if props.hides_verdicts {
-            meters.retain(|it| matches!(it.state, MeterState::Committed | MeterState::Elected));
+        // Even a finished meter marks the quorum, which a question may ask for. Lessons with one member don't teach it yet.
+        if props.hides_verdicts || props.in_lesson && props.frame.ids.len() == 1 {
             self.meters = Meters::default();
+        } else {
+            self.meters
+                .refresh(&props.replication.meters, &places.division);
         }
-        self.meters.refresh(&meters, &places.division);
         if !places.is_playground {
             self.labels.refresh(places, &props.frame.flights);
         }
@@ -389,7 +389,7 @@ fn caption(key: &str, places: &Places) -> Html {
     };
     html! {
         <text class="key-caption" x={tenths(at.x - CAPTION.0 / 2.0 + 5.0)} y={tenths(at.y + 3.0)}>
-            {tell!("value.caption", key = truncate(key, 8))}
+            {tell!("value.caption", key = truncate_key(key, 8))}
         </text>
     }
 }

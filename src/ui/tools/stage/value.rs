@@ -83,9 +83,14 @@ impl ValueMark {
         };
         let text = say!("value.stale");
         let width = text.chars().count() as f64 * 6.0 + 12.0;
+        // On a small member the badge shrinks and moves down, so that it leaves the value free.
+        let transform = match layout.radius < 24.0 {
+            true => translate(Point::new(0.0, layout.radius + 2.0)) + " scale(0.85)",
+            false => translate(Point::new(0.0, layout.radius - 2.0)),
+        };
         html! {
             if is_shown {
-                <g class="stale" transform={translate(Point::new(0.0, layout.radius - 2.0))}>
+                <g class="stale" {transform}>
                     <title>{title}</title>
                     {centred_rect((width, 16.0), 8.0)}
                     <text dy="0.34em">{text}</text>

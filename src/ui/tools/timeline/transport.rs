@@ -91,14 +91,16 @@ impl Controls {
                 .map_or(Message::Automatic, Message::Speed)
         });
         let fixed = (0..=Speed::FASTEST).map(Speed::at).map(|speed| {
-            html! { <option value={speed.step().to_string()} selected={Some(speed) == self.speed}>{speed.words()}</option> }
+            // An option that the user has once chosen ignores its attribute, so the key replaces it.
+            let (step, selected) = (speed.step().to_string(), Some(speed) == self.speed);
+            html! { <option key={format!("{step}{selected}")} value={step.clone()} {selected}>{speed.words()}</option> }
         });
         html! {
             <div class="speed">
                 <label for="speed">{say!("play.speed")}</label>
                 <select id="speed" aria-label={say!("play.speed")} {onchange}>
                     if self.offers_automatic {
-                        <option value="auto" selected={self.speed.is_none()}>{say!("playground.auto")}</option>
+                        <option key={self.speed.is_none().to_string()} value="auto" selected={self.speed.is_none()}>{say!("playground.auto")}</option>
                     }
                     {for fixed}
                 </select>

@@ -13,6 +13,8 @@ const UNNAMED: [f64; 6] = [18.0, 16.0, 14.0, 12.0, 10.0, 8.0];
 const FEW: usize = 9;
 /// The smallest radius at which a member has a second line below its name.
 const SMALLEST_WITH_ROLE: f64 = 30.0;
+/// The height below which a stage gets the smallest meter, as above a log on a phone.
+const LOW_STAGE: f64 = 200.0;
 /// The largest ratio of a ring's width to its height.
 const FLATTEST: f64 = 2.8;
 /// The width of a character in the monospaced font, relative to the font size.
@@ -161,18 +163,21 @@ impl StageLayout {
     /// Returns the size of a quorum meter with this many rows of slots.
     pub fn meter_size(&self, rows: usize) -> MeterSize {
         let has_heading = has_second_lines((self.width, self.height));
+        let is_low = self.height < LOW_STAGE;
         let (slot, gap) = match (has_heading, self.members.len()) {
             (true, count) if count > FEW => (8.0, 2.0),
             (false, count) if count > FEW => (5.0, 1.0),
             (true, ..=5) if self.radius >= 44.0 => (26.0, 5.0),
             (true, ..=7) => (22.0, 4.0),
             (true, _) => (19.0, 3.0),
-            (false, ..=6) => (16.0, 3.0),
+            (false, ..=6) if !is_low => (16.0, 3.0),
             (false, _) => (14.0, 2.0),
         };
         let row = self.members.len() as f64 * (slot + gap) + gap;
         let (padding, least, text) = if has_heading {
             (24.0, 186.0, 58.0)
+        } else if is_low {
+            (10.0, 108.0, 20.0)
         } else {
             (10.0, 120.0, 26.0)
         };
