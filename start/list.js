@@ -13,7 +13,8 @@ function show() {
   const typed = field.value.trim();
   const places = typed ? find(typed, texts) : [];
   found.replaceChildren(...places.map((place) => items[place].cloneNode(true)));
-  for (const item of found.children) item.querySelector('.matches').textContent = bestKeyword(typed, item.dataset.words.split('; '));
+  const unexplained = [...found.children].filter((item) => !item.textContent.toLowerCase().includes(typed.toLowerCase()));
+  for (const item of unexplained) item.querySelector('.matches').textContent = bestKeyword(typed, item.dataset.words.split('; '));
   [at('groups').hidden, found.hidden] = [Boolean(typed), !places.length];
   const { dataset } = at('result');
   at('result').textContent = typed && (places.length ? dataset.found.replace('{n}', places.length) : dataset.none);

@@ -136,6 +136,8 @@ pageTest('a key selects a mark and says which, and Tab goes on to its futures', 
 });
 
 pageTest('retried attempts have their own marker, and none of them is called a failure', { address: `?workbench&at=14&play=no${crashUnderLoad}` }, async (page) => {
+  await page.getByTestId('clock').getByText('14.000 s').waitFor();
+  await page.keyboard.press('ArrowRight'); // The legend replaces the note about the opened run.
   await page.getByTestId('signs').getByText('retried').waitFor();
   assert.equal(await page.locator('.tl-failed').count(), 0);
   const marker = await page.locator('[data-testid=timeline] .tl-retried').boundingBox();

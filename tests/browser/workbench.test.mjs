@@ -77,6 +77,8 @@ pageTest('a selected member has its buttons beside it, or in the inspector, not 
 
 pageTest('signs explain themselves when they are pointed at, and when they have the focus', { paused: true }, async (page) => {
   await page.locator('#branches').click();
+  await page.mouse.move(300, 300);
+  await page.locator('#branches').blur();
   for (const place of ['#branches', '[data-testid=steps] button', '[data-testid=seed] button', '.buttons select']) {
     await page.locator(place).hover();
     const said = await explanation(page).textContent();

@@ -114,15 +114,20 @@ fn attribute(name: &str, value: &str) -> String {
     format!(r#" {name}="{}""#, markup(value))
 }
 
-/// Returns the text of a node without its `<title>`, which is a tooltip.
-fn visible_text(node: &Node) -> String {
-    match node.node_type() {
-        Node::TEXT_NODE => node.text_content().unwrap_or_default(),
-        _ if node.node_name() == "title" => String::new(),
-        _ => std::iter::successors(node.first_child(), Node::next_sibling)
-            .map(|child| visible_text(&child))
-            .collect(),
-    }
+/// Returns the markup of a text's content. A `<tspan>` keeps its font and colour, and a `<title>`, which is a tooltip, is left out.
+fn text_markup(text: &Node) -> String {
+    let children = std::iter::successors(text.first_child(), Node::next_sibling);
+    let parts = children.map(|child| match child.dyn_ref::<Element>() {
+        None => Some(markup(&child.text_content()?)),
+        Some(span) if span.local_name() == "title" => None,
+        Some(span) => {
+            let style = Style::of(span)?;
+            let fill = attribute("fill", &style.paint("fill")?);
+            let font = style.attributes(&TYPE[..3]);
+            Some(format!("<tspan{font}{fill}>{}</tspan>", text_markup(span)))
+        }
+    });
+    parts.flatten().collect()
 }
 
 struct Copier<'a> {
@@ -229,10 +234,7 @@ impl Copier<'_> {
         if tag != "text" {
             return Some(format!("<{tag}{own}{fill}{stroke}/>"));
         }
-        let (own, words) = (
-            own + &style.attributes(&TYPE),
-            markup(&visible_text(element)),
-        );
+        let (own, words) = (own + &style.attributes(&TYPE), text_markup(element));
         // The outline that keeps lines away from a text lies below it. Few programs know `paint-order`.
         let outline = (!stroke.is_empty())
             .then(|| format!(r#"<text{own} fill="none"{stroke}>{words}</text>"#));

@@ -279,12 +279,12 @@ pub(super) fn clients(question: &Question, state: &State) -> Html {
         };
         html! {
             <p class="client" data-client={name.clone()} data-outcome={outcome}>
-                <small>
+                <small class={(title.is_none() && !has_several).then_some("plain")}>
                     {title.clone().unwrap_or_else(|| say!("question.client").to_owned())}
                     if has_several { {" "}{name.clone()} }
-                    {format!(" → infra{}", client.member)}
                 </small>
-                <code>{shorten_keys(&client.command)}</code><b>{response}</b>
+                <span><code>{shorten_keys(&client.command)}</code>{" "}<small>{format!("→\u{a0}infra{}", client.member)}</small></span>
+                <b>{response}</b>
             </p>
         }
     });
