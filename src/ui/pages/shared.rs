@@ -6,7 +6,7 @@ use crate::ui::elements::{DefinitionBox, button};
 use crate::ui::layout;
 use crate::ui::run::{Chunk, ViewId};
 use crate::ui::tools::picture::Seen;
-use crate::ui::tools::{embed, help, picture, sentence, sequence, share, stage, timeline, write};
+use crate::ui::tools::{branches, embed, help, picture, sentence, sequence, share, stage, write};
 use crate::words::{language, say};
 use yew::prelude::*;
 
@@ -83,7 +83,7 @@ impl Page {
     pub(super) fn panel(&self) -> Html {
         let (tools, run) = (&self.tools, &self.run);
         match self.layout.panel {
-            Some(ViewId::Branches) => timeline::branches(&tools.timeline, run),
+            Some(ViewId::Branches) => branches::view(&tools.branches, run),
             Some(ViewId::Share) => share::panel(&tools.share, picture::buttons(run, self.seen())),
             Some(ViewId::Embed) => embed::dialog(&tools.embed),
             Some(ViewId::Help) => help(run.incident.is_none(), run.shop.is_some()),

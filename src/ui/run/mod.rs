@@ -380,6 +380,14 @@ impl Run {
         (*at == view).then(|| text.clone())
     }
 
+    /// Makes another branch the current one. [`Run::status`] has the reason if that fails.
+    pub fn switch_branch(&mut self, id: BranchId) {
+        match self.session.switch_branch(id) {
+            Ok(()) => (self.status, self.notice) = (None, None),
+            Err(error) => self.status = Some(error.wording()),
+        }
+    }
+
     /// Sets [`Run::status`] if the current branch is no longer `before`.
     pub fn report_branch(&mut self, before: BranchId) {
         let current = self.session.current_branch();

@@ -13,6 +13,7 @@
 //! - `crates/words/src`: its words, in each language
 //! - `styles`: a style sheet, if it needs one, and its line in `index.css`
 
+pub mod branches;
 pub mod console;
 pub mod embed;
 pub mod help;
@@ -72,6 +73,7 @@ register! {
         Write(write)
         Console(console)
         Timeline(timeline)
+        Branches(branches)
         Inspector(inspector)
         Settings(settings)
         Embed(embed)

@@ -10,7 +10,7 @@ use crate::sim::FlightId;
 use crate::timeline::{BranchId, Position};
 use crate::ui::run::Chunk;
 use crate::ui::tools::inspector::{keys, operations, places, why};
-use crate::ui::tools::{log, scenarios, search, share, what_if};
+use crate::ui::tools::{branches, log, scenarios, search, share, what_if};
 use crate::view::commands::{Parameter, Way};
 use crate::view::inspector::keys::Filter;
 use crate::view::inspector::why::Topic;
@@ -316,8 +316,7 @@ impl Dice {
     }
 
     fn timeline(&mut self) -> Time {
-        let branch = BranchId(self.below(5) as u32);
-        match self.below(28) {
+        match self.below(23) {
             0 => Time::Play,
             1 => Time::Speed(self.size(15)),
             2 => Time::Slower,
@@ -332,12 +331,19 @@ impl Dice {
             11 => Time::Redo,
             12..20 => Time::Gesture(self.gesture()),
             20 => Time::Zoom(self.between(-4, 5)),
-            21 | 22 => Time::Switch(branch),
-            23 => Time::Rename(branch, self.text()),
-            24 => Time::AskDelete(self.coin().then_some(branch)),
-            25 => Time::Delete(branch),
-            26 => Time::Request(self.coin()),
-            _ => Time::Compare(branch),
+            21 => Time::Switch(BranchId(self.below(5) as u32)),
+            _ => Time::Request(self.coin()),
+        }
+    }
+
+    fn branches(&mut self) -> branches::Message {
+        let branch = BranchId(self.below(5) as u32);
+        match self.below(5) {
+            0 => branches::Message::Switch(branch),
+            1 => branches::Message::Rename(branch, self.text()),
+            2 => branches::Message::AskDelete(self.coin().then_some(branch)),
+            3 => branches::Message::Delete(branch),
+            _ => branches::Message::Compare(branch),
         }
     }
 
@@ -514,7 +520,8 @@ impl Dice {
         match self.below(48) {
             0..4 => self.stage().into(),
             4..9 => self.control().into(),
-            9..16 => self.timeline().into(),
+            9..15 => self.timeline().into(),
+            15 => self.branches().into(),
             16..21 => self.inspector(page).into(),
             21..27 => self.console().into(),
             27..31 => self.write().into(),

@@ -36,13 +36,6 @@ pub enum Message {
     /// Zoom in by this many notches, or out if the number is negative.
     Zoom(i32),
     Switch(BranchId),
-    /// Give a branch another name.
-    Rename(BranchId, String),
-    /// Ask whether to delete a branch, or stop asking.
-    AskDelete(Option<BranchId>),
-    Delete(BranchId),
-    /// Compare the current branch with this one, or stop comparing.
-    Compare(BranchId),
 }
 
 impl Message {

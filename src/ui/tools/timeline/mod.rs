@@ -1,10 +1,8 @@
-//! The timeline: the picture of the run with a lane per member, the buttons that play and step, the clock, and the
-//! branches.
+//! The timeline: the picture of the run with a lane per member, the buttons that play and step, and the clock.
 //!
 //! The playhead and the ends of lanes are moved by [`pace`](crate::ui::pace), so nothing of the picture is drawn again
 //! while nothing happens.
 
-mod branches;
 mod clock;
 mod drawing;
 mod message;
@@ -17,7 +15,6 @@ mod state;
 mod tests;
 mod transport;
 
-pub use branches::branches;
 pub use clock::clock;
 pub use message::Message;
 pub use small::small;

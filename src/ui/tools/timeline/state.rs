@@ -4,12 +4,11 @@ use super::message::Message;
 use super::plan::Plan;
 use crate::cluster::OperationId;
 use crate::sim::SimTime;
-use crate::timeline::{BranchError, BranchId, Landmark, Position};
+use crate::timeline::{BranchId, Landmark, Position};
 use crate::ui::elements::Lens;
 use crate::ui::elements::chart::Gesture;
 use crate::ui::pace::Shared;
 use crate::ui::run::{Chunk, Effect, Navigation, Permission, Run, Speed, Tool, ViewId};
-use crate::view::Wording;
 use crate::view::inspector::why::Topic;
 use crate::view::stage::geometry::Point;
 use crate::view::timeline::{self, RequestMark, TimelineView, Window, landing};
@@ -39,10 +38,6 @@ pub struct State {
     pub playhead: String,
     /// What the step buttons step to.
     pub step_by: Landmark,
-    /// The branch whose deletion has to be confirmed.
-    pub deleting: Option<BranchId>,
-    /// The branch that the current one was compared with, and the result.
-    pub compared: Option<(BranchId, Vec<String>)>,
     /// The visible part of the run.
     pub lens: Lens,
     /// Where the last undo led. If somebody continues from there, a new branch begins.
@@ -53,8 +48,9 @@ pub struct State {
     pointer: Point,
     /// The request on whose mark a finger has come down, until it moves.
     pressed: Option<OperationId>,
-    /// What the picture was made from: the branch, its changes, how far it went if that is seen, the window, the width.
-    drawn: Option<(BranchId, u64, u64, Window, u32)>,
+    /// What the picture was made from: the branch, its changes and the session's edits, how far it went if that is seen,
+    /// the window, the width.
+    drawn: Option<(BranchId, (u64, u64), u64, Window, u32)>,
 }
 
 impl Tool for State {
@@ -120,18 +116,7 @@ impl Tool for State {
                 self.lens
                     .zoom(notches, scene.position().time, scene.whole());
             }
-            Message::Switch(id) => self.switch_branch(id, run),
-            Message::Rename(id, name) => {
-                let result = run.session.rename_branch(id, &name);
-                self.branches_changed(result, run);
-            }
-            Message::AskDelete(id) => self.deleting = id,
-            Message::Delete(id) => {
-                let result = run.session.delete_branch(id);
-                self.deleting = None;
-                self.branches_changed(result, run);
-            }
-            Message::Compare(id) => self.compare(id, run),
+            Message::Switch(id) => run.switch_branch(id),
         }
         run.playback.held = self.lens.holds_playhead();
     }
@@ -145,7 +130,7 @@ impl Tool for State {
             self.lens.zoom = zoom.map(|window| window.showing(position.time, whole));
         }
         let (window, width) = (self.window(run), self.lens.width);
-        let changes = scene.outline().changes();
+        let changes = (scene.outline().changes(), run.session.edits());
         let end = scene.end().time;
         // In a pause, people compare the band with the header.
         let every_us = if run.playback.playing { TENTH_US } else { 1 };
@@ -194,7 +179,7 @@ impl Tool for State {
     }
 
     fn forget_words(&mut self) {
-        (self.drawn, self.compared) = (None, None);
+        self.drawn = None;
     }
 }
 
@@ -314,40 +299,6 @@ impl State {
             Some(what) => tell!("time.redone", what = what),
             None => say!("time.nothing-to-redo").to_owned(),
         });
-    }
-
-    fn switch_branch(&mut self, id: BranchId, run: &mut Run) {
-        if let Err(error) = run.session.switch_branch(id) {
-            run.status = Some(error.wording());
-            return;
-        }
-        (self.compared, self.deleting) = (None, None);
-        (run.status, run.notice) = (None, None);
-    }
-
-    /// Must be called after a change of the branches. If it was refused, the panel says why.
-    fn branches_changed(&mut self, result: Result<(), BranchError>, run: &mut Run) {
-        let refused = result.err().map(|error| error.wording());
-        run.notice = refused.map(|why| (ViewId::Branches, why));
-        self.drawn = None;
-    }
-
-    fn compare(&mut self, other: BranchId, run: &Run) {
-        let before = self.compared.take();
-        if before.is_some_and(|(id, _)| id == other) {
-            return;
-        }
-        let (session, at) = (&run.session, run.session.now());
-        let current = session.current_branch();
-        let Ok(comparison) = session.compare_branches(current, other, at) else {
-            return;
-        };
-        let (here, there) = (run.branch_name(current), run.branch_name(other));
-        let lines = run
-            .frame
-            .names
-            .comparison_words(&comparison, &here, &there, at);
-        self.compared = Some((other, lines));
     }
 }
 

@@ -260,7 +260,7 @@ fn an_action_in_the_past_opens_a_branch_and_says_so() {
 }
 
 #[test]
-fn branches_are_renamed_compared_and_deleted() {
+fn the_picture_follows_changes_of_the_branches() {
     let mut page = Page::new();
     let end = page.run.session.end();
     page.send(Message::Start);
@@ -269,29 +269,18 @@ fn branches_are_renamed_compared_and_deleted() {
         panic!("two branches are drawn");
     };
     let (main, other) = (main.id, other.id);
-    page.send(Message::Rename(other, "without infra1".to_owned()));
+    page.run
+        .session
+        .rename_branch(other, "without infra1")
+        .unwrap();
+    page.refresh();
     assert_eq!(page.time.picture.branches[1].name, "without infra1");
-    let refused = |page: &Page| page.run.notice_at(ViewId::Branches).unwrap_or_default();
-    page.send(Message::Rename(other, "main".to_owned()));
-    assert!(refused(&page).contains("main"), "the name is taken");
-
-    page.send(Message::Compare(main));
-    let (_, lines) = page.time.compared.clone().unwrap();
-    let names_it = |line: &String| line.contains("infra1");
-    assert!(lines.iter().any(names_it), "{lines:?}");
-    page.send(Message::Compare(main));
-    assert_eq!(page.time.compared, None);
 
     page.send(Message::Switch(main));
     assert_eq!(page.run.session.end(), end);
-    assert_eq!(refused(&page), "", "that was about something else");
-    page.send(Message::AskDelete(Some(other)));
-    assert_eq!(page.run.session.branches().count(), 2, "asked first");
-    page.send(Message::Delete(other));
+    page.run.session.delete_branch(other).unwrap();
+    page.refresh();
     assert!(page.time.picture.branches.is_empty());
-    page.send(Message::Delete(main));
-    let why = refused(&page);
-    assert!(why.contains("switch"), "not the one that one is on: {why}");
 }
 
 #[test]
