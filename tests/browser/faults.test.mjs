@@ -198,6 +198,14 @@ for (const [how, options] of [['a click', {}], ['a tap', { width: 390, height: 8
   });
 }
 
+pageTest('a link with the same delay in both directions has one label', { paused: true }, async (page) => {
+  const at = part(await middle(page, 2), await middle(page, 3), 0.65);
+  await page.mouse.click(at.x, at.y);
+  await act(page, 'Delay');
+  await page.locator('.trouble').nth(1).waitFor({ state: 'attached' });
+  assert.deepEqual(await page.locator('.trouble text').allTextContents(), ['100 ms to 120 ms']);
+});
+
 pageTest('the link of a client is a link too', { paused: true }, async (page) => {
   await send(page, 'put', 'name', 'joe', 2);
   await page.locator('[data-client="client A"] [role=button]').press('Enter');

@@ -59,9 +59,7 @@ pub fn divide(
     reserved: &[Area],
 ) -> Division {
     let mut taken = [&occupied(layout, cards), reserved].concat();
-    let meter = layout.meter_size(1);
-    let margin = if meter.has_heading { 12.0 } else { 2.0 };
-    let meter = (meter.width + margin, meter.height + margin);
+    let meter = meter_room(layout);
     if sides.len() < 2 {
         // The only link of two members runs through the centre.
         let below = if layout.members.len() == 2 {
@@ -113,10 +111,7 @@ pub fn divide(
         let found = sizes.iter().find_map(|&size| {
             let at = find_room(layout, size, corner, polygons, &taken, &links);
             let area = Area::around(at, size.0, size.1);
-            let is_inside = corners_of(at, (size.0 - 2.0, size.1 - 2.0))
-                .iter()
-                .all(|it| contains(polygons, *it));
-            (is_inside && overlap(&area, &taken) < 0.04 * size.0 * size.1)
+            (is_inside(polygons, at, size) && overlap(&area, &taken) < 0.04 * size.0 * size.1)
                 .then_some((at, area, size))
         });
         if let Some((at, area, size)) = found {
@@ -139,11 +134,13 @@ impl Division {
     }
 
     /// Returns the centre of a card of this size for each member in `talks_to`: near that member, outside the ring if there
-    /// is room, and on its side of a partition.
+    /// is room, and on its side of a partition. A side that is too small for both gives the card the place of its meter,
+    /// unless it contains one of the `counting` members, whose meters are shown.
     pub fn place_cards(
         &self,
         layout: &StageLayout,
         talks_to: &[NodeId],
+        counting: &[NodeId],
         size: (f64, f64),
     ) -> Vec<Point> {
         /// The length of a wire on which a request can be read, in pixels.
@@ -162,7 +159,16 @@ impl Division {
                 .at
                 .moved(aside * reach, outwards.y * layout.radius / 2.0);
             let links = links(layout, &region.members, &[]);
-            let at = find_room(layout, size, wanted, &region.polygons, &taken, &links);
+            let mut at = find_room(layout, size, wanted, &region.polygons, &taken, &links);
+            let is_counting = region.members.iter().any(|id| counting.contains(id));
+            if let Some(meter) = region.meter.filter(|_| !is_counting)
+                && !self.cuts.is_empty()
+                && !is_inside(&region.polygons, at, size)
+            {
+                let ((width, height), mut rest) = (meter_room(layout), taken.clone());
+                rest.retain(|area| *area != Area::around(meter, width, height));
+                at = find_room(layout, size, wanted, &region.polygons, &rest, &links);
+            }
             taken.push(Area::around(at, size.0, size.1));
             at
         };
@@ -183,6 +189,13 @@ impl Division {
             overlap(&area, &self.taken) + overlap(&area, cards) == 0.0
         })
     }
+}
+
+/// Returns the size of a meter with its margin.
+fn meter_room(layout: &StageLayout) -> (f64, f64) {
+    let meter = layout.meter_size(1);
+    let margin = if meter.has_heading { 12.0 } else { 2.0 };
+    (meter.width + margin, meter.height + margin)
 }
 
 /// Returns the areas of the members and of the clients' cards.
@@ -230,6 +243,12 @@ pub(crate) fn contains(polygons: &[Vec<Point>], point: Point) -> bool {
         let crossed = edges.filter(|(a, b)| crossing(**a, **b, outside, point).is_some());
         crossed.count() % 2 == 1
     })
+}
+
+/// Returns whether a box is inside the polygons. It may touch their outline, as it does at the edge of the stage.
+fn is_inside(polygons: &[Vec<Point>], centre: Point, (width, height): (f64, f64)) -> bool {
+    let corners = corners_of(centre, (width - 2.0, height - 2.0));
+    corners.iter().all(|corner| contains(polygons, *corner))
 }
 
 fn centroid(layout: &StageLayout, members: &[NodeId]) -> Point {
@@ -513,6 +532,34 @@ mod tests {
                 }
             }
         });
+    }
+
+    #[test]
+    fn the_client_of_an_isolated_member_is_on_its_side_and_off_a_shown_meter() {
+        const CARD: (f64, f64) = (108.0, 36.0);
+        let ids: Vec<NodeId> = (1..=5).map(NodeId).collect();
+        for size in [(510.0, 530.0), (600.0, 480.0), (900.0, 600.0)] {
+            let layout = StageLayout::large(&ids, size, &[]);
+            for isolated in &ids {
+                let (minority, majority) = ids.iter().partition(|id| *id == isolated);
+                let division = divide(&layout, &[majority, minority], &[], &[]);
+                let region = &division.regions[1];
+                let card =
+                    |counting| division.place_cards(&layout, &[*isolated], counting, CARD)[0];
+                assert!(
+                    is_inside(&region.polygons, card(&[]), CARD),
+                    "{size:?} {isolated}"
+                );
+
+                let (at, meter) = (card(&ids), layout.meter_size(1));
+                let meter = Area::around(region.meter.unwrap(), meter.width, meter.height);
+                assert_eq!(
+                    Area::around(at, CARD.0, CARD.1).overlap(&meter),
+                    0.0,
+                    "{size:?} {isolated}"
+                );
+            }
+        }
     }
 
     #[test]

@@ -32,6 +32,8 @@ pub struct Places {
     pub links: Shared<Vec<LinkView>>,
     /// The member that each client talks to.
     talks_to: Vec<(Address, NodeId)>,
+    /// The members that show a meter during a partition.
+    counting: Vec<NodeId>,
     /// The groups that are cut off. Groups that are not cut off are empty, so that the others keep their indexes.
     pub cut_off: Vec<Vec<NodeId>>,
     /// The positions of the clients' cards.
@@ -59,6 +61,13 @@ fn talks_to(props: &RingProps) -> impl Iterator<Item = (Address, NodeId)> {
     all.map(|(client, member)| (Address::Client(client), member))
 }
 
+/// Only a partition can leave the cards too little room, so other meters don't affect the positions.
+fn counting(props: &RingProps) -> impl Iterator<Item = NodeId> {
+    let is_partitioned = props.frame.groups.len() > 1;
+    let meters = props.replication.meters.iter();
+    meters.filter(move |_| is_partitioned).map(|it| it.member)
+}
+
 impl Places {
     /// Computes all positions, and takes what is still right from the `earlier` ones.
     pub fn new(inputs: Inputs, props: &RingProps, earlier: Option<&Places>) -> Places {
@@ -69,10 +78,11 @@ impl Places {
         let (layout, division) = (&ground.layout, &ground.division);
         let talks_to: Vec<_> = talks_to(props).collect();
         let members: Vec<NodeId> = talks_to.iter().map(|(_, member)| *member).collect();
+        let counting: Vec<NodeId> = counting(props).collect();
         let is_playground = props.wires.is_some();
         let clients = match is_playground {
             true => ground.corners.iter().map(regions::wire_start).collect(),
-            false => division.place_cards(layout, &members, CLIENT_CARD),
+            false => division.place_cards(layout, &members, &counting, CLIENT_CARD),
         };
         let cards = clients.iter().filter(|_| !is_playground);
         let cards = cards.map(|at| Area::around(*at, CLIENT_CARD.0, CLIENT_CARD.1));
@@ -82,6 +92,7 @@ impl Places {
             groups: props.frame.groups.clone(),
             links: props.frame.links.clone(),
             talks_to,
+            counting,
             cut_off: cut::cut_off(&props.frame.groups, &props.frame.links),
             clients,
             caption: needs_caption
@@ -99,6 +110,7 @@ impl Places {
             && self.groups == props.frame.groups
             && self.links == props.frame.links
             && talks_to(props).eq(self.talks_to.iter().copied())
+            && counting(props).eq(self.counting.iter().copied())
     }
 
     pub fn cuts(&self) -> &[Cut] {

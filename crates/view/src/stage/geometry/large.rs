@@ -120,12 +120,13 @@ impl StageLayout {
     /// Places members on a ring with circles as large as possible, clear of the `reserved` areas.
     pub fn large(ids: &[NodeId], size: (f64, f64), reserved: &[Area]) -> StageLayout {
         // A single member would look lost at the size that suits a ring.
-        let per_radius = match ids.len() {
-            ..=2 => 7.0,
-            3 => 10.0,
-            _ => 12.6,
+        let (across, down) = match ids.len() {
+            ..=1 => (6.0, 7.0),
+            2 => (12.6, 7.0),
+            3 => (12.6, 10.0),
+            _ => (12.6, 12.6),
         };
-        let largest = (size.1 / per_radius).min(size.0 / 12.6);
+        let largest = (size.0 / across).min(size.1 / down);
         let largest = largest.clamp(22.0, LARGEST).floor();
         // On a small stage, the meters of a partition need the whole width.
         let aspects = if is_roomy(size) && ids.len() <= FEW {
