@@ -24,7 +24,7 @@ for (const [width, height] of [[800, 500], [640, 400], [320, 320]]) {
     assert.ok(stage.height >= 100 && stage.y + stage.height <= height, `the stage is ${stage.height} px high`);
     // In a small frame a message may lie over it.
     await page.keyboard.press('2');
-    assert.deepEqual(await page.locator('.action-bar .btn:visible').allTextContents(), ['Derrubar']);
+    assert.deepEqual(await page.locator('.action-bar .btn:visible:not(#close-bar)').allTextContents(), ['Derrubar']);
     // Keyboard shortcuts do not get around the permissions.
     for (const key of ['i', 'ArrowLeft', 's', 'l']) await page.keyboard.press(key);
     assert.equal(await page.getByTestId('wall').count(), 0);
@@ -253,6 +253,8 @@ pageTest('a frame listens to the page that its address names, and to no other', 
 pageTest('an element is as high as it needs, and leaves nothing behind when it is taken out', { soak: true }, async (page) => {
   const cluster = await host(page, 'show="log,write,timeline" style="width: 400px"');
   await until(page, () => document.querySelector('quorum-cluster').clientHeight > 330);
+  await page.frames()[1].waitForFunction(() => document.querySelector('.timeline')
+    && [...document.querySelectorAll('.desk, .scroller')].every((part) => part.scrollHeight <= part.clientHeight));
   const cdp = await page.context().newCDPSession(page);
   const heap = async () => {
     await cdp.send('HeapProfiler.collectGarbage');

@@ -97,7 +97,13 @@ impl Host {
 
     /// Sends the height that the frame needs to show everything without scrolling, if that has changed.
     pub fn tell_height(&mut self) {
-        let scrolled = [".lesson-text", ".playground"].into_iter().filter_map(find);
+        const SCROLLING: [&str; 4] = [
+            ".lesson-text",
+            ".playground",
+            ".embedded .desk",
+            ".embedded .scroller",
+        ];
+        let scrolled = SCROLLING.into_iter().filter_map(find);
         let hidden = scrolled.map(|area| area.scroll_height() - area.client_height());
         let hidden: i32 = hidden.max().unwrap_or_default();
         let height = window_size().1 + hidden;
