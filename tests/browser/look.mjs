@@ -28,7 +28,8 @@ export async function look(stands) {
     if (!there) return 'outside of the window';
     // Parts of the same thing may cover each other.
     const thing = one.closest('.member, .worker, .api-server, .shop-card') ?? one;
-    return thing.contains(there) || there.contains(one) ? null : `below ${there.className?.baseVal ?? there.className} “${told(there)}”`;
+    const isOwnText = thing.matches('.member') && thing.nextElementSibling.contains(there);
+    return thing.contains(there) || there.contains(one) || isOwnText ? null : `below ${there.className?.baseVal ?? there.className} “${told(there)}”`;
   }
 
   const middle = ({ left, right, top, bottom }) => [(left + right) / 2, (top + bottom) / 2];
@@ -74,7 +75,7 @@ export async function look(stands) {
     link: '.link.spoken',
     messages: '.flight[data-spoken=itself] .frame',
     entry: '.cell.asked',
-    part: 'tr[data-spoken=true], .write[data-spoken=true], .lesson-table[data-spoken=true] :is(.matrix, .futures), .shop .tag, .shop-card[data-spoken=true] rect',
+    part: 'tr[data-spoken=true], .write[data-spoken=true], .lesson-table[data-spoken=true] :is(.matrix, .futures, .milestones), .shop .tag, .shop-card[data-spoken=true] rect',
   };
   for (const word of document.querySelectorAll('.lesson-text .spoken')) {
     const means = [...document.querySelectorAll(shown[word.dataset.of])].filter(isDrawn);
@@ -105,8 +106,9 @@ export async function look(stands) {
   }
 
   // The members, and the last entries of the log that fit.
-  // The futures of a write have the place of the ring.
+  // The futures of a write have the place of the ring, and on a phone so have its milestones.
   for (const disc of document.querySelectorAll('.page:not(.with-futures) .stage .member .disc')) {
+    if (page.matches('.with-milestones') && innerWidth < 600) continue;
     const why = hides(disc, ...middle(disc.getBoundingClientRect()));
     if (why && !/flight|client|wall|member/.test(why)) faults.add(`member ${told(disc.closest('.member'))} is ${why}`);
   }
