@@ -121,7 +121,7 @@ pageTest('everything is done by keyboard alone, and the focus is never lost', { 
   await press(page, String(other));
   await press(page, 'p');
   assert.equal(await page.locator('.tl-branch').count(), 2);
-  await tabTo(page, /: all branches$/);
+  await tabTo(page, 'Branches (2)');
   await press(page, 'Enter');
   await page.locator('.branches').waitFor();
   await accessible(page);

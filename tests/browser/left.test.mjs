@@ -19,7 +19,8 @@ for (const [width, height, isOpen] of [[1440, 900, true], [1366, 641, true], [12
   pageTest(`left open before, it is ${isOpen ? 'open' : 'closed'} at ${width}x${height}`, { paused: true, soak: ![1199, 1200].includes(width), width, height }, async (page) => {
     assert.equal(await panel(page).count(), Number(isOpen));
     const stage = await page.locator('.stage').boundingBox();
-    assert.ok(stage.width >= Math.min(width, 600), `the stage is ${stage.width} px wide`);
+    // In a small window, the log beside the stage takes up to a third of it.
+    assert.ok(stage.width >= Math.min(0.66 * width, 600), `the stage is ${stage.width} px wide`);
     if (!isOpen) return;
     assert.equal(await page.locator('.scenario').count(), 9);
     // Beside the stage, not over it.

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 
 import { advanceUntil, installClock } from './clock.mjs';
-import { cut, member } from './quorum.mjs';
+import { cut, member, newCluster, pause, send } from './quorum.mjs';
 import { pageTest } from './support.mjs';
 
 const touch = { hasTouch: true, isMobile: true };
@@ -50,6 +50,14 @@ for (const size of [{ width: 1320, height: 588 }, { width: 667, height: 375, ...
     assert.deepEqual(await hidden(page, '.member .disc, [data-testid=sentence], .action-bar .actions .btn:first-child'), []);
   });
 }
+
+pageTest('the logs of 25 members leave room for a request and its response', { width: 1440, height: 900 }, async (page) => {
+  await newCluster(page, 25);
+  await pause(page);
+  await send(page, 'put', 'name', 'joe', 1);
+  await page.getByTestId('answer').waitFor();
+  assert.deepEqual(await hidden(page, '[data-testid=answer], .verbs .btn'), []);
+});
 
 pageTest('the speed menu follows the shortcuts, and returns to automatic speed', { address: elected, paused: true }, async (page) => {
   const menu = page.locator('#speed');

@@ -149,6 +149,7 @@ pageTest('two fingers zoom', { width: 390, height: 844, hasTouch: true, isMobile
   const at = (...shares) => shares.map((share, id) => ({ x: box.x + box.width * share, y: box.y + box.height / 2, id }));
   await touch.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: at(0.45) });
   await touch.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: at(0.45, 0.55) });
+  assert.deepEqual(await area(page), box, 'the timeline stays under the fingers');
   const before = await page.locator('.tl-elected').getAttribute('d');
   const time = await clock(page);
   await touch.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: at(0.2, 0.8) });

@@ -16,7 +16,7 @@ pub fn clock(run: &Run, branches_open: bool) -> Html {
     let live = match run.session.is_live() {
         true => html! { <b class="live">{say!("time.live")}</b> },
         false => html! {
-            <button type="button" class="btn ghost" title={say!("time.to-live")}
+            <button type="button" class="btn ghost to-live" title={say!("time.to-live")}
                 onclick={click(Message::Live)}>{say!("time.past")}</button>
         },
     };
