@@ -38,7 +38,8 @@ export interface QuorumStep {
  * `<quorum-cluster>`: a cluster in a page. Each method rejects with an error that says what to change.
  *
  * `<quorum-cluster playground>` shows the playground, without its tour and top bar. The attributes `speed`, `play`, `at`,
- * `allow`, `theme` and `lang` apply to it. `lesson`, `recording` and `show` take precedence over `playground`.
+ * `allow`, `theme` and `lang` apply to it. With `recording`, it starts at that moment if it can continue the run.
+ * `lesson` and `show` take precedence over `playground`.
  */
 export class QuorumCluster extends HTMLElement {
   play(): Promise<void>;

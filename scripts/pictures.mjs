@@ -40,10 +40,22 @@ async function alone(page) {
   if (await page.locator('#left').count()) await page.locator('#close-left').click();
 }
 
-/** Makes the panel below the logs higher. */
+/** Makes the console higher. */
 async function higher(page) {
-  await page.getByRole('separator', { name: 'Height of the panel below the logs' }).focus();
+  await page.getByRole('separator', { name: 'Height of the console' }).focus();
   for (let i = 0; i < 12; i++) await page.keyboard.press('ArrowUp');
+}
+
+/** Draws a number on each part: its selector, and the number's position as fractions of the part's width and height. */
+async function annotate(page, parts) {
+  for (const [i, [selector, across, down]] of parts.entries()) {
+    const { x, y, width, height } = await page.locator(selector).first().boundingBox();
+    await page.evaluate(([number, left, top]) => {
+      const badge = document.body.appendChild(Object.assign(document.createElement('b'), { textContent: number }));
+      badge.style.cssText = `position:fixed;z-index:99;left:${left - 15}px;top:${top - 15}px;width:30px;border-radius:50%;`
+        + 'background:#c2185b;color:#fff;font-size:18px;line-height:30px;text-align:center;box-shadow:0 0 0 2px #fff';
+    }, [i + 1, x + across * width, y + down * height]);
+  }
 }
 
 /** A stale read: a leader that was cut off answers it, since the rule that forbids that is switched off. */
@@ -101,13 +113,23 @@ async function leaderCrashes(page) {
 /** The pictures: the file in docs/, the size of the window, the elements that are shown, and how to get there. */
 const pictures = [
   {
-    file: 'screenshot.png', width: 1440, height: 900,
+    // docs/workbench.md describes the numbered parts.
+    file: 'screenshot.png', width: 1440, height: 900, address: '?workbench&at=1.6&play=no', parts: [],
     async go(page) {
-      await scenario(page, 'five-three-two', 'wait until answer of B is OK');
-      const leaders = page.locator('.member[data-role=leader]');
-      await stepUntil(page, async () => await page.locator('[data-flight]', { hasText: 'append' }).count() > 1);
-      await leaders.last().click();
+      await page.getByTestId('clock').getByText('1.600 s').waitFor();
+      await send(page, 'put', 'name', 'joe', 3);
+      await step(page, 0.3);
+      await cut(page, [3, 4]);
+      await send(page, 'put', 'name', 'ann', 3);
+      await stepUntil(page, async () => !['', 'infra3'].includes(await page.locator('.vitals').getAttribute('data-leader') ?? ''), 3000);
+      await send(page, 'put', 'name', 'eve', 1);
+      await untilAnswered(page);
       await page.keyboard.press('Escape');
+      await page.mouse.move(0, 0);
+      await annotate(page, [
+        ['.stage', 0.02, 0.2], ['#cut', 0.5, 1.5], ['.say', 0.03, 0.5], ['.vitals', -0.07, 0.5], ['.logs', 0.94, 0.55],
+        ['.write', 0.94, 0.6], ['.speed', 0.94, 0.5], ['.tl-area', 0.3, 0.2], ['#new-cluster', 1.25, 0.5],
+      ]);
     },
   },
   {
@@ -120,8 +142,8 @@ const pictures = [
     },
   },
   {
-    // The console of etcdctl, below the logs.
-    file: 'pictures/console.png', width: 1024, height: 900, of: ['.logs', '.write'],
+    // The console of etcdctl.
+    file: 'pictures/console.png', width: 1024, height: 900, of: ['.console-dock'],
     async go(page) {
       await scenario(page, 'write-through-a-follower');
       await alone(page);
@@ -225,10 +247,11 @@ const pictures = [
   },
   {
     // What one side sends to the other is lost by chance, in one direction.
-    file: 'pictures/links.png', width: 1440, height: 1000, of: ['.stagewrap'],
+    file: 'pictures/links.png', width: 1440, height: 800, parts: [], of: ['.bench'],
     async go(page) {
       await pause(page);
       await stepUntil(page, async () => (await vital(page, 'leader')).startsWith('infra'));
+      await step(page, 0.35);
       await page.keyboard.press('Escape');
       await page.locator('#cut').click();
       const panel = page.locator('.cut-panel');
@@ -277,19 +300,6 @@ const pictures = [
       await page.locator('.finding').first().click();
     },
   },
-  {
-    file: 'pictures/strip.png', width: 1280, height: 620, address: '?workbench&at=3&play=no',
-    async go(page) {
-      await page.getByTestId('clock').getByText('3.000 s').waitFor();
-      await alone(page);
-      await member(page, 3).click();
-      await act(page, 'Crash');
-      await step(page, 1.7);
-      await page.locator('#open-inspector').click();
-      await page.getByRole('button', { name: 'Share', exact: true }).click();
-      await page.getByRole('button', { name: 'Save as a strip' }).click();
-    },
-  },
 ];
 
 /** The smallest part of the window with all of these in it. */
@@ -306,9 +316,8 @@ await mkdir(path.join(docs, 'pictures'), { recursive: true });
 const { url, server } = await serve();
 const browser = await launch();
 try {
-  for (const { file, width, height, address = '?workbench', of, go } of pictures) {
+  for (const { file, width, height, address = '?workbench', parts = ['left', 'log', 'inspector'], of, go } of pictures) {
     if (!file.includes(filter)) continue;
-    const parts = ['left', 'log', 'inspector'];
     const page = await open(browser, `${url}${address}`, { width, height, parts, locale: 'en-US', reducedMotion: 'reduce' });
     await go(page);
     const target = path.join(docs, file);
