@@ -9,6 +9,7 @@ import { launch, open } from './browser.mjs';
 import { serve } from './static-server.mjs';
 
 /** @typedef {import('playwright-core').Browser} Browser */
+/** @typedef {import('playwright-core').Page} Page */
 /** @typedef {{ simulated: number, main: number, frames: number }} Rates Per second: simulated ms, ms of the main thread, and frames. */
 
 const TURNS = Number(process.env.QUORUM_TURNS ?? 5);
@@ -51,6 +52,7 @@ async function record(browser, url) {
  * @returns {Promise<Rates>}
  */
 async function measure(browser, url) {
+  /** @type {Page} */
   const page = await open(browser, url);
   await page.locator('.member').nth(MEMBERS - 1).waitFor();
   const cdp = await page.context().newCDPSession(page);
@@ -58,7 +60,7 @@ async function measure(browser, url) {
   const sample = async () => {
     const { metrics } = await cdp.send('Performance.getMetrics');
     const values = Object.fromEntries(metrics.map(({ name, value }) => [name, value]));
-    return { wall: values.Timestamp, main: values.TaskDuration, simulated: Number.parseFloat(await page.getByTestId('clock').textContent()) };
+    return { wall: values.Timestamp, main: values.TaskDuration, simulated: Number.parseFloat(await page.getByTestId('clock').innerText()) };
   };
   await page.waitForTimeout(3_000);
   const frames = new Map();

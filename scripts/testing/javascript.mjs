@@ -40,12 +40,18 @@ export function lintJavaScript(stage) {
  * @returns {Promise<Result>}
  */
 export async function typeCheckJavaScript(stage) {
-  const typeRoot = path.dirname(path.dirname(tools.resolve('@types/node/package.json')));
-  const { ok, output } = await stage.run([
-    'tsc', '--ignoreConfig', '--allowJs', '--checkJs', '--strict', '--noEmit', '--skipLibCheck', '--pretty', 'false',
-    '--target', 'es2023', '--module', 'preserve', '--moduleDetection', 'force', '--typeRoots', typeRoot, '--types', 'node',
-    ...checkedFiles().filter((file) => !file.startsWith('tests/')),
-  ]);
+  const folderOf = (/** @type {string} */ name) => path.dirname(tools.resolve(`${name}/package.json`));
+  const compilerOptions = {
+    allowJs: true, checkJs: true, strict: true, noEmit: true, skipLibCheck: true,
+    target: 'es2023', module: 'preserve', moduleDetection: 'force',
+    typeRoots: [path.dirname(folderOf('@types/node'))], types: ['node'],
+    // The tools are not in a node_modules folder above the scripts. tsc accepts this option only from a file.
+    paths: { 'playwright-core': [folderOf('playwright-core')] },
+  };
+  const files = checkedFiles().filter((file) => !file.startsWith('tests/')).map((file) => path.resolve(file));
+  const config = `${stage.log}.tsconfig.json`;
+  writeFileSync(config, JSON.stringify({ compilerOptions, files }));
+  const { ok, output } = await stage.run(['tsc', '--project', config, '--pretty', 'false']);
   // tsc also checks the exempt files that new ones import. Continuation lines of a diagnostic are indented.
   const errors = output.split(/^(?=\S)/m).filter((error) => !exempt.some((file) => error.startsWith(`${file}(`))).join('');
   writeFileSync(stage.log, errors);
