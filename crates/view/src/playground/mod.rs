@@ -1,7 +1,7 @@
 //! The playground: a cluster with two clients that write one key, and three actions: write, crash and partition.
 //!
 //! This module has everything that the playground shows beside the stage. The stage itself shows a
-//! [`Replication`](crate::replication::Replication).
+//! [`Replication`].
 
 mod clients;
 mod faults;

@@ -1,7 +1,7 @@
 //! The replication of one key, as the stage shows it: each member's value, the quorum meters and the sides of a
 //! partition.
 //!
-//! These types complement [`Frame`](crate::Frame), which cannot get new fields because programs construct it.
+//! These types complement [`Frame`], which cannot get new fields because programs construct it.
 
 pub(crate) mod entries;
 mod key;

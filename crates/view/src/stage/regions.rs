@@ -512,6 +512,17 @@ mod tests {
     }
 
     #[test]
+    fn a_single_member_has_room_for_a_pod_phase() {
+        for size in [(390.0, 148.0), (250.0, 530.0)] {
+            let layout = StageLayout::large(&[NodeId(1)], size, &[]);
+            assert!(
+                layout.large_sizes().value_columns() >= "Running".len(),
+                "{layout:?}"
+            );
+        }
+    }
+
+    #[test]
     fn both_sides_of_five_members_have_a_label_and_a_free_meter() {
         for_each_layout(|layout, cards| {
             for minority in [[2, 3], [4, 5]]

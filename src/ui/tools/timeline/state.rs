@@ -48,9 +48,21 @@ pub struct State {
     pointer: Point,
     /// The request on whose mark a finger has come down, until it moves.
     pressed: Option<OperationId>,
-    /// What the picture was made from: the branch, its changes and the session's edits, how far it went if that is seen,
-    /// the window, the width.
-    drawn: Option<(BranchId, (u64, u64), u64, Window, u32)>,
+    drawn: Option<PictureInputs>,
+}
+
+/// Everything that the picture depends on.
+#[derive(Clone, Copy, PartialEq)]
+struct PictureInputs {
+    branch: BranchId,
+    /// The number of changes to the branch's outline.
+    changes: u64,
+    /// The session's edits, which include renamed and deleted branches.
+    edits: u64,
+    /// The end of the branch, rounded, while something in the picture grows with time.
+    end: Option<u64>,
+    window: Window,
+    width: u32,
 }
 
 impl Tool for State {
@@ -130,15 +142,19 @@ impl Tool for State {
             self.lens.zoom = zoom.map(|window| window.showing(position.time, whole));
         }
         let (window, width) = (self.window(run), self.lens.width);
-        let changes = (scene.outline().changes(), run.session.edits());
         let end = scene.end().time;
         // In a pause, people compare the band with the header.
         let every_us = if run.playback.playing { TENTH_US } else { 1 };
-        let lasts = timeline::grows(scene.outline(), end).then_some(end.0 / every_us);
-        let branch = run.session.current_branch();
-        let made_of = (branch, changes, lasts.unwrap_or(0), window, width);
-        if self.drawn != Some(made_of) {
-            self.drawn = Some(made_of);
+        let inputs = PictureInputs {
+            branch: run.session.current_branch(),
+            changes: scene.outline().changes(),
+            edits: run.session.edits(),
+            end: timeline::grows(scene.outline(), end).then_some(end.0 / every_us),
+            window,
+            width,
+        };
+        if self.drawn != Some(inputs) {
+            self.drawn = Some(inputs);
             let picture = scene.timeline(window, width);
             self.retried.refresh(picture.retried_marks(scene.outline()));
             // Much of what happens is not seen here.

@@ -121,7 +121,7 @@ impl StageLayout {
     pub fn large(ids: &[NodeId], size: (f64, f64), reserved: &[Area]) -> StageLayout {
         // A single member would look lost at the size that suits a ring.
         let (across, down) = match ids.len() {
-            ..=1 => (6.0, 7.0),
+            ..=1 => (8.0, 4.6),
             2 => (12.6, 7.0),
             3 => (12.6, 10.0),
             _ => (12.6, 12.6),
