@@ -61,7 +61,7 @@ class Walk {
     // Before a decision a phone shows one log, and after it all of them.
     const room = await this.page.locator(this.decides ? '.lesson-picture' : '.stage').evaluate((stage) => stage.clientHeight);
     this.room ??= room;
-    if (Math.abs(room - this.room) > 2) this.faults.push(`${this.lesson}, ${where}: the picture was ${this.room} px high, and is ${room}`);
+    if (Math.abs(room - this.room) > 2) this.faults.push(`${this.lesson}, ${where}, ${this.size.width}×${this.size.height}: the picture was ${this.room} px high, and is ${room}`);
   }
 
   /** Checks in each of the common windows that the answers, the task and the feedback are in view. */
