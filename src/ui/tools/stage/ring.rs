@@ -284,7 +284,7 @@ impl Ring {
                 <g>{for self.meters(props, places).map(|(region, card)| keyed_memo(region as u64, card))}</g>
                 <g onpointerdown={link.callback(RingMessage::Down)} onpointermove={link.callback(RingMessage::Move)}
                     onpointerup={link.callback(|_| RingMessage::Cancel)}>{members(props, places)}</g>
-                <g>{losses(props, places)}</g>
+                <g>{losses(props, places, self.meter_areas(props, places))}</g>
                 if let Some(gesture) = &self.gesture { {gesture.view(places)} }
             </>
         }
@@ -323,12 +323,17 @@ impl Ring {
         })
     }
 
+    /// Returns the areas of the meters that are shown.
+    fn meter_areas(&self, props: &RingProps, places: &Places) -> Vec<Area> {
+        self.meters(props, places)
+            .filter(|(_, card)| card.is_shown)
+            .map(|(_, card)| Area::around(card.at, card.size.width, card.size.height))
+            .collect()
+    }
+
     /// The messages, above everything else.
     fn flights(&self, props: &RingProps, places: &Places) -> Html {
-        let meters = self.meters(props, places).filter(|(_, card)| card.is_shown);
-        let meters =
-            meters.map(|(_, card)| Area::around(card.at, card.size.width, card.size.height));
-        let meters: Vec<Area> = meters.collect();
+        let meters = self.meter_areas(props, places);
         let is_drawn = |flight: &&Shared<FlightView>| {
             // Messages that have not left their sender yet would lie on top of each other while a commit is held.
             let is_at_sender =
@@ -459,8 +464,8 @@ fn clients(props: &RingProps, places: &Shared<Places>) -> Html {
     clients.collect()
 }
 
-/// The crosses where messages were lost, with their names where there is room.
-fn losses(props: &RingProps, places: &Places) -> Html {
+/// The crosses where messages were lost, with their names where there is room beside the `meters`.
+fn losses(props: &RingProps, places: &Places, meters: Vec<Area>) -> Html {
     if props.frame.losses.is_empty() {
         return Html::default();
     }
@@ -468,7 +473,8 @@ fn losses(props: &RingProps, places: &Places) -> Html {
     let (losses, marks): (Vec<_>, Vec<_>) = losses
         .filter_map(|loss| Some((loss, Loss::mark(loss, &places.way(&loss.flight)?))))
         .unzip();
-    let sides = places.layout.sides_among(&marks, places.taken.clone());
+    let taken = [places.taken.clone(), meters].concat();
+    let sides = places.layout.sides_among(&marks, taken);
     let losses = losses.into_iter().zip(marks.iter().zip(sides));
     let losses = losses.map(|(loss, (mark, side))| {
         let (loss, at) = (loss.clone(), mark.at);
