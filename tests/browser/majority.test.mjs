@@ -120,3 +120,48 @@ for (const size of [{ width: 800 }, { width: 375, ...touch }]) {
     await frame.page().context().close();
   });
 }
+
+/** Opens the task of *majority-lost*, in which a lone member keeps asking for pre-votes, in an iframe on a phone. */
+async function taskInFrame(page, height) {
+  await installClock(page);
+  const url = new URL('host.html', page.url()).href;
+  const iframe = `<iframe title="Quorum" src="./?lesson=majority-lost&step=3" width="100%" height="${height}" style="border:0"></iframe>`;
+  const head = '<!doctype html><html lang="en"><title>A course</title><meta name="viewport" content="width=device-width">';
+  const body = `${head}<body style="margin:0"><main>${iframe}<h1>A course</h1></main>`;
+  await page.route(url, (route) => route.fulfill({ contentType: 'text/html', body }));
+  await page.goto(url);
+  const frame = page.frames()[1];
+  await frame.locator('.goal').waitFor();
+  return frame;
+}
+
+for (const height of [443, 500, 640]) {
+  pageTest(`a task's text gets the spare room in an iframe of 390×${height}`, { width: 390, height: 664, ...touch }, async (page) => {
+    const frame = await taskInFrame(page, height);
+    const gap = async (above) => {
+      const [upper, lower] = await Promise.all([above, '.words'].map((part) => frame.locator(part).boundingBox()));
+      return Math.round(lower.y - upper.y - upper.height);
+    };
+    assert.equal(await gap('.lesson-picture'), 0);
+    await member(frame, 1).tap();
+    await frame.locator('.action-bar').waitFor();
+    assert.equal(await gap('.lesson-tools'), 0);
+    assert.deepEqual(await hidden(frame, '.stage .member .disc, .goal, .verbs .btn:visible'), []);
+  });
+}
+
+pageTest('the label of a lost message does not cover the meter', { width: 390, height: 664, ...touch }, async (page) => {
+  const frame = await taskInFrame(page, 640);
+  await advanceUntil(frame, '.stage:has(.meter[data-shown=true]) .loss + .loss');
+  const covering = await frame.locator('.loss text').evaluateAll((labels) => {
+    const meter = document.querySelector('.meter[data-shown=true] .meter-card').getBoundingClientRect();
+    return labels.map((label) => label.getBoundingClientRect())
+      .filter(({ left, right, top, bottom }) => left < meter.right && meter.left < right && top < meter.bottom && meter.top < bottom).length;
+  });
+  assert.equal(covering, 0);
+});
+
+pageTest('a console step on a phone leaves the ring its whole width', { address: '?lesson=leases-and-watches&step=3', width: 390, height: 664, ...touch }, async (page) => {
+  await page.locator('.about-console .console').waitFor();
+  assert.equal((await page.locator('.stage').boundingBox()).width, 390);
+});

@@ -30,8 +30,8 @@ function randomWindow(random) {
   return { width: between(320, 2_560), height: between(400, 1_440), isFramed: random() < 0.3 };
 }
 
-/** Two laptops and a phone. In these windows, a student never scrolls to answer a question or to do a task. */
-const commonWindows = [[1366, 680], [1280, 720], [390, 664]].map(([width, height]) => ({ width, height, isFramed: false }));
+/** Two laptops, a phone, and an iframe on it. In these windows, a student never scrolls to answer a question or to do a task. */
+const commonWindows = [[1366, 680], [1280, 720], [390, 664], [390, 664, true]].map(([width, height, isFramed = false]) => ({ width, height, isFramed }));
 
 class Walk {
   constructor(page, lesson, random) {
@@ -69,7 +69,7 @@ class Walk {
     for (const size of commonWindows) {
       await this.resize(size);
       const found = await this.page.evaluate(outOfView);
-      this.faults.push(...found.map((fault) => `${this.lesson}, ${where}, ${size.width}×${size.height}: ${fault}`));
+      this.faults.push(...found.map((fault) => `${this.lesson}, ${where}, ${size.width}×${size.height}${size.isFramed ? ' in a frame' : ''}: ${fault}`));
     }
     await this.resize(this.size);
   }
