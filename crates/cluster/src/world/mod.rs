@@ -43,7 +43,7 @@ use timed::Timed;
 use workloads::Working;
 
 /// A cluster, its clients and everything around them.
-#[derive(Clone, Debug)]
+#[derive(Debug)]
 pub struct World {
     options: WorldOptions,
     environment: Environment,
@@ -71,6 +71,34 @@ pub struct World {
     /// The names with which `etcdctl` has added members, by their first peer URL.
     added_names: SmallMap<String, String>,
     shop: Option<Box<Opened>>,
+}
+
+// A derived `clone` is `#[inline]`, so each crate that calls it compiles its own copy, of 40 kB of Wasm. A page would load
+// one or two of them, depending on the build.
+impl Clone for World {
+    #[inline(never)]
+    fn clone(&self) -> World {
+        World {
+            options: self.options.clone(),
+            environment: self.environment.clone(),
+            members: self.members.clone(),
+            waiting: self.waiting.clone(),
+            retries: self.retries.clone(),
+            runs: self.runs.clone(),
+            run_count: self.run_count,
+            workloads: self.workloads.clone(),
+            workload_count: self.workload_count,
+            stopped: self.stopped.clone(),
+            mended_at: self.mended_at,
+            timed: self.timed.clone(),
+            given: self.given,
+            shelf: self.shelf.clone(),
+            expired: self.expired.clone(),
+            ended: self.ended.clone(),
+            added_names: self.added_names.clone(),
+            shop: self.shop.clone(),
+        }
+    }
 }
 
 impl World {
