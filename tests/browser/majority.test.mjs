@@ -165,3 +165,40 @@ pageTest('a console step on a phone leaves the ring its whole width', { address:
   await page.locator('.about-console .console').waitFor();
   assert.equal((await page.locator('.stage').boundingBox()).width, 390);
 });
+
+pageTest('the key table beside a console has readable keys and shows every member', { address: '?lesson=leases-and-watches&step=3', width: 1396, height: 858 }, async (page) => {
+  await page.locator('.about-console .console').waitFor();
+  const [key, table, panel] = await Promise.all(['.stored tbody th', '.stored table', '.lesson-table'].map((part) => page.locator(part).first().boundingBox()));
+  assert.ok(key.width >= 110, `${key.width} px for the key`);
+  assert.ok(table.x + table.width <= panel.x + panel.width, 'the last column is clipped');
+  const [caption, stage] = await Promise.all(['.key-caption', '.stage'].map((part) => page.locator(part).boundingBox()));
+  assert.ok(caption.x + caption.width <= stage.x + stage.width, 'the caption is clipped');
+});
+
+for (const size of [{ width: 360, height: 830, ...touch }, { width: 390, height: 664, ...touch }, { width: 667, height: 375, ...touch }, { width: 900, height: 700 }]) {
+  pageTest(`the branches panel covers neither the cluster nor the header at ${size.width}×${size.height}`, { address: elected, paused: true, ...size }, async (page) => {
+    for (const id of ['1', '2']) {
+      await page.getByRole('button', { name: /back/i }).first().evaluate((button) => button.click());
+      await page.keyboard.press(id);
+      await page.keyboard.press('c');
+    }
+    await page.keyboard.press('Escape');
+    await page.getByRole('button', { name: 'Branches (3)' }).click();
+    const [panel, stage] = await Promise.all(['.branches', '.stage'].map((part) => page.locator(part).boundingBox()));
+    assert.ok(panel.y >= stage.y, 'it covers the header');
+    assert.ok(panel.x >= stage.x + stage.width - 1 || panel.y >= stage.y + stage.height - 1, 'it covers the stage');
+    await page.locator('.branches').getByRole('button', { name: 'Go there' }).last().click();
+    assert.equal(await page.locator('.branches [data-current=true] input').inputValue(), 'branch 2');
+  });
+}
+
+pageTest('the playback controls and the embed preview are whole at 360×830', { address: elected, paused: true, width: 360, height: 830, ...touch }, async (page) => {
+  const clipped = async (inner, outer) => {
+    const [part, whole] = await Promise.all([inner, outer].map((selector) => page.locator(selector).boundingBox()));
+    return Math.max(0, Math.round(part.x + part.width - whole.x - whole.width) - 2);
+  };
+  const menu = await clipped('.transport .buttons select', '.transport .buttons');
+  await page.locator('#share').click();
+  await page.getByRole('button', { name: 'Embed in your page' }).click();
+  assert.deepEqual({ menu, preview: await clipped('.embed-view iframe', '.embed-view') }, { menu: 0, preview: 0 });
+});

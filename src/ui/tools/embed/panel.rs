@@ -1,6 +1,6 @@
 use super::{HEIGHTS, Message, Shown, State, package};
 use crate::lessons::Packed;
-use crate::ui::browser::{copy, home, is_here_only};
+use crate::ui::browser::{copy, home, is_here_only, window_size};
 use crate::ui::elements::{Dialog, button, close_button, copied_words, segment, typed, typing};
 use crate::ui::run::{Navigation, Permission, ViewId, ask};
 use crate::view::embed::{Embedding, Form, Lesson};
@@ -9,6 +9,9 @@ use yew::prelude::*;
 
 /// The room for the preview, in pixels.
 const ROOM: (u32, u32) = (480, 330);
+
+/// The width of the window that the dialog's margins and padding take, in pixels.
+const MARGINS: u32 = 82;
 
 const CLOSE: Navigation = Navigation::Close(ViewId::Embed);
 
@@ -174,7 +177,9 @@ fn preview(embedding: &Embedding, home: &str) -> Html {
         embedding.width
     };
     let height = embedding.height;
-    let scale = [(ROOM.0, width), (ROOM.1, height)].map(|(room, size)| room * 100 / size.max(1));
+    let available = window_size().0.unsigned_abs().saturating_sub(MARGINS);
+    let scale = [(ROOM.0.min(available), width), (ROOM.1, height)]
+        .map(|(room, size)| room * 100 / size.max(1));
     let percent = scale[0].min(scale[1]).min(100);
     let address = embedding.address(home);
     let frame = format!("width:{width}px;height:{height}px;transform:scale({percent}%)");

@@ -392,8 +392,14 @@ fn caption(key: &str, places: &Places) -> Html {
     else {
         return Html::default();
     };
+    // A long key is wider than `CAPTION`, so the text is aligned to the nearer edge of the stage.
+    let half = CAPTION.0 / 2.0 - 5.0;
+    let (x, anchor) = match at.x > places.layout.width / 2.0 {
+        true => (at.x + half, "end"),
+        false => (at.x - half, "start"),
+    };
     html! {
-        <text class="key-caption" x={tenths(at.x - CAPTION.0 / 2.0 + 5.0)} y={tenths(at.y + 3.0)}>
+        <text class="key-caption" text-anchor={anchor} x={tenths(x)} y={tenths(at.y + 3.0)}>
             {tell!("value.caption", key = truncate_key(key, 8))}
         </text>
     }
