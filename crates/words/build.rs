@@ -14,8 +14,11 @@ const RENAMED: [(&str, &str); 5] = [
 ];
 
 fn main() -> io::Result<()> {
-    println!("cargo::rerun-if-changed=src/en.txt");
-    let english = fs::read_to_string("src/en.txt")?;
+    let mut english = String::new();
+    for file in ["src/en.txt", "src/glossary/en.txt"] {
+        println!("cargo::rerun-if-changed={file}");
+        english += &fs::read_to_string(file)?;
+    }
     let lines = english.lines().filter(|line| !line.starts_with('#'));
     let lines = lines.filter_map(|line| line.split_once(" = "));
     let names: Vec<&str> = lines.clone().map(|(key, _)| key).collect();

@@ -1,5 +1,15 @@
 //! The languages of the page.
 
+/// The catalogue of a language: its interface strings, followed by its glossary.
+macro_rules! catalogue {
+    ($tag:literal) => {
+        concat!(
+            include_str!(concat!($tag, ".txt")),
+            include_str!(concat!("glossary/", $tag, ".txt"))
+        )
+    };
+}
+
 macro_rules! languages {
     ($($language:ident, $tag:literal, $name:literal;)*) => {
         /// A language of the page.
@@ -29,7 +39,7 @@ macro_rules! languages {
             /// The text of the catalogue's file.
             pub fn file(self) -> &'static str {
                 match self {
-                    $(Language::$language => include_str!(concat!($tag, ".txt")),)*
+                    $(Language::$language => catalogue!($tag),)*
                 }
             }
 
@@ -39,7 +49,7 @@ macro_rules! languages {
                     $(Language::$language => const {
                         match Language::$language {
                             Language::English => "",
-                            _ => include_str!(concat!($tag, ".txt")),
+                            _ => catalogue!($tag),
                         }
                     },)*
                 }
