@@ -15,15 +15,15 @@
 //! | `logs` | Log Matching, Leader Append-Only |
 //! | `commits` | Leader Completeness; no two commits of different entries at one index |
 //! | `applied` | State Machine Safety |
-//! | `durability` | Committed Is Durable, Match Index Is True |
-//! | `backwards` | Nothing Goes Back |
+//! | `durability` | Committed Is Durable, Match Index Accuracy |
+//! | `backwards` | Monotonicity |
 //! | `configurations` | Quorums Overlap |
-//! | `messages` | Nothing Unsent Arrives |
+//! | `messages` | Message Integrity |
 //! | `answers` | Fresh Answers |
 //! | `histories` | Linearizability, by `linear` and `spec` |
 //! | `past` | what each revision changed, by `spec`: what the next two compare with |
 //! | `one_revision` | Reads Show One Revision |
-//! | `watches` | Watches Are Whole |
+//! | `watches` | Watch Completeness |
 //!
 //! `checker` reads the facts and the members, and calls these files; a cluster that is founded
 //! beside the first one has a checker of its own (`clusters`). The work of a step depends on what

@@ -1,4 +1,4 @@
-//! Why an action is refused.
+//! Why an action is refused. Some of these messages reach the trace: read `traced_reason.rs` before you reword one.
 
 use super::action::{MAX_DELAY_US, MAX_JUMP_US};
 use super::address::Address;
@@ -36,24 +36,24 @@ sentences! {
             "{member} is down; restart it first", member);
         /// A leader has no election timer.
         IsLeader(member: NodeId) => phrase!("error.is-leader",
-            "{member} leads; only a follower or a candidate can time out", member);
+            "{member} is the leader; only a follower or candidate can time out", member);
         /// A member is named twice.
         InTwoGroups(member: NodeId) => phrase!("error.two-groups",
-            "{member} is in two groups; name every member at most once", member);
+            "{member} is in two groups; list each member only once", member);
         /// All members are in one group.
         OneSided => phrase!("error.one-sided",
-            "this cut has only one side; put some members, not all of them, into the group");
+            "this partition has only one side; put some members, but not all, in the group");
         /// No link is cut.
         NothingToHeal => phrase!("error.nothing-to-heal",
-            "the network is whole; there is no cut to heal");
+            "there is no partition to heal");
         /// The request breaks one of etcd's limits.
         Request(#[from] error: KvError) => Phrase::untranslated(error);
         /// There is no such program, or it has ended.
         NoSuchRun(n: RunId) => phrase!("error.no-such-run",
-            "command {n} does not run", n);
+            "command {n} is not running", n);
         /// The program takes no more input.
         ReadsNothing(n: RunId) => phrase!("error.reads-nothing",
-            "command {n} takes no more input", n);
+            "command {n} accepts no more input", n);
         /// The program is too large.
         Program(#[from] error: ProgramRefusal) => error.phrase();
         /// Too many programs run.
@@ -64,7 +64,7 @@ sentences! {
             "{member} is not a new member; restart it if it is down", member);
         /// The cluster does not know of the member.
         NotAdded(member: NodeId) => phrase!("error.not-added",
-            "{member} was not added to the cluster; add it first (member add)", member);
+            "{member} has not been added to the cluster; run member add first", member);
         /// Too many members were added.
         TooManyMembers(n: usize) => phrase!("error.too-many-members",
             "at most {n} members can be started in one run", n);
@@ -72,10 +72,10 @@ sentences! {
         Load(#[from] error: WorkloadError) => error.phrase();
         /// The client has no workload.
         NoLoad(client: ClientId) => phrase!("error.no-load",
-            "{client} sends no requests by itself", client);
+            "{client} has no workload", client);
         /// No program runs at the client.
         NoProcess(client: ClientId) => phrase!("error.no-process",
-            "{client} does nothing now: no command of it runs", client);
+            "{client} is not running a command", client);
         /// The client is paused, so it cannot begin anything.
         IsStopped(client: ClientId) => phrase!("error.is-paused-client",
             "{client} is paused; resume it first", client);
@@ -84,43 +84,43 @@ sentences! {
             "{client} is not paused", client);
         /// There is no such link.
         NoSuchLink(from: Address, to: Address) => phrase!("error.no-such-link",
-            "there is no link from {from} to {to}; links lead from member to member and between members and clients",
+            "there is no link from {from} to {to}; a link connects two members, or a member and a client",
             from, to);
         /// No link is named.
-        NoLinks => phrase!("error.no-links", "no link is named; name at least one");
+        NoLinks => phrase!("error.no-links", "specify at least one link");
         /// All links are cut already.
         AlreadyCut => phrase!("error.already-cut",
-            "nothing would change: all of this is cut already");
+            "these links are already cut");
         /// None of the links is cut.
         NotCut => phrase!("error.not-cut",
-            "there is nothing to mend: none of this is cut");
+            "there is nothing to restore: these links are not cut");
         /// All links are held already.
         AlreadyHeld => phrase!("error.already-held",
-            "nothing would change: all of this is held already");
+            "these links are already holding messages");
         /// None of the links is held.
         NotHeld => phrase!("error.not-held",
-            "there is nothing to release: none of this is held");
+            "there is nothing to release: these links are not holding messages");
         /// Every link is as it was at the start.
         NothingToReset => phrase!("error.nothing-to-reset",
-            "every link is as it was at the start");
+            "all links already have their initial settings");
         /// The probability is above 1, which is [`PPM`] parts per million.
         TooProbable(n: u32) => phrase!("error.too-probable",
-            "a probability is at most {most} parts per million, not {n}", most = PPM, n);
+            "a probability can be at most {most} parts per million, not {n}", most = PPM, n);
         /// A delay is too long, in microseconds.
         TooSlow(us: u64) => phrase!("error.too-slow",
-            "a delay is at most {most} s, not {n} ms", most = MAX_DELAY_US / 1_000_000, n = us / 1_000);
+            "a delay can be at most {most} s, not {n} ms", most = MAX_DELAY_US / 1_000_000, n = us / 1_000);
         /// The message has arrived, is lost, or was never sent.
         NoSuchMessage(n: FlightId) => phrase!("error.no-such-message",
-            "message {n} is not on its way", n);
+            "message {n} is not in flight", n);
         /// The message is held by hand already.
         MessageHeld(n: FlightId) => phrase!("error.message-held",
-            "message {n} is held already", n);
+            "message {n} is already held", n);
         /// The message is not held by hand.
         MessageNotHeld(n: FlightId) => phrase!("error.message-not-held",
             "message {n} is not held", n);
         /// The link is cut.
         LinkIsCut(from: Address, to: Address) => phrase!("error.link-is-cut",
-            "the link from {from} to {to} is cut; mend it before something is delivered over it", from, to);
+            "the link from {from} to {to} is cut; restore it before delivering a message", from, to);
         /// A paused process cannot do this.
         IsPaused(member: NodeId) => phrase!("error.is-paused",
             "{member} is paused; resume it first", member);
@@ -129,22 +129,22 @@ sentences! {
             "{member} is not paused", member);
         /// The disk has stalled already.
         DiskStalled(member: NodeId) => phrase!("error.disk-stalled",
-            "the disk of {member} has stalled already", member);
+            "{member}'s disk is already stalled", member);
         /// The disk has not stalled.
         DiskNotStalled(member: NodeId) => phrase!("error.disk-not-stalled",
-            "the disk of {member} has not stalled", member);
+            "{member}'s disk is not stalled", member);
         /// Nothing is being written, so no write can be torn.
         NothingWritten(member: NodeId) => phrase!("error.nothing-written",
-            "the disk of {member} writes nothing now, so there is nothing to tear", member);
+            "{member}'s disk has no write in progress, so a torn write is not possible", member);
         /// The disk has fewer records than that.
         NoSuchRecord { member: NodeId, records: u64 } => phrase!("error.no-such-record",
-            "the disk of {member} has {records} records; count back from 0, the newest", member, records);
+            "{member}'s disk has {records} records, numbered from 0 (the newest)", member, records);
         /// A running process uses its disk.
         DiskInUse(member: NodeId) => phrase!("error.disk-in-use",
-            "{member} is running; crash it before its disk is replaced", member);
+            "{member} is running; crash it before replacing its disk", member);
         /// The disk is empty.
         DiskIsEmpty(member: NodeId) => phrase!("error.disk-is-empty",
-            "the disk of {member} is empty already", member);
+            "{member}'s disk is already empty", member);
         /// There is no such data directory.
         NoSuchDirectory(name: String) => phrase!("error.no-such-directory",
             "there is no data directory {name}", name);
@@ -153,48 +153,48 @@ sentences! {
             "{member} has no certificates; start it with https URLs first", member);
         /// The certificates have expired already, or are still valid: nothing would change.
         SameCertificates(member: NodeId) => phrase!("error.same-certificates",
-            "nothing would change about the certificates of {member}", member);
+            "{member}'s certificates are already in that state", member);
         /// The snapshot cannot be restored, for this reason.
         CannotRestore(why: String) => Phrase::untranslated(why);
         /// The rate of a clock is too low or too high.
         ClockRate(rate: ClockRate) => phrase!("error.clock-rate",
-            "a clock runs at {least} to {most} ppm beside the right rate, not {n}",
+            "clock drift must be between {least} and {most} ppm, not {n}",
             least = ClockRate::SLOWEST.0, most = ClockRate::FASTEST.0, n = rate.0);
         /// A clock may not be set that far forwards or backwards.
         ClockJump => phrase!("error.clock-jump",
-            "a clock is set by at most {n} h at once", n = MAX_JUMP_US / 3_600_000_000);
+            "a clock can jump by at most {n} h at a time", n = MAX_JUMP_US / 3_600_000_000);
         /// The action cannot be limited to a while, because nothing about it can be undone.
         CannotEnd => phrase!("error.cannot-end",
-            "this cannot be given for a while, since nothing about it could be undone");
+            "this action cannot be undone, so it cannot have a duration");
         /// The action would be undone at once: its duration is 0.
-        NoTime => phrase!("error.no-time", "a while is longer than 0 µs");
+        NoTime => phrase!("error.no-time", "the duration must be greater than 0");
         /// A planned action cannot plan another one.
         PlanOfPlan => phrase!("error.plan-of-plan",
-            "only what is done at once can be planned, not another plan");
+            "a scheduled action cannot schedule another action");
         /// The planned time, which comes first, has passed already.
         InThePast(time: SimTime, now: SimTime) => phrase!("error.in-the-past",
-            "{time} is over; it is {now} now", time, now);
+            "{time} is in the past; the current time is {now}", time, now);
         /// Too many actions are planned.
         TooManyPlans(n: usize) => phrase!("error.too-many-plans",
-            "at most {n} actions can be planned at once", n);
+            "at most {n} actions can be scheduled at once", n);
         /// A shop has too few or too many workers, or too many pods.
         ShopSize => phrase!("error.shop-size",
-            "a shop has 1 to {workers} workers, and at most {pods} pods", workers = MAX_WORKERS, pods = MAX_PODS);
+            "the Kubernetes demo supports 1 to {workers} worker nodes and up to {pods} Pods", workers = MAX_WORKERS, pods = MAX_PODS);
         /// There is a shop already.
-        HasShop => phrase!("error.has-shop", "this cluster has a shop already");
+        HasShop => phrase!("error.has-shop", "the Kubernetes demo is already running");
         /// There is no shop.
-        NoShop => phrase!("error.no-shop", "this cluster has no shop; open one first");
+        NoShop => phrase!("error.no-shop", "the Kubernetes demo is not running; start it first");
         /// The shop has fewer workers.
-        NoSuchWorker(client: ClientId) => phrase!("error.no-such-worker", "this shop has no {client}", client);
+        NoSuchWorker(client: ClientId) => phrase!("error.no-such-worker", "the Kubernetes demo has no {client}", client);
         /// Only workers crash and restart. The controllers run on every control-plane machine.
         NoWorker(client: ClientId) => phrase!("error.no-worker",
-            "only a worker or a member can crash and restart, not {client}", client);
+            "only worker nodes and members can crash and restart, not {client}", client);
         /// The worker is down already.
         WorkerIsDown(client: ClientId) => phrase!("error.worker-is-down",
-            "{client} is down already; restart it first", client);
+            "{client} is already down; restart it first", client);
         /// The worker runs already.
         WorkerRuns(client: ClientId) => phrase!("error.worker-runs",
-            "{client} runs already; crash it first", client);
+            "{client} is already running; crash it first", client);
     }
 }
 

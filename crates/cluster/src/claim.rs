@@ -22,50 +22,50 @@ sentences! {
     pub enum Claim {
         /// A member leads a term.
         Leads { member: NodeId, term: Term } => phrase!("claim.leads",
-            "{member} leads term {term}", member, term);
+            "{member} is the leader of term {term}", member, term);
         /// A member has granted its vote.
         Voted { member: NodeId, candidate: NodeId, term: Term } => phrase!("claim.voted",
             "{member} votes for {candidate} in term {term}", member, candidate, term);
         /// A member's log holds an entry, after one of the term `prev_term`.
         Holds { member: NodeId, index: Index, term: Term, prev_term: Term, digest: u64 } => phrase!("claim.holds",
-            "{member} has entry {index} of term {term} with content {digest}, after one of term {before}",
+            "{member} has entry {index} of term {term} (hash {digest}) after an entry of term {before}",
             member, index, term, digest = short(*digest), before = prev_term);
         /// A member that is in this term lacks an entry that its log should hold. There may be one of another term instead.
         Lacks { member: NodeId, term: Term, index: Index, instead: Option<Term> } => match instead {
             None => phrase!("claim.lacks",
-                "{member} in term {term} has no entry {index}", member, term, index),
+                "{member}, in term {term}, has no entry {index}", member, term, index),
             Some(other) => phrase!("claim.lacks-instead",
-                "{member} in term {term} has an entry of term {other} at index {index}", member, term, other, index),
+                "{member}, in term {term}, has an entry of term {other} at index {index}", member, term, other, index),
         };
         /// A member that was in this term considers an entry committed.
         Committed { member: NodeId, term: Term, index: Index, entry_term: Term } => phrase!("claim.committed",
-            "{member} in term {term} knows that entry {index} of term {of} is committed",
+            "{member}, in term {term}, considers entry {index} of term {of} committed",
             member, term, index, of = entry_term);
         /// A member has applied an entry. `prefix` is the fingerprint of all entries up to this one, and `revision` that of
         /// the store afterwards.
         Applied { member: NodeId, index: Index, prefix: u64, revision: Revision } => phrase!("claim.applied",
-            "{member} has applied all up to entry {index}, with content {digest}, and is at revision {revision}",
+            "{member} has applied entries up to {index} (hash {digest}) and is at revision {revision}",
             member, index, digest = short(*prefix), revision);
         /// A member has taken or received a snapshot.
         Snapshotted { member: NodeId, index: Index, term: Term, digest: u64 } => phrase!("claim.snapshotted",
-            "{member} has a snapshot up to entry {index} of term {term} with content {digest}",
+            "{member} has a snapshot up to entry {index} of term {term} (hash {digest})",
             member, index, term, digest = short(*digest));
         /// Only these members have an entry on their disks.
         DurableOn { index: Index, members: Vec<NodeId>, conf: ConfState } => phrase!("claim.durable-on",
-            "entry {index} is on the disks of {members}, and that is no quorum of {conf}", index, members, conf);
+            "entry {index} is persisted on {members}, which is not a quorum of {conf}", index, members, conf);
         /// A number of a member that must never decrease has this value.
         Stands { member: NodeId, counter: Counter, value: u64 } => phrase!("claim.stands",
             "{member} has {counter} {n}", member, counter, n = value);
         /// A leader believes that a member has stored all entries up to an index.
         Matches { leader: NodeId, term: Term, member: NodeId, index: Index } => phrase!("claim.matches",
-            "{leader}, leader of term {term}, believes that {member} has stored all up to entry {index}",
+            "{leader}, leader of term {term}, believes {member} has persisted entries up to {index}",
             leader, term, member, index);
         /// A member's disk does not hold an entry. There may be one of another term instead.
         NotDurable { member: NodeId, index: Index, instead: Option<Term> } => match instead {
             None => phrase!("claim.not-durable",
-                "the disk of {member} has no entry {index}", member, index),
+                "{member}'s disk has no entry {index}", member, index),
             Some(other) => phrase!("claim.not-durable-instead",
-                "the disk of {member} has an entry of term {other} at index {index}", member, other, index),
+                "{member}'s disk has an entry of term {other} at index {index}", member, other, index),
         };
         /// A configuration is in force at a member.
         InForce { member: NodeId, conf: ConfState } => phrase!("claim.in-force",
@@ -76,55 +76,55 @@ sentences! {
         /// No message with this id is on its way: it was never sent, or it has arrived or got lost
         /// already.
         NotUnderWay { flight: FlightId } => phrase!("claim.not-under-way",
-            "message {n} was never sent, or has come to its end", n = flight.0);
+            "message {n} was never sent or is no longer in flight", n = flight.0);
         /// The message with this id was sent with another sender, receiver or content.
         SentOtherwise { flight: FlightId } => phrase!("claim.sent-otherwise",
-            "message {n} was sent with other contents", n = flight.0);
+            "message {n} was sent with different contents", n = flight.0);
         /// A client got an answer that shows this revision of the store.
         Saw { operation: OperationId, revision: Revision } => phrase!("claim.saw",
-            "the answer to operation {n} shows revision {revision}", n = operation.0, revision);
+            "operation {n} returns revision {revision}", n = operation.0, revision);
         /// The answers to these operations fit into one order of events: the end of the longest one
         /// that was found. There are none if the first one fits nowhere.
         Ordered { operations: Vec<OperationId> } => phrase!("claim.ordered",
-            "until then all answers fit together");
+            "all earlier responses are consistent");
         /// No order of events explains the answers to all these operations, which are in the order in
         /// which they returned.
         Contradict { operations: Vec<OperationId> } => phrase!("claim.contradict",
-            "with the answer to operation {n} there is no order of events that explains them all",
+            "no order of operations explains them together with the response to operation {n}",
             n = operations.last().map_or(0, |operation| operation.0));
         /// The state of a key when a revision was the newest: the revision that changed the key last, and the
         /// fingerprint of its value; `None` if the key did not exist.
         Stood { revision: u64, key: Bytes, print: Option<(u64, u64)> } => stood(revision, key, *print);
         /// An answer shows this state of a key, which is given as in [`Claim::Stood`].
         Read { operation: OperationId, revision: u64, key: Bytes, print: Option<(u64, u64)> } => phrase!("claim.told-that",
-            "operation {n} is told that {claim}", n = operation.0, claim = stood(revision, key, *print));
+            "operation {n} reports that {claim}", n = operation.0, claim = stood(revision, key, *print));
         /// A revision changed these keys, among those that are watched.
         Changed { revision: u64, keys: Vec<Bytes> } => match &keys[..] {
             [] => phrase!("claim.changed-none",
-                "revision {revision} changes nothing that is watched", revision),
+                "revision {revision} changes no watched key", revision),
             keys => phrase!("claim.changed",
                 "revision {revision} changes the keys {keys}", revision, keys = list_of(keys)),
         };
         /// A watch has been told everything before a revision. The operation is the one that began the watch.
         Knows { operation: OperationId, before: u64 } => phrase!("claim.knows",
-            "the watch of operation {n} was told everything before revision {revision}",
+            "the watch (operation {n}) received all events before revision {revision}",
             n = operation.0, revision = before);
         /// A watch is told that a revision changed these keys; or, if there are none, that nothing happened up to that
         /// revision.
         Told { operation: OperationId, revision: u64, keys: Vec<Bytes> } => match &keys[..] {
             [] => phrase!("claim.told-none",
-                "the watch of operation {n} is told of nothing up to revision {revision}", n = operation.0, revision),
+                "the watch (operation {n}) reports no events up to revision {revision}", n = operation.0, revision),
             keys => phrase!("claim.told",
-                "the watch of operation {n} is told that revision {revision} changes the keys {keys}",
+                "the watch (operation {n}) reports that revision {revision} changes the keys {keys}",
                 n = operation.0, revision, keys = list_of(keys)),
         };
         /// A claim after an operator has given up what the cluster had agreed on.
         AfterLoss { loss: Loss, claim: Box<Claim> } => match loss {
             Loss::Restored => phrase!("claim.after-restore",
-                "an operator has restored a snapshot since, so what was written after that snapshot is lost, as with any etcd: {claim}",
+                "an operator has since restored a snapshot, which loses all later writes, as in real etcd: {claim}",
                 claim),
             Loss::Forced => phrase!("claim.after-force",
-                "an operator has used --force-new-cluster since, so what only the other members had is lost, as with any etcd: {claim}",
+                "an operator has since used --force-new-cluster, which loses writes that only other members had, as in real etcd: {claim}",
                 claim),
         };
     }
@@ -135,13 +135,13 @@ sentences! {
         /// The term of a running process.
         Term => phrase!("counter.term", "term");
         /// The term on the disk.
-        StoredTerm => phrase!("counter.stored-term", "term on disk");
+        StoredTerm => phrase!("counter.stored-term", "persisted term");
         /// The commit index of a running process.
         Commit => phrase!("counter.commit", "commit index");
         /// The applied index of a running process.
         Applied => phrase!("counter.applied", "applied index");
         /// The index of the snapshot on the disk.
-        StoredSnapshot => phrase!("counter.snapshot", "snapshot index on disk");
+        StoredSnapshot => phrase!("counter.snapshot", "persisted snapshot index");
         /// The index up to which a leader believes this member's log to agree with its own.
         Match(member: NodeId) => phrase!("counter.match", "match index of {member}", member);
     }
@@ -162,7 +162,7 @@ fn stood(revision: &u64, key: &Bytes, print: Option<(u64, u64)>) -> Phrase {
     match print {
         Some((modified, value)) => phrase!(
             "claim.stood",
-            "at revision {revision} key {key} has content {digest}, written by revision {modified}",
+            "at revision {revision}, key {key} has value hash {digest}, written at revision {modified}",
             revision,
             key = key,
             digest = short(value),
@@ -170,7 +170,7 @@ fn stood(revision: &u64, key: &Bytes, print: Option<(u64, u64)>) -> Phrase {
         ),
         None => phrase!(
             "claim.stood-none",
-            "at revision {revision} there is no key {key}",
+            "at revision {revision}, key {key} does not exist",
             revision,
             key = key
         ),

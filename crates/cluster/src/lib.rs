@@ -36,6 +36,7 @@ mod running;
 mod sentences;
 pub mod shop;
 mod trace;
+mod traced_reason;
 mod violation;
 mod workload;
 mod world;

@@ -97,13 +97,13 @@ sentences! {
     pub enum WorldOptionsError {
         /// Too few or too many members.
         Members(n: usize) => phrase!("error.members",
-            "a cluster here has 1 to {most} members, not {n}", most = MAX_MEMBERS, n);
+            "a cluster must have 1 to {most} members, not {n}", most = MAX_MEMBERS, n);
         /// A time is too long. `what` is the name of the option, in words.
         TooLong { what: &'static str, us: u64 } => phrase!("error.too-long",
-            "{what} can be an hour at most, not {n} microseconds", what = Phrase::words(what), n = us);
+            "{what} can be at most one hour, not {n} microseconds", what = Phrase::words(what), n = us);
         /// The options ask for an edition that this version of the program does not know.
         Edition(n: u64) => phrase!("error.edition",
-            "this program knows the editions 0 to {most} of etcd's rules, not {n}", most = EDITION, n);
+            "this version supports editions 0 to {most} of etcd's rules, not {n}", most = EDITION, n);
         /// The protocol's options are refused.
         Raft(#[from] error: quorum_raft::OptionsError) => error.phrase();
     }
@@ -173,18 +173,18 @@ impl WorldOptions {
         let ticks = |ticks: u64| ticks.saturating_mul(TICK_US);
         let (network, clients, raft) = (&self.network, &self.client_network, &self.raft);
         [
-            ("the latency of the network", network.latency_us),
-            ("the jitter of the network", network.jitter_us),
-            ("the latency of the clients' links", clients.latency_us),
-            ("the jitter of the clients' links", clients.jitter_us),
-            ("the time of a disk's write", self.disk.write_us),
-            ("the time of a disk's sync", self.disk.sync_us),
-            ("the jitter of a disk's sync", self.disk.jitter_us),
-            ("the clients' time limit", self.client_timeout_us),
-            ("the members' time limit", self.request_timeout_us),
+            ("the network latency", network.latency_us),
+            ("the network jitter", network.jitter_us),
+            ("the client link latency", clients.latency_us),
+            ("the client link jitter", clients.jitter_us),
+            ("the disk write time", self.disk.write_us),
+            ("the fsync time", self.disk.sync_us),
+            ("the fsync jitter", self.disk.jitter_us),
+            ("the client timeout", self.client_timeout_us),
+            ("the server request timeout", self.request_timeout_us),
             ("the election timeout", ticks(raft.election_timeout)),
             (
-                "the longest election timeout",
+                "the maximum election timeout",
                 ticks(raft.election_timeout_max),
             ),
         ]

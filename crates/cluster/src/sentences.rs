@@ -87,7 +87,7 @@ impl Named for Address {
 impl Named for Vec<NodeId> {
     fn named(&self) -> Value {
         match &self[..] {
-            [] => phrase!("claim.nobody", "nobody").into(),
+            [] => phrase!("claim.nobody", "no member").into(),
             members => {
                 let names: Vec<String> = members.iter().copied().map(usual_name).collect();
                 names.join(", ").into()
@@ -103,7 +103,7 @@ impl Named for ConfState {
             [] => phrase!("claim.voters", "the voters {members}", members),
             _ => phrase!(
                 "claim.voters-before",
-                "the voters {members} and before {others}",
+                "the new voters {members} and the old voters {others}",
                 members,
                 others
             ),

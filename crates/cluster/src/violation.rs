@@ -53,33 +53,33 @@ properties! {
     ElectionSafety => "Election Safety", "paper §5.2, Figure 3",
         "At most one leader is elected in a term.";
     OneVotePerTerm => "One Vote per Term", "paper §5.2, Figure 2",
-        "A member votes for at most one candidate in a term, even if it restarts.";
+        "A member votes for at most one candidate per term, even if it restarts.";
     LeaderAppendOnly => "Leader Append-Only", "paper §5.3, Figure 3",
-        "A leader never overwrites or deletes entries of its log, it only adds.";
+        "A leader never overwrites or deletes entries in its log; it only appends.";
     LogMatching => "Log Matching", "paper §5.3, Figure 3",
-        "If two logs hold an entry with the same index and term, they are the same up to there.";
+        "If two logs have an entry with the same index and term, they are identical up to that index.";
     LeaderCompleteness => "Leader Completeness", "paper §5.4, Figure 3",
-        "An entry that is committed in a term is in the log of every leader of a later term.";
+        "An entry committed in one term is in the log of every leader of a later term.";
     StateMachineSafety => "State Machine Safety", "paper §5.4.3, Figure 3",
         "No two members commit or apply different entries at the same index.";
     CommittedIsDurable => "Committed Is Durable", "paper §5.3",
-        "A committed entry is on the disks of a quorum of the voters, and on that of every member that applies it.";
-    NothingGoesBack => "Nothing Goes Back", "paper Figure 2",
-        "Terms, commit indexes and applied indexes never become less.";
-    MatchIsTrue => "Match Index Is True", "paper Figure 2",
-        "What a leader counts as stored by a follower is on that follower's disk.";
+        "A committed entry is persisted on a quorum of voters, and on every member that applies it.";
+    NothingGoesBack => "Monotonicity", "paper Figure 2",
+        "Terms, commit indexes and applied indexes never decrease.";
+    MatchIsTrue => "Match Index Accuracy", "paper Figure 2",
+        "A follower has persisted every entry that the leader counts as replicated to it.";
     QuorumsOverlap => "Quorums Overlap", "dissertation §4.1",
-        "Any quorum that decides shares a member with every quorum of the newest configuration.";
-    NothingUnsent => "Nothing Unsent Arrives", "paper §2",
-        "No message arrives that was not sent, or not so.";
+        "Any quorum that makes a decision overlaps every quorum of the latest configuration.";
+    NothingUnsent => "Message Integrity", "paper §2",
+        "Every message that arrives was sent, and arrives unchanged.";
     FreshAnswers => "Fresh Answers", "dissertation §6.4",
-        "No answer shows a state older than one that was seen before the question was asked.";
+        "No response shows a state older than one observed before the request was sent.";
     Linearizability => "Linearizability", "Herlihy and Wing 1990",
-        "There is an order of all operations, each between its question and its answer, in which every answer is right.";
+        "Every operation appears to take effect atomically at some point between its request and its response.";
     OneRevision => "Reads Show One Revision", "etcd, API guarantees",
-        "A read shows the keys as one committed revision left them, and one that may be stale nothing older than the same process showed before.";
-    WholeWatches => "Watches Are Whole", "etcd, API guarantees",
-        "A watch tells every change of its keys once, in order, all of a revision together.";
+        "A read returns the keys as of one committed revision. A serializable read is never older than an earlier response from the same process.";
+    WholeWatches => "Watch Completeness", "etcd, API guarantees",
+        "A watch delivers every change to its keys once and in order, and never splits a revision.";
 }
 
 impl Property {

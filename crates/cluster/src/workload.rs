@@ -64,19 +64,19 @@ sentences! {
     pub enum WorkloadError {
         /// Too few or too many requests.
         Rate(n: u64) => phrase!("error.workload-rate",
-            "a client makes 1 to {most} requests in a second, not {n}", most = Workload::MAX_PER_SECOND, n);
+            "a client can send 1 to {most} requests per second, not {n}", most = Workload::MAX_PER_SECOND, n);
         /// Too few or too many keys.
         Keys(n: u64) => phrase!("error.workload-keys",
-            "a load has 1 to {most} keys, not {n}", most = Workload::MAX_KEYS, n);
+            "a workload must use 1 to {most} keys, not {n}", most = Workload::MAX_KEYS, n);
         /// Reads and swaps together are more than 100 percent.
         Shares(n: u64) => phrase!("error.workload-shares",
-            "reads and swaps together are at most 100 of 100 requests, not {n}", n);
+            "reads and compare-and-swaps can add up to at most 100%, not {n}%", n);
         /// The stale reads, or the puts with a lease, are more than 100 percent.
         Share(n: u64) => phrase!("error.workload-share",
-            "at most 100 of 100 requests of a load are stale reads or go with a lease, not {n}", n);
+            "the share of serializable reads or of puts with a lease can be at most 100%, not {n}%", n);
         /// The values are too large.
         Value(n: u64) => phrase!("error.workload-value",
-            "a value of a load has at most {most} bytes, not {n}", most = Workload::MAX_VALUE_BYTES, n);
+            "a workload's values can be at most {most} bytes, not {n}", most = Workload::MAX_VALUE_BYTES, n);
     }
 }
 

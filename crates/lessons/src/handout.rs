@@ -34,15 +34,15 @@ impl Say for HandoutError {
         match self {
             HandoutError::Damaged => phrase!(
                 "error.lesson-damaged",
-                "the link to this lesson is damaged: a part of it is missing or changed; copy the whole link again"
+                "this lesson link is incomplete or corrupt; copy the whole link again"
             ),
             HandoutError::Newer => phrase!(
                 "error.lesson-newer",
-                "this lesson comes from a newer version of Quorum: reload this page to get the newest version"
+                "this lesson needs a newer version of Quorum; reload this page to update"
             ),
             HandoutError::TooLong(n) => phrase!(
                 "error.lesson-link",
-                "this lesson is too long for a link ({n} characters, and {most} is the limit): save it as a file, and put that on a server or into a package",
+                "this lesson is too long for a link ({n} characters; the limit is {most}); save it as a file, then host it or package it",
                 n = n,
                 most = MAX_LINK
             ),

@@ -69,12 +69,12 @@ impl Say for ProofError {
         match self {
             ProofError::Unreadable(error) => phrase!(
                 "error.proof-unreadable",
-                "this is not a proof: {why}",
+                "this is not a submission link: {why}",
                 why = error.phrase()
             ),
             ProofError::NoTask => phrase!(
                 "error.proof-no-task",
-                "this link is a run, but it does not say which task it did"
+                "this link contains a run, but does not identify a task"
             ),
             ProofError::NoSuchTask(step) => phrase!(
                 "error.proof-no-such-task",
@@ -88,16 +88,16 @@ impl Say for ProofError {
             ),
             ProofError::OtherRun => phrase!(
                 "error.proof-other-run",
-                "this run does not begin like the task: it is of another lesson, or the lesson has changed since"
+                "this run does not match the start of the task: it is from another lesson, or the lesson has changed"
             ),
             ProofError::TooLong(steps) => phrase!(
                 "error.proof-too-long",
-                "this run is too long to be judged: {n} events",
+                "this run is too long to check: {n} events",
                 n = steps
             ),
             ProofError::Replay(error) => phrase!(
                 "error.proof-replay",
-                "this run cannot be played: {why}",
+                "this run cannot be replayed: {why}",
                 why = error.phrase()
             ),
         }

@@ -35,16 +35,19 @@ impl Say for ConfError {
         match self {
             ConfError::StillJoint => phrase!(
                 "error.conf-joint",
-                "the configuration is joint: it must be left before it can change again"
+                "the cluster must leave its joint configuration before the next change"
             ),
             ConfError::NotJoint => phrase!(
                 "error.conf-not-joint",
-                "the configuration is not joint, so there is nothing to leave"
+                "there is no joint configuration to leave"
             ),
             ConfError::NoVoters => {
-                phrase!("error.conf-no-voters", "the change would leave no voter")
+                phrase!(
+                    "error.conf-no-voters",
+                    "the change would leave no voting members"
+                )
             }
-            ConfError::NoId => phrase!("error.conf-no-id", "a member's id must not be 0"),
+            ConfError::NoId => phrase!("error.conf-no-id", "a member ID must not be 0"),
         }
     }
 }

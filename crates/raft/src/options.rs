@@ -184,14 +184,14 @@ impl Say for OptionsError {
         match self {
             OptionsError::NoHeartbeat => phrase!(
                 "error.no-heartbeat",
-                "the heartbeat interval must be at least 1 ms: a leader that sends no heartbeats is deposed at once"
+                "the heartbeat interval must be at least 1 ms, because a leader needs heartbeats to stay leader"
             ),
             OptionsError::HeartbeatTooSlow {
                 heartbeat_interval,
                 election_timeout,
             } => phrase!(
                 "error.heartbeat-slow",
-                "the heartbeat interval ({heartbeat} ms) must be shorter than the election timeout ({election} ms): otherwise followers campaign against a healthy leader between two heartbeats",
+                "the heartbeat interval ({heartbeat} ms) must be shorter than the election timeout ({election} ms), or followers will time out between heartbeats",
                 heartbeat = heartbeat_interval,
                 election = election_timeout
             ),
@@ -200,27 +200,28 @@ impl Say for OptionsError {
                 election_timeout_max,
             } => phrase!(
                 "error.empty-range",
-                "the election timeouts are drawn from {least} up to, but not including, {most} ms, and that range is empty: make the second number larger",
+                "the election timeout range, {least} to {most} ms, is empty; make the maximum greater than the minimum",
                 least = election_timeout,
                 most = election_timeout_max
             ),
             OptionsError::NothingInFlight => phrase!(
                 "error.nothing-in-flight",
-                "at least one message must be allowed in flight to a follower: otherwise nothing is ever replicated"
+                "the limit on in-flight messages per follower must be at least 1, or nothing can be replicated"
             ),
             OptionsError::LeaseWithoutCheckQuorum => phrase!(
                 "error.lease-check-quorum",
-                "lease-based reads need check_quorum: without it voters promise nothing, and another leader may exist while the lease runs"
+                "lease-based reads require check_quorum; without it, another leader could be elected before the lease expires"
             ),
             OptionsError::DriftTooLarge { drift } => phrase!(
                 "error.drift",
-                "the clock drift bound ({n} thousandths) must be below 1000: otherwise no lease is left",
+                "the clock drift bound ({n} thousandths) must be below 1000, or the leader lease has no duration",
                 n = drift
             ),
             OptionsError::NoId => phrase!(
                 "error.no-node-id",
-                "a node's id must not be 0: in etcd's formats 0 stands for nobody"
+                "a node ID must not be 0, which etcd reserves to mean “none”"
             ),
+            // This text is part of the trace hash when a member fails to start.
             OptionsError::Stored(why) => phrase!(
                 "error.stored",
                 "what is stored on disk is not a valid Raft state: {why}",

@@ -432,12 +432,12 @@ impl Say for ConfChangeRefusal {
             ),
             ConfChangeRefusal::Pending { index } => phrase!(
                 "error.conf-pending",
-                "a membership change that may not be applied yet is at index {index}",
+                "the membership change at index {index} may still be pending",
                 index = index
             ),
             ConfChangeRefusal::NothingCommittedYet => phrase!(
                 "error.conf-nothing-committed",
-                "the leader has not committed an entry of its term yet"
+                "the leader has not yet committed an entry in its term"
             ),
             ConfChangeRefusal::Invalid(error) => error.phrase(),
         }
@@ -447,19 +447,19 @@ impl Say for ConfChangeRefusal {
 impl Say for DropReason {
     fn phrase(&self) -> Phrase {
         match self {
-            DropReason::NoLeader => phrase!("said.because.no-leader", "it knows no leader"),
+            DropReason::NoLeader => phrase!("said.because.no-leader", "it has no known leader"),
             DropReason::Transferring => phrase!(
                 "said.because.transferring",
-                "the leadership is being handed over"
+                "a leadership transfer is in progress"
             ),
             DropReason::TooMuchUncommitted => {
-                phrase!("said.because.uncommitted", "too much waits to be committed")
+                phrase!("said.because.uncommitted", "too much data is uncommitted")
             }
             DropReason::ForwardingDisabled => phrase!(
                 "said.because.no-forwarding",
-                "it does not forward to the leader"
+                "forwarding to the leader is disabled"
             ),
-            DropReason::NotAVoter => phrase!("said.because.no-voter", "it is not a voter"),
+            DropReason::NotAVoter => phrase!("said.because.no-voter", "it is not a voting member"),
         }
     }
 }

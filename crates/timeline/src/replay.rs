@@ -32,36 +32,36 @@ sentences! {
     pub enum ReplayError {
         /// The options are invalid.
         Options(#[from] error: WorldOptionsError) => phrase!("error.replay-options",
-            "the options of this recording are impossible: {why}", why = error.phrase());
+            "this recording has invalid options: {why}", why = error.phrase());
         /// An action is impossible at its position: it would be the step with this number.
         Action { step: u64, error: ActionError } => phrase!("error.replay-action",
-            "the action at step {step} of this recording is impossible: {why}", step = step, why = error.phrase());
+            "this recording has an invalid action at step {step}: {why}", step = step, why = error.phrase());
         /// The positions are not in order, or the replayed run does not have this one: a step that should happen at this
         /// time.
         Place { step: u64, time: SimTime } => phrase!("error.replay-place",
-            "this recording does not fit its own run: step {step} cannot be at {time}; it was made by another version, or changed by hand",
+            "this recording does not replay correctly: step {step} cannot be at {time}; it was edited or made by another version",
             step = step, time = time);
         /// The branches have more steps than [`MAX_STEPS`].
         TooManySteps(n: u64) => phrase!("error.replay-steps",
-            "this recording is too long to be opened: its branches have {n} steps, and {most} is the limit",
+            "this recording is too long to open: its branches have {n} steps (the limit is {most})",
             n = n, most = MAX_STEPS);
         /// The session ends after [`MAX_TIME`].
         TooLate(time: SimTime) => phrase!("error.replay-late",
-            "this recording is too long to be opened: it ends at {time}, and {most} is the limit",
+            "this recording is too long to open: it ends at {time} (the limit is {most})",
             time = time, most = MAX_TIME);
         /// The branches have more actions than [`MAX_ACTIONS`].
         TooManyActions(n: usize) => phrase!("error.replay-actions",
-            "this recording is too long to be opened: it has {n} actions, and {most} is the limit",
+            "this recording is too long to open: it has {n} actions (the limit is {most})",
             n = n, most = MAX_ACTIONS);
         /// There is no branch, there are too many, or the current one does not exist.
         Branches(n: usize) => phrase!("error.replay-branches",
-            "this recording has {n} branches; between 1 and {most} can be opened", n = n, most = MAX_BRANCHES);
+            "this recording has {n} branches; it must have 1 to {most}", n = n, most = MAX_BRANCHES);
         /// A branch has a parent that does not come before it.
         Parent(n: usize) => phrase!("error.replay-parent",
-            "branch {n} of this recording leaves a branch that does not come before it", n = n);
+            "branch {n} of this recording is not preceded by its parent branch", n = n);
         /// The name of a branch is invalid.
         Name(#[from] error: BranchError) => phrase!("error.replay-name",
-            "a branch of this recording has an impossible name: {why}", why = error.phrase());
+            "this recording has an invalid branch name: {why}", why = error.phrase());
     }
 }
 

@@ -116,7 +116,7 @@ impl World {
                 }
                 Err(error) => self.note(Fact::Refused {
                     action: Box::new(action),
-                    reason: error.to_string(),
+                    reason: error.traced_reason(),
                 }),
             },
             Some(Timed::Fault { action, start, .. }) if self.is_active(id, &action, start) => {

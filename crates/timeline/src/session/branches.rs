@@ -40,13 +40,13 @@ sentences! {
             "this branch no longer exists");
         /// The branch cannot be deleted, as the playhead is on it.
         IsCurrent => phrase!("error.is-current",
-            "this is the branch that you are on; switch to another one before you delete it");
+            "you cannot delete the current branch; switch to another one first");
         /// Another branch has this name.
         NameTaken(name: String) => phrase!("error.name-taken",
-            "another branch is called “{name}” already", name = name);
+            "a branch named “{name}” already exists", name = name);
         /// The name is empty or too long.
         NameLength => phrase!("error.name-length",
-            "the name of a branch has 1 to {most} characters", most = MAX_NAME);
+            "a branch name must have 1 to {most} characters", most = MAX_NAME);
     }
 }
 

@@ -234,7 +234,7 @@ fn inside<T: Code + Clone + Default>(coder: &mut Coder<'_>, value: &mut T) {
     if coder.reads() {
         match decode(&bytes) {
             Ok(read) => *value = read,
-            Err(_) => coder.fail(OpenError::Value("a program cannot be read")),
+            Err(_) => coder.fail(OpenError::Value("a command cannot be decoded")),
         }
     }
 }
@@ -278,7 +278,7 @@ fn request(coder: &mut Coder<'_>, form: u32, request: &mut Request) {
         DELETE => Request::delete(first),
         _ => match Request::decode(&first) {
             Ok(known) => known,
-            Err(_) => return coder.fail(OpenError::Value("a request cannot be read")),
+            Err(_) => return coder.fail(OpenError::Value("a request cannot be decoded")),
         },
     };
 }

@@ -37,13 +37,13 @@ impl Distance {
     fn after(&self, from: Position) -> Result<Position, OpenError> {
         let step = from.step.checked_add(self.steps);
         let time = from.time.0.checked_add(self.us);
-        place(step, time).ok_or(OpenError::Value("a step or a moment is too late"))
+        place(step, time).ok_or(OpenError::Value("a step or time is out of range"))
     }
 
     fn before(&self, end: Position) -> Result<Position, OpenError> {
         let step = end.step.checked_sub(self.steps);
         let time = end.time.0.checked_sub(self.us);
-        place(step, time).ok_or(OpenError::Value("the playhead is before the beginning"))
+        place(step, time).ok_or(OpenError::Value("the playhead is before the start"))
     }
 }
 
@@ -180,7 +180,5 @@ fn recorded(
 
 fn count(value: u64, limit: usize) -> Result<usize, OpenError> {
     let count = usize::try_from(value).ok().filter(|count| *count <= limit);
-    count.ok_or(OpenError::Value(
-        "a number of branches or actions is too large",
-    ))
+    count.ok_or(OpenError::Value("too many branches or actions"))
 }

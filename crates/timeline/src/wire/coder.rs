@@ -166,7 +166,7 @@ impl<'a> Coder<'a> {
 
     /// A probability for messages, in parts per million.
     pub fn share(&mut self, field: u32, ppm: &mut u32) {
-        *ppm = self.size(0, field, *ppm as usize, "a share of messages") as u32;
+        *ppm = self.size(0, field, *ppm as usize, "a message fault probability") as u32;
     }
 
     /// A boolean that is left out if it is `usual`.

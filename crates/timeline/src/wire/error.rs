@@ -17,23 +17,23 @@ sentences! {
             "this is too long to be a recording");
         /// The text is something else.
         Foreign => phrase!("error.open-foreign",
-            "this is not a recording of Quorum; if it is a script, play it with quorum-headless run");
+            "this is not a Quorum recording; if it is a script, run it with quorum-headless run");
         /// A part of the recording is missing or changed.
         Damaged => phrase!("error.open-damaged",
-            "this recording is damaged: a part of it is missing or changed; copy the whole link again");
+            "this recording is incomplete or corrupt; copy the whole link again");
         /// The recording was made by a later version of the format.
         Newer(format: u32) => phrase!("error.open-newer",
-            "this recording was made by a newer version of Quorum (format {n}): open it there, or reload this page to get the newest version",
+            "this recording was made by a newer version of Quorum (format {n}); open it in that version, or reload this page to update",
             n = format);
         /// The recording has a field or a value that this version does not know.
         Unknown => phrase!("error.open-unknown",
-            "this recording uses something that this version of Quorum does not know: open it with a newer version");
+            "this recording uses a feature that this version of Quorum does not support; open it in a newer version");
         /// A value in the recording is out of range.
         Value(what: &'static str) => phrase!("error.open-value",
-            "this recording has an impossible value: {what}", what = Phrase::words(what));
+            "this recording has an invalid value: {what}", what = Phrase::words(what));
         /// The session is too long for a link.
         TooLongForALink(n: usize) => phrase!("error.open-link-too-long",
-            "this session is too long for a link ({n} characters, and {most} is the limit): save it as a file instead",
+            "this session is too long for a link ({n} characters; the limit is {most}); save it as a file instead",
             n = n, most = MAX_LINK);
     }
 }

@@ -74,7 +74,7 @@ pub(super) fn client(coder: &mut Coder<'_>, client: &mut ClientId) {
 fn client_of(coder: &mut Coder<'_>, value: u64) -> ClientId {
     let number = u8::try_from(value);
     ClientId(number.unwrap_or_else(|_| {
-        coder.fail(OpenError::Value("the number of a client"));
+        coder.fail(OpenError::Value("a client number"));
         0
     }))
 }
