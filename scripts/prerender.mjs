@@ -11,7 +11,7 @@ const CACHE = 'target/prerendered.txt';
 
 /**
  * @typedef {object} StaticPage
- * @property {'question' | 'still-question' | 'list' | 'lesson'} kind
+ * @property {'question' | 'still-question' | 'list' | 'lesson' | 'glossary'} kind
  * @property {string} path The page's URL, relative to the site's root.
  * @property {string} language The language tag.
  * @property {[string, string][]} translations The tag and the `path` of each language.

@@ -1,7 +1,7 @@
 // Some hosts, such as S3, have no page for a folder. There the address of each page names its file, and so must the links in it.
 
 /** What leads to a page of Quorum from the folder of the site. */
-const folders = /^((questions|lessons)\/([\w-]+\/)?)?$/;
+const folders = /^((questions|lessons|glossary)\/([\w-]+\/)?)?$/;
 
 /** Lets links to folders name their `index.html`, if the address of this page names a file. `site` is the folder of the site. */
 export function nameFiles(site) {

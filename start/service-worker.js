@@ -51,13 +51,13 @@ async function homePage(request, path) {
   }
 }
 
-/** @type {(request: Request, path: string) => Promise<Response>} Offline, returns an FAQ page that was read before, or redirects to the app. */
+/** @type {(request: Request, path: string) => Promise<Response>} Offline, returns an FAQ or glossary page that was read before, or redirects to the app. */
 async function staticPage(request, path) {
   const cache = await caches.open(cacheName);
   const url = scope + path.replace(/\/index\.html$/, '/');
   try {
     const page = await fetch(request, { cache: 'no-cache' });
-    if (path.startsWith('questions/') && await isOfThisRelease(page)) await cache.put(url, page.clone()).catch(() => {});
+    if (/^(questions|glossary)\//.test(path) && await isOfThisRelease(page)) await cache.put(url, page.clone()).catch(() => {});
     return page;
   } catch (error) {
     const stored = await cache.match(url, { ignoreVary: true });

@@ -52,7 +52,7 @@ export function show() {
 /** Has the links to lessons and questions lead to their pages in the language of the reader. */
 function leadToPages() {
   const [code] = root.lang.split('-');
-  for (const link of document.querySelectorAll('a:is([href^="lessons/"], [href^="questions/"])')) {
+  for (const link of document.querySelectorAll('a:is([href^="lessons/"], [href^="questions/"], [href^="glossary/"])')) {
     link.setAttribute('href', link.getAttribute('href').replace(/[^/]*$/, code === 'en' ? '' : `${code}.html`));
   }
 }

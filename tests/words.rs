@@ -10,7 +10,7 @@ use quorum::script::SCENARIOS;
 use quorum::timeline::OpenError;
 use quorum::view::scenarios::comment;
 use quorum::view::{Wording, rules};
-use quorum::words::{self, Key, Language, lines, translation};
+use quorum::words::{self, Key, Language, glossary, lines, translation};
 use std::collections::{BTreeMap, BTreeSet};
 use support::sources;
 
@@ -114,8 +114,10 @@ fn a_key_that_english_lacks_is_named() {
 fn no_key_of_english_is_left_over() {
     let source = source();
     let literals: BTreeSet<&str> = source.split(['"', '\'']).collect();
+    let is_term = |key: &str| glossary::terms().iter().any(|term| term.key == key);
     for key in catalogue(Language::English).keys() {
-        assert!(literals.contains(key), "nobody asks for {key}");
+        let entry = key.strip_suffix(".forms").unwrap_or(key);
+        assert!(literals.contains(key) || is_term(entry), "{key} is unused");
     }
 }
 
@@ -263,17 +265,25 @@ fn carried() -> Vec<&'static str> {
     texts
 }
 
+/// Tests for the forms of a glossary term, which each language lists only where it needs them.
+fn is_inflection(key: &str) -> bool {
+    let entry = key.strip_suffix(".forms");
+    glossary::terms().iter().any(|term| Some(term.key) == entry)
+}
+
 #[test]
 fn other_languages_lack_nothing_and_have_nothing_left_over() {
     let english = catalogue(Language::English);
     let elsewhere = elsewhere();
     let mut all: BTreeMap<&str, &str> = english.clone();
     all.extend(elsewhere.iter().map(|text| (&*text.key, text.english)));
+    all.retain(|key, _| !is_inflection(key));
     for text in &elsewhere {
         assert!((text.said)().contains(text.english), "{}", text.key);
     }
     for language in others() {
-        let own = catalogue(language);
+        let mut own = catalogue(language);
+        own.retain(|key, _| !is_inflection(key));
         let missing = all.iter().filter(|(key, _)| !own.contains_key(*key));
         let missing: Vec<String> = missing
             .map(|(key, text)| format!("{key} = {text}"))

@@ -15,6 +15,7 @@ const KINDS = {
   'still-question': { script: 'bar', styles: QUESTION_STYLES },
   'list': { script: 'list', styles: ['page', 'list'] },
   'lesson': { script: 'reader', styles: ['page', 'lesson-page'] },
+  'glossary': { script: 'bar', styles: ['page', 'glossary'] },
 };
 
 /** @param {string} name */

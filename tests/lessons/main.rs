@@ -6,6 +6,7 @@
 
 mod near_misses;
 mod package;
+mod terms;
 
 #[path = "../support"]
 mod support {
@@ -103,7 +104,7 @@ fn lesson_in_the_faq_folder_is_checked_as_a_question() {
     assert!(text(&headless(&faq, "unplayed").stderr).contains("needs a step with a story"));
 }
 
-/// The last step of "When is it certain?" says this of all ten pairs. Learners try one.
+/// The last step of "When is a write durable?" says this of all ten pairs. Learners try one.
 #[test]
 fn a_write_that_is_certain_survives_a_power_failure_whichever_two_members_are_lost() {
     let text = files::read(files::path("../lessons/when-certain/en.md"));

@@ -1,6 +1,6 @@
 //! `quorum-headless lesson`: checks that lessons can be played and that their tasks can be done.
 
-use super::{Status, UNREADABLE, name_of, question, read_text};
+use super::{Status, UNREADABLE, course, name_of, question, read_text};
 use quorum_base::pasted;
 use quorum_cluster::EDITION;
 use quorum_lessons::{self as lessons, Flaw, Lesson, MAX_LESSON_BYTES};
@@ -10,35 +10,36 @@ use std::path::{Path, PathBuf};
 
 #[derive(clap::Args, Debug)]
 pub(super) struct LessonOptions {
-    /// Lessons (`.md`), folders with a file for each language, or folders of such; `-` reads standard input
+    /// Lesson files (`.md`), lesson folders with one file per language, or folders of lessons; `-` reads standard input
     #[arg(required = true, value_name = "FILE")]
     files: Vec<PathBuf>,
-    /// Print only what is wrong
+    /// Print only errors and notes
     #[arg(long, short)]
     quiet: bool,
-    /// Look in so many random runs for a shorter way through each puzzle
+    /// Search this many random runs for a shorter solution to each puzzle
     #[arg(long, value_name = "RUNS", default_value_t = 0)]
     search: usize,
-    /// Write the scenes of a question to `story.txt`, beside its text. Later runs fail if they differ
+    /// Write an FAQ page's scenes to `story.txt` in its folder. Later checks fail if the scenes change
     #[arg(long)]
     story: bool,
 }
 
 pub(super) const HELP: &str = "\
-Plays each lesson from its start to its end. Whoever follows it has to come through: every task is
-open at first and done by the story below it, and whatever the words speak of is there.
+Plays each lesson to the end, and checks that a student can complete it: each task starts unsolved,
+its script solves it, and everything that the text refers to is visible.
 
-Each answer of a decision is played without the rule that it names. The first difference has to
-be what the member does.
+Each wrong answer of a decision is played with its rule disabled. The two runs must first differ in
+what the deciding member does.
 
-The story of a puzzle is also tried at 60 moments. If it needs luck, a note says so.
+A puzzle's solution is also tried at 60 different start times. You get a note if it depends on timing.
+In a folder with course.json, you get a note if a glossary term is used before it is introduced.
 
-A folder holds a lesson: en.md, pt.md and so on, which may differ in their words only.
-docs/lessons.md says how lessons are written.
+A lesson folder has one file per language, such as en.md and pt.md. Only their text may differ.
+See docs/lessons.md for the format.
 
 Exit status:
-  0  nothing is wrong; there may be notes
-  1  something is; it is printed with its line
+  0  no errors; there may be notes
+  1  a lesson has errors, which are printed with their line numbers
   2  a lesson or the command line cannot be read";
 
 const FINE: u8 = 0;
@@ -62,6 +63,9 @@ pub(super) fn run(
         for files in folders {
             let status = languages(&files, options, input, out, err)?;
             worst = worst.max(status);
+        }
+        for note in course::notes(path).unwrap_or_else(|note| vec![note]) {
+            writeln!(err, "{note}")?;
         }
     }
     Ok(worst)
@@ -93,7 +97,9 @@ fn lessons_in(path: &Path) -> Result<Vec<Vec<PathBuf>>, String> {
     lessons.retain(|files| !files.is_empty());
     if lessons.is_empty() {
         let path = path.display();
-        return Err(format!("{path} has no lessons: their names end in .md"));
+        return Err(format!(
+            "no lessons found in {path}: lesson files end in .md"
+        ));
     }
     Ok(lessons)
 }
@@ -163,7 +169,7 @@ fn languages(
                 1 => "one step".to_owned(),
                 steps => format!("{steps} steps"),
             };
-            writeln!(out, "{name}: {}, {steps}, no mistakes", lesson.title)?;
+            writeln!(out, "{name}: {}, {steps}, no errors", lesson.title)?;
         }
         first.get_or_insert((lesson, text));
     }
@@ -179,7 +185,7 @@ fn shorter_ways(lesson: &Lesson, text: &str, runs: usize) -> Vec<Flaw> {
         Some(Flaw {
             line: lesson.steps[step].line,
             message: format!(
-                "this puzzle takes {} moves, and not as many as its story: {moves:?}",
+                "this puzzle can be solved in {} moves, fewer than its script uses: {moves:?}",
                 moves.len()
             ),
         })
@@ -196,7 +202,7 @@ fn lost_links(lesson: &Lesson, path: &Path) -> Vec<Flaw> {
     });
     let flaw = |(line, name)| Flaw {
         line,
-        message: format!("there is no lesson `{name}` beside this one"),
+        message: format!("the linked lesson `{name}` is not in the same folder as this lesson"),
     };
     lost.map(flaw).collect()
 }

@@ -14,6 +14,7 @@ mod chaos;
 mod check_history;
 #[cfg(feature = "comparison")]
 mod comparison;
+mod course;
 mod etcdctl;
 mod incident;
 mod lesson;
@@ -36,7 +37,7 @@ use std::process::ExitCode;
 #[command(
     name = "quorum-headless",
     version,
-    about = "Runs stories of an etcd cluster, simulated to the bit, without a browser.",
+    about = "A deterministic etcd and Raft simulator for the command line.",
     subcommand_required = true,
     arg_required_else_help = true
 )]
@@ -47,44 +48,44 @@ pub struct Arguments {
 
 #[derive(Subcommand, Debug)]
 enum Task {
-    /// Play a script of actions and expectations, and say what happens
+    /// Run a script and check its expectations
     #[command(after_long_help = RUN_HELP)]
     Run(run::RunOptions),
-    /// Check lessons: play each from its start to its end, and compare its languages
+    /// Check lessons by playing them through and comparing their translations
     #[command(after_long_help = lesson::HELP)]
     Lesson(lesson::LessonOptions),
-    /// Put lessons into a package for a learning platform
+    /// Export lessons as a SCORM package for a learning management system (LMS)
     #[command(after_long_help = package::HELP)]
     Package(package::PackageOptions),
-    /// Try many random runs, with random faults, under all checkers
+    /// Run randomized tests with fault injection and all checkers enabled
     Chaos(chaos::Chaos),
-    /// Judge whether recorded operations of clients are linearizable
+    /// Check whether a history of client operations is linearizable
     #[command(after_long_help = check_history::HELP)]
     CheckHistory(check_history::CheckHistory),
-    /// Say what happened to a real cluster, from the logs of its members
+    /// Analyse the logs of a real etcd cluster
     #[command(after_long_help = incident::HELP)]
     Incident(incident::IncidentOptions),
-    /// Switch off each rule of Raft in turn and look what goes wrong
+    /// Disable each Raft rule in turn and report the violations
     Rules(rules::RulesOptions),
-    /// Measure how fast it is
+    /// Benchmark the simulator
     Bench(bench::Bench),
-    /// Run what was typed to a console with etcdctl, and print the transcript
+    /// Run an etcdctl console session and print the transcript
     Etcdctl(etcdctl::Etcdctl),
 }
 
 /// How much of the trace is printed.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, ValueEnum)]
 enum Level {
-    /// Nothing but the verdict
+    /// Only the result
     None,
-    /// What matters: elections, requests, entries, losses of members
+    /// Major events: elections, requests, entries and member failures
     Story,
-    /// Every message and every write to a disk
+    /// Every message and disk write
     All,
 }
 
 const RUN_HELP: &str = "\
-A script is text, one statement per line:
+A script has one statement per line:
 
   start 5 members seed 7
   wait until leader
@@ -95,15 +96,15 @@ A script is text, one statement per line:
   wait until leader within 2s
   expect value name = joe at running
 
-docs/script.md is the manual of the language; tests/scripts/ has stories to begin with.
+See docs/script.md for the language reference and tests/scripts/ for examples.
 
-The same script and seed give the same run to the bit, here and in the page: compare the trace
-hash at the end.
+Runs are deterministic: the same script and seed give the same trace hash, both here and in
+the web app.
 
 Exit status:
   0  every expectation holds
-  1  an expectation does not hold, or a statement is impossible; it is printed with what was found
-  2  the script or the command line cannot be read";
+  1  an expectation or statement failed; the actual state is printed
+  2  the script or the command line is invalid or unreadable";
 
 /// How a task ends: with an exit status. An error is a sentence for the user, or says that the output cannot be written.
 type Status = Result<u8, Box<dyn Error>>;
@@ -128,7 +129,7 @@ pub fn main() -> ExitCode {
         Ok(status) => ExitCode::from(status),
         Err(error) if error.kind() == io::ErrorKind::BrokenPipe => ExitCode::from(BROKEN_PIPE),
         Err(error) => {
-            eprintln!("the output cannot be written: {error}");
+            eprintln!("cannot write output: {error}");
             ExitCode::FAILURE
         }
     }
@@ -185,12 +186,11 @@ fn read_text(path: &PathBuf, input: &mut impl Read, limit: usize) -> Result<Stri
     } else {
         std::fs::File::open(path).and_then(|file| file.take(most).read_to_end(&mut bytes))
     };
-    read.map_err(|error| format!("{name} cannot be read: {error}"))?;
+    read.map_err(|error| format!("cannot read {name}: {error}"))?;
     if bytes.len() > limit {
-        let why = format!("{name} has more than {limit} bytes, which is the limit: split it");
+        let why = format!("{name} exceeds the limit of {limit} bytes; split it");
         return Err(why);
     }
-    text_of(bytes).map_err(|NotText(at)| {
-        format!("{name} is not UTF-8 text: see its byte {at}. Save it as UTF-8")
-    })
+    text_of(bytes)
+        .map_err(|NotText(at)| format!("{name} is not valid UTF-8 at byte {at}; save it as UTF-8"))
 }

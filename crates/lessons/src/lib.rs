@@ -11,6 +11,7 @@
 //! - `markdown` and `parser`: turn a file into those values, or into a list of errors like those of
 //!   [`script`](quorum_script), with places in the Markdown file.
 //! - `afterword`: the text below the story of a step.
+//! - `passages`: all prose of each step, for finding glossary terms.
 //! - `guide`: where a learner is, and where each button leads. `watch` sees when a task is done.
 //! - `decision`: a question that a learner answers as one member. A wrong answer is played without a rule of Raft.
 //! - `proof`: a run that proves that somebody has done a task. `earlier` has the puzzles as they were.
@@ -45,6 +46,7 @@ mod mark;
 mod markdown;
 mod package;
 mod parser;
+mod passages;
 mod play;
 mod proof;
 mod puzzle;
@@ -68,6 +70,7 @@ pub use lesson::{Choice, Goal, Lesson, Moral, Question, Step, Task};
 pub use mark::{Mark, Part};
 pub use package::{NEEDED, Packed, package};
 pub use parser::{MAX_LESSON_BYTES, MAX_MARKS};
+pub use passages::{Passages, passages};
 pub use play::{Halo, Played, PlayedStep, Read, play, play_text};
 pub use proof::{Judged, Proof, ProofError, cell};
 pub use puzzle::{compare_puzzles, puzzles};

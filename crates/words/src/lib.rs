@@ -5,8 +5,8 @@
 //! A catalogue is a text file, such as `en.txt`, with a line for each string: `key = text`. Placeholders are in braces
 //! (`{member}`). `#` begins a comment. In the code, `key!` makes sure that a key exists.
 //!
-//! **A new language** is a line at the end of the list in `languages.rs`, and a copy of `pt-BR.txt` with translated
-//! texts, named by the tag of the language (BCP 47). Missing texts are shown in English;
+//! **A new language** is a line at the end of the list in `languages.rs`, and copies of `pt-BR.txt` and
+//! `glossary/pt-BR.txt` with translated texts, named by the tag of the language (BCP 47). Missing texts are shown in English;
 //! `cargo test --no-default-features --test words` fails until none is missing, and prints them as lines to fill in.
 //! (`en.txt` is shorter: errors, rules, properties and the comments of scenarios have their English where they are, see
 //! [`translation`].)
@@ -21,6 +21,7 @@
 //! The language belongs to the thread that draws. Nothing that a run computes depends on it.
 
 mod deprecated;
+pub mod glossary;
 mod keys;
 mod languages;
 

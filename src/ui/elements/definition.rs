@@ -11,7 +11,7 @@ use yew::prelude::*;
 #[derive(Default)]
 struct Open {
     /// The definition, and the left and lower edge of the element that it explains, in pixels of the window.
-    word: Option<(Key, (i32, i32))>,
+    word: Option<(&'static str, (i32, i32))>,
     draw: Option<Callback<()>>,
 }
 
@@ -20,7 +20,7 @@ thread_local! {
 }
 
 /// Shows another definition, or none. Returns whether one was open before.
-fn show(word: Option<(Key, (i32, i32))>) -> bool {
+fn show(word: Option<(&'static str, (i32, i32))>) -> bool {
     let (before, draw) = OPEN.with_borrow_mut(|open| {
         let before = std::mem::replace(&mut open.word, word);
         (before, open.draw.clone())
@@ -40,7 +40,7 @@ pub fn close_definition() -> bool {
 
 /// A word with a dotted underline. `word` is its definition in the catalogue: `word.quorum`.
 pub fn define(word: Key, text: impl Into<AttrValue>) -> Html {
-    let open = move |event: MouseEvent| open(word, event.target());
+    let open = move |event: MouseEvent| open(say(word), event.target());
     let text = text.into();
     explained(
         word,
@@ -48,8 +48,21 @@ pub fn define(word: Key, text: impl Into<AttrValue>) -> Html {
     )
 }
 
+/// Renders a term in running text. Unlike the button of [`define`], it can wrap and keeps the line's height.
+pub(crate) fn define_inline(definition: &'static str, text: &str) -> Html {
+    let open = move |event: MouseEvent| open(definition, event.target());
+    with_tooltip(
+        definition,
+        html! { <span class="inline-term" tabindex="0" onclick={open}>{text.to_owned()}</span> },
+    )
+}
+
 /// Wraps an element, so that it shows a definition on hover and on focus.
 pub fn explained(word: Key, content: Html) -> Html {
+    with_tooltip(say(word), content)
+}
+
+fn with_tooltip(word: &'static str, content: Html) -> Html {
     let over = move |event: MouseEvent| open(word, event.target());
     let focused = move |event: FocusEvent| open(word, event.target());
     let out = |event: MouseEvent| {
@@ -70,7 +83,7 @@ pub fn explained(word: Key, content: Html) -> Html {
 }
 
 /// Shows a definition below an element.
-fn open(word: Key, target: Option<EventTarget>) {
+fn open(word: &'static str, target: Option<EventTarget>) {
     if let Some(element) = target.and_then(|target| target.dyn_into::<Element>().ok()) {
         let area = element.get_bounding_client_rect();
         show(Some((word, (area.left() as i32, area.bottom() as i32))));
@@ -104,7 +117,7 @@ impl Component for DefinitionBox {
         };
         html! {
             <div class="definition" role="status" style={format!("left:{left}px;{place};width:{WIDTH}px")}>
-                {say(word)}
+                {word}
             </div>
         }
     }

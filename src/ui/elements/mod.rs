@@ -30,6 +30,7 @@ pub use button::{
 pub use cell::{cell_label, cell_state, cell_text};
 pub use command::CommandText;
 pub use commands::{command_bar, command_button, is_in_bar, target_name};
+pub(crate) use definition::define_inline;
 pub use definition::{DefinitionBox, close_definition, define, explained};
 pub use dialog::{Dialog, DialogProps};
 pub use field::{choose, chosen, field, file_button, number, typed, typing};

@@ -52,6 +52,7 @@ impl Page {
                 {head(&lesson.title, address.as_deref())}
                 {for steps.iter().map(step)}
                 <section class="learned"><h2>{say!("lesson.known")}</h2><p>{lesson::with_code(&lesson.learn)}</p></section>
+                {lesson::printed_terms(state)}
             </>
         })
     }

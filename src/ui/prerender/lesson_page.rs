@@ -6,6 +6,8 @@ use super::static_page::{Draft, StaticPage};
 use super::text::{blocks, inline, spans, with_code};
 use super::urls::{app_url, file_name};
 use crate::lessons::{Question, Step, afterwords, morals};
+use crate::ui::tools::lesson::key_terms;
+use crate::view::lesson as view;
 use crate::words::{language, say, tell};
 use yew::prelude::*;
 
@@ -55,6 +57,7 @@ fn main(document: &Document, group: String, next: Option<&Document>) -> Html {
             </section>
             <article class="all">
                 {for lesson.steps.iter().zip(conclusions).map(|(step, conclusion)| section(step, conclusion))}
+                {key_terms(&view::key_terms(source), None)}
                 if let Some(next) = next {
                     <p class="next">
                         {say!("lesson-page.next")}{" "}

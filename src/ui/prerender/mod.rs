@@ -6,6 +6,7 @@
 mod content;
 mod faq;
 mod first_frame;
+mod glossary;
 mod home;
 mod lesson_page;
 mod markup;
@@ -81,6 +82,7 @@ async fn render_site(Input { template, files }: Input) -> Result<Output, String>
         set_language(language);
         pages.extend(faq::pages(&content).await);
         pages.extend(lesson_page::pages(&content).await);
+        pages.push(glossary::draft(&content).render().await);
     }
     Ok(Output {
         home: home::fill(&template, &content).await?,

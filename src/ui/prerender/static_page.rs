@@ -4,13 +4,14 @@ use super::text::split_first_sentence;
 use super::urls::file_name;
 use crate::ui::elements::render;
 use crate::ui::layout::{logo, theme_icon};
+use crate::view::lesson::glossary_url;
 use crate::words::{Language, language, say};
 use serde::Serialize;
 use yew::prelude::*;
 
 /// A page before rendering, in the current language.
 pub(super) struct Draft {
-    /// `question`, `still-question`, `list` or `lesson`. It selects the style sheets and the script.
+    /// `question`, `still-question`, `list`, `lesson` or `glossary`. It selects the style sheets and the script.
     pub kind: &'static str,
     /// The page's folder in the site: `questions/ports`.
     pub folder: String,
@@ -72,6 +73,7 @@ fn top_bar(root: &str) -> Html {
         <header class="bar">
             <a class="brand" href={root.to_owned()}>{logo()}{say!("top.brand")}</a>
             <a href={format!("{root}questions/{}", file_name(language()))}>{say!("question.all")}</a>
+            <a href={format!("{root}{}", glossary_url())}>{say!("glossary.title")}</a>
             <a class="wide" href={root.to_owned()}>{say!("question.course")}</a>
             {for others}
             <button type="button" id="theme" title={say!("welcome.theme")} aria-label={say!("welcome.theme")}>{theme_icon()}</button>

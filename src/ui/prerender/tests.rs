@@ -283,3 +283,42 @@ wait 3s",
         assert!(error.contains(expected), "{expected}: {error}");
     }
 }
+
+#[test]
+fn glossary_page_is_sorted_and_links_a_term_to_the_step_that_introduces_it() {
+    let mut files = files(entry());
+    let lesson = LESSON.replace("What happens?", "Is there a **failover**?");
+    files.insert("lessons/keys/en.md".into(), lesson);
+    let site = site_of(files).unwrap();
+    let page = body(&site, "glossary/");
+    let names = select(page, "dt", "");
+    assert_eq!(names.len(), crate::words::glossary::terms().len());
+    assert!(names.is_sorted_by_key(|name| name.to_lowercase()));
+    assert_eq!(
+        select(page, "dd a", "href"),
+        ["../?lesson=keys&step=2&lang=en"]
+    );
+    assert_eq!(
+        select(page, "#failover a", ""),
+        ["Lesson 1: <b>Who</b> & why"]
+    );
+    assert_eq!(
+        select(body(&site, "lessons/keys/"), ".key-terms dt", ""),
+        ["failover"]
+    );
+}
+
+#[test]
+fn translated_glossary_page_has_the_english_names_and_ignores_accents_when_sorting() {
+    let site = site();
+    let page = body(&site, "glossary/pt.html");
+    assert_eq!(
+        select(page, "#network-partition dt", ""),
+        ["partição de rede (network partition)"]
+    );
+    assert_eq!(select(page, "#heartbeat dt", ""), ["heartbeat"]);
+    assert_eq!(
+        select(page, "h2#I + dl > #index dt", ""),
+        ["índice (index)"]
+    );
+}

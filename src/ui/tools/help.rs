@@ -1,7 +1,9 @@
 //! The dialog with all keyboard shortcuts, and with what the marks mean.
 
+use crate::ui::browser::site;
 use crate::ui::elements::{Dialog, close_button, legend};
 use crate::ui::run::{Navigation, ViewId, ask};
+use crate::view::lesson::glossary_url;
 use crate::words::{Key, say};
 use yew::prelude::*;
 
@@ -25,6 +27,9 @@ pub fn dialog(keys: &[Keys], can_act: bool, has_shop: bool) -> Html {
             if can_act { <p class="dim">{say!("key.pointer")}</p> }
             <h2>{say!("marks.title")}</h2>
             {legend(has_shop)}
+            if let Some(site) = site() {
+                <p><a href={site + &glossary_url()} target="_blank">{say!("glossary.all")}</a></p>
+            }
         </Dialog>
     }
 }

@@ -56,6 +56,11 @@ pub fn questions() -> String {
     in_language("questions")
 }
 
+/// Returns the URL of the glossary in the current language, relative to the site's root.
+pub fn glossary_url() -> String {
+    in_language("glossary")
+}
+
 fn in_language(folder: &str) -> String {
     match language() {
         Language::English => format!("{folder}/"),

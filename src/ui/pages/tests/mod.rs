@@ -21,6 +21,7 @@ mod shop;
 mod shown;
 mod site;
 mod store;
+mod terms;
 mod visits;
 mod why;
 

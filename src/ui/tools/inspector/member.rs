@@ -135,7 +135,7 @@ fn facts(member: &MemberView, disk: Option<&DiskView>, names: &Names) -> Html {
     };
     let voted = member.voted_for.map_or_else(none, |id| names.member(id));
     let leader = member.leader.map_or_else(none, |id| names.member(id));
-    let commit = define(key!("word.commit"), say!("look.commit"));
+    let commit = define(key!("word.commit-index"), say!("look.commit"));
     let applied = define(key!("word.applied"), say!("look.applied"));
     let revision = match is_down {
         true => disk.map(|disk| disk.revision),
@@ -147,9 +147,9 @@ fn facts(member: &MemberView, disk: Option<&DiskView>, names: &Names) -> Html {
         <>
             if is_down { <p class="on-disk" data-testid="on-disk">{say!("look.on-disk")}{" "}{lost}</p> }
             <dl>
-                <dt>{say!("vital.term")}</dt>
+                <dt>{define(key!("word.term"), say!("vital.term"))}</dt>
                 <dd class="term" data-fact="term" style={term_style(member.term)}>{member.term.0}</dd>
-                {fact(name(say!("look.log")), "log", log)}
+                {fact(define(key!("word.log"), say!("look.log")), "log", log)}
                 {fact(commit, "commit", member.commit.to_string())}
                 if !is_down { {fact(applied, "applied", member.applied.to_string())} }
                 {fact(name(say!("look.voted")), "voted", voted)}
@@ -158,7 +158,7 @@ fn facts(member: &MemberView, disk: Option<&DiskView>, names: &Names) -> Html {
                     {fact(name(say!("look.disk")), "disk", synced(member.synced))}
                 }
                 if let Some(revision) = revision {
-                    {fact(name(say!("vital.revision")), "revision", revision.to_string())}
+                    {fact(define(key!("word.revision"), say!("vital.revision")), "revision", revision.to_string())}
                 }
                 if let Some(progress) = member.progress {
                     {fact(define(key!("word.progress"), say!("log.progress")), "progress", names::progress(progress))}

@@ -1,11 +1,10 @@
 //! A decision: the curtain that rises after it, what has come of it, and the rules at the end of the lesson.
 
-use super::words::plain_span;
 use super::{Open, State};
 use crate::lessons::{Guide, Moral, Phase, PlayedDecision, Span};
 use crate::ui::elements::button;
 use crate::ui::run::{Navigation, Run};
-use crate::view::lesson::{Exchange, Harm};
+use crate::view::lesson::{Exchange, Harm, Words};
 use crate::view::rules;
 use crate::words::{say, tell};
 use yew::prelude::*;
@@ -75,7 +74,12 @@ fn verdict(open: &Open) -> Option<(&'static str, Vec<Span>)> {
         None => {
             let chosen = guide.question()?.choices.get(guide.answered()?)?;
             let moral = moral.filter(|_| chosen.is_right && guide.phase() == Phase::Stopped)?;
-            Some((say!("lesson.remember"), moral.rule.clone()))
+            let space = Span {
+                text: " ".to_owned(),
+                ..Span::default()
+            };
+            let paragraph = [&moral.rule[..], &[space], &moral.promise].concat();
+            Some((say!("lesson.remember"), paragraph))
         }
     }
 }
@@ -143,5 +147,5 @@ pub fn morals(state: &State) -> Html {
 }
 
 fn spans(spans: &[Span]) -> Html {
-    spans.iter().map(plain_span).collect()
+    super::words::spans(spans, &Words::default(), "")
 }

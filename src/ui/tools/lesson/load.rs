@@ -137,6 +137,7 @@ impl State {
         {
             let begins_anew = open.guide.read_file(&text, &mut run.session);
             open.assignment = Assignment::new(lesson, &text);
+            open.key_terms = view::key_terms(&text);
             (open.afterwords, open.text) = (afterwords(&text), text);
             match begins_anew {
                 true => self.arrive(run),
@@ -173,6 +174,7 @@ impl State {
             name,
             address,
             afterwords: afterwords(&text),
+            key_terms: view::key_terms(&text),
             text,
             seen: guide.place().from,
             runs: guide.runs(),

@@ -22,6 +22,7 @@ mod puzzle;
 mod reader;
 mod statement;
 mod stored;
+mod terms;
 mod words;
 
 pub use chooser::chooser;
@@ -31,12 +32,14 @@ pub use forward::settle;
 pub use line::{asks, line, stopped};
 pub use met::Met;
 pub use own::read_all;
+pub(crate) use print::printed_terms;
 pub use print::{PrintedStep, printed};
 pub use progress::Progress;
 pub use proof::Edit;
 pub use reader::reader;
 pub use statement::run_statement;
 pub use stored::stored;
+pub(crate) use terms::{key_terms, term_name};
 pub use words::{code_spans, with_code};
 
 use crate::cluster::Action;
@@ -48,6 +51,7 @@ use crate::ui::pace::Shared;
 use crate::ui::run::{Chunk, Highlights, Priority, Run, Tool};
 use crate::view::lesson::{self as view, Harm, LessonLine, LessonPage, Reign};
 use crate::view::proofs::Assignment;
+use crate::words::glossary::Term;
 use pace::Pace;
 use proof::Proved;
 use puzzle::Puzzle;
@@ -118,6 +122,7 @@ struct Open {
     seen: Position,
     /// The text below the story of each step: what is read while the run goes on, or when a task is done.
     afterwords: Vec<Text>,
+    key_terms: Vec<&'static Term>,
     /// What the learner can hand in, and what they have so far.
     assignment: Assignment,
     homework: Homework,

@@ -1,6 +1,7 @@
 //! A lesson on paper: all its steps, with the questions unanswered, and room for the explanations.
 
 use super::State;
+use super::terms::key_terms;
 use super::words::{plain_span, spans, words};
 use crate::cluster::TraceEvent;
 use crate::lessons::{Guide, Part, play_text, to_explain};
@@ -66,6 +67,11 @@ pub fn printed(state: &State) -> Option<Vec<PrintedStep>> {
             }
         });
     Some(steps.collect())
+}
+
+/// Renders the key terms of the open lesson.
+pub(crate) fn printed_terms(state: &State) -> Option<Html> {
+    Some(key_terms(&state.open.as_ref()?.key_terms, None))
 }
 
 fn step_words(page: &LessonPage, address: &str) -> Html {

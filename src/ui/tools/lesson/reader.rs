@@ -7,13 +7,14 @@ use super::foot::own_run;
 use super::own::{OWN, editor};
 use super::proof::{explain, proof};
 use super::puzzle::{advice, puzzle};
+use super::terms::key_terms;
 use super::words::{plain, plain_span, spans, with_code, words};
 use super::{Message, Open, State};
 use crate::lessons::{Phase, Span};
-use crate::ui::browser::{can_fill_screen, fill_screen, home};
+use crate::ui::browser::{can_fill_screen, fill_screen, home, site};
 use crate::ui::elements::{button, click, marks};
 use crate::view::embed::Subject;
-use crate::view::lesson::{LessonPage, Words, visible_script};
+use crate::view::lesson::{LessonPage, Words, glossary_url, visible_script};
 use crate::words::{say, tell};
 use yew::prelude::*;
 
@@ -45,7 +46,7 @@ fn step(page: &LessonPage, open: &Open, state: &State, tools: Html) -> Html {
     // With a key for each step, the text of a new one is at its top.
     let place = format!("{number} {}", page.phase == Phase::Finished);
     if page.phase == Phase::Finished {
-        return html! { <div class="lesson-step" key={place}><div class="lesson-text">{end(page, proof(open, state))}</div></div> };
+        return html! { <div class="lesson-step" key={place}><div class="lesson-text">{end(page, open, proof(open, state))}</div></div> };
     }
     let name = match state.shows_script {
         true => say!("lesson.hide-script"),
@@ -250,7 +251,7 @@ fn help(page: &LessonPage, open: &Open, offers: bool) -> Html {
     }
 }
 
-fn end(page: &LessonPage, proof: Html) -> Html {
+fn end(page: &LessonPage, open: &Open, proof: Html) -> Html {
     let (learn, more) = &page.end;
     html! {
         <>
@@ -264,6 +265,7 @@ fn end(page: &LessonPage, proof: Html) -> Html {
                     <p>{with_code(more)}</p>
                 </div>
             }
+            {key_terms(&open.key_terms, site().map(|site| site + &glossary_url()))}
         </>
     }
 }

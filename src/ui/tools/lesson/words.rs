@@ -1,5 +1,6 @@
 //! Renders the text of a lesson. Words that refer to something with a halo are marked, and select it.
 
+use super::terms::with_tooltips;
 use crate::cluster::Address;
 use crate::lessons::{Block, Halo, Link, Part, Phase, Span, Text};
 use crate::ui::elements::{CommandText, click};
@@ -49,11 +50,14 @@ fn table(rows: &[Vec<Vec<Span>>], words: &Words, from: &str) -> Html {
 /// Renders the words of a line. `from` is the address of the lesson.
 pub fn spans(line: &[Span], words: &Words, from: &str) -> Html {
     const MARKS: [char; 7] = ['.', ',', ':', ';', '?', '!', ')'];
-    let mut taken = 0;
+    let (mut taken, mut terms) = (0, Vec::new());
     let each = line.iter().enumerate().map(|(place, span)| {
         let text = &span.text[std::mem::take(&mut taken)..];
         // Code is an inline block, after which a line could break. Long code has to wrap within itself.
         let is_short_code = span.code && text.len() <= 24;
+        if span.link.is_none() && !span.code {
+            return emphasized(span, with_tooltips(text, span.strong, &mut terms));
+        }
         if span.link.is_none() && !is_short_code {
             return styled(span, text);
         }
@@ -120,6 +124,10 @@ fn styled(span: &Span, text: &str) -> Html {
         true => html! { <code>{text.to_owned()}</code> },
         false => html! { {text.to_owned()} },
     };
+    emphasized(span, text)
+}
+
+fn emphasized(span: &Span, text: Html) -> Html {
     match (span.strong, span.emphasis) {
         (true, _) => html! { <b>{text}</b> },
         (_, true) => html! { <em>{text}</em> },

@@ -1,0 +1,47 @@
+//! Checks a course as a whole: a folder of lessons whose order is given by `course.json`.
+
+use quorum_lessons::Flaw;
+use quorum_view::lesson::premature_terms;
+use quorum_words::{Language, speak};
+use serde::Deserialize;
+use std::fs;
+use std::path::Path;
+
+#[derive(Deserialize)]
+struct Group {
+    lessons: Vec<String>,
+}
+
+/// Returns a note for each glossary term that is used before it is introduced, in any language. A folder without
+/// `course.json` has no notes.
+///
+/// # Errors
+/// A message if `course.json` is invalid.
+pub(super) fn notes(folder: &Path) -> Result<Vec<String>, String> {
+    let index = folder.join("course.json");
+    let Ok(json) = fs::read_to_string(&index) else {
+        return Ok(Vec::new());
+    };
+    let groups: Vec<Group> = serde_json::from_str(&json).map_err(|error| {
+        let index = index.display();
+        format!("{index}: note: glossary terms were not checked: {error}")
+    })?;
+    let names = groups.iter().flat_map(|group| &group.lessons);
+    let mut notes = Vec::new();
+    for language in Language::ALL {
+        let path = |name: &str| folder.join(name).join(format!("{}.md", language.code()));
+        let files = names.clone().filter_map(|name| {
+            let source = fs::read_to_string(path(name)).ok()?;
+            Some((name, source))
+        });
+        let files: Vec<(&String, String)> = files.collect();
+        let course = files.iter().map(|(name, source)| (&name[..], &source[..]));
+        speak(language);
+        for (lesson, Flaw { line, message }) in premature_terms(&course.collect::<Vec<_>>()) {
+            let path = path(files[lesson].0);
+            notes.push(format!("{}:{line}: note: {message}", path.display()));
+        }
+    }
+    speak(Language::English);
+    Ok(notes)
+}

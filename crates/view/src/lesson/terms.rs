@@ -1,0 +1,159 @@
+//! Glossary terms in lessons. A lesson introduces a term by setting it in bold where every student reads it.
+
+use quorum_lessons::{Flaw, Link, Passages, Span, passages};
+use quorum_words::glossary::{Term, lookup, mentions};
+
+/// The step at which a course first introduces a term.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Introduction {
+    pub term: &'static Term,
+    /// The index of the lesson in the course.
+    pub lesson: usize,
+    /// The index of the step in the lesson.
+    pub step: usize,
+}
+
+/// Returns the terms that a lesson's file introduces, in order of appearance.
+pub fn key_terms(source: &str) -> Vec<&'static Term> {
+    let introductions = introductions(&[source]).into_iter();
+    introductions.map(|it| it.term).collect()
+}
+
+/// Finds the first introduction of each term in a course, given the files of its lessons in order.
+pub fn introductions(course: &[&str]) -> Vec<Introduction> {
+    let mut found: Vec<Introduction> = Vec::new();
+    for (lesson, source) in course.iter().enumerate() {
+        for (step, prose) in passages(source).iter().enumerate() {
+            let bold = prose.essential.iter().filter(|span| span.strong);
+            for term in bold.filter_map(|span| lookup(&span.text)) {
+                if found.iter().all(|it| it.term.key != term.key) {
+                    found.push(Introduction { term, lesson, step });
+                }
+            }
+        }
+    }
+    found
+}
+
+/// Finds terms that a course uses in an earlier step than the one that introduces them, or never introduces.
+///
+/// `course` has the name and the file of each lesson, in order. The result has the index of the lesson with each flaw.
+pub fn premature_terms(course: &[(&str, &str)]) -> Vec<(usize, Flaw)> {
+    let sources: Vec<&str> = course.iter().map(|(_, source)| *source).collect();
+    let introductions = introductions(&sources);
+    let mut flaws = Vec::new();
+    for (lesson, source) in sources.iter().enumerate() {
+        for (step, prose) in passages(source).iter().enumerate() {
+            for term in used_terms(prose) {
+                let introduction = introductions.iter().find(|it| it.term.key == term.key);
+                let problem = match introduction {
+                    Some(it) if (it.lesson, it.step) <= (lesson, step) => continue,
+                    Some(it) => format!(
+                        "before `{}` introduces it in step {}",
+                        course[it.lesson].0,
+                        it.step + 1
+                    ),
+                    None => "but no lesson introduces it".to_owned(),
+                };
+                let message = format!(
+                    "this step uses the glossary term “{}” {problem}. Explain it in bold in this step's text, or reword the step",
+                    term.name
+                );
+                let line = prose.line;
+                flaws.push((lesson, Flaw { line, message }));
+            }
+        }
+    }
+    flaws
+}
+
+/// Returns the terms that a step uses, each once. Commands and the titles of linked lessons don't count.
+fn used_terms(prose: &Passages) -> Vec<&'static Term> {
+    let is_prose = |span: &&Span| !span.code && !matches!(span.link, Some(Link::Lesson(_)));
+    let spans = prose.essential.iter().chain(&prose.incidental);
+    let mut terms = Vec::new();
+    for (_, term) in spans.filter(is_prose).flat_map(|span| mentions(&span.text)) {
+        if !terms.contains(&term) {
+            terms.push(term);
+        }
+    }
+    terms
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const SCRIPT: &str = "```quorum\nwait 1ms\n```\n";
+
+    fn lesson(steps: &[&str]) -> String {
+        let steps: Vec<String> = steps.iter().map(|it| format!("## Step\n{it}\n")).collect();
+        let start = "```quorum\nstart 3 members\n```\n";
+        let source = format!(
+            "---\ntitle: Quotas\nminutes: 1\nlearn: L.\n---\n{start}{}",
+            steps.concat()
+        );
+        assert!(!passages(&source).is_empty(), "{source}");
+        source
+    }
+
+    fn names(source: &str) -> Vec<&str> {
+        key_terms(source).iter().map(|term| term.name).collect()
+    }
+
+    fn messages(course: &[(&str, &str)]) -> Vec<(usize, usize, String)> {
+        let flaws = premature_terms(course).into_iter();
+        let first_sentence = |text: &str| text.split(". ").next().unwrap().to_owned();
+        flaws
+            .map(|(lesson, flaw)| (lesson, flaw.line, first_sentence(&flaw.message)))
+            .collect()
+    }
+
+    #[test]
+    fn key_terms_are_the_bold_glossary_terms_each_once() {
+        let source = lesson(&[
+            "A leader sends **heartbeats**. **Look** at **the quorum**.",
+            "A **quorum**, and another **heartbeat**.",
+        ]);
+        assert_eq!(names(&source), ["heartbeat", "quorum"]);
+    }
+
+    #[test]
+    fn text_that_a_student_may_miss_introduces_nothing() {
+        let ask = "```ask\nA **lease**?\n- No. | A **lock**.\n+ Yes. | An **alarm**.\n```\n";
+        let task = "```do\ngoal leader\nhint A **peer**.\n```\n";
+        let source = lesson(&[
+            &format!("{ask}{SCRIPT}A **snapshot**.\n{SCRIPT}"),
+            &format!("Text.\n{task}{SCRIPT}A **learner**."),
+        ]);
+        assert_eq!(names(&source), ["lease", "learner"]);
+    }
+
+    #[test]
+    fn decision_introduces_terms_in_its_correct_feedback_and_its_rule() {
+        let ask = "```ask\nas infra3\nVote?\n- Yes. | A **lock**.\n+ No. | **ReadIndex**.\n```\n";
+        let rule = "**Vote once.** **Election Safety**: one leader.";
+        let source = lesson(&[&format!("{ask}{SCRIPT}{rule}")]);
+        assert_eq!(names(&source), ["ReadIndex", "Election Safety"]);
+    }
+
+    #[test]
+    fn term_used_before_its_introduction_is_reported() {
+        let first = lesson(&["A heartbeat. A heartbeat.", "A **quota**, and an alarm."]);
+        let second = lesson(&["Text.", "A **heartbeat**.", "Heartbeats."]);
+        let uses = "this step uses the glossary term";
+        let early = format!("{uses} “heartbeat” before `second` introduces it in step 2");
+        let never = format!("{uses} “alarm” but no lesson introduces it");
+        assert_eq!(
+            messages(&[("first", &first), ("second", &second)]),
+            [(0, 9, early), (0, 11, never)]
+        );
+    }
+
+    #[test]
+    fn commands_and_links_to_lessons_may_name_later_terms() {
+        let source = lesson(&["A **quota**. `snapshot save`, [Leases](../leases/en.md)"]);
+        assert_eq!(messages(&[("only", &source)]), []);
+    }
+}

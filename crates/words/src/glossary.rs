@@ -1,0 +1,196 @@
+//! The student glossary: the source of tooltips, of each lesson's key terms, and of the glossary page.
+//!
+//! `glossary/` has a file for each language, which is part of that language's catalogue:
+//!
+//! ```text
+//! word.entry = entry: One item in the log.
+//! word.entry.forms = entry, entries
+//! ```
+//!
+//! The first line has the name, as written in running text, and the definition. The optional second line lists the
+//! spellings to recognize in running text, in place of the name. Any spelling may end in an extra `s`. A spelling with a
+//! capital letter must match exactly, so that `Service` is not found in "the service"; the others ignore ASCII case.
+
+use super::{Language, language, lines, translation};
+use std::ops::Range;
+use std::sync::OnceLock;
+
+const ENGLISH: &str = include_str!("glossary/en.txt");
+
+/// Terms that occur in nearly every paragraph, where a tooltip on each would clutter the text.
+const FREQUENT: [&str; 14] = [
+    "word.api-server",
+    "word.applied",
+    "word.backup",
+    "word.client",
+    "word.cluster",
+    "word.commit",
+    "word.election",
+    "word.entry",
+    "word.follower",
+    "word.leader",
+    "word.log",
+    "word.member",
+    "word.term",
+    "word.worker-node",
+];
+
+/// An entry of the glossary, in one language.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Term {
+    /// The catalogue key, which is the same in all languages: `word.quorum`.
+    pub key: &'static str,
+    /// The name and the definition, separated by a colon.
+    pub tooltip: &'static str,
+    pub name: &'static str,
+    pub english_name: &'static str,
+    pub definition: &'static str,
+    /// Whether the term is so common that it needs a tooltip only where it is introduced.
+    pub is_frequent: bool,
+    spellings: Vec<&'static str>,
+}
+
+/// Returns all terms in this thread's language, in the order of the course.
+pub fn terms() -> &'static [Term] {
+    static TERMS: [OnceLock<Vec<Term>>; Language::ALL.len()] =
+        [const { OnceLock::new() }; Language::ALL.len()];
+    TERMS[language() as usize].get_or_init(|| {
+        let is_entry = |key: &str| key.starts_with("word.") && !key.ends_with(".forms");
+        let entries = lines(ENGLISH).filter(|(key, _)| is_entry(key));
+        entries.map(|(key, text)| Term::read(key, text)).collect()
+    })
+}
+
+impl Term {
+    fn read(key: &'static str, english: &'static str) -> Term {
+        let split = |text: &'static str| text.split_once(": ").unwrap_or((text, ""));
+        let tooltip = translation(key, english);
+        let (name, definition) = split(tooltip);
+        let forms_key = format!("{key}.forms");
+        // Inflection differs between languages, so a translated term never falls back to the English forms.
+        let english_forms = lines(ENGLISH).find(|(key, _)| *key == forms_key);
+        let english_forms = english_forms.filter(|_| language() == Language::English);
+        let forms = translation(&forms_key, english_forms.map_or(name, |(_, forms)| forms));
+        Term {
+            key,
+            tooltip,
+            name,
+            english_name: split(english).0,
+            definition,
+            is_frequent: FREQUENT.contains(&key),
+            spellings: forms.split(", ").collect(),
+        }
+    }
+}
+
+/// Returns the term that the whole of `text` names, by its name or another spelling.
+pub fn lookup(text: &str) -> Option<&'static Term> {
+    let is_whole = |spelling: &&str| match_length(text, spelling) == Some(text.len());
+    let names = |term: &&Term| is_whole(&term.name) || term.spellings.iter().any(is_whole);
+    terms().iter().find(names)
+}
+
+/// Finds the terms in running text, with their byte ranges. The longest spelling wins: "commit index" is one term.
+pub fn mentions(text: &str) -> Vec<(Range<usize>, &'static Term)> {
+    let mut found: Vec<(Range<usize>, &'static Term)> = Vec::new();
+    let mut is_in_word = false;
+    for (start, character) in text.char_indices() {
+        let starts_word = !std::mem::replace(&mut is_in_word, is_letter(character));
+        if !starts_word || found.last().is_some_and(|(range, _)| start < range.end) {
+            continue;
+        }
+        let matches = terms().iter().flat_map(|term| {
+            let spellings = term.spellings.iter();
+            spellings.filter_map(move |it| Some((match_length(&text[start..], it)?, term)))
+        });
+        if let Some((length, term)) = matches.max_by_key(|(length, _)| *length) {
+            found.push((start..start + length, term));
+        }
+    }
+    found
+}
+
+/// Returns the length in bytes of `spelling` at the start of `text`, if a word ends there.
+fn match_length(text: &str, spelling: &str) -> Option<usize> {
+    let (start, rest) = text.split_at_checked(spelling.len())?;
+    let ignores_case = || !spelling.bytes().any(|byte| byte.is_ascii_uppercase());
+    if !start.eq_ignore_ascii_case(spelling) || (start != spelling && !ignores_case()) {
+        return None;
+    }
+    let rest = rest.strip_prefix('s').unwrap_or(rest);
+    (!rest.starts_with(is_letter)).then_some(text.len() - rest.len())
+}
+
+/// Tests for digits and Latin letters. `char::is_alphanumeric` would add Unicode tables to the Wasm module.
+fn is_letter(character: char) -> bool {
+    character.is_ascii_alphanumeric() || ('À'..='ɏ').contains(&character)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::speak;
+
+    fn found(text: &str) -> Vec<(&str, &str)> {
+        let mentions = mentions(text).into_iter();
+        mentions.map(|(at, term)| (&text[at], term.name)).collect()
+    }
+
+    #[test]
+    fn longest_spelling_wins() {
+        assert_eq!(
+            found("The commit index, then a commit."),
+            [("commit index", "commit index"), ("commit", "commit")]
+        );
+    }
+
+    #[test]
+    fn plurals_and_listed_forms_match_in_any_case() {
+        assert_eq!(
+            found("Heartbeats and “entries”"),
+            [("Heartbeats", "heartbeat"), ("entries", "entry")]
+        );
+    }
+
+    #[test]
+    fn parts_of_words_do_not_match() {
+        assert_eq!(found("terminal, catalog, logé, élog, logss"), []);
+    }
+
+    #[test]
+    fn capitalized_name_must_match_exactly() {
+        assert_eq!(found("the service, a Service"), [("Service", "Service")]);
+    }
+
+    #[test]
+    fn name_that_is_not_among_the_forms_is_only_found_by_lookup() {
+        assert_eq!(found("Watch them."), []);
+        assert_eq!(lookup("watch").unwrap().key, "word.watch");
+        assert_eq!(lookup("a quorum"), None);
+        assert_eq!(lookup("quorum is"), None);
+    }
+
+    #[test]
+    fn translated_term_has_its_own_spellings_and_the_english_name() {
+        speak(Language::Portuguese);
+        let term = lookup("partição de rede").unwrap();
+        assert_eq!(term.english_name, "network partition");
+        assert_eq!(found("partitioned"), []);
+    }
+
+    #[test]
+    fn every_term_has_a_definition_and_spellings_of_its_own() {
+        for language in Language::ALL {
+            speak(language);
+            for term in terms() {
+                assert!(term.definition.ends_with('.'), "{}", term.key);
+                for spelling in term.spellings.iter().chain([&term.name]) {
+                    assert_eq!(lookup(spelling), Some(term), "{spelling}");
+                }
+            }
+            let frequent = terms().iter().filter(|term| term.is_frequent);
+            assert_eq!(frequent.count(), FREQUENT.len());
+        }
+    }
+}

@@ -1,0 +1,52 @@
+//! Renders glossary terms in a lesson: tooltips in the text, and the list of key terms.
+
+use crate::ui::elements::define_inline;
+use crate::words::glossary::{Term, lookup, mentions};
+use crate::words::say;
+use yew::prelude::*;
+
+/// Renders text with a tooltip on each glossary term that is not in `seen` yet, and adds those terms to `seen`.
+pub fn with_tooltips(text: &str, is_bold: bool, seen: &mut Vec<&'static str>) -> Html {
+    if is_bold && let Some(term) = lookup(text) {
+        seen.push(term.key);
+        return define_inline(term.tooltip, text);
+    }
+    let (mut parts, mut end) = (Vec::new(), 0);
+    for (range, term) in mentions(text) {
+        if !term.is_frequent && !seen.contains(&term.key) {
+            seen.push(term.key);
+            parts.push(html! { {text[end..range.start].to_owned()} });
+            end = range.end;
+            parts.push(define_inline(term.tooltip, &text[range]));
+        }
+    }
+    parts.push(html! { {text[end..].to_owned()} });
+    parts.into_iter().collect()
+}
+
+/// Renders a term's name, followed by the English name if that differs.
+pub fn term_name(term: &Term) -> Html {
+    html! {
+        <>
+            {term.name}
+            if term.name != term.english_name { {" "}<span lang="en">{"("}{term.english_name}{")"}</span> }
+        </>
+    }
+}
+
+/// Renders terms with their definitions, and a link to the glossary if its URL is given. Renders nothing without terms.
+pub fn key_terms(terms: &[&'static Term], glossary_url: Option<String>) -> Html {
+    if terms.is_empty() {
+        return Html::default();
+    }
+    let entries = terms.iter().map(|term| {
+        html! { <div><dt>{term_name(term)}</dt>{" "}<dd>{term.definition}</dd></div> }
+    });
+    html! {
+        <section class="key-terms">
+            <h2>{say!("glossary.key-terms")}</h2>
+            <dl>{for entries}</dl>
+            if let Some(href) = glossary_url { <p><a {href}>{say!("glossary.all")}</a></p> }
+        </section>
+    }
+}

@@ -1,0 +1,142 @@
+//! The course against the glossary and the syllabus.
+
+use super::support::files;
+use super::{headless, text};
+use quorum::lessons::Lesson;
+use quorum::view::lesson::{introductions, key_terms};
+use quorum::words::{Language, glossary, speak};
+use std::path::Path;
+
+/// Returns the name and the file of each lesson of the course, in order.
+fn course(language: Language) -> Vec<(String, String)> {
+    let index = files::read(files::path("../lessons/course.json"));
+    let groups: Vec<serde_json::Value> = serde_json::from_str(&index).unwrap();
+    let names = groups
+        .iter()
+        .flat_map(|it| it["lessons"].as_array().unwrap());
+    let read = |name: &serde_json::Value| {
+        let (name, code) = (name.as_str().unwrap(), language.code());
+        let source = files::read(files::path(&format!("../lessons/{name}/{code}.md")));
+        (name.to_owned(), source)
+    };
+    names.map(read).collect()
+}
+
+/// Returns the key of each term with the lesson and the step that introduce it, sorted.
+fn introduced(language: Language) -> Vec<(&'static str, usize, usize)> {
+    speak(language);
+    let course = course(language);
+    let sources: Vec<&str> = course.iter().map(|(_, source)| &source[..]).collect();
+    let found = introductions(&sources).into_iter();
+    let mut found: Vec<_> = found.map(|it| (it.term.key, it.lesson, it.step)).collect();
+    found.sort_unstable();
+    found
+}
+
+#[test]
+fn every_glossary_term_is_introduced_at_the_same_step_in_every_language() {
+    let english = introduced(Language::English);
+    for term in glossary::terms() {
+        let is_introduced = english.iter().any(|(key, ..)| *key == term.key);
+        assert!(is_introduced, "no lesson introduces {}", term.name);
+    }
+    for language in Language::ALL {
+        assert_eq!(introduced(language), english, "{}", language.tag());
+    }
+}
+
+#[test]
+fn first_three_lessons_introduce_raft_consensus_and_high_availability() {
+    let introduced = introduced(Language::English);
+    for term in ["word.raft", "word.consensus", "word.high-availability"] {
+        let is_early = |(key, lesson, _): &(&str, usize, usize)| *key == term && *lesson < 3;
+        assert!(introduced.iter().any(is_early), "{term}");
+    }
+}
+
+#[test]
+fn every_lesson_has_the_same_key_terms_in_every_language() {
+    let keys = |language| {
+        speak(language);
+        let of_lesson = |(name, source): (String, String)| {
+            let mut keys: Vec<&str> = key_terms(&source).iter().map(|it| it.key).collect();
+            assert!(!keys.is_empty(), "{name} has no key terms");
+            keys.sort_unstable();
+            (name, keys)
+        };
+        course(language)
+            .into_iter()
+            .map(of_lesson)
+            .collect::<Vec<_>>()
+    };
+    for language in Language::ALL {
+        assert_eq!(keys(language), keys(Language::English));
+    }
+}
+
+#[test]
+fn checker_notes_a_term_used_before_its_lesson_only_in_a_course() {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("premature-term");
+    let _ = std::fs::remove_dir_all(&folder);
+    let start = "---\ntitle: T\nminutes: 1\nlearn: L.\n---\n```quorum\nstart 1 member\n```\n";
+    for (name, english, portuguese) in [
+        ("first", "A heartbeat.", "Texto."),
+        ("second", "A **heartbeat**.", "Um quórum."),
+    ] {
+        std::fs::create_dir_all(folder.join(name)).unwrap();
+        for (file, text) in [("en.md", english), ("pt.md", portuguese)] {
+            let source = format!("{start}## Step\n{text}\n");
+            std::fs::write(folder.join(name).join(file), source).unwrap();
+        }
+    }
+    assert_eq!(text(&headless(&folder, ".").stderr), "");
+
+    let index = folder.join("course.json");
+    std::fs::write(&index, r#"[{ "lessons": ["first", "second"] }]"#).unwrap();
+    let output = headless(&folder, ".");
+    assert!(output.status.success(), "notes are not errors");
+    let notes = text(&output.stderr);
+    let notes: Vec<&str> = notes
+        .lines()
+        .map(|it| it.split(". ").next().unwrap())
+        .collect();
+    assert_eq!(
+        notes,
+        [
+            "./first/en.md:9: note: this step uses the glossary term “heartbeat” before `second` introduces it in step 1",
+            "./second/pt.md:9: note: this step uses the glossary term “quórum” but no lesson introduces it",
+        ]
+    );
+
+    std::fs::write(&index, "[{").unwrap();
+    let notes = text(&headless(&folder, ".").stderr);
+    assert!(notes.contains("glossary terms were not checked"), "{notes}");
+}
+
+#[test]
+fn syllabus_matches_the_lessons() {
+    let syllabus = files::read(files::path("../docs/syllabus.md"));
+    let rows = syllabus.lines().filter(|line| line.contains("../lessons/"));
+    let rows = rows.filter(|line| line.starts_with('|')).map(|row| {
+        let mut cells: Vec<String> = row.split('|').map(|it| it.trim().to_owned()).collect();
+        // The column "Students learn" is free text.
+        cells.remove(4);
+        cells[1..6].to_vec()
+    });
+    let rows: Vec<Vec<String>> = rows.collect();
+    let course = course(Language::English);
+    assert_eq!(rows.len(), course.len());
+    for (index, (row, (name, source))) in rows.iter().zip(&course).enumerate() {
+        let lesson = Lesson::parse(source).unwrap();
+        let terms: Vec<&str> = key_terms(source).iter().map(|it| it.name).collect();
+        let tasks = lesson.steps.iter().filter(|step| step.task.is_some());
+        let expected = [
+            (index + 1).to_string(),
+            format!("[{}](../lessons/{name}/en.md)", lesson.title),
+            lesson.minutes.to_string(),
+            terms.join(", "),
+            tasks.count().to_string(),
+        ];
+        assert_eq!(row[..], expected);
+    }
+}
