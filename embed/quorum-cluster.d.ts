@@ -1,24 +1,24 @@
-/** What happens in a cluster, by the names of the events. */
+/** The `detail` of each event, by event name. */
 export interface QuorumEvents {
-  /** The program is there. */
+  /** The app has loaded. */
   ready: Record<string, never>;
-  /** Time passes, or stands still. */
+  /** Playback has started or paused. */
   play: { playing: boolean };
-  /** Another member leads, or none does. */
+  /** The leader has changed. Both fields are `null` if there is none. */
   leader: { member: string | null; term: number | null };
   /** Entries up to this index are committed. */
   commit: { index: number };
-  /** A promise of Raft is broken: a rule was switched off. */
+  /** A safety property is violated, because a Raft rule was disabled. */
   violation: Record<string, never>;
   /** A step of a lesson is open. Steps count from 1. */
   step: QuorumStep;
-  /** The learner has answered the question of a step. */
+  /** The student has answered a step's question. */
   answer: { right: boolean };
-  /** The learner has done the task of a step. */
+  /** The student has completed a step's task. */
   goal: QuorumStep;
-  /** The learner is at the end of the lesson. */
+  /** The student has reached the end of the lesson. */
   end: QuorumStep;
-  /** All that is in it is seen when it is so high, in pixels. */
+  /** The height that the content needs, in pixels. */
   height: { height: number };
   /** Something could not be opened. */
   error: { message: string };
@@ -30,7 +30,7 @@ export interface QuorumStep {
   steps: number;
   /** Whether there is a question or a task. */
   asks: boolean;
-  /** How many steps of the lesson have one. */
+  /** The number of steps with a question or a task. */
   asking: number;
 }
 
