@@ -15,7 +15,6 @@ pub(super) fn draft(content: &Content) -> Draft {
     let introductions = introductions(&sources.collect::<Vec<_>>());
     let mut sorted: Vec<(String, &Term)> = terms().iter().map(|it| (sort_key(it), it)).collect();
     sorted.sort_by(|(one, _), (other, _)| one.cmp(other));
-    let initial = |key: &str| key.chars().take(1).collect::<String>();
     let groups = sorted.chunk_by(|(one, _), (other, _)| initial(one) == initial(other));
     let letters = groups.clone().map(|group| {
         let letter = initial(&group[0].0);
@@ -69,6 +68,14 @@ fn lesson_link(introduction: &Introduction, lessons: &[&Document]) -> Html {
         title = lesson.title()
     );
     html! { <a href={format!("../?lesson={name}&step={step}&lang={code}")}>{text}</a> }
+}
+
+/// Returns the heading that a sort key is listed under.
+fn initial(key: &str) -> String {
+    match key.chars().next() {
+        Some(letter) if !letter.is_ascii_digit() => letter.to_string(),
+        _ => "0-9".to_owned(),
+    }
 }
 
 /// Returns a term's name in capitals and without Portuguese accents, so that "índice" sorts under I.
