@@ -44,7 +44,7 @@ impl Script {
 /// What to write into a script that succeeds by the rules of an older edition only.
 pub fn edition_advice(edition: u64) -> String {
     format!(
-        "this succeeds by older rules only; to keep them, add `edition {edition}` to the options of `start`: with edition {edition}"
+        "this passes only in an older edition; to pin it, add `edition {edition}` to the `start` options: with edition {edition}"
     )
 }
 

@@ -79,7 +79,7 @@ impl Fault {
                 });
                 let actions: Vec<Action> = flights.map(|(id, _)| fault.action(id)).collect();
                 match actions.is_empty() {
-                    true => Err("no such message is on its way".to_owned()),
+                    true => Err("no such message is in flight".to_owned()),
                     false => Ok(actions),
                 }
             }
@@ -116,7 +116,7 @@ impl Ends {
             (true, Some(Address::Member(id))) => {
                 Err(format!("there is no link from {} to itself", name(*id)))
             }
-            (true, _) => Err("clients have no links among themselves".to_owned()),
+            (true, _) => Err("there are no links between clients".to_owned()),
             (false, _) => Ok(links),
         }
     }

@@ -126,7 +126,7 @@ impl Judge<'_> {
                 let seen: Vec<String> = seen.collect();
                 if seen.is_empty() {
                     // A negated test: it holds for everybody.
-                    format!("it is so at {}", names(&ids))
+                    format!("it is true at {}", names(&ids))
                 } else {
                     seen.join(", ")
                 }
@@ -135,7 +135,7 @@ impl Judge<'_> {
                 Some((highest, id)) => {
                     format!("the highest is {highest}, at {}", name(id))
                 }
-                None => "no member runs".to_owned(),
+                None => "no member is running".to_owned(),
             },
             Test::Equal(what, members) => match self.difference(*what, members) {
                 Ok(Some(difference)) | Err(difference) => difference,
@@ -143,21 +143,27 @@ impl Judge<'_> {
             },
             Test::Safe => match violation(self.moment) {
                 Some(violation) => violation,
-                None => "no promise of Raft was broken".to_owned(),
+                None => "no safety property was violated".to_owned(),
             },
             Test::Answer(client, _)
             | Test::Stale(Some(client))
             | Test::LacksOwnWrite(Some(client)) => self.answer_seen(*client),
-            Test::AnyAnswer(_) if self.test(test) == Ok(true) => "one is".to_owned(),
+            Test::AnyAnswer(_) if self.test(test) == Ok(true) => "at least one is".to_owned(),
             Test::AnyAnswer(_) => "none is".to_owned(),
-            Test::Stale(None) if self.test(test) == Ok(true) => "one was".to_owned(),
+            Test::Stale(None) if self.test(test) == Ok(true) => "at least one was".to_owned(),
             Test::Stale(None) => "none was".to_owned(),
-            Test::LacksOwnWrite(None) if self.test(test) == Ok(true) => "one does".to_owned(),
+            Test::LacksOwnWrite(None) if self.test(test) == Ok(true) => {
+                "at least one does".to_owned()
+            }
             Test::LacksOwnWrite(None) => "none does".to_owned(),
-            Test::Awaited(_) if self.test(test) == Ok(true) => "a client waits for it".to_owned(),
-            Test::Awaited(_) => "no client waits for it".to_owned(),
-            Test::CanWrite if self.test(test) == Ok(true) => "somebody can write".to_owned(),
-            Test::CanWrite => "nobody can write".to_owned(),
+            Test::Awaited(_) if self.test(test) == Ok(true) => {
+                "a client is waiting for it".to_owned()
+            }
+            Test::Awaited(_) => "no client is waiting for it".to_owned(),
+            Test::CanWrite if self.test(test) == Ok(true) => {
+                "the cluster accepts writes".to_owned()
+            }
+            Test::CanWrite => "the cluster cannot accept writes".to_owned(),
             Test::Shop(_) => shop::seen(self.moment.world()),
         }
     }
@@ -253,7 +259,7 @@ impl Judge<'_> {
             },
             Trait::Value(key, _) => match member_state.store().map(|store| store.get(key)) {
                 Some(Some(kv)) => format!("{} = {} at {name}", word(key), word(&kv.value)),
-                Some(None) => format!("no value {} at {name}", word(key)),
+                Some(None) => format!("{} has no value at {name}", word(key)),
                 None => format!("{name} is crashed"),
             },
             Trait::Entry(index, ..) => entry_seen(member_state, *index),
@@ -263,18 +269,18 @@ impl Judge<'_> {
                     entry.index,
                     entry_words(entry)
                 ),
-                None => format!("all writes in the log of {name} are or may be committed"),
+                None => format!("all writes in {name}'s log are or may be committed"),
             },
             Trait::LogHas(request) => {
                 let wanted = |entry: &&Entry| is_entry_of(entry, request);
                 match member_state.entries().find(wanted) {
                     Some(entry) => format!(
-                        "the log of {name} has {} as entry {}",
+                        "{name}'s log has {} as entry {}",
                         request_words(request),
                         entry.index
                     ),
                     None => format!(
-                        "the log of {name} has {} entries, none of them {}",
+                        "{name}'s log has {} entries, none of them {}",
                         member_state.entries().count(),
                         request_words(request)
                     ),
@@ -387,15 +393,15 @@ impl Judge<'_> {
 
     fn answer_seen(&self, client: ClientId) -> String {
         let Some(operation) = self.latest(client) else {
-            return format!("{client} has asked for nothing yet");
+            return format!("{client} has not sent a request");
         };
         let asked = operation.request().map_or_else(String::new, request_words);
         match &operation.returned {
-            None => format!("{client} waits for the answer to {asked}"),
+            None => format!("{client} is waiting for a response to {asked}"),
             Some((_, Outcome::Failed(error))) => format!("{asked} failed: {error}"),
             Some((_, Outcome::Answered(response))) => match answer_text(response) {
-                Some(text) => format!("the answer to {asked} is {}", word(&text.into())),
-                None => format!("the answer to {asked} is nothing"),
+                Some(text) => format!("{asked} returned {}", word(&text.into())),
+                None => format!("{asked} returned nothing"),
             },
         }
     }
@@ -405,7 +411,7 @@ impl Judge<'_> {
 pub(super) fn violation(moment: Moment<'_>) -> Option<String> {
     let found = moment.violations().first().map(ToString::to_string);
     let is_violated = moment.checker().is_violated();
-    is_violated.then(|| found.unwrap_or_else(|| "a promise of Raft was broken".to_owned()))
+    is_violated.then(|| found.unwrap_or_else(|| "a safety property was violated".to_owned()))
 }
 
 /// The revision of the store in an answer.

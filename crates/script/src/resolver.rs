@@ -62,7 +62,7 @@ impl MemberResolver<'_> {
             Target::Member(id) => Ok(*id),
             Target::Leader => match self.world.leader() {
                 Some(leader) => Ok(leader.id()),
-                None => Err("no running member leads".to_owned()),
+                None => Err("there is no leader".to_owned()),
             },
             Target::LeaderOf(term) => {
                 let leads = |member: &&Member| {
@@ -71,7 +71,7 @@ impl MemberResolver<'_> {
                 };
                 match self.world.members().find(leads) {
                     Some(leader) => Ok(leader.id()),
-                    None => Err(format!("no running member leads in term {term}")),
+                    None => Err(format!("no running member is the leader of term {term}")),
                 }
             }
             Target::Nth(group, place) => {
@@ -86,7 +86,7 @@ impl MemberResolver<'_> {
                 .names
                 .get(name)
                 .copied()
-                .ok_or_else(|| format!("nobody was given the name {name} yet")),
+                .ok_or_else(|| format!("the name {name} is not defined yet")),
         }
     }
 
@@ -126,9 +126,9 @@ impl MemberResolver<'_> {
         });
         let largest = sides.max_by_key(size).unwrap_or_default();
         if largest.len() == ids.len() {
-            Err("the network is whole and has no sides".to_owned())
+            Err("the network is not partitioned".to_owned())
         } else if size(&largest) < majority(voters.len()) {
-            Err("no side of the cut has a majority".to_owned())
+            Err("no side of the partition has a majority".to_owned())
         } else {
             Ok(largest)
         }
@@ -140,7 +140,7 @@ impl MemberResolver<'_> {
         let mut all = self.items(&members.items)?;
         all.retain(|id| !except.contains(id));
         if all.is_empty() {
-            return Err("no member is meant".to_owned());
+            return Err("no member matches".to_owned());
         }
         Ok(all)
     }
@@ -201,8 +201,8 @@ fn one_of(group: Group) -> &'static str {
         Group::Crashed => "crashed",
         Group::Followers => "a follower",
         Group::Candidates => "a candidate",
-        Group::Majority => "on the majority's side",
-        Group::Minority => "on the minority's side",
+        Group::Majority => "on the majority side",
+        Group::Minority => "on the minority side",
     }
 }
 

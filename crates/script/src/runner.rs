@@ -117,13 +117,13 @@ pub enum FailureKind {
 impl fmt::Display for Failure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (wrong, found) = match self.kind {
-            FailureKind::Expectation => ("this is not so".to_owned(), "found:"),
+            FailureKind::Expectation => ("expectation failed".to_owned(), "found:"),
             FailureKind::Timeout { within_us } => {
                 let within = SimTime(within_us);
-                (format!("this did not happen within {within}"), "found:")
+                (format!("timed out after {within}"), "found:")
             }
-            FailureKind::Impossible => ("this is impossible now".to_owned(), "because"),
-            FailureKind::Violation => ("a promise of Raft is broken".to_owned(), "found:"),
+            FailureKind::Impossible => ("cannot run this statement".to_owned(), "because"),
+            FailureKind::Violation => ("safety violation".to_owned(), "found:"),
         };
         writeln!(f, "line {}: {wrong}: {}", self.line, self.statement)?;
         writeln!(f, "  {found} {}", self.found)?;
@@ -299,7 +299,7 @@ impl Runner {
             },
             (_, Stage::Events(0)) => Ok(Step::Done),
             (_, Stage::Events(_)) if session.world().next_time().is_none() => {
-                let found = "nothing will ever happen again by itself";
+                let found = "no more events are scheduled";
                 Err(impossible(found.to_owned()))
             }
             (_, Stage::Events(left)) => {
@@ -487,8 +487,8 @@ fn restore(
     let kept = kept_data_dir(from);
     let directories = resolver.world.directories();
     let kept = directories.iter().find(|(name, ..)| *name == kept);
-    let (_, _, data) =
-        kept.ok_or_else(|| format!("no image of infra{from} was kept; `keep` makes one"))?;
+    let (_, _, data) = kept
+        .ok_or_else(|| format!("there is no disk image of infra{from}; create one with `keep`"))?;
     let snapshot = data.store(resolver.world.options()).save();
     let all = resolver.world.members().map(|member| {
         let id = member.id();
@@ -526,7 +526,7 @@ fn cut(resolver: &MemberResolver<'_>, groups: &[Option<Members>]) -> Result<Acti
         sides[others] = resolver.group(Group::All)?;
         sides[others].retain(|id| !named.contains(id));
         if sides[others].is_empty() {
-            return Err("there are no others: every member is named".to_owned());
+            return Err("`others` is empty: every member is already listed".to_owned());
         }
     }
     Ok(Action::Partition { groups: sides })

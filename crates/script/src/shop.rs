@@ -6,7 +6,7 @@ use quorum_cluster::shop::{Controllers, Kubectl, Shop};
 use quorum_cluster::{Action, ClientId, Signal, World};
 
 /// A `shop` that is planned for later has not opened yet.
-const NO_SHOP: &str = "there is no shop yet";
+const NO_SHOP: &str = "the Kubernetes demo is not running";
 
 pub(super) fn crash(workers: &[ClientId]) -> Vec<Action> {
     let signal = Signal::Kill;
@@ -50,7 +50,7 @@ pub(super) fn seen(world: &World) -> String {
     let crashed = shop.workers.iter().filter(|worker| !worker.runs);
     let crashed: Vec<String> = crashed.map(|worker| worker.client.to_string()).collect();
     format!(
-        "pods that run: {}, customers who are served: {}, who wait: {}, crashed: {}; the controllers {}",
+        "Pods running: {}, customers served: {}, waiting: {}, crashed: {}; the controllers {}",
         shop.running(),
         shop.served(),
         shop.waiting(),
@@ -58,7 +58,7 @@ pub(super) fn seen(world: &World) -> String {
         if have_given_up(&shop) {
             "have given up"
         } else {
-            "are at work"
+            "are running"
         },
     )
 }

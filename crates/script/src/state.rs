@@ -92,11 +92,11 @@ impl<'a> MemberState<'a> {
         };
         let term = node.term();
         let does = match (node.role(), node.leader()) {
-            (Role::Leader, _) => format!("leads term {term}"),
+            (Role::Leader, _) => format!("is the leader of term {term}"),
             (Role::Candidate, _) => format!("is a candidate in term {term}"),
             (Role::PreCandidate, _) => format!("is a pre-candidate in term {term}"),
             (Role::Follower, Some(leader)) => format!("follows {} in term {term}", name(leader)),
-            (Role::Follower, None) => format!("knows no leader in term {term}"),
+            (Role::Follower, None) => format!("has no leader in term {term}"),
         };
         format!("{} {does}", self.name())
     }

@@ -144,13 +144,13 @@ impl Lexer<'_> {
             Some(comparison) => Ok(TokenKind::Comparison(comparison)),
             None => {
                 let help = match text.as_str() {
-                    "==" => "equality is written `=`",
-                    "<>" => "inequality is written `!=`",
+                    "==" => "use `=` for equality",
+                    "<>" => "use `!=` for inequality",
                     "=<" => "write `<=`",
                     "=>" => "write `>=`",
-                    _ => "in a key or a value these characters need quotes: \"a=b!\"",
+                    _ => "quote a key or value that contains these characters: \"a=b!\"",
                 };
-                Err(self.error(start, format!("there is no comparison `{text}`"), help))
+                Err(self.error(start, format!("unknown comparison operator `{text}`"), help))
             }
         }
     }
@@ -164,8 +164,8 @@ impl Lexer<'_> {
                 None => {
                     return Err(self.error(
                         start,
-                        "this quote is never closed",
-                        "add a \" at the end of the text, on the same line",
+                        "unterminated string",
+                        "add a closing \" on the same line",
                     ));
                 }
                 Some('"') => break,
@@ -192,11 +192,11 @@ impl Lexer<'_> {
         };
         known.ok_or_else(|| {
             self.at = (self.at + 1).min(self.characters.len());
-            let message = "there is no such escape in quotes";
+            let message = "unknown escape sequence";
             self.error(
                 start,
                 message,
-                r#"the escapes are \" \\ \n \t \r \0; a backslash itself is written \\"#,
+                r#"the valid escapes are \" \\ \n \t \r \0; write \\ for a backslash"#,
             )
         })
     }
@@ -250,7 +250,7 @@ mod tests {
         let error = tokens(3, r#"put a "b\q""#).unwrap_err();
         assert_eq!((error.place.column, error.place.length), (9, 2));
         let error = tokens(3, "term == 2").unwrap_err();
-        assert_eq!(error.help.as_deref(), Some("equality is written `=`"));
+        assert_eq!(error.help.as_deref(), Some("use `=` for equality"));
     }
 
     #[test]

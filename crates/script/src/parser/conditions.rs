@@ -205,14 +205,14 @@ fn answer(cursor: &mut Cursor<'_>, known: &Context) -> Parsed<Test> {
         return Ok(Test::Stale(client));
     }
     let answer = if cursor.keyword("is") {
-        match cursor.text("`OK`, `pending`, `nothing` or a text")? {
+        match cursor.text("`OK`, `pending`, `nothing` or a value")? {
             ("pending", false) => Answer::Pending,
             ("nothing", false) => Answer::Nothing,
             (text, _) => Answer::Is(text.to_owned()),
         }
     } else if cursor.keyword("fails") {
         if cursor.keyword("with") || !is_over(cursor) {
-            Answer::Fails(Some(cursor.text("the words of the error")?.0.to_owned()))
+            Answer::Fails(Some(cursor.text("an error message")?.0.to_owned()))
         } else {
             Answer::Fails(None)
         }

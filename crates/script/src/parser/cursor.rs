@@ -192,7 +192,7 @@ impl<'a> Cursor<'a> {
                 Ok(number)
             }
             _ => Err(self.error_here(format!(
-                "{thing} has to be a number from {min} to {max}, not {word}"
+                "{thing} must be between {min} and {max}, not {word}"
             ))),
         }
     }
@@ -249,7 +249,7 @@ impl<'a> Cursor<'a> {
                 Some(format!("did you mean `{near}`?"))
             }
             TokenKind::Comparison(_) if !self.things.contains(&"a comparison") => {
-                Some("a key or a value with one of = < > ! needs quotes: \"a=b\"".to_owned())
+                Some("quote a key or value that contains = < > or !: \"a=b\"".to_owned())
             }
             _ => None,
         }

@@ -55,7 +55,7 @@ pub(super) fn fault(
         "clock" => Some(clock(cursor)?),
         "disk" => Some(MemberFault::Disk(disk(cursor)?)),
         "damage" => {
-            const BACK: &str = "the record, counted back from the newest, 0,";
+            const BACK: &str = "a record number (0 is the newest)";
             let back = cursor.after("record", |cursor| cursor.number(BACK, 0, u64::MAX))?;
             Some(MemberFault::Damage(back.unwrap_or(0)))
         }
@@ -109,7 +109,9 @@ pub(super) fn ends(cursor: &mut Cursor<'_>, known: &Context, from: Side) -> Pars
         cursor.could_be("`->`");
         cursor.could_be("`<->`");
         let error = cursor.unexpected();
-        return Err(error.with_help("a link is written: infra1 -> infra2, or <-> for both ways"));
+        return Err(
+            error.with_help("write a link as infra1 -> infra2, or use <-> for both directions")
+        );
     };
     let to = side(cursor, known)?;
     Ok(Ends { from, to, both })
@@ -144,7 +146,7 @@ fn clock(cursor: &mut Cursor<'_>) -> Parsed<MemberFault> {
     if (ClockRate::SLOWEST..=ClockRate::FASTEST).contains(&rate) {
         return Ok(MemberFault::ClockRate(rate));
     }
-    Err(cursor.error_at(place, "a clock runs at most 90% too slow and 900% too fast"))
+    Err(cursor.error_at(place, "a clock can be at most 90% slow or 900% fast"))
 }
 
 /// `sync DURATION [jitter DURATION] [write DURATION]`
@@ -163,7 +165,7 @@ fn percentage(cursor: &mut Cursor<'_>) -> Parsed<u32> {
     let place = cursor.place();
     let ppm = any_percentage(cursor)?;
     if ppm > PPM {
-        return Err(cursor.error_at(place, "a probability is at most 100%"));
+        return Err(cursor.error_at(place, "a probability cannot exceed 100%"));
     }
     Ok(ppm)
 }

@@ -40,12 +40,14 @@ pub(super) fn target(cursor: &mut Cursor<'_>, known: &Context) -> Parsed<Target>
             cursor.could_be("`leader`");
             let error = cursor.unexpected();
             let mut groups = GROUPS.iter();
-            return Err(match groups.find(|(many, ..)| cursor.peek_word() == Some(many)) {
-                Some((many, one, _)) => error.with_help(format!(
-                    "one member is needed here; of all `{many}` you may take the first: `{one}:1`"
-                )),
-                None => error,
-            });
+            return Err(
+                match groups.find(|(many, ..)| cursor.peek_word() == Some(many)) {
+                    Some((many, one, _)) => error.with_help(format!(
+                        "this needs a single member; for the first of `{many}`, write `{one}:1`"
+                    )),
+                    None => error,
+                },
+            );
         }
     };
     if word == "leader" {
@@ -91,7 +93,7 @@ fn named(cursor: &Cursor<'_>, word: &str, known: &Context) -> Parsed<Target> {
                 usize::try_from(place).unwrap_or(usize::MAX),
             )),
             (Some(_), _) => Err(cursor.error_here(format!(
-                "after the colon of `{group}:` there has to be a number from 1 to {members}"
+                "`{group}:` must be followed by a number from 1 to {members}"
             ))),
             (None, _) => Err(unknown(cursor, word, known)),
         };
@@ -117,11 +119,11 @@ fn unknown(cursor: &Cursor<'_>, word: &str, known: &Context) -> ScriptError {
     let help = match near {
         Some(near) => format!("did you mean `{near}`?"),
         None => format!(
-            "members are called infra1 to infra{}, leader, follower:1, or as an earlier `let` says",
+            "use infra1 to infra{}, leader, follower:1, or a name defined with `let`",
             known.members
         ),
     };
-    let error = cursor.error_here(format!("there is no member or name `{word}` here"));
+    let error = cursor.error_here(format!("unknown member or name `{word}`"));
     error.with_help(help)
 }
 

@@ -52,12 +52,12 @@ fn url(cursor: &mut Cursor<'_>) -> Parsed<String> {
 fn new_member(cursor: &mut Cursor<'_>, known: &mut Context) -> Parsed<NodeId> {
     let next = known.members + 1;
     if next > MAX_MEMBERS as u64 {
-        let most = format!("a script has at most {MAX_MEMBERS} members in all");
+        let most = format!("a script can have at most {MAX_MEMBERS} members");
         return Err(cursor.error_here(most));
     }
     let name = format!("infra{next}");
     if cursor.peek_word() != Some(&name) {
-        return Err(cursor.error_here(format!("the next member to be added is called {name}")));
+        return Err(cursor.error_here(format!("the next new member must be named {name}")));
     }
     cursor.advance();
     known.members = next;

@@ -13,6 +13,8 @@ mod membership;
 mod reader;
 mod shop;
 mod start;
+#[cfg(test)]
+mod tests;
 
 use super::error::{ScriptError, ScriptErrors};
 use super::faults::{Fault, Side};
@@ -47,9 +49,28 @@ const MAX_EVENTS: u64 = 1_000_000;
 const DEFAULT_WITHIN_US: u64 = 5_000_000;
 
 /// The words that begin a statement, besides `start` and those below.
-const VERBS: [&str; 20] = [
-    "put", "get", "delete", "crash", "restart", "cut", "heal", "time-out", "let", "wait", "step",
-    "expect", "network", "deliver", "add", "remove", "promote", "join", "shop", "kubectl",
+const VERBS: [&str; 21] = [
+    "put",
+    "get",
+    "delete",
+    "crash",
+    "restart",
+    "partition",
+    "cut",
+    "heal",
+    "time-out",
+    "let",
+    "wait",
+    "step",
+    "expect",
+    "network",
+    "deliver",
+    "add",
+    "remove",
+    "promote",
+    "join",
+    "shop",
+    "kubectl",
 ];
 
 /// The words that begin a statement about maintenance.
@@ -87,7 +108,7 @@ impl Script {
         let (_, script) = pasted::read(text, read);
         script.map_err(|errors| match is_recording(text) {
             true => ScriptErrors::whole(
-                "this is a saved run, not a script; open it on the page of Quorum".to_owned(),
+                "this is a saved run, not a script; open it in the Quorum web app".to_owned(),
             ),
             false => as_written(errors, text),
         })
@@ -146,7 +167,7 @@ fn read(text: &str) -> Result<Script, ScriptErrors> {
     }
     reader.finish().ok_or_else(|| {
         ScriptErrors::whole(
-            "this script is empty; begin with a cluster: start 5 members seed 7".to_owned(),
+            "this script is empty; start a cluster, for example: start 5 members seed 7".to_owned(),
         )
     })
 }
@@ -158,7 +179,7 @@ fn statement(cursor: &mut Cursor<'_>, known: &mut Context) -> Parsed<StatementKi
     let kind = plain_statement(cursor, known)?;
     if when.is_some() && !faults::can_wait(&kind) {
         let place = cursor.place_of(start);
-        return Err(cursor.error_at(place, "this is no action that could be done later"));
+        return Err(cursor.error_at(place, "this statement cannot be scheduled"));
     }
     known.asker = match &kind {
         StatementKind::Kubectl(..) => ClientId::KUBECTL,
@@ -176,7 +197,7 @@ fn statement(cursor: &mut Cursor<'_>, known: &mut Context) -> Parsed<StatementKi
 
 fn plain_statement(cursor: &mut Cursor<'_>, known: &mut Context) -> Parsed<StatementKind> {
     if cursor.peek_word() == Some("start") {
-        return Err(cursor.error_here("a script starts one cluster, in its first statement"));
+        return Err(cursor.error_here("`start` is allowed only as the first statement"));
     }
     if let Some(signal) = maintenance::signal(cursor)? {
         return Ok(signal);
@@ -196,7 +217,7 @@ fn plain_statement(cursor: &mut Cursor<'_>, known: &mut Context) -> Parsed<State
         }
         "crash" => StatementKind::Crash(members::members(cursor, known)?),
         "restart" => StatementKind::Restart(members::members(cursor, known)?),
-        "cut" => cut(cursor, known)?,
+        "partition" | "cut" => partition(cursor, known, verb)?,
         "heal" => StatementKind::Heal,
         "time-out" => StatementKind::TimeOut(members::target(cursor, known)?),
         "let" => name(cursor, known)?,
@@ -216,10 +237,9 @@ fn plain_statement(cursor: &mut Cursor<'_>, known: &mut Context) -> Parsed<State
 }
 
 /// Words that other programs use, and the word for the same thing here.
-const OTHER_WORDS: [(&str, &str); 10] = [
+const OTHER_WORDS: [(&str, &str); 9] = [
     ("kill", "crash"),
     ("stop", "crash"),
-    ("partition", "cut"),
     ("del", "delete"),
     ("set", "put"),
     ("write", "put"),
@@ -234,10 +254,15 @@ fn unknown_statement(cursor: &Cursor<'_>) -> ScriptError {
     let mut others = OTHER_WORDS.iter();
     let other = others.find(|(word, _)| Some(*word) == cursor.peek_word());
     let meant = other.map(|(_, word)| format!("did you mean `{word}`?"));
-    let all = || format!("statements are: {}", verbs().collect::<Vec<_>>().join(", "));
+    let all = || {
+        format!(
+            "valid statements: {}",
+            verbs().collect::<Vec<_>>().join(", ")
+        )
+    };
     ScriptError {
         message: match cursor.peek() {
-            Some(token) => format!("no statement begins with {}", token.shown()),
+            Some(token) => format!("unknown statement {}", token.shown()),
             None => error.message,
         },
         help: meant.or(error.help).or_else(|| Some(all())),
@@ -245,7 +270,7 @@ fn unknown_statement(cursor: &Cursor<'_>) -> ScriptError {
     }
 }
 
-/// `put KEY VALUE via TARGET [as CLIENT]`, `get KEY via TARGET [local] [as CLIENT]`,
+/// `put KEY VALUE via TARGET [as CLIENT]`, `get KEY via TARGET [serializable | local] [as CLIENT]`,
 /// `delete KEY via TARGET [as CLIENT]`
 fn request(cursor: &mut Cursor<'_>, known: &Context, verb: &str) -> Parsed<StatementKind> {
     let start = cursor.position();
@@ -259,7 +284,8 @@ fn request(cursor: &mut Cursor<'_>, known: &Context, verb: &str) -> Parsed<State
     cursor.need("via")?;
     let via = members::target(cursor, known)?;
     if let Request::Range(range) = &mut request {
-        range.serializable = cursor.keyword("local");
+        // `serializable` is not reserved, since released scripts may use it as a name.
+        range.serializable = cursor.keyword("serializable") || cursor.keyword("local");
     }
     let client = asker(cursor)?;
     Ok(StatementKind::Request {
@@ -296,9 +322,9 @@ fn checked(cursor: &Cursor<'_>, start: usize, request: &Request) -> Parsed<()> {
         _ => cursor.place_since(start),
     };
     let help = match refused {
-        KvError::EmptyKey => "a key has at least one character".to_owned(),
+        KvError::EmptyKey => "a key cannot be empty".to_owned(),
         _ => format!(
-            "key and value together have at most {} bytes",
+            "the key and value can total at most {} bytes",
             quorum_kv::MAX_REQUEST_BYTES
         ),
     };
@@ -334,8 +360,9 @@ fn client(cursor: &mut Cursor<'_>) -> Parsed<ClientId> {
     }
 }
 
-/// `cut MEMBERS | MEMBERS { | MEMBERS }`, where one group may be `others`, or `cut LINKS`
-fn cut(cursor: &mut Cursor<'_>, known: &Context) -> Parsed<StatementKind> {
+/// `( partition | cut ) MEMBERS | MEMBERS { | MEMBERS }`, where one group may be `others`, or `cut LINKS`
+fn partition(cursor: &mut Cursor<'_>, known: &Context, verb: &str) -> Parsed<StatementKind> {
+    let verb_place = cursor.place_of(cursor.position() - 1);
     let mut groups = Vec::new();
     let mut others = false;
     loop {
@@ -349,6 +376,11 @@ fn cut(cursor: &mut Cursor<'_>, known: &Context) -> Parsed<StatementKind> {
             match side {
                 Side::Members(members) if !linked || !groups.is_empty() => {
                     groups.push(Some(members));
+                }
+                _ if verb == "partition" => {
+                    let message = "`partition` takes groups of members, not links or clients";
+                    let help = "write partition infra1 | others, or cut infra1 -> infra2";
+                    return Err(cursor.error_at(verb_place, message).with_help(help));
                 }
                 side => {
                     let ends = faults::ends(cursor, known, side)?;
@@ -365,7 +397,7 @@ fn cut(cursor: &mut Cursor<'_>, known: &Context) -> Parsed<StatementKind> {
             cursor.could_be("`|` and the other side");
             let mut error = cursor.unexpected();
             if cursor.at_end() {
-                error.help = Some("name both sides: cut infra1 | others".to_owned());
+                error.help = Some(format!("list both sides: {verb} infra1 | others"));
             }
             return Err(error);
         } else {
@@ -383,14 +415,14 @@ fn name(cursor: &mut Cursor<'_>, known: &mut Context) -> Parsed<StatementKind> {
     let well_formed =
         name.starts_with(|c: char| c.is_ascii_lowercase()) && name.chars().all(letters);
     let meant = if quoted || !well_formed {
-        Some("a name is written without quotes: lower-case letters, digits and hyphens")
+        Some("use lower-case letters, digits and hyphens, without quotes")
     } else if members::is_reserved(name) || name.starts_with("infra") {
-        Some("this word has a meaning already; choose another name, such as `old`")
+        Some("this word is reserved; choose another name, such as `old`")
     } else {
         None
     };
     if let Some(help) = meant {
-        let error = cursor.error_at(place, format!("`{name}` cannot be a name"));
+        let error = cursor.error_at(place, format!("`{name}` is not a valid name"));
         return Err(error.with_help(help));
     }
     cursor.need("be")?;
@@ -438,7 +470,7 @@ fn duration(cursor: &mut Cursor<'_>) -> Parsed<u64> {
             cursor.could_be(A_DURATION);
             let mut error = cursor.unexpected();
             if !word.is_empty() && word.bytes().all(|b| b.is_ascii_digit() || b == b'.') {
-                error.help = Some(format!("with its unit: {word}ms or {word}s"));
+                error.help = Some(format!("add a unit: {word}ms or {word}s"));
             } else if word.starts_with(|c: char| c.is_ascii_digit()) {
                 error.help = Some("the units are us, ms and s".to_owned());
             }
@@ -466,10 +498,10 @@ fn duration_us(word: &str) -> Result<u64, Option<String>> {
         _ => return Err(None),
     };
     let (whole, fraction) = parts_of(number).ok_or(None)?;
-    let too_long = || Some(format!("{word} is too long; the longest time is 3600s"));
+    let too_long = || Some(format!("{word} is too long; the maximum is 3600s"));
     if fraction.len() > 3 || (unit_us == 1 && fraction.bytes().any(|b| b != b'0')) {
         return Err(Some(format!(
-            "{word} is too exact; write at most three decimals, and whole microseconds"
+            "{word} is too precise; use at most three decimals and whole microseconds"
         )));
     }
     let whole: u64 = whole.parse().map_err(|_| too_long())?;

@@ -51,7 +51,7 @@ impl Reader {
             if !cursor.keyword("start") {
                 let mut error = cursor.unexpected();
                 error.message =
-                    "the first statement has to start a cluster: start 5 members seed 7".to_owned();
+                    "the first statement must start a cluster: start 5 members seed 7".to_owned();
                 return Err(error);
             }
             let start = start::start(&mut cursor, number, known.edition)?;

@@ -8,18 +8,18 @@ use quorum_cluster::ClientId;
 use quorum_cluster::shop::{MAX_PODS, MAX_WORKERS};
 use quorum_etcdctl::read_kubectl;
 
-const OPEN_ONE: &str = "open one first: shop 3 workers 6 pods";
+const OPEN_ONE: &str = "start it first: shop 3 workers 6 pods";
 
 /// `shop NUMBER workers NUMBER pods`
 pub(super) fn shop(cursor: &mut Cursor<'_>, known: &mut Context) -> Parsed<StatementKind> {
     // After a bad line, the next ones are read as if the shop were there.
     if known.workers.replace(MAX_WORKERS).is_some() {
         let place = cursor.place_of(cursor.position() - 1);
-        return Err(cursor.error_at(place, "this cluster has a shop already"));
+        return Err(cursor.error_at(place, "the Kubernetes demo is already running"));
     }
     let workers = cursor.number("the number of workers", 1, MAX_WORKERS.into())? as u8;
     either(cursor, "workers", "worker")?;
-    let pods = cursor.number("the number of pods", 0, MAX_PODS.into())? as u8;
+    let pods = cursor.number("the number of Pods", 0, MAX_PODS.into())? as u8;
     either(cursor, "pods", "pod")?;
     known.workers = Some(workers);
     Ok(StatementKind::Shop { workers, pods })
@@ -40,7 +40,7 @@ pub(super) fn kubectl(cursor: &mut Cursor<'_>, known: &Context) -> Parsed<Statem
     while cursor.advance().is_some() {}
     let (typed, place) = (cursor.text_since(start), cursor.place_since(start));
     if known.workers.is_none() {
-        let error = cursor.error_at(place, "kubectl needs a shop");
+        let error = cursor.error_at(place, "kubectl needs the Kubernetes demo");
         return Err(error.with_help(OPEN_ONE));
     }
     let words: Vec<String> = typed.split_whitespace().map(str::to_owned).collect();
@@ -66,7 +66,7 @@ pub(super) fn worker(cursor: &mut Cursor<'_>, known: &Context) -> Parsed<ClientI
     );
     let number = number_in(word).and_then(|number| u8::try_from(number).ok());
     let Some(number) = number.filter(|number| *number <= workers) else {
-        let message = format!("this shop has no {word}; its last worker is worker{workers}");
+        let message = format!("there is no {word}; the last worker node is worker{workers}");
         return Err(cursor.error_here(message));
     };
     cursor.advance();
@@ -84,7 +84,7 @@ pub(super) fn workers(cursor: &mut Cursor<'_>, known: &Context) -> Parsed<Vec<Cl
     }
     if next_word(cursor).is_some_and(|word| word != "for") {
         let error = cursor.error_here(format!("expected a worker, found {}", cursor.found()));
-        return Err(error.with_help("members need a statement of their own"));
+        return Err(error.with_help("use a separate statement for members"));
     }
     Ok(workers)
 }
@@ -95,10 +95,10 @@ pub(super) fn no_member(cursor: &Cursor<'_>, word: &str, known: &Context) -> Opt
         number_in(word).is_some() || ["pods", "api-server", "controllers"].contains(&word);
     let (message, help) = match known.workers {
         _ if !is_of_shop => return None,
-        None => (format!("`{word}` needs a shop"), OPEN_ONE),
+        None => (format!("`{word}` needs the Kubernetes demo"), OPEN_ONE),
         Some(_) => (
-            format!("`{word}` is no member"),
-            "a worker can only crash and restart, in a statement of its own: crash worker1",
+            format!("`{word}` is not a member"),
+            "a worker node can only crash or restart, in a separate statement: crash worker1",
         ),
     };
     Some(cursor.error_here(message).with_help(help))
@@ -134,7 +134,7 @@ pub(super) fn test(cursor: &mut Cursor<'_>, known: &Context) -> Parsed<Option<(b
     };
     if known.workers.is_none() {
         return Err(cursor
-            .error_here("this test needs a shop")
+            .error_here("this condition needs the Kubernetes demo")
             .with_help(OPEN_ONE));
     }
     let number = cursor.number("a number", 0, MAX_PODS.into())? as usize;

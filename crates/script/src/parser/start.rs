@@ -96,14 +96,14 @@ fn option(cursor: &mut Cursor<'_>, options: &mut WorldOptions) -> Parsed<()> {
 /// The name of a rule.
 pub(super) fn rule(cursor: &mut Cursor<'_>) -> Parsed<Rule> {
     let place = cursor.place();
-    let (name, _) = cursor.text("a rule of Raft")?;
+    let (name, _) = cursor.text("a Raft rule")?;
     let Some(rule) = Rule::by_name(name) else {
         let names: Vec<&str> = Rule::ALL.iter().map(|rule| rule.info().name).collect();
         let help = match nearest(name, names.iter().copied()) {
             Some(near) => format!("did you mean `{near}`?"),
-            None => format!("rules are: {}", names.join(", ")),
+            None => format!("valid rules: {}", names.join(", ")),
         };
-        let error = cursor.error_at(place, format!("Raft has no rule `{name}` here"));
+        let error = cursor.error_at(place, format!("unknown rule `{name}`"));
         return Err(error.with_help(help));
     };
     Ok(rule)
@@ -127,10 +127,7 @@ fn ticks(cursor: &mut Cursor<'_>) -> Parsed<u64> {
     let us = duration(cursor)?;
     match us % 1_000 {
         0 => Ok(us / 1_000),
-        _ => Err(cursor.error_at(
-            place,
-            "members count in milliseconds; write a whole number of them",
-        )),
+        _ => Err(cursor.error_at(place, "this must be a whole number of milliseconds")),
     }
 }
 
@@ -145,9 +142,7 @@ fn range(cursor: &mut Cursor<'_>) -> Parsed<(u64, u64)> {
             cursor.advance();
             Ok((low / 1_000, high / 1_000))
         }
-        Some(_) => {
-            Err(cursor.error_here("members count in milliseconds; write whole numbers of them"))
-        }
+        Some(_) => Err(cursor.error_here("both must be whole numbers of milliseconds")),
         None => {
             cursor.could_be("a range of durations (150ms..300ms)");
             Err(cursor.unexpected())

@@ -1,0 +1,89 @@
+//! The standard spellings `partition` and `serializable`, and the released ones, `cut` and `local`.
+
+use super::super::{Runner, Script, ScriptError, Verdict};
+
+const START: &str = "start 5 members seed 7\nwait until leader\n";
+
+/// Runs the statements, which must pass, and returns the trace hash.
+fn hash(statements: &str) -> u64 {
+    let script = Script::parse(&format!("{START}{statements}")).unwrap();
+    let mut session = script.session(None).unwrap();
+    let verdict = Runner::new(script).run(&mut session);
+    assert!(matches!(verdict, Verdict::Passed), "{verdict:?}");
+    session.trace_hash()
+}
+
+fn error(statement: &str) -> ScriptError {
+    let mut errors = Script::parse(&format!("{START}{statement}")).unwrap_err();
+    errors.errors.remove(0)
+}
+
+#[test]
+fn partition_and_cut_give_the_same_trace_hash() {
+    for statement in [
+        "VERB infra1 | others",
+        "VERB others | leader follower:1",
+        "VERB infra1 | infra2 infra3 | others for 300ms",
+        "after 100ms VERB leader | others for 300ms",
+    ] {
+        let run = |verb| hash(&format!("{}\nwait 1s", statement.replace("VERB", verb)));
+        assert_eq!(run("partition"), run("cut"), "{statement}");
+        assert_ne!(run("partition"), hash("wait 1s"), "{statement}");
+    }
+}
+
+#[test]
+fn serializable_and_local_give_the_same_trace_hash() {
+    let run = |word| hash(&format!("get a via follower:1 {word} as B\nwait 1s"));
+    assert_eq!(run("serializable"), run("local"));
+    assert_ne!(run("serializable"), run(""));
+}
+
+#[test]
+fn new_keywords_remain_valid_as_names() {
+    let script = "let NAME be follower:1
+        put a 1 via NAME
+        wait until value a = 1 at infra1 NAME
+        get a via NAME
+        get a via NAME local
+        get a via NAME serializable
+        cut NAME -> leader
+        cut NAME | others
+        partition leader NAME | others
+        expect NAME is follower
+        wait 1s";
+    let run = |name| hash(&script.replace("NAME", name));
+    assert_eq!(run("partition"), run("away"));
+    assert_eq!(run("serializable"), run("away"));
+}
+
+#[test]
+fn new_keywords_remain_valid_as_keys_and_values() {
+    hash(
+        "put partition serializable via leader
+        put serializable partition via leader
+        wait until value partition = serializable at all and value serializable = partition at all
+        get serializable via leader
+        wait until answer is partition",
+    );
+}
+
+#[test]
+fn misspelt_keywords_get_suggestions() {
+    for (statement, keyword) in [
+        ("partiton infra1 | others", "partition"),
+        ("get a via leader serialisable", "serializable"),
+        ("get a via leader locl", "local"),
+    ] {
+        let help = error(statement).help;
+        assert_eq!(help, Some(format!("did you mean `{keyword}`?")));
+    }
+}
+
+#[test]
+fn partition_of_a_link_suggests_cut() {
+    for statement in ["partition infra1 -> infra2", "partition client A <-> all"] {
+        let help = error(statement).help.unwrap();
+        assert!(help.contains("cut infra1 -> infra2"), "{help}");
+    }
+}
