@@ -46,17 +46,23 @@ impl fmt::Display for Failure {
         match self {
             Failure::Violated(violation) => violation.fmt(f),
             Failure::Uncertain(Refutation::Early(member, index)) => {
-                write!(f, "{member} considered entry {index} committed before it was certain")
+                write!(
+                    f,
+                    "{member} considered entry {index} committed while it could still be lost"
+                )
             }
             Failure::Uncertain(Refutation::Lost(member, index)) => {
-                write!(f, "entry {index} was certain, and {member} was elected without it")
+                write!(
+                    f,
+                    "entry {index} was certain to survive, but {member} was elected without it"
+                )
             }
-            Failure::Met => f.write_str("what must not be the case was the case"),
+            Failure::Met => f.write_str("the forbidden condition occurred"),
             Failure::Undecided => f.write_str(
-                "nobody knows whether what clients saw is linearizable: it takes too many steps to find out",
+                "the linearizability check was inconclusive: it exceeded its step budget",
             ),
             Failure::Stuck(stuck) => stuck.fmt(f),
-            Failure::Panicked(message) => write!(f, "the program stopped: {message}"),
+            Failure::Panicked(message) => write!(f, "the simulator panicked: {message}"),
         }
     }
 }
@@ -91,19 +97,18 @@ impl fmt::Display for Stuck {
         match self {
             Stuck::NoLeader { members } => write!(
                 f,
-                "no leader {ELECTION_TIMEOUTS} election timeouts after everything was healed: {members}"
+                "still no leader {ELECTION_TIMEOUTS} election timeouts after all faults ended: {members}"
             ),
             Stuck::Unanswered { requests } => write!(
                 f,
-                "{requests} requests were not answered although everything was healed"
+                "{requests} requests got no response after all faults ended"
             ),
-            Stuck::LogsDiffer { members } => write!(
-                f,
-                "the logs still differ although everything was healed: {members}"
-            ),
+            Stuck::LogsDiffer { members } => {
+                write!(f, "the logs still differ after all faults ended: {members}")
+            }
             Stuck::WatchesBehind { watches } => write!(
                 f,
-                "{watches} watches were not told of everything although everything was healed"
+                "{watches} watches were still missing events after all faults ended"
             ),
         }
     }

@@ -79,7 +79,7 @@ impl FromStr for Profile {
             .find(|profile| profile.name() == name);
         found.ok_or_else(|| {
             let names = Profile::ALL.map(Profile::name).join(", ");
-            format!("there is no profile {name}; the profiles are {names}")
+            format!("unknown profile {name}; valid profiles: {names}")
         })
     }
 }

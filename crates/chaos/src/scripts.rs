@@ -25,7 +25,7 @@ fn a_member_comes_back(seed: u64, rules: Rules) -> Option<String> {
         world.act(Action::Partition { groups }).ok()?;
         pass(world, 10);
         world.act(Action::Heal).ok()?;
-        Some(format!("infra{lost} came back"))
+        Some(format!("infra{lost} rejoined"))
     })
 }
 
@@ -33,7 +33,7 @@ fn a_member_comes_back(seed: u64, rules: Rules) -> Option<String> {
 fn a_member_campaigns(seed: u64, rules: Rules) -> Option<String> {
     leader_stays(seed, rules, |world, member| {
         world.act(Action::TimeOutNow { member }).ok()?;
-        Some(format!("infra{member} campaigned"))
+        Some(format!("infra{member} started an election"))
     })
 }
 
@@ -51,10 +51,10 @@ fn leader_stays(
     pass(&mut world, 5);
     let now = reign(&world);
     (now != Some((leader, term))).then(|| {
-        let now = now.map_or("nobody leads".to_owned(), |(leader, term)| {
-            format!("infra{leader} leads term {term}")
+        let now = now.map_or("there is no leader".to_owned(), |(leader, term)| {
+            format!("infra{leader} is the leader of term {term}")
         });
-        format!("infra{leader} led term {term} and nothing was wrong with it; after {after}, {now}")
+        format!("infra{leader} was the healthy leader of term {term}; after {after}, {now}")
     })
 }
 
@@ -68,7 +68,7 @@ fn the_leader_is_alone(seed: u64, rules: Rules) -> Option<String> {
     let node = world.member(leader)?.server()?.node();
     let still = (node.role(), node.term()) == (Role::Leader, term);
     still.then(|| {
-        format!("infra{leader} was cut off ten election timeouts ago and still leads term {term}")
+        format!("infra{leader} is still the leader of term {term} after ten election timeouts in isolation")
     })
 }
 

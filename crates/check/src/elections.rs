@@ -58,7 +58,7 @@ mod tests {
         elections.leads(report.at(9), NodeId(3), Term(2));
         assert_eq!(
             report.take()[0].to_string(),
-            "Election Safety is violated: infra1 leads term 2 (step 7, 0.007 s), but infra3 leads \
+            "Election Safety is violated: infra1 is the leader of term 2 (step 7, 0.007 s), but infra3 is the leader of \
              term 2 (step 9, 0.009 s)"
         );
     }

@@ -53,7 +53,7 @@ sentences! {
             "command {n} is not running", n);
         /// The program takes no more input.
         ReadsNothing(n: RunId) => phrase!("error.reads-nothing",
-            "command {n} accepts no more input", n);
+            "command {n} takes no more input", n);
         /// The program is too large.
         Program(#[from] error: ProgramRefusal) => error.phrase();
         /// Too many programs run.
@@ -64,7 +64,7 @@ sentences! {
             "{member} is not a new member; restart it if it is down", member);
         /// The cluster does not know of the member.
         NotAdded(member: NodeId) => phrase!("error.not-added",
-            "{member} has not been added to the cluster; run member add first", member);
+            "{member} was not added to the cluster; add it first (member add)", member);
         /// Too many members were added.
         TooManyMembers(n: usize) => phrase!("error.too-many-members",
             "at most {n} members can be started in one run", n);
@@ -114,7 +114,7 @@ sentences! {
             "message {n} is not in flight", n);
         /// The message is held by hand already.
         MessageHeld(n: FlightId) => phrase!("error.message-held",
-            "message {n} is already held", n);
+            "message {n} is held already", n);
         /// The message is not held by hand.
         MessageNotHeld(n: FlightId) => phrase!("error.message-not-held",
             "message {n} is not held", n);
@@ -191,7 +191,7 @@ sentences! {
             "only worker nodes and members can crash and restart, not {client}", client);
         /// The worker is down already.
         WorkerIsDown(client: ClientId) => phrase!("error.worker-is-down",
-            "{client} is already down; restart it first", client);
+            "{client} is down already; restart it first", client);
         /// The worker runs already.
         WorkerRuns(client: ClientId) => phrase!("error.worker-runs",
             "{client} is already running; crash it first", client);

@@ -105,7 +105,7 @@ pub(super) fn kubeadm(
     let expired = env.has_expired(env.machine());
     match args[..] {
         _ if !env.is_control_plane() => {
-            Err("kubeadm: command not found. No control plane runs here".to_owned())
+            Err("kubeadm: command not found. This is not a control plane node".to_owned())
         }
         ["certs", "check-expiration", ..] => {
             let left = match expired {
@@ -128,7 +128,7 @@ pub(super) fn kubeadm(
             let renewed: Vec<_> = renewed.collect();
             if renewed.is_empty() {
                 let names = RENEWED.map(|(name, _)| name).join(", ");
-                return Err(format!("kubeadm certs renew: there are all, {names}"));
+                return Err(format!("kubeadm certs renew: choose from all, {names}"));
             }
             for (_, what) in &renewed {
                 out.line(&format!("{what} renewed"));

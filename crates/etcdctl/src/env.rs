@@ -353,7 +353,7 @@ impl Env {
             (_, Some(true)) => Some("Is a directory"),
             (_, None) if path.ends_with('/') => Some("Is a directory"),
             (_, Some(false)) if !self.written.contains_key(&absolute) => {
-                Some("this console does not change that file")
+                Some("that file is read-only in this console")
             }
             _ => None,
         }

@@ -223,7 +223,7 @@ pub(super) fn typed(words: &[String], env: &Env) -> Result<Typed, Exit> {
     let Some(machine) = machine_listening_at(first) else {
         let urls = address.map_or_else(|| launch.peer_urls.join(","), str::to_owned);
         let why = format!(
-            "no machine here has the address {urls}: infra1 has http://127.0.0.1:2380, infra2 http://127.0.0.1:22380"
+            "no simulated machine has the address {urls}; infra1 has http://127.0.0.1:2380, infra2 http://127.0.0.1:22380"
         );
         return Err((1, why));
     };
@@ -235,8 +235,8 @@ pub(super) fn typed(words: &[String], env: &Env) -> Result<Typed, Exit> {
 
 /// What `etcd --help` prints.
 const HELP: &str = "\
-etcd starts a member on the machine to which its addresses belong: --initial-advertise-peer-urls, otherwise --listen-peer-urls or
---listen-client-urls. It takes all flags of etcd 3.5; these matter here:
+Starts a member on the machine that matches --initial-advertise-peer-urls, or else --listen-peer-urls or
+--listen-client-urls. All etcd 3.5 flags are accepted; these affect the simulation:
 --name, --data-dir, --initial-cluster, --initial-cluster-state, --initial-cluster-token, --initial-advertise-peer-urls,
 --advertise-client-urls, --listen-client-urls, --heartbeat-interval, --election-timeout, --snapshot-count, --quota-backend-bytes,
 --pre-vote, --force-new-cluster";
@@ -326,7 +326,7 @@ fn set(launch: &mut Launch, name: &str, value: &str) -> Option<Result<(), String
         "quota-backend-bytes" => number(&mut launch.settings.quota_bytes),
         name => match ELSEWHERE.iter().find(|(flag, _)| *flag == name) {
             Some((_, usual)) if value == *usual => Ok(()),
-            Some(_) => Err("this console cannot do that: give the members by --initial-cluster, and everything else by flags".to_owned()),
+            Some(_) => Err("not supported in this console; list the members with --initial-cluster and use flags for other settings".to_owned()),
             None => return idle(name).map(|_| Ok(())),
         },
     })

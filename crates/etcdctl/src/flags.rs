@@ -125,7 +125,7 @@ impl Flag {
 }
 
 /// `--help`, which every command has.
-pub(crate) static HELP: Flag = Flag::off("help", "show this text").short('h');
+pub(crate) static HELP: Flag = Flag::off("help", "show help").short('h');
 
 /// The flags on a command line, in order, and its arguments.
 #[derive(Clone, Default, Debug)]
@@ -325,12 +325,10 @@ fn split_value(text: &str) -> (&str, Option<String>) {
     }
 }
 
-pub(crate) const WRITE_OUT: Flag = Flag::text(
-    "write-out",
-    "the form of the output: simple, fields, json, table",
-)
-.default("simple")
-.short('w');
+pub(crate) const WRITE_OUT: Flag =
+    Flag::text("write-out", "output format: simple, fields, json, table")
+        .default("simple")
+        .short('w');
 
 #[cfg(test)]
 mod tests {

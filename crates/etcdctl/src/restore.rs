@@ -11,20 +11,17 @@ use quorum_cluster::{DataChange, InitialCluster, Restore, check_url};
 
 /// The flags of `snapshot restore`, for both etcdctl and etcdutl.
 pub(crate) const RESTORE_FLAGS: &[Flag] = &[
-    Flag::text("data-dir", "the data directory to make"),
-    Flag::text("wal-dir", "the directory of the log, if it is another"),
+    Flag::text("data-dir", "the data directory to create"),
+    Flag::text("wal-dir", "the WAL directory, if separate"),
     Flag::text("initial-cluster", "the members of the new cluster")
         .default("default=http://localhost:2380"),
     Flag::text("initial-cluster-token", "the new cluster's token").default("etcd-cluster"),
-    Flag::text(
-        "initial-advertise-peer-urls",
-        "where the other members will reach this one",
-    )
-    .default("http://localhost:2380"),
+    Flag::text("initial-advertise-peer-urls", "this member's peer URLs")
+        .default("http://localhost:2380"),
     Flag::text("name", "the member's name").default("default"),
-    Flag::off("skip-hash-check", "take the file as it is"),
-    Flag::uint("bump-revision", "how much to raise the revision"),
-    Flag::off("mark-compacted", "count what was before as compacted"),
+    Flag::off("skip-hash-check", "skip the snapshot's integrity check"),
+    Flag::uint("bump-revision", "how much to increase the revision"),
+    Flag::off("mark-compacted", "mark earlier revisions as compacted"),
     Flag::uint("initial-memory-map-size", "the size of the memory map"),
 ];
 

@@ -11,14 +11,14 @@ pub(crate) static ROOT: Command =
     Command::new("etcdutl", "An administrative command line tool for etcd")
         .persistent(&[WRITE_OUT])
         .sub(&[
-            Command::new("defrag", "Give back the room that a database does not use")
+            Command::new("defrag", "Defragment a database to reclaim unused space")
                 .run(|call| {
                     require_data_dir(call)?;
                     defragment(call)
                 })
                 .flags(&[Flag::text("data-dir", "the data directory")]),
-            Command::new("snapshot <subcommand>", "Snapshots of a store, as files").sub(&[
-                Command::new("save <filename>", "Done by etcdctl").run(|call| {
+            Command::new("snapshot <subcommand>", "Manage snapshot files").sub(&[
+                Command::new("save <filename>", "Use etcdctl snapshot save").run(|call| {
                     call.out.error(
                 "Command \"save\" is deprecated, Use `etcdctl snapshot save` to download snapshot",
             );
@@ -27,20 +27,16 @@ pub(crate) static ROOT: Command =
                 }),
                 Command::new(
                     "restore <filename> --data-dir <output dir> [options]",
-                    "Make a member's data directory of a file",
+                    "Restore a snapshot to a data directory",
                 )
                 .run(|call| {
                     require_data_dir(call)?;
                     restore(call)
                 })
                 .flags(RESTORE_FLAGS),
-                Command::new(
-                    "status <filename>",
-                    "Print what is in a file that was saved",
-                )
-                .run(status),
+                Command::new("status <filename>", "Print a snapshot file's status").run(status),
             ]),
-            Command::new("version", "Say which version of etcdutl this is").run(|call| {
+            Command::new("version", "Print the etcdutl version").run(|call| {
                 call.out.line(&format!("etcdutl version: {VERSION}"));
                 call.out.line("API version: 3.5");
                 Ok(Step::Done)

@@ -18,13 +18,13 @@ pub(super) struct Bench {
     /// Print one JSON object per line, with `name`, `unit` and `runs`
     #[arg(long)]
     json: bool,
-    /// How often to measure everything
+    /// Number of times to run each benchmark
     #[arg(long, value_name = "N", default_value_t = 5)]
     runs: usize,
-    /// How many messages to deliver in each run
+    /// Number of messages to deliver per run
     #[arg(long, value_name = "N", default_value_t = 200_000)]
     deliveries: u64,
-    /// Only what has this in its name
+    /// Run only benchmarks whose name contains this text
     #[arg(value_name = "TEXT", default_value = "")]
     filter: String,
 }

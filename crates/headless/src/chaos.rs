@@ -12,13 +12,13 @@ use std::time::{Duration, Instant};
 
 #[derive(clap::Args, Debug)]
 pub(super) struct Chaos {
-    /// The seeds to try: from the first one up to, but not including, the second
+    /// Range of seeds to test, excluding B
     #[arg(long, value_name = "A..B", value_parser = parse_seeds, default_value = "0..1000")]
     seeds: Range<u64>,
-    /// How many steps each storm takes
+    /// Length of the fault injection phase of each run, in steps
     #[arg(long, value_name = "N", default_value_t = 2000)]
     events: u64,
-    /// How many members the clusters start with; several numbers take turns
+    /// Initial cluster size; give a comma-separated list to test several
     #[arg(
         long,
         value_name = "M",
@@ -27,19 +27,19 @@ pub(super) struct Chaos {
         value_parser = clap::value_parser!(u64).range(1..=quorum_cluster::MAX_MEMBERS as u64)
     )]
     members: Vec<u64>,
-    /// What happens in the storms
+    /// Fault profile: which kinds of fault to inject
     #[arg(long, value_name = "P", default_value_t = Profile::Everything)]
     profile: Profile,
-    /// A rule of Raft that is switched off, by its name in `quorum-headless rules`
+    /// Disable a Raft rule (`quorum-headless rules` lists the names)
     #[arg(long, value_name = "RULE", value_parser = parse_rule)]
     without: Option<Rule>,
-    /// How many threads to use; by default one for each core
+    /// Number of threads; one per core by default
     #[arg(long, value_name = "N")]
     threads: Option<usize>,
-    /// Where the page is, for the links to runs that fail
+    /// URL of the web app, used in links to counterexamples
     #[arg(long, value_name = "URL", default_value = "http://localhost:8080/")]
     page: String,
-    /// Try all seeds, even if one fails
+    /// Continue after a seed fails
     #[arg(long)]
     keep_going: bool,
 }
@@ -127,7 +127,7 @@ fn tell(
 fn tell_finding(finding: &Finding, page: &str, out: &mut impl Write) -> io::Result<()> {
     let case = &finding.case;
     writeln!(out, "\nseed {} fails: {}", case.seed, finding.failure)?;
-    writeln!(out, "  again: {}", command_line(case))?;
+    writeln!(out, "  reproduce: {}", command_line(case))?;
     let Some(shrunk) = finding.shrink() else {
         return Ok(());
     };
@@ -144,8 +144,8 @@ fn tell_finding(finding: &Finding, page: &str, out: &mut impl Write) -> io::Resu
         writeln!(out, "    {failure}")?;
     }
     match Saved::from(shrunk.recording).to_link() {
-        Ok(link) => writeln!(out, "  in the page: {page}{link}"),
-        Err(error) => writeln!(out, "  in the page: {error}"),
+        Ok(link) => writeln!(out, "  replay: {page}{link}"),
+        Err(error) => writeln!(out, "  no replay link: {error}"),
     }
 }
 
@@ -173,12 +173,12 @@ fn parse_seeds(text: &str) -> Result<Range<u64>, String> {
         let (start, end) = (start.parse().ok()?, end.parse().ok()?);
         (start < end).then_some(start..end)
     });
-    range.ok_or_else(|| "write two numbers, the smaller one first, like 0..1000".to_owned())
+    range.ok_or_else(|| "expected an increasing range, such as 0..1000".to_owned())
 }
 
 pub(super) fn parse_rule(name: &str) -> Result<Rule, String> {
     Rule::by_name(name).ok_or_else(|| {
         let names = Rule::ALL.map(|rule| rule.info().name).join(", ");
-        format!("there is no rule {name}; the rules are {names}")
+        format!("unknown rule {name}; valid rules: {names}")
     })
 }

@@ -9,18 +9,18 @@ use std::path::PathBuf;
 
 #[derive(clap::Args, Debug)]
 pub(super) struct CheckHistory {
-    /// The history; `-` reads standard input
+    /// History file, or `-` for standard input
     history: PathBuf,
-    /// How the history is written; by default the text tells
+    /// Input format; detected automatically by default
     #[arg(long, value_name = "FORMAT", value_enum)]
     format: Option<Format>,
-    /// What each key holds before the first operation; by default it does not exist
+    /// Initial value of every key; by default, keys do not exist
     #[arg(long, value_name = "VALUE")]
     initial: Option<String>,
-    /// What one key holds before the first operation; give it once for each such key
+    /// Initial value of one key (repeatable)
     #[arg(long, value_name = "KEY=VALUE", value_parser = key_and_value)]
     initial_of: Vec<(String, String)>,
-    /// The most steps to take for each group of keys that belong together
+    /// Maximum search steps for each group of related keys
     #[arg(long, value_name = "STEPS", default_value_t = linear::BUDGET)]
     budget: u64,
 }
@@ -28,16 +28,16 @@ pub(super) struct CheckHistory {
 /// How a history is written.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, ValueEnum)]
 enum Format {
-    /// One JSON object per line: docs/history.md
+    /// One JSON object per line (see docs/history.md)
     Json,
-    /// The operations of Jepsen and Knossos
+    /// EDN, as used by Jepsen and Knossos
     Edn,
     /// Jepsen's history.txt or jepsen.log
     Txt,
 }
 
 pub(super) const HELP: &str = "\
-A history is a file with one event per line: calls, and what came of them.
+A history is a file with one event per line: invocations and their completions.
 
   {\"process\": 0, \"type\": \"invoke\", \"op\": \"put\", \"key\": \"x\", \"value\": 1}
   {\"process\": 0, \"type\": \"ok\"}
@@ -48,8 +48,8 @@ docs/history.md describes the formats; tests/histories/ has examples.
 
 Exit status:
   0  the history is linearizable
-  1  it is not: the fewest operations that contradict each other are printed
-  2  nobody knows: it takes more steps than --budget allows, or the history cannot be read";
+  1  it is not; a minimal set of contradicting operations is printed
+  2  unknown: the check exceeded --budget, or the history could not be read";
 
 const LINEARIZABLE: u8 = 0;
 const NOT_LINEARIZABLE: u8 = 1;
@@ -85,6 +85,6 @@ pub(super) fn run(options: &CheckHistory, input: &mut impl Read, out: &mut impl 
 }
 
 fn key_and_value(text: &str) -> Result<(String, String), &'static str> {
-    let (key, value) = text.split_once('=').ok_or("write KEY=VALUE")?;
+    let (key, value) = text.split_once('=').ok_or("expected KEY=VALUE")?;
     Ok((key.to_owned(), value.to_owned()))
 }

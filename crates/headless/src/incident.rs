@@ -11,28 +11,28 @@ use std::path::PathBuf;
 use std::time::{SystemTime, UNIX_EPOCH};
 
 pub(super) const HELP: &str = "\
-Give it the logs of all members that you have, in any form and order: as etcd wrote them, from
-journalctl, kubectl or docker, packed by gzip, rotated, one file for each member or one for all.
+Pass the logs of as many members as you have, in any order. They can come directly from etcd or
+from journalctl, kubectl or docker, and can be gzipped, rotated or combined into one file.
 
   quorum-headless incident infra1.log infra2.log infra3.log
   journalctl -u etcd --since yesterday | quorum-headless incident -
 
-docs/incident.md says what it can find out, and how.
+See docs/incident.md for what is detected and how.
 
 Exit status:
   0  the logs were read
-  2  they cannot be read, or hold no lines of etcd";
+  2  the logs could not be read, or contain no etcd log lines";
 
 /// What `incident` is told.
 #[derive(clap::Args, Debug)]
 pub(super) struct IncidentOptions {
-    /// The logs; - for standard input
+    /// Log files, or `-` for standard input
     #[arg(required = true, value_name = "FILE")]
     files: Vec<PathBuf>,
-    /// Print the facts as JSON, for programs
+    /// Print the findings as JSON
     #[arg(long)]
     json: bool,
-    /// Print a report for a ticket, with the real names, as Markdown or as a page
+    /// Print a Markdown or HTML report for a ticket; names are not anonymised
     #[arg(long, value_name = "FORM", value_enum, conflicts_with = "json")]
     report: Option<Form>,
 }
@@ -67,7 +67,7 @@ pub(super) fn run(
         }
     }
     match incident.is_empty() {
-        true => Err("there are no lines in that which are known to be of an etcd member: see docs/incident.md".into()),
+        true => Err("no etcd log lines were recognised; see docs/incident.md".into()),
         false => Ok(0),
     }
 }
@@ -76,7 +76,7 @@ pub(super) fn run(
 fn read(reader: &mut Reader, path: &PathBuf, input: &mut impl Read) -> Result<(), String> {
     const STEP: usize = 1 << 20;
     let name = path.display().to_string();
-    let unreadable = |error: io::Error| format!("{name} cannot be read: {error}");
+    let unreadable = |error: io::Error| format!("cannot read {name}: {error}");
     let mut file: Box<dyn Read> = if path.as_os_str() == STANDARD_INPUT {
         Box::new(input)
     } else {
@@ -95,10 +95,10 @@ fn read(reader: &mut Reader, path: &PathBuf, input: &mut impl Read) -> Result<()
 fn refused(refusal: Refusal) -> String {
     match refusal {
         Refusal::TooMuch => format!(
-            "that is more than {} MB or {MOST_FILES} files, which is the limit: leave out what is long before or after the incident",
+            "the input exceeds the limit of {} MB or {MOST_FILES} files; include only logs from around the incident",
             MOST_BYTES >> 20
         ),
-        Refusal::Damaged(name) => format!("{name} is packed by gzip, and damaged"),
+        Refusal::Damaged(name) => format!("{name} is a corrupt gzip file"),
     }
 }
 
@@ -124,7 +124,7 @@ fn tell(incident: &Incident, out: &mut impl Write) -> io::Result<()> {
         let kind = if finding.what.is_logged() {
             "logged in"
         } else {
-            "concluded from"
+            "inferred from"
         };
         writeln!(out, "  {kind} {}", lines.join(" "))?;
     }
@@ -183,11 +183,12 @@ mod tests {
             panic!("{out}")
         };
         assert!(
-            seen.starts_with("3 of 3 logs") && writes.starts_with("Nobody could write for 1.6 s"),
+            seen.starts_with("3 of 3 logs")
+                && writes.starts_with("Writes were unavailable for 1.6 s"),
             "{out}"
         );
         assert!(
-            told.starts_with("At 20:13:20.5 the process of infra3 ended without a word"),
+            told.starts_with("At 20:13:20.5, infra3 exited without logging a shutdown"),
             "{out}"
         );
         assert!(told.contains("infra1.log.gz:79"), "{out}");
@@ -196,9 +197,11 @@ mod tests {
     #[test]
     fn what_is_not_understood_is_quoted() {
         let (_, out, _) = run_with(&["../posted/learner-never-ready.log"], false);
-        let quoted =
-            "4 warnings and errors that Quorum does not know:\n  4× rejecting promote learner";
-        assert!(out.contains(quoted) && !out.contains("no trouble"), "{out}");
+        let quoted = "4 unrecognised warnings and errors:\n  4× rejecting promote learner";
+        assert!(
+            out.contains(quoted) && !out.contains("no problems"),
+            "{out}"
+        );
     }
 
     #[test]
@@ -217,11 +220,8 @@ mod tests {
     #[test]
     fn what_is_no_log_is_refused_in_a_sentence() {
         let (status, _, err) = run_with(&["README.md"], false);
-        assert!(
-            status == 2 && err.starts_with("there are no lines"),
-            "{err}"
-        );
+        assert!(status == 2 && err.starts_with("no etcd log lines"), "{err}");
         let (status, _, err) = run_with(&["nowhere.log"], false);
-        assert!(status == 2 && err.contains("cannot be read"), "{err}");
+        assert!(status == 2 && err.starts_with("cannot read "), "{err}");
     }
 }

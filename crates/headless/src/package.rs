@@ -8,30 +8,30 @@ use std::path::PathBuf;
 
 #[derive(clap::Args, Debug)]
 pub(super) struct PackageOptions {
-    /// Lessons of the course by their names (`keys`), or files of your own (`mine/first.md`)
+    /// Names of built-in lessons (`keys`), or your own files (`mine/first.md`)
     #[arg(required = true, value_name = "LESSON")]
     lessons: Vec<String>,
-    /// The package that is written
+    /// Output file
     #[arg(long, short, default_value = "lessons.zip", value_name = "FILE")]
     output: PathBuf,
-    /// What the platform calls the package; the title of the first lesson if it is not said
+    /// Package title shown in the LMS; defaults to the first lesson's title
     #[arg(long)]
     title: Option<String>,
-    /// The language of the titles
+    /// Language of the lesson titles
     #[arg(long, default_value = "en")]
     language: String,
-    /// The folder with the built page
+    /// Folder containing the built web app
     #[arg(long, default_value = "dist", value_name = "FOLDER")]
     page: PathBuf,
 }
 
 pub(super) const HELP: &str = "\
-Writes a package (SCORM 1.2) that Moodle and other learning platforms open. It holds the page, needs no other server, tells
-the platform how far a learner is and with what score, and goes on where they left.
+Writes a SCORM 1.2 package for Moodle or another LMS. The package includes the web app and needs
+no other server. It reports each student's progress and score, and resumes where they left off.
 
 Exit status:
-  0  the package is written
-  2  a lesson or the page cannot be read, or the package cannot be written";
+  0  the package was written
+  2  a lesson or the web app could not be read, or the package could not be written";
 
 pub(super) fn run(options: &PackageOptions, out: &mut impl Write) -> Status {
     let size = pack(options)?;
@@ -48,7 +48,7 @@ fn pack(options: &PackageOptions) -> Result<usize, String> {
         let path = options.page.join(name);
         let content = std::fs::read(&path).map_err(|error| {
             let path = path.display();
-            format!("{path} cannot be read: {error}. Build the page first: make build")
+            format!("cannot read {path}: {error}. Build the web app first: make build")
         });
         files.push((name, content?));
     }
@@ -88,6 +88,6 @@ fn pack(options: &PackageOptions) -> Result<usize, String> {
     let bytes = package(title, &lessons, &files).map_err(|error| error.to_string())?;
     let path = &options.output;
     std::fs::write(path, &bytes)
-        .map_err(|error| format!("{} cannot be written: {error}", path.display()))?;
+        .map_err(|error| format!("cannot write {}: {error}", path.display()))?;
     Ok(bytes.len())
 }

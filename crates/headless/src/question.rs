@@ -31,7 +31,7 @@ pub(super) fn check(lesson: &Lesson, path: &Path, writes: bool) -> Vec<Flaw> {
                 .err()
                 .map(|error| error.to_string()),
             false => (kept.as_ref() != Some(&played))
-                .then(|| "it is out of date; delete it, or write it again with --story".to_owned()),
+                .then(|| "out of date; delete it, or regenerate it with --story".to_owned()),
         };
         flaws.extend(message.map(|message| Flaw {
             line: lesson.script.start.line,

@@ -8,13 +8,13 @@ use std::io::{self, Write};
 
 #[derive(clap::Args, Debug)]
 pub(super) struct RulesOptions {
-    /// The most seeds to try for each rule
+    /// Maximum number of seeds to test per rule
     #[arg(long, value_name = "N", default_value_t = 4000)]
     seeds: u64,
-    /// How many steps each storm takes
+    /// Length of the fault injection phase of each run, in steps
     #[arg(long, value_name = "N", default_value_t = 2000)]
     events: u64,
-    /// One rule only, by its name
+    /// Test only this rule
     #[arg(value_parser = super::chaos::parse_rule)]
     rule: Option<Rule>,
 }
@@ -59,19 +59,19 @@ pub(super) fn run(options: &RulesOptions, out: &mut impl Write) -> Status {
         writeln!(out, "{name:<24} {seeds:>6}  {what}")?;
         out.flush()
     };
-    line("rule", "seeds", "what goes wrong without it")?;
+    line("rule", "seeds", "failure when disabled")?;
     let mut status = 0;
     let all = Rule::ALL.into_iter();
     for rule in all.filter(|rule| options.rule.is_none_or(|only| only == *rule)) {
         let (name, without) = (rule.info().name, rule.info().without);
         if OUT_OF_REACH.contains(&rule) && options.rule.is_none() {
-            let what = format!("{without} (crates/raft/tests/rules tells how)");
-            line(name, "story", &what)?;
+            let what = format!("{without} (see crates/raft/tests/rules)");
+            line(name, "test", &what)?;
         } else if let Some((seeds, what)) = options.experiment(rule) {
             line(name, &seeds.to_string(), &what)?;
         } else {
             status = 1;
-            line(name, "-", "nothing was found")?;
+            line(name, "-", "no counterexample found")?;
         }
     }
     Ok(status)

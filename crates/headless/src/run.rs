@@ -12,18 +12,18 @@ use std::path::PathBuf;
 
 #[derive(clap::Args, Debug)]
 pub(super) struct RunOptions {
-    /// The script; `-` reads standard input
+    /// Script file, or `-` for standard input
     script: PathBuf,
-    /// Play it with another seed than its own
+    /// Override the script's seed
     #[arg(long, value_name = "NUMBER")]
     seed: Option<u64>,
     /// How much of the trace to print
     #[arg(long, value_name = "LEVEL", value_enum, default_value_t = Level::Story)]
     trace: Level,
-    /// Print the verdict only; the same as `--trace none`
+    /// Print only the result; same as `--trace none`
     #[arg(long, short, conflicts_with = "trace")]
     quiet: bool,
-    /// Print JSON instead of text: one object per line, with every fact of the trace
+    /// Print every trace event as JSON, one object per line
     #[arg(long)]
     json: bool,
 }

@@ -6,7 +6,7 @@ use super::jepsen::{Reader, TYPES, WrittenEvent};
 use clojure_reader::parse::{NodeKind, SourceReader, parse};
 use quorum_base::pasted::is_odd_space;
 
-const EXAMPLE: &str = "an operation is a line such as: 0 :invoke :write 4";
+const EXAMPLE: &str = "expected a line such as: 0 :invoke :write 4";
 
 /// The first word of a text, and the rest.
 fn word(text: &str) -> (&str, &str) {
@@ -51,13 +51,13 @@ pub(super) fn read(text: &str) -> Result<History, Unreadable> {
         let Some((process, rest)) = event(text) else {
             if has_begun && text.contains("jepsen.core") && text.contains("Running test") {
                 return Err(wrong(
-                    "another test begins here: give each a file of its own",
+                    "a second test starts here; put each test in its own file",
                 ));
             }
             // Such a line would be skipped, and with it what may be an event.
             if text.contains(|c| c == '\u{1b}' || is_odd_space(c)) {
                 return Err(wrong(
-                    "this line has colours or invisible characters: remove them",
+                    "this line has colour codes or invisible characters; remove them",
                 ));
             }
             continue;
@@ -66,15 +66,17 @@ pub(super) fn read(text: &str) -> Result<History, Unreadable> {
         let (kind, rest) = word(rest);
         let (kind, (f, rest)) = (&kind[1..], word(rest));
         let Some(f) = f.strip_prefix(':') else {
-            return Err(wrong(&format!("this one has no function; {EXAMPLE}")));
+            return Err(wrong(&format!("the function is missing; {EXAMPLE}")));
         };
         // The value of a failure says nothing, and may be any text. So may the error after a value.
         let value = match kind {
             "invoke" | "ok" => {
                 let node = parse(&mut SourceReader::new(rest)).ok();
                 let node = node.filter(|_| !rest.trim().is_empty());
-                node.ok_or_else(|| wrong(&format!("this one has no whole value; {EXAMPLE}")))?
-                    .kind
+                node.ok_or_else(|| {
+                    wrong(&format!("the value is missing or incomplete; {EXAMPLE}"))
+                })?
+                .kind
             }
             _ => NodeKind::Nil,
         };

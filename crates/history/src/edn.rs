@@ -10,7 +10,7 @@ pub(super) fn read(text: &str) -> Result<History, Unreadable> {
     let mut events = Reader::default();
     loop {
         let node = parse(&mut reader).map_err(|error| {
-            let why = format!("this is not EDN: {:?}", error.code);
+            let why = format!("invalid EDN: {:?}", error.code);
             Unreadable::new(error.line.unwrap_or(1), why)
         })?;
         let end = reader.remaining().is_empty();
@@ -37,7 +37,7 @@ fn take(events: &mut Reader, node: &Node<'_>, depth: usize) -> Result<(), Unread
         },
         _ => Err(wrong(
             node,
-            "an operation is a map such as {:process 0, :type :invoke, :f :read, :value nil}",
+            "an operation must be a map such as {:process 0, :type :invoke, :f :read, :value nil}",
         )),
     }
 }
@@ -64,7 +64,7 @@ fn event<'e>(
         None => {
             return Err(wrong(
                 node,
-                "this operation has no :process: give it a number",
+                "this operation has no :process; add a process number",
             ));
         }
     };
@@ -72,7 +72,7 @@ fn event<'e>(
         Some(NodeKind::Key(name)) => Ok(*name),
         _ => Err(wrong(
             node,
-            format!("this operation has no :{key}: write one of {choices}"),
+            format!("this operation has no :{key}; use one of {choices}"),
         )),
     };
     Ok(Some(WrittenEvent {

@@ -68,8 +68,8 @@ impl Events {
     pub fn call(&mut self, line: usize, process: String, call: Call) -> Result<(), Unreadable> {
         if let Some((operation, _)) = self.waiting.get(&process) {
             let why = format!(
-                "process {process} calls while its call of line {} is still open: one process does one thing \
-                 at a time",
+                "process {process} has a pending invocation on line {}; a process can run only one \
+                 operation at a time",
                 self.shown[*operation].call.0
             );
             return Err(Unreadable::new(line, why));
@@ -94,7 +94,7 @@ impl Events {
 
     /// Ends the open operation of a process, and returns it.
     pub fn end(&mut self, line: usize, process: &str) -> Result<(usize, Input), Unreadable> {
-        let why = "has no open call that this could be the end of: put an invoke before it";
+        let why = "has no pending invocation; add an invoke before this line";
         let open = self.waiting.remove(process);
         open.ok_or_else(|| Unreadable::new(line, format!("process {process} {why}")))
     }
@@ -118,7 +118,7 @@ impl Events {
     /// Ends the open operation of a process. Nobody knows whether it happened.
     pub fn unknown(&mut self, line: usize, process: &str) -> Result<(), Unreadable> {
         let (operation, _) = self.end(line, process)?;
-        self.shown[operation].end = Some((line, "nobody knows".to_owned()));
+        self.shown[operation].end = Some((line, "unknown outcome".to_owned()));
         Ok(())
     }
 
@@ -169,7 +169,7 @@ impl History {
         let all = self.shown.len();
         match unknown.count() {
             0 => format!("{all} operations"),
-            unknown => format!("{all} operations, {unknown} of them with an unknown outcome"),
+            unknown => format!("{all} operations, {unknown} with an unknown outcome"),
         }
     }
 
@@ -180,7 +180,7 @@ impl History {
             let initial = self.initial.iter().nth(place - self.shown.len());
             return initial.map_or_else(String::new, |(key, value)| {
                 let (key, value) = (String::from_utf8_lossy(key), String::from_utf8_lossy(value));
-                format!("before all others: {key} = {value}")
+                format!("initial value: {key} = {value}")
             });
         };
         let (line, words) = call;
@@ -188,7 +188,7 @@ impl History {
             Some((end, told)) => {
                 format!("lines {line} to {end}, process {process}: {words} → {told}")
             }
-            None => format!("line {line}, process {process}: {words} → never answered"),
+            None => format!("line {line}, process {process}: {words} → no response"),
         }
     }
 }

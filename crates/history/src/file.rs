@@ -36,7 +36,7 @@ pub fn read(text: &str, format: Option<Format>) -> Result<History, Unreadable> {
     history.map_err(|mut wrong| {
         let line = text.lines().nth(wrong.line.saturating_sub(1));
         if line.is_some_and(|line| line.contains(['“', '”'])) {
-            wrong.message += ". If “ and ” are meant as quotes, write \"";
+            wrong.message += ". If “ and ” are meant as quotes, replace them with \"";
         }
         wrong
     })
@@ -55,7 +55,7 @@ fn read_as(text: &str, format: Format) -> Result<History, Unreadable> {
 
 fn with_calls(history: History) -> Result<History, Unreadable> {
     let why =
-        format!("there is no operation of a client; one begins with a line such as {EXAMPLE}");
+        format!("no client operations found; an operation starts with a line such as {EXAMPLE}");
     history
         .has_calls()
         .then_some(history)

@@ -29,7 +29,7 @@ impl History {
         for (name, value) in &initial.own {
             let key = Bytes::from(name.clone());
             if !spans.iter().any(|span| span.contains(&key)) {
-                return Err(format!("no operation that counts is about the key {name}"));
+                return Err(format!("no checked operation uses the key {name}"));
             }
             values.insert(key, value.clone().into());
         }

@@ -33,7 +33,7 @@ impl Reader {
         let versioned = self.asks_version.remove(process);
         match event.kind {
             "invoke" if !["read", "write", "cas"].contains(&event.f) => {
-                let why = format!(":f is :{}: write one of :read, :write, :cas", event.f);
+                let why = format!("unknown :f :{}; use :read, :write or :cas", event.f);
                 Err(bad(event, why))
             }
             "invoke" => {
@@ -60,7 +60,7 @@ impl Reader {
             "fail" => self.events.never(line, process),
             "info" => self.events.unknown(line, process),
             other => {
-                let why = format!(":type is :{other}: write one of :invoke, :ok, :fail, :info");
+                let why = format!("unknown :type :{other}; use :invoke, :ok, :fail or :info");
                 Err(bad(event, why))
             }
         }
@@ -111,13 +111,18 @@ fn answer_with_version(
         _ => None,
     };
     let Some((version, value)) = inner.and_then(pair) else {
-        let why = "this answer has the form of its call, with the same key: [key [version value]], or [version value]";
+        let why = "a completion must match its invocation's form and key: [key [version value]] or [version value]";
         return Err(bad(event, why));
     };
     let mut version = match version {
         NodeKind::Nil => None,
         NodeKind::Int(version) if *version >= 0 => Some(version.unsigned_abs()),
-        _ => return Err(bad(event, "a version is nil, or a number from 0")),
+        _ => {
+            return Err(bad(
+                event,
+                "a version must be nil or a non-negative integer",
+            ));
+        }
     };
     let of = version.map_or(String::new(), |version| format!(", version {version}"));
     let seen = |value, modified| Seen {
@@ -173,7 +178,7 @@ fn call(event: &WrittenEvent<'_>, key: Bytes, value: &NodeKind<'_>) -> Result<Ca
         ("read", _) => (get(Span::key(&key)), format!("read{of}")),
         ("write", value) => {
             let Some(value) = text(event, value)? else {
-                return Err(bad(event, "a write has a :value that is not nil"));
+                return Err(bad(event, "a write needs a non-nil :value"));
             };
             let words = format!("write{of} {}", String::from_utf8_lossy(&value));
             (put(&key, value), words)
@@ -186,7 +191,7 @@ fn call(event: &WrittenEvent<'_>, key: Bytes, value: &NodeKind<'_>) -> Result<Ca
             let words = format!("cas{of} {} {}", shown(from.as_ref()), shown(Some(&to)));
             (cas(&key, from, to), words)
         }
-        _ => return Err(bad(event, "a cas has a :value such as [1 2]: from, and to")),
+        _ => return Err(bad(event, "a cas needs a :value of the form [from to]")),
     };
     Ok(Call { input, words })
 }
@@ -219,11 +224,11 @@ fn keyed<'e>(event: &WrittenEvent<'e>) -> Result<(Bytes, &'e NodeKind<'e>), Unre
         }
         (_, [key, value]) => match text(event, &key.kind)? {
             Some(key) => Ok((key, &value.kind)),
-            None => Err(bad(event, "the key of a [key value] pair is not nil")),
+            None => Err(bad(event, "the key of a [key value] pair must not be nil")),
         },
         _ => Err(bad(
             event,
-            "a vector as :value has two items: [key value] or [from to]",
+            "a vector :value must have two items: [key value] or [from to]",
         )),
     }
 }
@@ -246,7 +251,7 @@ fn text(event: &WrittenEvent<'_>, value: &NodeKind<'_>) -> Result<Option<Bytes>,
         _ => {
             return Err(bad(
                 event,
-                "a value is nil, a number, a string, a keyword or a boolean",
+                "a value must be nil, a number, a string, a keyword or a boolean",
             ));
         }
     };

@@ -55,7 +55,7 @@ pub(super) fn read(text: &str) -> Result<History, Unreadable> {
 fn happen(events: &mut Events, line: usize, text: &str) -> Result<(), Unreadable> {
     let wrong = |why: String| Unreadable::new(line, why);
     let event: WrittenEvent = serde_json::from_str(text)
-        .map_err(|error| wrong(format!("this is not an event: {}", without_place(&error))))?;
+        .map_err(|error| wrong(format!("invalid event: {}", without_place(&error))))?;
     let mut fields = event.fields;
     COMMENTS.iter().for_each(|name| drop(fields.remove(*name)));
     let process = match event.process {
@@ -66,7 +66,7 @@ fn happen(events: &mut Events, line: usize, text: &str) -> Result<(), Unreadable
         }
         // Jepsen's nemesis has a name in place of a number. Its faults are no operations of clients.
         Value::String(_) => return Ok(()),
-        _ => return Err(wrong("the process is a number".to_owned())),
+        _ => return Err(wrong("\"process\" must be a number".to_owned())),
     };
     match event.kind.trim().to_lowercase().as_str() {
         "invoke" => {
@@ -83,7 +83,7 @@ fn happen(events: &mut Events, line: usize, text: &str) -> Result<(), Unreadable
         "fail" => events.never(line, &process),
         "info" => events.unknown(line, &process),
         other => Err(wrong(format!(
-            "there is no \"type\" {other:?}: write one of invoke, ok, fail, info"
+            "unknown \"type\" {other:?}; use invoke, ok, fail or info"
         ))),
     }
 }
@@ -108,7 +108,7 @@ fn call(fields: &mut Fields) -> Result<Call, String> {
 fn input(fields: &mut Fields) -> Result<Input, String> {
     let op = match fields.remove("op") {
         Some(Value::String(op)) => op,
-        _ => return Err(format!("say what is asked for: \"op\" is one of {OPS}")),
+        _ => return Err(format!("\"op\" must be one of {OPS}")),
     };
     if op == "txn" {
         return Ok(Input::Txn {
@@ -138,7 +138,7 @@ fn input(fields: &mut Fields) -> Result<Input, String> {
             span: span(key, fields)?,
         }),
         "cas" => Ok(cas(&key, value(fields, "from")?, some(fields, "to")?)),
-        other => Err(format!("there is no \"op\" {other:?}: write one of {OPS}")),
+        other => Err(format!("unknown \"op\" {other:?}; use one of {OPS}")),
     }
 }
 
@@ -149,7 +149,7 @@ fn inputs(fields: &mut Fields, name: &str) -> Result<Vec<Input>, String> {
     let parts = items(fields, name)?.into_iter().map(|mut fields| {
         match fields.get("op").and_then(Value::as_str) {
             Some("get" | "put" | "delete") => {}
-            _ => return Err(format!("the parts of {name:?} are get, put and delete")),
+            _ => return Err(format!("{name:?} can contain only get, put and delete")),
         }
         let input = input(&mut fields)?;
         nothing_else(&fields).map(|()| input)
@@ -161,11 +161,11 @@ fn items(fields: &mut Fields, name: &str) -> Result<Vec<Fields>, String> {
     let list = match fields.remove(name) {
         None => return Ok(Vec::new()),
         Some(Value::Array(list)) => list,
-        Some(_) => return Err(format!("{name:?} is a list")),
+        Some(_) => return Err(format!("{name:?} must be a list")),
     };
     let items = list.into_iter().map(|item| match item {
         Value::Object(fields) => Ok(fields),
-        _ => Err(format!("{name:?} is a list of objects")),
+        _ => Err(format!("{name:?} must be a list of objects")),
     });
     items.collect()
 }
@@ -183,11 +183,11 @@ fn output(input: &Input, fields: &mut Fields) -> Result<Output, String> {
     match input {
         Input::Get { span, .. } if span.is_key() => match fields.contains_key("value") {
             true => Ok(got(&span.start, value(fields, "value")?)),
-            false => Err("say what was read: \"value\", null for nothing".to_owned()),
+            false => Err("add \"value\": the value read, or null if none".to_owned()),
         },
         Input::Get { .. } => match fields.remove("values") {
             Some(values) => Ok(got_all(records(values)?)),
-            None => Err("say what was read: \"values\", an object of keys and values".to_owned()),
+            None => Err("add \"values\": an object of the keys and values read".to_owned()),
         },
         Input::Put { .. } => {
             // The answer may repeat the value.
@@ -208,7 +208,7 @@ fn output(input: &Input, fields: &mut Fields) -> Result<Output, String> {
             let succeeded = match fields.remove("succeeded") {
                 Some(Value::Bool(succeeded)) => succeeded,
                 _ => {
-                    return Err("say whether it succeeded: \"succeeded\", true or false".to_owned());
+                    return Err("\"succeeded\" must be true or false".to_owned());
                 }
             };
             let branch = if succeeded { then } else { otherwise };
@@ -227,7 +227,12 @@ fn output(input: &Input, fields: &mut Fields) -> Result<Output, String> {
 fn outputs(branch: &[Input], results: Value) -> Result<Vec<Output>, String> {
     let results = match results {
         Value::Array(results) if results.len() == branch.len() => results,
-        _ => return Err(format!("\"results\" is a list of {} results", branch.len())),
+        _ => {
+            return Err(format!(
+                "\"results\" must be a list of {} results",
+                branch.len()
+            ));
+        }
     };
     let outputs = branch.iter().zip(results).map(|(input, result)| {
         let name = match input {
@@ -243,11 +248,11 @@ fn outputs(branch: &[Input], results: Value) -> Result<Vec<Output>, String> {
 
 fn records(values: Value) -> Result<Vec<(Bytes, Bytes)>, String> {
     let Value::Object(values) = values else {
-        return Err("\"values\" is an object of keys and values".to_owned());
+        return Err("\"values\" must be an object of keys and values".to_owned());
     };
     let records = values.into_iter().map(|(key, value)| match bytes(value)? {
         Some(value) => Ok((key.into(), value)),
-        None => Err("a key that is not there is left out of \"values\"".to_owned()),
+        None => Err("omit keys that do not exist from \"values\"".to_owned()),
     });
     records.collect()
 }
@@ -277,7 +282,7 @@ fn number(fields: &mut Fields, name: &str) -> Result<Option<u64>, String> {
         Value::String(text) => text.trim().parse().ok(),
         value => value.as_u64(),
     };
-    let number = value.map(|value| read(value).ok_or(format!("{name:?} is a number")));
+    let number = value.map(|value| read(value).ok_or(format!("{name:?} must be a number")));
     number.transpose()
 }
 
@@ -289,14 +294,14 @@ fn bytes(value: Value) -> Result<Option<Bytes>, String> {
         Value::Number(number) => Ok(Some(number.to_string().into())),
         Value::Bool(truth) => Ok(Some(truth.to_string().into())),
         Value::Array(_) | Value::Object(_) => {
-            Err("a value is a string, a number, a boolean or null".to_owned())
+            Err("a value must be a string, a number, a boolean or null".to_owned())
         }
     }
 }
 
 fn nothing_else(fields: &Fields) -> Result<(), String> {
     match fields.keys().next() {
-        Some(name) => Err(format!("{name:?} means nothing here: leave it out")),
+        Some(name) => Err(format!("unexpected field {name:?}; remove it")),
         None => Ok(()),
     }
 }

@@ -36,7 +36,7 @@ pub fn report(history: &History, budget: u64) -> Report {
         Outcome::Linearizable => format!("linearizable: {size}\n{details}"),
         Outcome::NotLinearizable => format!("not linearizable: {size}\n{details}"),
         Outcome::Unknown => format!(
-            "unknown: {size} take more than {budget} steps; try again with a larger --budget\n"
+            "unknown: {size}; the check needs more than {budget} steps, so try a larger --budget\n"
         ),
     };
     Report { outcome, text }
@@ -55,13 +55,13 @@ fn with_versions(history: &History, budget: u64) -> (Outcome, String) {
             Count::Wrong(version, operation) => {
                 let (key, operation) = (name(key), history.describe(operation));
                 let text = format!(
-                    "\nthe versions do not add up: no write is left that can have made version {version} of {key} before this:\n  {operation}\n"
+                    "\ninconsistent versions: no remaining write can have created version {version} of {key} before this operation:\n  {operation}\n"
                 );
                 return (Outcome::NotLinearizable, text);
             }
             Count::NotShown => {
                 text += &format!(
-                    "some answers about {} show no version: the others are in order, but it is not checked that versions rise by one\n",
+                    "some responses for {} have no version; the rest are in order, but were not checked for gaps\n",
                     name(key)
                 );
             }
@@ -82,14 +82,14 @@ fn tell(history: &History, contradiction: &Contradiction) -> String {
         operations.iter().map(line).collect()
     };
     let mut text = format!(
-        "\nthese contradict each other already:\n{}\nthe longest order up to there has {} operations{}\n",
+        "\nthese operations contradict each other:\n{}\nthe longest valid order up to that point has {} operations{}\n",
         lines(operations),
         longest.len(),
         if longest.is_empty() { "" } else { ":" }
     );
     let left_out = longest.len().saturating_sub(TOLD);
     if left_out > 0 {
-        text += &format!("  … {left_out} before\n");
+        text += &format!("  … {left_out} earlier\n");
     }
     text += &lines(&longest[left_out..]);
     text.extend(advice(history, operations).map(|advice| format!("\n{advice}\n")));

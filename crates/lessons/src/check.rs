@@ -77,7 +77,7 @@ fn missing_tool(lesson: &Lesson, number: usize) -> Option<Flaw> {
         let is_missing = !tools.iter().any(|tool| open.contains(tool));
         is_missing.then_some((name, &statement.text))
     })?;
-    let message = format!("this task needs `show {name}`, or nobody can do this: {text}");
+    let message = format!("this task needs `show {name}` so that the student can do this: {text}");
     Some(Flaw::of(step, message))
 }
 
@@ -111,10 +111,10 @@ fn strangers(step: &Step, place: &PlayedStep) -> Vec<Flaw> {
             let message = match (&who[..], words, named) {
                 ([], words, _) => {
                     let words = words.unwrap_or("the `look` block");
-                    format!("there is nobody whom “{words}” could mean")
+                    format!("“{words}” matches no member")
                 }
                 ([one, ..], Some(words), Some(named)) if !who.contains(&NodeId(named)) => {
-                    format!("this “{words}” is infra{one} at that moment")
+                    format!("“{words}” refers to infra{one} at this point")
                 }
                 _ => continue,
             };
@@ -135,7 +135,7 @@ fn goals(step: &Step, place: &PlayedStep, played: &Played, session: &mut Session
     watch.look(session, goals, &place.names);
     if watch.reached() > 0 {
         let goal = &goals[0].condition.text;
-        let message = format!("this goal is reached before anybody does anything: {goal}");
+        let message = format!("this goal is already met when the task starts: {goal}");
         return Some(Flaw::of(step, message));
     }
     if let Some(until) = &task.still_until {
@@ -143,14 +143,14 @@ fn goals(step: &Step, place: &PlayedStep, played: &Played, session: &mut Session
         if !until.holds(session.moment(), &place.names) {
             let until = &until.text;
             let message =
-                format!("time stands still, and the story needs it to pass for this: {until}");
+                format!("time is frozen, but the script needs it to advance to reach: {until}");
             return Some(Flaw::of(step, message));
         }
     }
     session.seek_position(place.stop);
     watch.look(session, goals, &place.names);
     let missed = &goals.get(watch.reached())?.condition.text;
-    let message = format!("the story does not reach this goal: {missed}");
+    let message = format!("the script does not reach this goal: {missed}");
     Some(Flaw::of(step, message))
 }
 
@@ -166,13 +166,13 @@ pub fn compare(lesson: &Lesson, other: &Lesson) -> Vec<Flaw> {
         );
     }
     if lesson.more.is_some() != other.more.is_some() {
-        whole(1, "`more` stands in one of the languages only".to_owned());
+        whole(1, "`more` is set in only one language".to_owned());
     }
     let (start, others) = (&lesson.script.start, &other.script.start);
     if (&start.options, start.seed) != (&others.options, others.seed) {
         whole(
             start.line,
-            "the other language starts another cluster".to_owned(),
+            "the other language starts a different cluster".to_owned(),
         );
     }
     let pairs = lesson
@@ -181,7 +181,7 @@ pub fn compare(lesson: &Lesson, other: &Lesson) -> Vec<Flaw> {
         .iter()
         .zip(&other.script.statements);
     if let Some((one, other)) = { pairs }.find(|(one, other)| !is_alike(&one.kind, &other.kind)) {
-        let message = format!("in the other language this is: {}", other.text);
+        let message = format!("the other language has this instead: {}", other.text);
         whole(one.line, message);
     }
     if lesson.steps.len() != other.steps.len() {
@@ -191,7 +191,7 @@ pub fn compare(lesson: &Lesson, other: &Lesson) -> Vec<Flaw> {
     }
     for (step, other) in lesson.steps.iter().zip(&other.steps) {
         let differences = differences(step, other).into_iter();
-        let told = |what| Flaw::of(step, format!("{what} not as in the other language"));
+        let told = |what| Flaw::of(step, format!("{what} from the other language"));
         flaws.extend(differences.map(told));
     }
     flaws
@@ -232,16 +232,19 @@ fn differences(step: &Step, other: &Step) -> Vec<&'static str> {
     };
     let (story, others) = (&step.story, &other.story);
     let alike = [
-        ("the story is", (story, &step.rest) == (others, &other.rest)),
         (
-            "what has a halo is",
+            "the script differs",
+            (story, &step.rest) == (others, &other.rest),
+        ),
+        (
+            "the highlights differ",
             marks(&step.text) == marks(&other.text),
         ),
         (
-            "the answers and what their replies speak of are",
+            "the answers or their highlights differ",
             answers(step) == answers(other),
         ),
-        ("the task is", does(step) == does(other)),
+        ("the task differs", does(step) == does(other)),
     ];
     { alike.iter() }
         .filter(|(_, same)| !same)

@@ -16,7 +16,7 @@ pub fn compare_explanations(lesson: &str, other: &str) -> Vec<Flaw> {
     let pairs = to_explain(lesson).into_iter().zip(to_explain(other));
     let differ =
         { steps.iter().zip(pairs) }.filter(|(_, (one, other))| one.is_some() != other.is_some());
-    let message = "only one of the languages has an `explain` in this step";
+    let message = "this step has an `explain` block in only one language";
     differ.map(|(step, _)| Flaw::of(step, message)).collect()
 }
 
@@ -47,12 +47,12 @@ mod tests {
     #[test]
     fn a_mistake_says_what_to_change() {
         for (step, says) in [
-            ("```explain\n```\n".to_owned(), "this asks nothing"),
-            (format!("{WHY}{WHY}"), "one explanation"),
-            (format!("Words.\n{STORY}{WHY}"), "stands above it"),
+            ("```explain\n```\n".to_owned(), "the question is missing"),
+            (format!("{WHY}{WHY}"), "only one `explain`"),
+            (format!("Words.\n{STORY}{WHY}"), "move this above"),
             (
                 "```explain\nWhy [it](#infra1)?\n```\n".to_owned(),
-                "no link here",
+                "links are not allowed",
             ),
         ] {
             let errors = Lesson::parse(&format!("{START}## A\n{step}")).unwrap_err();

@@ -70,8 +70,7 @@ impl Lesson {
             sections.filter_map(|section| parser.step(&section)).unzip();
         if steps.is_empty() && parser.errors.is_empty() {
             return Err(ScriptErrors::whole(
-                "this lesson has no step; a step begins with a heading: ## One member leads"
-                    .to_owned(),
+                "this lesson has no steps; start one with a heading: ## Leader election".to_owned(),
             ));
         }
         let Parser {
@@ -119,10 +118,10 @@ impl Parser<'_> {
     /// Reads what comes before the first step: the cluster, and what happens before the learner sees it.
     fn beginning(&mut self, section: &Section<'_>) {
         if let Some(text) = section.text_after(0) {
-            let help = "the title stands at the top of the file, between two lines of ---";
+            let help = "put the title in the front matter, between two --- lines";
             self.wrong(
                 text,
-                "a text belongs to a step, which begins with `## `",
+                "text must be inside a step, which starts with `## `",
                 help,
             );
         }
@@ -131,7 +130,7 @@ impl Parser<'_> {
                 self.story(fence);
             } else {
                 let message = format!(
-                    "`{}` belongs to a step, which begins with `## `",
+                    "`{}` must be inside a step, which starts with `## `",
                     fence.word
                 );
                 self.wrong(fence.bytes.clone(), &message, "");
@@ -200,10 +199,10 @@ impl Parser<'_> {
     fn check(&mut self, heading: &Heading, section: &Section<'_>) {
         let at = heading.bytes.clone();
         if !heading.is_step {
-            let help = "write it in bold if it is no step";
+            let help = "use bold text if this is not a step";
             self.wrong(
                 at.clone(),
-                "a step begins with `## ` and has no other heading",
+                "only `## ` headings are allowed; each starts a step",
                 help,
             );
         }
@@ -211,40 +210,41 @@ impl Parser<'_> {
             self.wrong(
                 at.clone(),
                 "a step needs a heading",
-                "for example: ## One member leads",
+                "for example: ## Leader election",
             );
         }
         if !self.script.has_started() {
-            let message = "a lesson starts its cluster in a `quorum` block, before any other block";
+            let message = "the first block must be a `quorum` block that starts the cluster";
             self.wrong(at, message, "for example: start 5 members seed 7");
         }
         for picture in &section.pictures {
-            let message = "a lesson has no pictures: the cluster beside it is one";
+            let message = "images are not supported in lessons";
             self.wrong(picture.clone(), message, "");
         }
-        const ONE: &str = "a step asks for one thing";
-        const TWO: &str = "a step has two `quorum` blocks at most: up to where the run stops, and on to the next step";
-        const WHY: &str = "a step asks for one explanation";
+        const ONE: &str = "a step can have only one question or task";
+        const TWO: &str =
+            "a step can have at most two `quorum` blocks: one before the run pauses and one after";
+        const WHY: &str = "a step can have only one `explain` block";
         for (word, most, message) in [
             ("ask", 1, ONE),
             ("do", 1, ONE),
             ("quorum", 2, TWO),
             ("explain", 1, WHY),
         ] {
-            let help = "begin another step with `## `";
+            let help = "start a new step with `## `";
             for fence in section.fenced(word).skip(most) {
                 self.wrong(fence.bytes.clone(), message, help);
             }
         }
         if let Some(task) = section.fenced("do").next_back() {
             if section.fenced("ask").next().is_some() {
-                let message = "a step has an `ask` or a `do`, not both";
-                let help = "begin another step with `## ` before one of them";
+                let message = "a step can have `ask` or `do`, but not both";
+                let help = "start a new step with `## ` between them";
                 self.wrong(task.bytes.clone(), message, help);
             }
             if section.fenced("quorum").next().is_none() {
-                let message = "this task has no story that does it: it is what *Show me* plays";
-                let help = "write it below, in a `quorum` block";
+                let message = "this task needs a solution script for *Show me* to play";
+                let help = "add a `quorum` block below it";
                 self.wrong(task.bytes.clone(), message, help);
             }
         }
@@ -265,15 +265,15 @@ impl Parser<'_> {
         // A decision ends with its moral.
         let text = section.text_after(section.afterword().end);
         if let Some(late) = text.filter(|_| self.decider(section).is_none()).or(late) {
-            let message = "this is read before the story of the step, so it stands above it";
-            self.wrong(late, message, "or begin another step with `## `");
+            let message = "move this above the step's script, since it is shown first";
+            self.wrong(late, message, "or start a new step with `## `");
         }
     }
 
     /// Checks the text below the story. It refers to nothing, since the run goes on meanwhile.
     fn check_afterword(&mut self, section: &Section<'_>) {
         section.blocks(section.afterword(), &mut |_, at| {
-            self.wrong(at, "there can be no link here", "");
+            self.wrong(at, "links are not allowed here", "");
             None
         });
     }
@@ -284,12 +284,12 @@ impl Parser<'_> {
             let line = self.source.line(number);
             let is_late = self.script.has_started() && line.trim_start().starts_with("start ");
             let read = self.script.line(number, line).map_err(|error| match is_late {
-                true => error.with_help("another cluster starts in the first `quorum` block of a step, above its question or task"),
+                true => error.with_help("start a new cluster in a step's first `quorum` block, above its question or task"),
                 false => error,
             });
             self.keep(read);
             if self.script.count() == MAX_STATEMENTS + 1 {
-                let message = format!("a lesson has at most {MAX_STATEMENTS} statements");
+                let message = format!("a lesson can have at most {MAX_STATEMENTS} statements");
                 return self.wrong(fence.bytes.clone(), &message, "");
             }
         }

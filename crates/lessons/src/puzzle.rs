@@ -37,6 +37,6 @@ pub fn compare_puzzles(lesson: &str, other: &str) -> Vec<Flaw> {
     let pairs = lesson.steps.iter().zip(puzzles.iter().zip(&others));
     let differ = pairs.filter(|(_, (one, other))| says(one) != says(other));
     differ
-        .map(|(step, _)| Flaw::of(step, "the puzzle is not as in the other language"))
+        .map(|(step, _)| Flaw::of(step, "the puzzle differs from the other language"))
         .collect()
 }

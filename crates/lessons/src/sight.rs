@@ -49,10 +49,10 @@ fn entry(index: Index, world: &World) -> Option<String> {
         None => member.stored().entry(index).map(|_| true),
     };
     match world.members().filter_map(is_saved).max() {
-        None => Some(format!("no member has entry {index} at that moment")),
+        None => Some(format!("no member has entry {index} at this point")),
         Some(false) => Some(format!(
-            "entry {index} is on no disk yet at that moment, so it gets no ring: end the story \
-             before it with a `wait until entry {index} is synced at any`"
+            "entry {index} is not persisted yet, so it cannot be highlighted; end the preceding \
+             script with `wait until entry {index} is synced at any`"
         )),
         Some(true) => None,
     }
@@ -67,10 +67,10 @@ fn messages(world: &World) -> Option<String> {
         100 * world.now().since(flight.departs) / whole
     });
     match covered.max() {
-        None => Some("no message is on its way at that moment".to_owned()),
+        None => Some("no message is in flight at this point".to_owned()),
         Some(covered) if covered < SPREAD => {
-            let message = "the messages have only just been sent at that moment, and lie on top of \
-                           each other: end the story before it with a `wait 8ms`";
+            let message = "the messages have only just been sent, so they overlap; end the preceding \
+                           script with `wait 8ms`";
             Some(message.to_owned())
         }
         Some(_) => None,

@@ -63,11 +63,11 @@ fn note(step: &Step, results: &[Attempt]) -> Option<Flaw> {
     let all = results.len();
     let message = match (missed, goals.last()) {
         (Some(missed), _) => format!(
-            "its story is no sure way: at {failed} of {all} moments it does not reach this goal: {}",
+            "the solution is unreliable: it misses this goal at {failed} of {all} start times: {}",
             missed.condition.text
         ),
         (None, Some(last)) if gone > 0 => format!(
-            "at {gone} of {all} moments this goal is reached, and soon after that it is not so any more: {}",
+            "at {gone} of {all} start times, this goal is met only briefly: {}",
             last.condition.text
         ),
         _ => return None,

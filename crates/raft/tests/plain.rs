@@ -98,8 +98,8 @@ fn options_that_do_not_fit_are_refused_with_the_reason() {
         "{sentence}"
     );
     assert!(refused(|o| o.heartbeat_interval = 0).contains("at least 1 ms"));
-    assert!(refused(|o| o.election_timeout_max = o.election_timeout).contains("range is empty"));
-    assert!(refused(|o| o.max_inflight_messages = 0).contains("in flight"));
+    assert!(refused(|o| o.election_timeout_max = o.election_timeout).contains("ms, is empty"));
+    assert!(refused(|o| o.max_inflight_messages = 0).contains("in-flight messages"));
     let leased = |o: &mut Options| o.read_mode = ReadMode::LeaseBased;
     let mut options = Options::default();
     leased(&mut options);

@@ -3,7 +3,7 @@
 use quorum_cluster::shop::{Kubectl, MAX_PODS, Resource};
 
 /// What follows every error about something that real kubectl may know.
-const KNOWN: &str = "here kubectl knows: get pods, get nodes, get deployments (each with -o wide), scale deployment shop --replicas=N, delete pod NAME";
+const KNOWN: &str = "supported commands: get pods, get nodes, get deployments (each with -o wide), scale deployment shop --replicas=N, delete pod NAME";
 
 /// A command, and how its answer is printed.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -67,7 +67,7 @@ impl Line {
             }
             (["scale", _, "shop"], Some(Resource::Deployments)) => scale(replicas.take())?,
             (["scale", _, other], Some(Resource::Deployments)) => {
-                return Err(format!("the only deployment here is shop, not {other}"));
+                return Err(format!("the only Deployment is shop, not {other}"));
             }
             (["delete", _, pod], Some(Resource::Pods)) => Kubectl::DeletePod((*pod).to_owned()),
             _ => return Err(unknown(&format!("`kubectl {}`", words.join(" ")))),
@@ -95,6 +95,6 @@ fn resource(word: &str) -> Option<Resource> {
 fn scale(replicas: Option<&str>) -> Result<Kubectl, String> {
     let replicas = replicas.ok_or(r#"required flag(s) "replicas" not set"#)?;
     let pods = replicas.parse().ok().filter(|pods| *pods <= MAX_PODS);
-    let wrong = || format!("--replicas is a number from 0 to {MAX_PODS} here, not {replicas}");
+    let wrong = || format!("--replicas must be 0 to {MAX_PODS} in this demo, not {replicas}");
     pods.map(Kubectl::Scale).ok_or_else(wrong)
 }

@@ -90,7 +90,7 @@ impl Shell {
             Err((code, why)) => return Some(self.cannot_run(&why, code)),
         };
         if filters_itself && open && pipe.awaits_input() {
-            let why = format!("{} reads a file, or what stands before a |", words[0]);
+            let why = format!("{} needs a file or piped input", words[0]);
             return Some(self.refuse(&why, 1));
         }
         let entered = match filters_itself {
@@ -177,7 +177,7 @@ impl Shell {
                 Typed::Starts(machine, launch, idle) => {
                     if !idle.is_empty() {
                         let idle = idle.join(", --");
-                        out.error(&format!("without effect here: --{idle}"));
+                        out.error(&format!("ignored by the simulator: --{idle}"));
                     }
                     let reaction = Reaction {
                         output: out,
@@ -194,7 +194,7 @@ impl Shell {
                 out.print(Stream::Out, input);
                 for path in &args[usize::from(appends)..] {
                     if path.starts_with('-') {
-                        return Err((1, format!("tee: this console does not know {path}")));
+                        return Err((1, format!("tee: this console does not support {path}")));
                     }
                     match self.env.obstacle(path) {
                         _ if path == "/dev/null" => {}
@@ -225,7 +225,7 @@ impl Shell {
             }
             "date" => {
                 let env = self.inherited(alone, assigned);
-                let why = "date: here a command that was started by another one has no clock";
+                let why = "date: not available in a command started by another command";
                 let now = env.time_of_day().ok_or_else(|| failed(why.to_owned()))?;
                 out.line(&date(args, now, env.get("TZ")).map_err(failed)?);
             }
@@ -259,11 +259,11 @@ impl Shell {
                 let mut commands = v3::ROOT.sub.iter();
                 let advice = match commands.any(|command| command.name() == other) {
                     true => format!("Did you mean: etcdctl {other}"),
-                    false if other == "$" => "Leave out the prompt: begin after the $".to_owned(),
+                    false if other == "$" => "Leave out the $ prompt".to_owned(),
                     false if ["sh", "bash"].contains(&other) => {
-                        format!("Here it only runs what it is given: {other} -c 'etcdctl …'")
+                        format!("Only this form is supported: {other} -c 'etcdctl …'")
                     }
-                    false => format!("There are: {}", PROGRAMS.join(", ")),
+                    false => format!("Available commands: {}", PROGRAMS.join(", ")),
                 };
                 let why = format!("{other}: command not found. {advice}");
                 return Err((NOT_FOUND, why));

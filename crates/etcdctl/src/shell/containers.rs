@@ -80,14 +80,14 @@ pub(super) fn exec(
     // A `$(…)` that has found no container leaves the command in its place.
     if command.is_empty() || ["", "etcdctl", "etcdutl", "sh", "bash"].contains(&container) {
         return Err(format!(
-            "{engine} exec: name a container and a command, as in {engine} exec etcd etcdctl member list; `{engine} ps` shows whether one runs"
+            "{engine} exec: specify a container and a command, as in {engine} exec etcd etcdctl member list; `{engine} ps` lists running containers"
         ));
     }
     let mut words = Vec::new();
     if let Some(member) = member_in(container, env).map_err(|why| format!("{engine}: {why}"))? {
         if member.server().is_none() {
             let name = member.name();
-            return Err(format!("{engine}: the container of {name} is not running"));
+            return Err(format!("{engine}: {name}'s container is not running"));
         }
         if member.machine() != env.machine() {
             words.push(format!("{IN_CONTAINER}={}", member.name()));
@@ -122,7 +122,7 @@ fn member_in<'a>(container: &str, env: &'a Env) -> Result<Option<&'a Member>, St
     env.on_machine(machine).map(Some).ok_or_else(|| {
         let names: Vec<String> = env.members().map(Member::name).collect();
         format!(
-            "No such container: {container}. There are: etcd, {}",
+            "No such container: {container}. Available: etcd, {}",
             names.join(", ")
         )
     })
@@ -138,7 +138,7 @@ fn id(member: &Member) -> String {
 pub(super) fn call(engine: &str, args: &[String], env: &Env) -> Result<String, String> {
     let Some(("ps" | "ls", args)) = subcommand(args) else {
         return Err(format!(
-            "{engine}: containers are not simulated; this console knows `{engine} ps` and `{engine} exec etcd etcdctl …`"
+            "{engine}: containers are not simulated; only `{engine} ps` and `{engine} exec etcd etcdctl …` work"
         ));
     };
     let options = PS.read(&format!("{engine} ps"), args)?;
@@ -156,7 +156,7 @@ pub(super) fn call(engine: &str, args: &[String], env: &Env) -> Result<String, S
             "status" if value.eq_ignore_ascii_case("running") => all = false,
             _ => {
                 return Err(format!(
-                    "{engine} ps: this console filters by name, label and the status running, not by {kind}={value}"
+                    "{engine} ps: unsupported filter {kind}={value}; use name, label or status=running"
                 ));
             }
         }

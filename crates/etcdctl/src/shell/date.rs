@@ -61,18 +61,20 @@ pub(super) fn date(args: &[String], now: Moment, zone: Option<&str>) -> Result<S
     }
     let options = KNOWN.read("date", &others)?;
     if let Some(zone) = zone.filter(|zone| !UTC.contains(zone) && !options.has('u')) {
-        return Err(format!("date: this console knows UTC, not TZ={zone}"));
+        return Err(format!(
+            "date: this console supports only UTC, not TZ={zone}"
+        ));
     }
     formats.extend(options.has('R').then_some("%a, %d %b %Y %T %z"));
     for word in &options.rest {
         formats.push(word.strip_prefix('+').ok_or_else(|| {
-            format!("date: '{word}' is no format: write one word that begins with +, as in '+%F %T'. This console does not set the clock")
+            format!("date: invalid format '{word}'; use one argument starting with +, such as '+%F %T'. This console cannot set the clock")
         })?);
     }
     let at = match options.value('d') {
         None => now,
         Some(text) => moment(text, now).ok_or_else(|| {
-            format!("date: this console knows -d with @SECONDS, yesterday, tomorrow, '7 days ago' and '+1 hour', not '{text}'")
+            format!("date: this console supports -d with @SECONDS, yesterday, tomorrow, '7 days ago' and '+1 hour', not '{text}'")
         })?,
     };
     match formats[..] {
@@ -100,7 +102,7 @@ fn rfc_3339(precision: &str) -> Result<&'static str, String> {
         "date" => Ok("%F"),
         "seconds" => Ok("%F %T%:z"),
         "ns" => Ok("%F %T.%N%:z"),
-        _ => Err("date: write --rfc-3339=date, =seconds or =ns".to_owned()),
+        _ => Err("date: --rfc-3339 takes date, seconds or ns".to_owned()),
     }
 }
 
@@ -140,7 +142,7 @@ fn formatted(format: &str, at: Moment) -> Result<String, String> {
         let letter = name.chars().next();
         let (written, next) = after.split_at(flags.len() + letter.map_or(0, char::len_utf8));
         text += &field(flags, letter.unwrap_or('%'), at).ok_or_else(|| {
-            format!("date: this console does not know %{written}; it has %F, %T, %Y, %m, %d, %H, %M, %S, %s, %N and most others")
+            format!("date: this console does not support %{written}; %F, %T, %Y, %m, %d, %H, %M, %S, %s, %N and most others work")
         })?;
         rest = next;
     }

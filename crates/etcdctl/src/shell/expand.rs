@@ -125,7 +125,9 @@ impl Expansion<'_> {
 }
 
 fn too_many() -> NotExpanded {
-    NotExpanded::Wrong(format!("a command has at most {MAX_WORDS} words here"))
+    NotExpanded::Wrong(format!(
+        "this console allows at most {MAX_WORDS} words per command"
+    ))
 }
 
 /// Brace expansion: `k{1..3}` becomes `k1`, `k2` and `k3`, and `{a,b}` becomes `a` and `b`.

@@ -92,10 +92,9 @@ impl ExpandedCommand {
                 }
                 let obstacle = expansion.env.obstacle(&path);
                 let why = if *of == 2 {
-                    "here errors go to a file only with the output: > FILE 2>&1".to_owned()
+                    "stderr can go to a file only together with stdout: > FILE 2>&1".to_owned()
                 } else if *err == To::Out {
-                    "write > FILE before 2>&1: in the other order errors do not go to the file"
-                        .into()
+                    "put > FILE before 2>&1, or stderr will not go to the file".into()
                 } else if let Some(why) = obstacle {
                     format!("{path}: {why}")
                 } else {
@@ -116,7 +115,7 @@ pub(super) fn read(path: &str, env: &Env) -> Result<String, String> {
         Some(text) => Ok(text),
         None if env.is_directory(path) => Err(format!("{path}: Is a directory")),
         None if env.is_known(path) => Err(format!(
-            "this console does not show {path}; etcdutl snapshot status reads snapshots"
+            "this console cannot display {path}; for a snapshot, use etcdutl snapshot status"
         )),
         None => Err(format!("{path}: No such file or directory")),
     }

@@ -124,7 +124,7 @@ impl Tool<'_> {
         let why = match self.env.is_known(name) {
             false if self.options.has('f') => return,
             false => MISSING,
-            true if absolute(name) == "/" => "it contains everything",
+            true if absolute(name) == "/" => "it is the root directory",
             true if self.env.is_directory(name) && !self.is_recursive() => "Is a directory",
             true => {
                 let path = absolute(name);
@@ -136,9 +136,7 @@ impl Tool<'_> {
                 self.changes
                     .extend(data.into_iter().map(DataChange::Remove));
                 match is_kept {
-                    true => {
-                        "this console removes a member's data only as a whole, and keeps what any machine has"
-                    }
+                    true => "this console cannot remove system files or part of a member's data",
                     false => return,
                 }
             }
@@ -173,7 +171,7 @@ impl Tool<'_> {
         } else if is_directory && self.program == "cp" && !self.is_recursive() {
             format!("-r not specified; omitting directory '{from}'")
         } else if is_within(&target, &source) {
-            format!("'{from}' cannot go into itself")
+            format!("cannot copy or move '{from}' into itself")
         } else if let Some(why) = obstacle.filter(|_| !self.env.is_directory(&target)) {
             match (self.program, is_directory) {
                 ("mv", _) => format!("cannot move '{from}' to '{to}': {why}"),
@@ -183,7 +181,9 @@ impl Tool<'_> {
         } else if self.copy_known(&source, &target) {
             return;
         } else {
-            format!("this console copies texts, snapshots and whole data directories, not '{from}'")
+            format!(
+                "this console copies only text files, snapshots and whole data directories, not '{from}'"
+            )
         };
         self.complain(&why);
     }

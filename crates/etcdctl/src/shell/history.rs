@@ -40,7 +40,7 @@ pub(super) fn expand(begun: &str, line: &str, last: Option<&str>) -> Result<Stri
 fn missing(event: Option<char>) -> String {
     let event: String = event.into_iter().collect();
     format!(
-        "!{event}: event not found. Here !! is the last line, !$ its last word, and Ctrl-R looks for others; '!' in quotes is a !"
+        "!{event}: event not found. Use !! for the last line, !$ for its last word, Ctrl-R to search, or '!' for a literal !"
     )
 }
 

@@ -66,7 +66,7 @@ pub(super) fn read(program: &str, args: &[String]) -> Result<Job, String> {
             match found {
                 Some((signal, ..)) => Ok(Job::Signal(job(Some(which))?, *signal)),
                 None => Err(format!(
-                    "kill: {name}: there are -INT, -KILL (-9), -STOP and -CONT"
+                    "kill: {name}: use -INT, -KILL (-9), -STOP or -CONT"
                 )),
             }
         }

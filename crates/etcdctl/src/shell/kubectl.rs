@@ -11,9 +11,9 @@ kubectl get pods|nodes|deployments [NAME] [-o wide]
 kubectl scale deployment shop --replicas=N
 kubectl delete pod NAME";
 
-const NO_SHOP: &str = "kubectl: this cluster has no shop. Choose \"With a shop\" in \"New cluster\", or write in a script: shop 3 workers 6 pods";
+const NO_SHOP: &str = "kubectl: the Kubernetes demo is not running. Select it under \"New cluster\", or add to your script: shop 3 workers 6 pods";
 
-const ONLY_EXEC: &str = "kubectl: Kubernetes itself is not simulated; here it runs commands in etcd's container: kubectl exec etcd-controlplane -- etcdctl …";
+const ONLY_EXEC: &str = "kubectl: Kubernetes itself is not simulated; you can only run commands in etcd's container: kubectl exec etcd-controlplane -- etcdctl …";
 
 /// Runs `kubectl` with these arguments.
 pub(super) fn call(args: &[String], env: &Env) -> (Output, Result<Step, Stop>) {

@@ -28,7 +28,7 @@ fn in_text(text: &str) -> Option<String> {
     if let Some(space) = text.chars().find(|c| is_odd_space(*c)) {
         let (shown, number) = (text.replace(is_odd_space, "␣"), u32::from(space));
         return Some(format!(
-            "note: ␣ in {shown} is U+{number:04X}, which separates no words; type an ordinary space there"
+            "note: ␣ in {shown} is U+{number:04X}, which does not separate words; use an ordinary space"
         ));
     }
     let value = text.split_once('=').map_or(text, |(_, value)| value);
@@ -37,7 +37,7 @@ fn in_text(text: &str) -> Option<String> {
         begins.find_map(|text| text.chars().next().filter(|c| "“”„‘’".contains(*c)))
     {
         return Some(format!(
-            "note: {quote} in {text} is a letter to a shell; type \" or ' to quote"
+            "note: the shell does not treat {quote} in {text} as a quote; use \" or '"
         ));
     }
     let name = text.strip_prefix(['–', '—', '−'])?;

@@ -204,7 +204,7 @@ impl Shell {
                 }
                 self.next()
             }
-            Err(Unfinished::More) => self.refuse("the line is not finished", BAD_LINE),
+            Err(Unfinished::More) => self.refuse("incomplete command", BAD_LINE),
             Err(Unfinished::Wrong(why)) => self.refuse(&why, BAD_LINE),
         }
     }

@@ -32,7 +32,7 @@ impl KnownOptions {
             rest: Vec::new(),
         };
         let mut words = words.iter().map(String::as_str);
-        let missing = |option: &str| format!("{tool}: after {option} a value must follow");
+        let missing = |option: &str| format!("{tool}: {option} requires a value");
         while let Some(word) = words.next() {
             if word == "--" {
                 options.rest.extend(words);
@@ -42,7 +42,7 @@ impl KnownOptions {
                 options.rest.push(word);
                 continue;
             };
-            let unknown = || format!("{tool}: this console does not know the option {word}");
+            let unknown = || format!("{tool}: this console does not support {word}");
             if let Some(long) = letters.strip_prefix('-') {
                 let (name, own) = match long.split_once('=') {
                     Some((name, value)) => (name, Some(value)),

@@ -296,18 +296,19 @@ impl Process {
                         self.child = Some(child);
                         return self.took(told, reaction);
                     }
-                    "it can neither sleep nor start a member"
+                    "cannot sleep or start a member"
                 }
                 Some(LineResult::Clear | LineResult::More | LineResult::Job(_)) => {
-                    "it has no terminal"
+                    "has no terminal"
                 }
-                None if !shell.env.has_files_of(&self.env) => "it cannot write files",
+                None if !shell.env.has_files_of(&self.env) => "cannot write files",
                 None => "",
             };
             let code = match refused {
                 "" => shell.status(),
                 why => {
-                    let why = format!("a command that was started by another one: here {why}");
+                    let why =
+                        format!("in this console, a command started by another command {why}");
                     reaction.output.error(&why);
                     exit::ERROR
                 }

@@ -12,23 +12,23 @@ pub(super) const PROGRAMS: [&str; 29] = [
 ];
 
 pub(super) const HELP: &str = "\
-etcdctl              the client of etcd; `etcdctl help` lists its commands
-etcdctl help get     what a command does; `etcdctl get --help` says the same
-etcd --name infra1 … starts a member with flags; the page of a member that is down fills them in
-etcdutl              for snapshots, and for the files of a member that does not run
-kubectl get pods     in a cluster with a shop; `kubectl help` lists what else it knows
-docker exec etcd …   runs a command in the container of a member; `crictl exec` too, and `ps` shows the container
-ls, cp, mv, rm       data directories (infra1.etcd), snapshots and texts; mkdir, cat, tee and > FILE make more
+etcdctl              the etcd client; `etcdctl help` lists its commands
+etcdctl help get     help for a command; same as `etcdctl get --help`
+etcd --name infra1 … start a member; select a member that is down to have its flags filled in
+etcdutl              work on snapshots and on a stopped member's files
+kubectl get pods     requires the Kubernetes demo; `kubectl help` lists the other commands
+docker exec etcd …   run a command in a member's container (or `crictl exec`); `ps` lists containers
+ls, cp, mv, rm       manage data directories (infra1.etcd), snapshots and text files; also mkdir, cat, tee, > FILE
 … | grep, head, tail, wc, sort, uniq, cut, paste, awk, sed, tr, base64, hexdump, jq, xargs
 a; b, a && b, a || b; $(a); for i in 1 2 3; do etcdctl put k$i x; done
-a &, jobs, fg, bg, kill %1, Ctrl-Z: a command in the background is a client of its own
-export NAME=VALUE    a variable for the commands that follow
-ETCDCTL_API=2        the old interface; real members answer it only with --enable-v2
-NAME=VALUE etcdctl   a variable for one command
-etcdctl txn <<EOF    standard input: the lines up to EOF
-date +%F-%H%M%S      the simulated time, in UTC
+a &, jobs, fg, bg, kill %1, Ctrl-Z: each background job is a separate client
+export NAME=VALUE    set a variable for later commands
+ETCDCTL_API=2        use the old v2 API; real members serve it only with --enable-v2
+NAME=VALUE etcdctl   set a variable for one command
+etcdctl txn <<EOF    pass the lines up to EOF as standard input
+date +%F-%H%M%S      print the simulated time, in UTC
 echo, printf, seq, sleep, env, unset, history, clear
-Ctrl-C interrupts a command, Tab completes.";
+Ctrl-C interrupts a command. Tab completes a word.";
 
 /// Whether there is a file of this name on the path, as other programs look for it.
 pub(super) fn is_program(name: &str) -> bool {
@@ -112,7 +112,7 @@ pub(super) fn printf(args: &[String]) -> Result<String, String> {
                 }
                 Some(other) => {
                     return Err(format!(
-                        "printf: this console knows %s and %d, not %{other}"
+                        "printf: this console supports %s and %d, not %{other}"
                     ));
                 }
             }
@@ -174,7 +174,7 @@ pub(super) fn xargs(args: &[String], input: &str) -> Result<VecDeque<Vec<String>
             "" => {
                 let (value, after) = rest
                     .split_first()
-                    .ok_or_else(|| format!("xargs: after {name} a value must follow"))?;
+                    .ok_or_else(|| format!("xargs: {name} requires a value"))?;
                 rest = after;
                 Ok::<&str, String>(value)
             }
@@ -183,14 +183,12 @@ pub(super) fn xargs(args: &[String], input: &str) -> Result<VecDeque<Vec<String>
         match name {
             "-n" | "-L" => {
                 let number = value()?.parse().ok().filter(|number| *number > 0);
-                most = number.ok_or_else(|| format!("xargs: after {name} a number must follow"))?;
+                most = number.ok_or_else(|| format!("xargs: {name} requires a number"))?;
                 by_lines = name == "-L";
             }
             "-I" => place = Some(value()?.to_owned()),
             _ => {
-                return Err(format!(
-                    "xargs: this console does not know the option {option}"
-                ));
+                return Err(format!("xargs: this console does not support {option}"));
             }
         }
     }
@@ -211,7 +209,7 @@ pub(super) fn xargs(args: &[String], input: &str) -> Result<VecDeque<Vec<String>
     }
     let split = |text: &str| {
         let words = shlex::split(&text.replace('#', "\\#"));
-        words.ok_or("xargs: a quote is not closed; -I {} takes whole lines")
+        words.ok_or("xargs: unmatched quote; use -I {} to pass whole lines")
     };
     // What is not divided: words, or lines with their words. A line that ends with a blank goes on in the next one.
     let mut parts: Vec<Vec<String>> = Vec::new();

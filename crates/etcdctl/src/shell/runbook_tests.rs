@@ -56,7 +56,7 @@ fn date_tells_the_simulated_time() {
         ("date +%q", "%q"),
         ("date +%99N", "%99N"),
         ("date +%^ü", "%^ü"),
-        ("date +%F %T", "one word"),
+        ("date +%F %T", "one argument"),
         ("date -s 10:00", "-s"),
         ("date -Ix", "seconds"),
         ("date -d 'last friday'", "7 days ago"),
@@ -68,7 +68,7 @@ fn date_tells_the_simulated_time() {
 
 #[test]
 fn a_line_stops_if_the_console_cannot_run_what_is_in_a_substitution() {
-    let stops = "the rest of the line does not run";
+    let stops = "skipped the rest of the line";
     refuses(&[
         ("echo a-$(hostname).db", stops),
         ("echo `hostname`", stops),
@@ -116,16 +116,19 @@ fn a_container_has_only_the_variables_that_it_is_given() {
         ("echo a > f; docker compose exec -T infra1 cat f", "a"),
     ]);
     refuses(&[
-        ("docker exec", "name a container"),
-        ("docker exec -e", "a value must follow"),
+        ("docker exec", "specify a container"),
+        ("docker exec -e", "requires a value"),
         ("docker exec -e 1=2 etcd date", "NAME=VALUE"),
-        ("docker exec etcdctl get a", "name a container"),
+        ("docker exec etcdctl get a", "specify a container"),
         ("docker exec -w /tmp etcd ls", "-w"),
         ("docker exec -it etcd sh", "sh -c"),
-        ("docker exec etcd3 date", "infra3 is not running"),
+        (
+            "docker exec etcd3 date",
+            "infra3's container is not running",
+        ),
         (
             "docker exec etcd-7 date",
-            "There are: etcd, infra1, infra2, infra3",
+            "Available: etcd, infra1, infra2, infra3",
         ),
         ("docker restart etcd", "not simulated"),
         ("docker ps -f health=healthy", "health=healthy"),
@@ -178,14 +181,14 @@ fn what_only_looks_like_a_space_a_quote_or_a_dash_is_pointed_out() {
     for (line, printed, note) in [
         ("echo a\u{a0}b", "a\u{a0}b\n", "a␣b is U+00A0"),
         ("echo\u{a0}a", "", "ordinary space"),
-        ("(echo “a  b”)", "“a b”\n", "to quote"),
-        ("echo $(echo --a=‘b’)", "--a=‘b’\n", "to quote"),
+        ("(echo “a  b”)", "“a b”\n", "as a quote"),
+        ("echo $(echo --a=‘b’)", "--a=‘b’\n", "as a quote"),
         (
             "for i in 1; do echo –prefix; done",
             "–prefix\n",
             "long dash",
         ),
-        ("$ echo a", "", "Leave out the prompt"),
+        ("$ echo a", "", "Leave out the $ prompt"),
     ] {
         let (out, err, _) = run(&mut Shell::new(), line);
         assert!(out == printed && err.contains(note), "{line}: {out}{err}");

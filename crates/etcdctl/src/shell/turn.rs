@@ -89,7 +89,7 @@ impl Shell {
                 if let Some((why, code)) = scope.lacks.take() {
                     self.abandon();
                     said.error(&format!(
-                        "the rest of the line does not run, since a $(…) in it lacks the output of a command ({why})"
+                        "skipped the rest of the line: a command in $(…) could not run ({why})"
                     ));
                     return self.done(said, code);
                 }
@@ -185,7 +185,7 @@ impl Shell {
     pub(super) fn before(&mut self, scope: Scope) -> Option<LineResult> {
         if self.scopes.len() >= MAX_DEPTH {
             self.abandon();
-            return Some(self.refuse("too many commands within commands", BAD_LINE));
+            return Some(self.refuse("commands are nested too deeply", BAD_LINE));
         }
         self.scopes.push(scope);
         None
@@ -330,7 +330,7 @@ impl Shell {
         };
         let split = (1..commands.len()).rev().find(begins).unwrap_or(0);
         if behind && (file.is_some() || split > 0 || commands[0].kind.is_compound()) {
-            let why = "here only a single command can run in the background, and not into a file";
+            let why = "a background job must be a single command, not redirected to a file";
             return Some(self.refuse(why, BAD_LINE));
         }
         let reader = match file {

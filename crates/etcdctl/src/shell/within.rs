@@ -64,7 +64,7 @@ pub(super) fn within(mut words: Vec<String>, env: &Env) -> Result<CommandKind, S
                 if rest.len() >= 3 && rest[1].starts_with('-') && rest[1].ends_with('c') =>
             {
                 let list = parse(&rest[2]).map_err(|why| match why {
-                    Unfinished::More => format!("{program} -c: the commands are not finished"),
+                    Unfinished::More => format!("{program} -c: incomplete command"),
                     Unfinished::Wrong(why) => format!("{program} -c: {why}"),
                 })?;
                 let known = ChildEnvironment {
@@ -76,7 +76,7 @@ pub(super) fn within(mut words: Vec<String>, env: &Env) -> Result<CommandKind, S
             }
             "kubectl" if env.is_control_plane() && rest.iter().any(|word| word == "exec") => {
                 let dashes = rest.iter().position(|word| word == "--");
-                let dashes = dashes.ok_or("kubectl exec: say what to run behind --, as in kubectl exec etcd-controlplane -- etcdctl …")?;
+                let dashes = dashes.ok_or("kubectl exec: put the command after --, as in kubectl exec etcd-controlplane -- etcdctl …")?;
                 (dashes + 1, false)
             }
             _ => return Ok(CommandKind::Simple(words, alone)),

@@ -12,49 +12,39 @@ use quorum_kv::{Request, V2Method, V2Request};
 
 pub(crate) static ROOT: Command = Command::new(
     "etcdctl [global options] command [command options] [arguments...]",
-    "A command line client for etcd, version 2 of the interface",
+    "A command line client for etcd's v2 API",
 )
 .persistent(&[
-    Flag::off("debug", "print the requests, too"),
-    Flag::off("no-sync", "talk to the endpoints as they are named"),
-    Flag::text("output", "the form of the output: simple, extended, json")
+    Flag::off("debug", "also print the requests"),
+    Flag::off("no-sync", "use the endpoints as given, without syncing"),
+    Flag::text("output", "output format: simple, extended, json")
         .default("simple")
         .short('o'),
-    Flag::text(
-        "discovery-srv",
-        "the domain whose DNS records name the members",
-    )
-    .short('D'),
-    Flag::off(
-        "insecure-discovery",
-        "trust DNS records that are not secured",
-    ),
-    Flag::text("peers", "an old name of --endpoints").short('C'),
-    Flag::text("endpoint", "an old name of --endpoints"),
-    Flag::text("endpoints", "the members to talk to, separated by commas"),
-    Flag::text("cert-file", "the file with the client's certificate"),
-    Flag::text("key-file", "the file with the client's key"),
-    Flag::text(
-        "ca-file",
-        "the file with the certificates of those who may certify servers",
-    ),
-    Flag::text("username", "who asks: name:password").short('u'),
-    Flag::span("timeout", "how long one member may take").default("2s"),
-    Flag::span("total-timeout", "how long the command may take").default("5s"),
+    Flag::text("discovery-srv", "domain to query for SRV records").short('D'),
+    Flag::off("insecure-discovery", "accept insecure SRV records"),
+    Flag::text("peers", "deprecated; use --endpoints").short('C'),
+    Flag::text("endpoint", "deprecated; use --endpoints"),
+    Flag::text("endpoints", "comma-separated member endpoints"),
+    Flag::text("cert-file", "client certificate file"),
+    Flag::text("key-file", "client key file"),
+    Flag::text("ca-file", "CA bundle for verifying server certificates"),
+    Flag::text("username", "credentials, as name:password").short('u'),
+    Flag::span("timeout", "timeout for each request").default("2s"),
+    Flag::span("total-timeout", "timeout for the whole command").default("5s"),
     Flag::off("version", "print the version").short('v'),
 ])
 .sub(&[
-    Command::new("backup", "Copy a data directory (not in the simulation)").run(|_| {
-        let why = "the members' data directories are out of reach here";
+    Command::new("backup", "Back up a data directory (not simulated)").run(|_| {
+        let why = "this command is not simulated";
         fail(exit::ERROR, why)
     }),
-    Command::new("cluster-health", "Find out how the members are")
+    Command::new("cluster-health", "Check the cluster's health")
         .run(|call| {
             let subcommand = V2Subcommand::ClusterHealth(None);
             job(call, V2Job::ClusterHealth, subcommand)
         })
-        .flags(&[Flag::off("forever", "again and again, every 10 seconds").short('f')]),
-    Command::new("mk <key> <value>", "Make a key that is not there yet")
+        .flags(&[Flag::off("forever", "repeat every 10 seconds").short('f')]),
+    Command::new("mk <key> <value>", "Create a new key")
         .run(|call| {
             let mut request = with_value(call)?;
             if call.on("in-order") {
@@ -65,24 +55,21 @@ pub(crate) static ROOT: Command = Command::new(
             write(call, request, V2Subcommand::Key)
         })
         .flags(&[
-            Flag::off(
-                "in-order",
-                "give it the next number in the directory as name",
-            ),
+            Flag::off("in-order", "create an in-order key in the directory"),
             TTL,
         ]),
-    Command::new("mkdir <key>", "Make a directory that is not there yet")
+    Command::new("mkdir <key>", "Create a new directory")
         .run(|call| directory(call, Some(false)))
         .flags(&[TTL]),
-    Command::new("rm <key>", "Remove a key, or a directory")
+    Command::new("rm <key>", "Remove a key or directory")
         .run(|call| remove(call, call.on("dir")))
         .flags(&[
-            Flag::off("dir", "an empty directory, too"),
+            Flag::off("dir", "also remove an empty directory"),
             RECURSIVE,
             Flag::text("with-value", "only if it has this value"),
-            Flag::int("with-index", "only if this index changed it last"),
+            Flag::int("with-index", "only if it was last modified at this index"),
         ]),
-    Command::new("rmdir <key>", "Remove a key, or an empty directory")
+    Command::new("rmdir <key>", "Remove a key or an empty directory")
         .run(|call| remove(call, true)),
     Command::new("get <key>", "Read a key")
         .run(|call| {
@@ -90,7 +77,7 @@ pub(crate) static ROOT: Command = Command::new(
             read(call, path, V2Subcommand::Get)
         })
         .flags(&[SORT, QUORUM]),
-    Command::new("ls [key]", "Print what is in a directory")
+    Command::new("ls [key]", "List a directory")
         .run(|call| {
             let path = call.args().first().map_or("/", |key| key).to_owned();
             let slash = call.on("p");
@@ -99,7 +86,7 @@ pub(crate) static ROOT: Command = Command::new(
         .flags(&[
             SORT,
             RECURSIVE,
-            Flag::off("p", "a slash after the names of directories"),
+            Flag::off("p", "append a slash to directory names"),
             QUORUM,
         ]),
     Command::new("set <key> <value>", "Set a key to a value")
@@ -112,38 +99,38 @@ pub(crate) static ROOT: Command = Command::new(
         .flags(&[
             TTL,
             Flag::text("swap-with-value", "only if it has this value"),
-            Flag::int("swap-with-index", "only if this index changed it last"),
+            Flag::int(
+                "swap-with-index",
+                "only if it was last modified at this index",
+            ),
         ]),
-    Command::new(
-        "setdir <key>",
-        "Make a directory, or change its time to live",
-    )
-    .run(|call| directory(call, None))
-    .flags(&[TTL]),
-    Command::new("update <key> <value>", "Set a key that is there")
+    Command::new("setdir <key>", "Create a directory or change its TTL")
+        .run(|call| directory(call, None))
+        .flags(&[TTL]),
+    Command::new("update <key> <value>", "Update an existing key")
         .run(|call| {
             let mut request = with_value(call)?;
             request.prev_exist = Some(true);
             write(call, request, V2Subcommand::Key)
         })
         .flags(&[TTL]),
-    Command::new("updatedir <key>", "Change the time to live of a directory")
+    Command::new("updatedir <key>", "Change a directory's TTL")
         .run(|call| directory(call, Some(true)))
         .flags(&[TTL]),
-    Command::new("watch <key>", "Print the next change of a key")
+    Command::new("watch <key>", "Wait for the next change to a key")
         .run(|call| {
             let key = key(call)?;
             let (recursive, forever) = (call.on("recursive"), call.on("forever"));
             watch(call, key, V2Subcommand::Watch { recursive, forever })
         })
         .flags(&[
-            Flag::off("forever", "all changes, until interrupted").short('f'),
+            Flag::off("forever", "keep watching until interrupted").short('f'),
             AFTER,
             RECURSIVE,
         ]),
     Command::new(
         "exec-watch <key> <command> [args...]",
-        "Run a command at each change of a key",
+        "Run a command whenever a key changes",
     )
     .run(exec_watch)
     .flags(&[AFTER, RECURSIVE]),
@@ -153,10 +140,10 @@ pub(crate) static ROOT: Command = Command::new(
     AUTH,
 ]);
 
-const TTL: Flag = Flag::int("ttl", "the seconds after which it vanishes");
-const SORT: Flag = Flag::off("sort", "in the order of the names");
-const QUORUM: Flag = Flag::off("quorum", "the newest there is, not what the member has").short('q');
-const RECURSIVE: Flag = Flag::off("recursive", "with everything below").short('r');
+const TTL: Flag = Flag::int("ttl", "time to live, in seconds");
+const SORT: Flag = Flag::off("sort", "sort by name");
+const QUORUM: Flag = Flag::off("quorum", "use a linearizable (quorum) read").short('q');
+const RECURSIVE: Flag = Flag::off("recursive", "include all child keys").short('r');
 const AFTER: Flag = Flag::int("after-index", "begin after this index");
 
 /// Removes a key, or with `dir` also an empty directory.

@@ -7,20 +7,20 @@ use crate::output::Stop;
 use crate::printer::v2::V2Subcommand;
 use quorum_cluster::{MemberUrls, V2Job, check_url};
 
-pub(super) const MEMBER: Command = Command::new("member", "The members of the cluster").sub(&[
-    Command::new("list", "Print the members").run(|call| match call.args() {
+pub(super) const MEMBER: Command = Command::new("member", "Manage cluster membership").sub(&[
+    Command::new("list", "List the members").run(|call| match call.args() {
         [] => job(call, V2Job::Members, V2Subcommand::Members(None)),
         _ => say(call, "No arguments accepted"),
     }),
     Command::new(
         "add <name> <peerURL>",
-        "Add a member; its process is started afterwards",
+        "Add a member (start its process afterwards)",
     )
     .run(add),
     Command::new("remove <memberID>", "Remove a member").run(remove),
     Command::new(
         "update <memberID> <peerURLs>",
-        "Tell the cluster where a member has moved",
+        "Update a member's peer URLs",
     )
     .run(update),
 ]);

@@ -7,7 +7,7 @@ use crate::command::{Call, Command, CommandFunction, Step};
 use crate::flags::Flag;
 use crate::output::Stop;
 
-pub(super) const USER: Command = Command::new("user", "Users (not in the simulation)").sub(&[
+pub(super) const USER: Command = Command::new("user", "Manage users (not simulated)").sub(&[
     refused("add <user>", with_user),
     refused("get <user>", with_user),
     refused("list", without_arguments),
@@ -17,37 +17,33 @@ pub(super) const USER: Command = Command::new("user", "Users (not in the simulat
     refused("passwd <user>", with_user),
 ]);
 
-const ROLES: &[Flag] = &[Flag::text("roles", "a role; can be given again")];
+const ROLES: &[Flag] = &[Flag::text("roles", "a role (repeatable)")];
 
-pub(super) const ROLE: Command = Command::new("role", "Roles of users (not in the simulation)")
-    .sub(&[
-        refused("add <role>", with_role),
-        refused("get <role>", with_role),
-        refused("list", without_arguments),
-        refused("remove <role>", with_role),
-        refused("grant <role>", with_permission).flags(PERMISSION),
-        refused("revoke <role>", with_permission).flags(PERMISSION),
-    ]);
-
-const PERMISSION: &[Flag] = &[
-    Flag::text("path", "the keys: a path, or its beginning and *"),
-    Flag::off("read", "reading alone"),
-    Flag::off("write", "writing alone"),
-    Flag::off("readwrite", "both"),
-    Flag::off("rw", "both"),
-];
-
-pub(super) const AUTH: Command = Command::new(
-    "auth",
-    "Whether users need to log in (not in the simulation)",
-)
-.sub(&[
-    refused("enable", without_arguments),
-    refused("disable", without_arguments),
+pub(super) const ROLE: Command = Command::new("role", "Manage roles (not simulated)").sub(&[
+    refused("add <role>", with_role),
+    refused("get <role>", with_role),
+    refused("list", without_arguments),
+    refused("remove <role>", with_role),
+    refused("grant <role>", with_permission).flags(PERMISSION),
+    refused("revoke <role>", with_permission).flags(PERMISSION),
 ]);
 
+const PERMISSION: &[Flag] = &[
+    Flag::text("path", "a key path, or a prefix followed by *"),
+    Flag::off("read", "read-only access"),
+    Flag::off("write", "write-only access"),
+    Flag::off("readwrite", "read and write access"),
+    Flag::off("rw", "read and write access"),
+];
+
+pub(super) const AUTH: Command =
+    Command::new("auth", "Manage authentication (not simulated)").sub(&[
+        refused("enable", without_arguments),
+        refused("disable", without_arguments),
+    ]);
+
 const fn refused(usage: &'static str, run: CommandFunction) -> Command {
-    Command::new(usage, "not in the simulation").run(run)
+    Command::new(usage, "not simulated").run(run)
 }
 
 fn without_arguments(call: &mut Call) -> Result<Step, Stop> {
@@ -98,6 +94,6 @@ fn with_permission(call: &mut Call) -> Result<Step, Stop> {
 }
 
 fn not_here(call: &mut Call) -> Result<Step, Stop> {
-    let why = "the members know users of version 3 only: leave ETCDCTL_API=2 out";
+    let why = "only v3 authentication is simulated; unset ETCDCTL_API=2";
     say(call, why)
 }

@@ -11,37 +11,37 @@ use quorum_kv::{
     UserRole, password_digest,
 };
 
-pub(crate) const AUTH: Command = Command::new(
-    "auth <enable or disable>",
-    "Authentication: whether users need to log in",
-)
-.sub(&[
-    Command::new("enable", "Switch authentication on").run(|call| {
-        exactly::<0>(call, "auth enable command does not accept any arguments")?;
-        let subcommand = Subcommand::Said("Authentication Enabled".into());
-        timed(call, Job::AuthEnable, subcommand)
-    }),
-    Command::new("disable", "Switch authentication off").run(|call| {
-        exactly::<0>(call, "auth disable command does not accept any arguments")?;
-        let subcommand = Subcommand::Said("Authentication Disabled".into());
-        timed(call, store(Request::Auth(AuthRequest::Disable)), subcommand)
-    }),
-    Command::new("status", "Print whether authentication is on").run(|call| {
-        exactly::<0>(call, "auth status command does not accept any arguments")?;
-        let job = store(Request::Auth(AuthRequest::Status));
-        timed(call, job, Subcommand::Plain)
-    }),
-]);
+pub(crate) const AUTH: Command = Command::new("auth <enable or disable>", "Manage authentication")
+    .sub(&[
+        Command::new("enable", "Enable authentication").run(|call| {
+            exactly::<0>(call, "auth enable command does not accept any arguments")?;
+            let subcommand = Subcommand::Said("Authentication Enabled".into());
+            timed(call, Job::AuthEnable, subcommand)
+        }),
+        Command::new("disable", "Disable authentication").run(|call| {
+            exactly::<0>(call, "auth disable command does not accept any arguments")?;
+            let subcommand = Subcommand::Said("Authentication Disabled".into());
+            timed(call, store(Request::Auth(AuthRequest::Disable)), subcommand)
+        }),
+        Command::new("status", "Print the authentication status").run(|call| {
+            exactly::<0>(call, "auth status command does not accept any arguments")?;
+            let job = store(Request::Auth(AuthRequest::Status));
+            timed(call, job, Subcommand::Plain)
+        }),
+    ]);
 
-const INTERACTIVE: Flag = Flag::on("interactive", "ask for the password twice; false: read it");
+const INTERACTIVE: Flag = Flag::on(
+    "interactive",
+    "prompt for the password; if false, read it from stdin",
+);
 
-pub(crate) const USER: Command = Command::new("user <subcommand>", "Users").sub(&[
+pub(crate) const USER: Command = Command::new("user <subcommand>", "Manage users").sub(&[
     Command::new("add <user name or user:password> [options]", "Add a user")
         .run(add_user)
         .flags(&[
             INTERACTIVE,
             Flag::text("new-user-password", "the password"),
-            Flag::off("no-password", "a user who cannot log in with a password"),
+            Flag::off("no-password", "create the user without a password"),
         ]),
     Command::new("delete <user name>", "Delete a user").run(|call| {
         let complaint = "user delete command requires user name as its argument";
@@ -49,20 +49,21 @@ pub(crate) const USER: Command = Command::new("user <subcommand>", "Users").sub(
         let said = format!("User {name} deleted");
         request(call, AuthRequest::UserDelete(name), Subcommand::Auth(said))
     }),
-    Command::new("get <user name> [options]", "Print the roles of a user")
+    Command::new("get <user name> [options]", "Print a user's roles")
         .run(get_user)
-        .flags(&[Flag::off("detail", "print what the roles allow")]),
-    Command::new("list", "Print all users").run(|call| {
+        .flags(&[Flag::off("detail", "show the roles' permissions")]),
+    Command::new("list", "List all users").run(|call| {
         exactly::<0>(call, "user list command requires no arguments")?;
         request(call, AuthRequest::UserList, Subcommand::UserList)
     }),
+    Command::new("passwd <user name> [options]", "Change a user's password")
+        .run(change_password)
+        .flags(&[INTERACTIVE]),
     Command::new(
-        "passwd <user name> [options]",
-        "Give a user another password",
+        "grant-role <user name> <role name>",
+        "Grant a role to a user",
     )
-    .run(change_password)
-    .flags(&[INTERACTIVE]),
-    Command::new("grant-role <user name> <role name>", "Give a user a role").run(|call| {
+    .run(|call| {
         let complaint = "user grant command requires user name and role name as its argument";
         let [user, role] = exactly(call, complaint)?;
         let said = format!("Role {role} is granted to user {user}");
@@ -71,7 +72,7 @@ pub(crate) const USER: Command = Command::new("user <subcommand>", "Users").sub(
     }),
     Command::new(
         "revoke-role <user name> <role name>",
-        "Take a role from a user",
+        "Revoke a role from a user",
     )
     .run(|call| {
         let complaint = "user revoke-role requires user name and role name as its argument";
@@ -126,45 +127,44 @@ fn change_password(call: &mut Call) -> Result<Step, Stop> {
 }
 
 const RANGE_FLAGS: &[Flag] = &[
-    Flag::off("prefix", "all keys that begin with the key"),
-    Flag::off("from-key", "all keys from the key on"),
+    Flag::off("prefix", "all keys with this prefix"),
+    Flag::off("from-key", "all keys from this key onwards"),
 ];
 
-pub(crate) const ROLE: Command =
-    Command::new("role <subcommand>", "Roles: what users may do").sub(&[
-        Command::new("add <role name>", "Add a role").run(|call| {
-            let [role] = exactly(call, "role add command requires role name as its argument")?;
-            let said = format!("Role {role} created");
-            request(call, AuthRequest::RoleAdd(role), Subcommand::Auth(said))
-        }),
-        Command::new("delete <role name>", "Delete a role").run(|call| {
-            let complaint = "role delete command requires role name as its argument";
-            let [role] = exactly(call, complaint)?;
-            let said = format!("Role {role} deleted");
-            request(call, AuthRequest::RoleDelete(role), Subcommand::Auth(said))
-        }),
-        Command::new("get <role name>", "Print what a role allows").run(|call| {
-            let [role] = exactly(call, "role get command requires role name as its argument")?;
-            let subcommand = Subcommand::RoleGet(role.clone());
-            request(call, AuthRequest::RoleGet(role), subcommand)
-        }),
-        Command::new("list", "Print all roles").run(|call| {
-            exactly::<0>(call, "role list command requires no arguments")?;
-            request(call, AuthRequest::RoleList, Subcommand::RoleList)
-        }),
-        Command::new(
-            "grant-permission [options] <role name> <read, write or readwrite> <key> [endkey]",
-            "Allow a role something",
-        )
-        .run(grant_permission)
-        .flags(RANGE_FLAGS),
-        Command::new(
-            "revoke-permission <role name> <key> [endkey]",
-            "Allow a role something no longer",
-        )
-        .run(revoke_permission)
-        .flags(RANGE_FLAGS),
-    ]);
+pub(crate) const ROLE: Command = Command::new("role <subcommand>", "Manage roles").sub(&[
+    Command::new("add <role name>", "Add a role").run(|call| {
+        let [role] = exactly(call, "role add command requires role name as its argument")?;
+        let said = format!("Role {role} created");
+        request(call, AuthRequest::RoleAdd(role), Subcommand::Auth(said))
+    }),
+    Command::new("delete <role name>", "Delete a role").run(|call| {
+        let complaint = "role delete command requires role name as its argument";
+        let [role] = exactly(call, complaint)?;
+        let said = format!("Role {role} deleted");
+        request(call, AuthRequest::RoleDelete(role), Subcommand::Auth(said))
+    }),
+    Command::new("get <role name>", "Print a role's permissions").run(|call| {
+        let [role] = exactly(call, "role get command requires role name as its argument")?;
+        let subcommand = Subcommand::RoleGet(role.clone());
+        request(call, AuthRequest::RoleGet(role), subcommand)
+    }),
+    Command::new("list", "List all roles").run(|call| {
+        exactly::<0>(call, "role list command requires no arguments")?;
+        request(call, AuthRequest::RoleList, Subcommand::RoleList)
+    }),
+    Command::new(
+        "grant-permission [options] <role name> <read, write or readwrite> <key> [endkey]",
+        "Grant a permission to a role",
+    )
+    .run(grant_permission)
+    .flags(RANGE_FLAGS),
+    Command::new(
+        "revoke-permission <role name> <key> [endkey]",
+        "Revoke a permission from a role",
+    )
+    .run(revoke_permission)
+    .flags(RANGE_FLAGS),
+]);
 
 fn grant_permission(call: &mut Call) -> Result<Step, Stop> {
     let [role, kind, keys @ ..] = call.args() else {

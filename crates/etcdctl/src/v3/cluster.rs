@@ -9,44 +9,35 @@ use crate::printer::Subcommand;
 use quorum_cluster::{self as cluster, Job, MemberUrls, NewMember, check_url};
 use quorum_kv::{AlarmRequest, Request};
 
-pub(crate) const MEMBER: Command =
-    Command::new("member <subcommand>", "The members of the cluster").sub(&[
+pub(crate) const MEMBER: Command = Command::new("member <subcommand>", "Manage cluster membership")
+    .sub(&[
         Command::new(
             "add <memberName> [options]",
-            "Add a member; its process is started afterwards",
+            "Add a member (start its process afterwards)",
         )
         .run(add)
         .flags(&[
             PEER_URLS,
-            Flag::off(
-                "learner",
-                "a learner: it does not vote until it is promoted",
-            ),
+            Flag::off("learner", "add it as a learner (non-voting member)"),
         ]),
         Command::new("remove <memberID>", "Remove a member").run(|call| {
             let id = member(call)?;
             change(call, cluster::Call::MemberRemove(id), id, "removed from")
         }),
-        Command::new(
-            "update <memberID> [options]",
-            "Tell the cluster where a member has moved",
-        )
-        .run(update)
-        .flags(&[PEER_URLS]),
-        Command::new("list", "Print the members").run(|call| {
+        Command::new("update <memberID> [options]", "Update a member's peer URLs")
+            .run(update)
+            .flags(&[PEER_URLS]),
+        Command::new("list", "List the members").run(|call| {
             let job = Job::Call(cluster::Call::MemberList(true));
             timed(call, job, Subcommand::MemberList)
         }),
-        Command::new("promote <memberID>", "Make a learner a voter").run(|call| {
+        Command::new("promote <memberID>", "Promote a learner to a voting member").run(|call| {
             let id = member(call)?;
             change(call, cluster::Call::MemberPromote(id), id, "promoted in")
         }),
     ]);
 
-const PEER_URLS: Flag = Flag::text(
-    "peer-urls",
-    "where the others reach the member, separated by commas",
-);
+const PEER_URLS: Flag = Flag::text("peer-urls", "the member's peer URLs, comma-separated");
 
 fn add(call: &mut Call) -> Result<Step, Stop> {
     let name = match call.args() {
@@ -113,7 +104,7 @@ fn located(call: &mut Call) -> Result<(Client, String, Vec<String>), Stop> {
 
 pub(crate) const MOVE_LEADER: Command = Command::new(
     "move-leader <memberID>",
-    "Hand the leadership over to another member",
+    "Transfer leadership to another member",
 )
 .run(|call| {
     let [id] = exactly(call, "move-leader command needs 1 argument")?;
@@ -125,15 +116,14 @@ pub(crate) const MOVE_LEADER: Command = Command::new(
     client.run(limit, Job::MoveLeader(target), subcommand)
 });
 
-pub(crate) const ALARM: Command = Command::new("alarm <subcommand>", "What members complain about")
-    .sub(&[
-        Command::new("disarm", "End all alarms").run(|call| {
-            exactly::<0>(call, "alarm disarm command accepts no arguments")?;
-            timed(call, Job::Disarm, Subcommand::Disarm(Vec::new()))
-        }),
-        Command::new("list", "Print the alarms").run(|call| {
-            exactly::<0>(call, "alarm list command accepts no arguments")?;
-            let job = store(Request::Alarm(AlarmRequest::default()));
-            timed(call, job, Subcommand::Alarms)
-        }),
-    ]);
+pub(crate) const ALARM: Command = Command::new("alarm <subcommand>", "Manage alarms").sub(&[
+    Command::new("disarm", "Disarm all alarms").run(|call| {
+        exactly::<0>(call, "alarm disarm command accepts no arguments")?;
+        timed(call, Job::Disarm, Subcommand::Disarm(Vec::new()))
+    }),
+    Command::new("list", "List all alarms").run(|call| {
+        exactly::<0>(call, "alarm list command accepts no arguments")?;
+        let job = store(Request::Alarm(AlarmRequest::default()));
+        timed(call, job, Subcommand::Alarms)
+    }),
+]);

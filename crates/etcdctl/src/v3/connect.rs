@@ -16,42 +16,25 @@ pub(super) const GLOBAL: &[Flag] = &[
         "endpoints",
         Kind::List,
         ENDPOINT,
-        "the members to talk to, separated by commas",
+        "comma-separated member endpoints",
     ),
-    Flag::off("debug", "say more about what the client does"),
+    Flag::off("debug", "enable client debug logging"),
     WRITE_OUT,
-    Flag::off("hex", "print keys and values as hexadecimal numbers"),
+    Flag::off("hex", "print keys and values in hexadecimal"),
     Flag::span("dial-timeout", "how long to wait for a connection").default("2s"),
-    Flag::span("command-timeout", "how long to wait for an answer").default("5s"),
-    Flag::span(
-        "keepalive-time",
-        "how often to look whether a connection is alive",
-    )
-    .default("2s"),
-    Flag::span("keepalive-timeout", "how long to wait for a sign of life").default("6s"),
+    Flag::span("command-timeout", "how long to wait for a response").default("5s"),
+    Flag::span("keepalive-time", "interval between keepalive probes").default("2s"),
+    Flag::span("keepalive-timeout", "timeout for a keepalive probe").default("6s"),
     Flag::on("insecure-transport", "connect without TLS"),
-    Flag::on(
-        "insecure-discovery",
-        "trust DNS records that are not secured",
-    ),
+    Flag::on("insecure-discovery", "accept insecure SRV records"),
     Flag::off("insecure-skip-tls-verify", "trust any server certificate"),
-    Flag::text("cert", "the file with the client's certificate"),
-    Flag::text("key", "the file with the client's key"),
-    Flag::text(
-        "cacert",
-        "the file with the certificates of those who may certify servers",
-    ),
-    Flag::text("user", "who asks: a name, or name:password"),
-    Flag::text("password", "the password that goes with --user"),
-    Flag::text(
-        "discovery-srv",
-        "the domain whose DNS records name the members",
-    )
-    .short('d'),
-    Flag::text(
-        "discovery-srv-name",
-        "the name of the service in those records",
-    ),
+    Flag::text("cert", "client certificate file"),
+    Flag::text("key", "client key file"),
+    Flag::text("cacert", "CA bundle for verifying server certificates"),
+    Flag::text("user", "user name, or name:password"),
+    Flag::text("password", "password for --user"),
+    Flag::text("discovery-srv", "domain to query for SRV records").short('d'),
+    Flag::text("discovery-srv-name", "service name for SRV discovery"),
 ];
 
 /// The default of `--endpoints`.
@@ -179,7 +162,7 @@ pub(super) fn ask(call: &mut Call, prompt: &str) -> Result<String, Stop> {
 pub(super) fn prepare(call: &mut Call) -> Result<Client, Stop> {
     flags_from_environment(call)?;
     if !call.text("discovery-srv").is_empty() {
-        let why = "there is no DNS here: name the members with --endpoints";
+        let why = "DNS is not simulated; list the members with --endpoints";
         return fail(exit::ERROR, why);
     }
     if call.on("debug") {

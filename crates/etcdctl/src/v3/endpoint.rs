@@ -10,35 +10,28 @@ use crate::show;
 use crate::utl;
 use quorum_cluster::{self as cluster, Job};
 
-pub(crate) const ENDPOINT: Command = Command::new(
-    "endpoint <subcommand>",
-    "How the members stand that are talked to",
-)
-.persistent(&[CLUSTER])
-.sub(&[
-    Command::new(
-        "health",
-        "Find out whether the members get something committed",
-    )
-    .run(health),
-    Command::new("status", "Print how the members stand").run(|call| {
-        let (rows, failed) = (Vec::new(), false);
-        each(
-            call,
-            cluster::Call::Status,
-            Subcommand::Status { rows, failed },
-        )
-    }),
-    Command::new("hashkv", "Print a hash of all keys with their history")
-        .run(|call| {
-            let (rows, error) = (Vec::new(), None);
-            let request = cluster::Call::HashKv(call.int("rev"));
-            each(call, request, Subcommand::HashKv { rows, error })
-        })
-        .flags(&[Flag::int("rev", "only up to this revision")]),
-]);
+pub(crate) const ENDPOINT: Command = Command::new("endpoint <subcommand>", "Inspect endpoints")
+    .persistent(&[CLUSTER])
+    .sub(&[
+        Command::new("health", "Check the health of each endpoint").run(health),
+        Command::new("status", "Print the status of each endpoint").run(|call| {
+            let (rows, failed) = (Vec::new(), false);
+            each(
+                call,
+                cluster::Call::Status,
+                Subcommand::Status { rows, failed },
+            )
+        }),
+        Command::new("hashkv", "Print a hash of all keys and their history")
+            .run(|call| {
+                let (rows, error) = (Vec::new(), None);
+                let request = cluster::Call::HashKv(call.int("rev"));
+                each(call, request, Subcommand::HashKv { rows, error })
+            })
+            .flags(&[Flag::int("rev", "only up to this revision")]),
+    ]);
 
-const CLUSTER: Flag = Flag::off("cluster", "ask all members of the cluster");
+const CLUSTER: Flag = Flag::off("cluster", "query all members of the cluster");
 
 fn health(call: &mut Call) -> Result<Step, Stop> {
     flags_from_environment(call)?;
@@ -73,25 +66,23 @@ fn health(call: &mut Call) -> Result<Step, Stop> {
     client.run(call.span("command-timeout"), job, subcommand)
 }
 
-pub(crate) const DEFRAG: Command = Command::new(
-    "defrag",
-    "Have members give back the space that deleted keys took",
-)
-.run(|call| {
-    if call.text("data-dir").is_empty() {
-        let subcommand = Subcommand::Defrag { failed: false };
-        return each(call, cluster::Call::Defragment, subcommand);
-    }
-    call.out.error(
+pub(crate) const DEFRAG: Command =
+    Command::new("defrag", "Defragment members to reclaim unused space")
+        .run(|call| {
+            if call.text("data-dir").is_empty() {
+                let subcommand = Subcommand::Defrag { failed: false };
+                return each(call, cluster::Call::Defragment, subcommand);
+            }
+            call.out.error(
         "Use `etcdutl defrag` instead. The --data-dir is going to be decomissioned in v3.6.\n",
     );
-    utl::defragment(call)
-})
-.persistent(&[CLUSTER])
-.flags(&[Flag::text(
-    "data-dir",
-    "work on the files of a member that is not running",
-)]);
+            utl::defragment(call)
+        })
+        .persistent(&[CLUSTER])
+        .flags(&[Flag::text(
+            "data-dir",
+            "defragment a stopped member's data directory",
+        )]);
 
 /// Asks each endpoint in turn, or with `--cluster` each member.
 fn each(call: &mut Call, request: cluster::Call, subcommand: Subcommand) -> Result<Step, Stop> {

@@ -14,24 +14,24 @@ use quorum_kv::{
 
 pub(crate) const GET: Command = Command::new(
     "get [options] <key> [range_end]",
-    "Read a key, or a range of keys",
+    "Read a key or a range of keys",
 )
 .run(get)
 .flags(&[
     Flag::text(
         "consistency",
-        "l: the newest there is; s: what the member has",
+        "l: linearizable; s: serializable (may be stale)",
     )
     .default("l"),
-    Flag::text("order", "the order of the results: ASCEND or DESCEND"),
+    Flag::text("order", "sort order: ASCEND or DESCEND"),
     Flag::text("sort-by", "sort by CREATE, KEY, MODIFY, VALUE or VERSION"),
-    Flag::int("limit", "the most results to show"),
-    Flag::off("prefix", "all keys that begin with the key"),
-    Flag::off("from-key", "all keys from the key on"),
+    Flag::int("limit", "maximum number of results"),
+    Flag::off("prefix", "all keys with this prefix"),
+    Flag::off("from-key", "all keys from this key onwards"),
     Flag::int("rev", "read as of this revision"),
-    Flag::off("keys-only", "leave the values out"),
-    Flag::off("count-only", "only count"),
-    Flag::off("print-value-only", "print the values alone (simple output)"),
+    Flag::off("keys-only", "print only the keys"),
+    Flag::off("count-only", "print only the count"),
+    Flag::off("print-value-only", "print only the values (simple output)"),
 ]);
 
 fn get(call: &mut Call) -> Result<Step, Stop> {
@@ -64,29 +64,29 @@ pub(crate) const PUT: Command = Command::new(
 })
 .flags(&[
     Flag::text("lease", "the lease to attach the key to, in hexadecimal").default("0"),
-    Flag::off("prev-kv", "print what was there before"),
-    Flag::off("ignore-value", "keep the value that is there"),
-    Flag::off("ignore-lease", "keep the lease that the key has"),
+    Flag::off("prev-kv", "print the previous key and value"),
+    Flag::off("ignore-value", "keep the current value"),
+    Flag::off("ignore-lease", "keep the current lease"),
 ]);
 
 pub(crate) const DEL: Command = Command::new(
     "del [options] <key> [range_end]",
-    "Delete a key, or a range of keys",
+    "Delete a key or a range of keys",
 )
 .run(|call| {
     let request = Request::DeleteRange(delete_request(call)?);
     timed(call, store(request), Subcommand::Plain)
 })
 .flags(&[
-    Flag::off("prefix", "all keys that begin with the key"),
-    Flag::off("prev-kv", "print what was deleted"),
-    Flag::off("from-key", "all keys from the key on"),
-    Flag::off("range", "a range is meant, no warning is needed"),
+    Flag::off("prefix", "all keys with this prefix"),
+    Flag::off("prev-kv", "print the deleted keys and values"),
+    Flag::off("from-key", "all keys from this key onwards"),
+    Flag::off("range", "delete a range without a warning"),
 ]);
 
 pub(crate) const COMPACTION: Command = Command::new(
     "compaction [options] <revision>",
-    "Forget what was before a revision",
+    "Discard the history before a revision",
 )
 .run(|call| {
     let [text] = exactly(call, "compaction command needs 1 argument")?;
@@ -97,7 +97,10 @@ pub(crate) const COMPACTION: Command = Command::new(
     let limit = call.span("command-timeout");
     client.run(limit, store(request), Subcommand::Compaction(revision))
 })
-.flags(&[Flag::off("physical", "wait until the space is free")]);
+.flags(&[Flag::off(
+    "physical",
+    "wait until old revisions are physically removed",
+)]);
 
 /// The request that `get` sends.
 pub(super) fn range_request(call: &mut Call) -> Result<RangeRequest, Stop> {

@@ -11,10 +11,10 @@ use quorum_kv::{LeaseGrantRequest, LeaseId, Request};
 
 pub(crate) const LEASE: Command = Command::new(
     "lease <subcommand>",
-    "Leases: keys that live no longer than somebody cares",
+    "Manage leases, which make keys expire",
 )
 .sub(&[
-    Command::new("grant <ttl>", "Create a lease that lives so many seconds").run(|call| {
+    Command::new("grant <ttl>", "Create a lease with a TTL in seconds").run(|call| {
         let [ttl] = exactly(call, "lease grant command needs TTL argument")?;
         let ttl = go::parse_int(&ttl, 10);
         let ttl = ttl.or_else(|why| fail(exit::BAD_ARGS, format!("bad TTL ({why})")))?;
@@ -22,7 +22,7 @@ pub(crate) const LEASE: Command = Command::new(
         let request = Request::LeaseGrant(LeaseGrantRequest { ttl, id });
         timed(call, store(request), Subcommand::Grant)
     }),
-    Command::new("revoke <leaseID>", "End a lease, and with it its keys").run(|call| {
+    Command::new("revoke <leaseID>", "Revoke a lease and delete its keys").run(|call| {
         let [id] = exactly(call, "lease revoke command needs 1 argument")?;
         let id = lease(&id)?;
         let revoke = store(Request::LeaseRevoke(id));
@@ -30,7 +30,7 @@ pub(crate) const LEASE: Command = Command::new(
     }),
     Command::new(
         "timetolive <leaseID> [options]",
-        "Print how long a lease lives still",
+        "Print a lease's remaining TTL",
     )
     .run(|call| {
         let [id] = exactly(call, "lease timetolive command needs lease ID as argument")?;
@@ -40,8 +40,8 @@ pub(crate) const LEASE: Command = Command::new(
         let job = Job::Patient(cluster::Call::LeaseTimeToLive(TimeToLive { id, keys }));
         client.run(0, job, Subcommand::Lease { keys })
     })
-    .flags(&[Flag::off("keys", "print its keys, too")]),
-    Command::new("list", "Print all leases").run(|call| {
+    .flags(&[Flag::off("keys", "also list the attached keys")]),
+    Command::new("list", "List all leases").run(|call| {
         let job = Job::Patient(cluster::Call::LeaseList);
         connect(call)?.run(0, job, Subcommand::Lease { keys: false })
     }),
@@ -60,7 +60,7 @@ pub(crate) const LEASE: Command = Command::new(
             client.run(0, Job::KeepAlive(id), Subcommand::KeepAlive)
         }
     })
-    .flags(&[Flag::off("once", "begin its time anew just once")]),
+    .flags(&[Flag::off("once", "renew the lease once and exit")]),
 ]);
 
 /// Reads the id of a lease, in hexadecimal.
@@ -86,18 +86,14 @@ pub(crate) const LOCK: Command = Command::new(
     let job = Job::Lock(cluster::Lock { name, ttl, hold });
     client.run(0, job, Subcommand::Lock { command, held })
 })
-.flags(&[Flag::int(
-    "ttl",
-    "the seconds after which a lost client's lock is free",
-)
-.default("10")]);
+.flags(&[Flag::int("ttl", "seconds until a disconnected client's lock expires").default("10")]);
 
 pub(crate) const ELECT: Command = Command::new(
     "elect <election-name> [proposal]",
-    "Take part in an election, or watch one",
+    "Join or observe an election",
 )
 .run(elect)
-.flags(&[Flag::off("listen", "only print who wins").short('l')]);
+.flags(&[Flag::off("listen", "only observe the election").short('l')]);
 
 /// The time to live of a candidate's lease, in seconds.
 const SESSION_TTL: i64 = 60;

@@ -22,7 +22,7 @@ pub(crate) static ROOT: Command = Command::new("etcdctl", "A command line client
         endpoint::ENDPOINT,
         cluster::MOVE_LEADER,
         watch::WATCH,
-        Command::new("version", "Say which version of etcdctl this is").run(|call| {
+        Command::new("version", "Print the etcdctl version").run(|call| {
             call.out.line(&format!("etcdctl version: {VERSION}"));
             call.out.line("API version: 3.5");
             Ok(Step::Done)
@@ -37,7 +37,7 @@ pub(crate) static ROOT: Command = Command::new("etcdctl", "A command line client
         auth::USER,
         auth::ROLE,
         CHECK,
-        Command::new("help [command]", "Explain a command").run(explain),
+        Command::new("help [command]", "Show help for a command").run(explain),
     ]);
 
 fn explain(call: &mut Call) -> Result<Step, Stop> {
@@ -55,7 +55,7 @@ fn explain(call: &mut Call) -> Result<Step, Stop> {
 
 const MAKE_MIRROR: Command = Command::new(
     "make-mirror [options] <destination>",
-    "Copy all changes to another cluster",
+    "Mirror changes to another cluster",
 )
 .run(|call| {
     let [_] = exactly(call, "make-mirror takes one destination argument")?;
@@ -64,36 +64,36 @@ const MAKE_MIRROR: Command = Command::new(
             "`--dest-prefix` and `--no-dest-prefix` cannot be set at the same time, choose one";
         return fail(exit::BAD_ARGS, both);
     }
-    let why = "there is only this one cluster here: nothing to mirror to";
+    let why = "only one cluster is simulated, so there is no destination";
     fail(exit::ERROR, why)
 })
 .flags(&[
-    Flag::text("prefix", "only keys that begin so"),
-    Flag::text("dest-prefix", "how they begin there"),
-    Flag::off("no-dest-prefix", "leave the beginning out there"),
-    Flag::text("dest-cert", "the certificate to use there"),
-    Flag::text("dest-key", "the key to use there"),
-    Flag::text("dest-cacert", "who may certify servers there"),
-    Flag::on("dest-insecure-transport", "connect without TLS there"),
-    Flag::text("dest-user", "who asks there"),
-    Flag::text("dest-password", "the password there"),
+    Flag::text("prefix", "key prefix to mirror"),
+    Flag::text("dest-prefix", "key prefix at the destination"),
+    Flag::off("no-dest-prefix", "drop the prefix at the destination"),
+    Flag::text("dest-cert", "client certificate for the destination"),
+    Flag::text("dest-key", "client key for the destination"),
+    Flag::text("dest-cacert", "CA bundle for the destination"),
+    Flag::on(
+        "dest-insecure-transport",
+        "connect to the destination without TLS",
+    ),
+    Flag::text("dest-user", "user name for the destination"),
+    Flag::text("dest-password", "password for the destination"),
 ]);
 
-const CHECK: Command = Command::new("check <subcommand>", "Measure a cluster").sub(&[
-    Command::new("perf [options]", "Measure how quickly the cluster writes")
+const CHECK: Command = Command::new("check <subcommand>", "Benchmark a cluster").sub(&[
+    Command::new("perf [options]", "Measure write performance")
         .run(check)
         .flags(CHECK_FLAGS),
-    Command::new(
-        "datascale [options]",
-        "Measure how much memory the keys take",
-    )
-    .run(check)
-    .flags(CHECK_FLAGS),
+    Command::new("datascale [options]", "Measure memory usage")
+        .run(check)
+        .flags(CHECK_FLAGS),
 ]);
 
 const CHECK_FLAGS: &[Flag] = &[
-    Flag::text("load", "how much to write: s, m, l or xl").default("s"),
-    Flag::text("prefix", "how the keys begin that it writes"),
+    Flag::text("load", "workload size: s, m, l or xl").default("s"),
+    Flag::text("prefix", "prefix for the test keys"),
     Flag::off("auto-compact", "compact when done"),
     Flag::off("auto-defrag", "defragment when done"),
 ];
@@ -103,6 +103,6 @@ fn check(call: &mut Call) -> Result<Step, Stop> {
     if !["s", "small", "m", "medium", "l", "large", "xl", "xLarge"].contains(&load) {
         return fail(exit::BAD_FEATURE, format!("unknown load option {load}"));
     }
-    let why = "time and memory are simulated here: a measurement would say nothing";
+    let why = "time and memory are simulated, so a benchmark would be meaningless";
     fail(exit::ERROR, why)
 }

@@ -8,23 +8,19 @@ use crate::restore::{RESTORE_FLAGS, restore};
 use crate::utl::status;
 use quorum_cluster::{self as cluster, Job};
 
-pub(crate) const SNAPSHOT: Command =
-    Command::new("snapshot <subcommand>", "The store of a member as a file").sub(&[
-        Command::new("save <filename>", "Write the store of one member to a file").run(save),
+pub(crate) const SNAPSHOT: Command = Command::new("snapshot <subcommand>", "Manage snapshot files")
+    .sub(&[
+        Command::new("save <filename>", "Save a snapshot of one member to a file").run(save),
         Command::new(
             "restore <filename> [options]",
-            "Make a member's data directory of a file",
+            "Restore a snapshot to a data directory",
         )
         .run(|call| {
             deprecated(call, "restore");
             restore(call)
         })
         .flags(RESTORE_FLAGS),
-        Command::new(
-            "status <filename>",
-            "Print what is in a file that was saved",
-        )
-        .run(|call| {
+        Command::new("status <filename>", "Print a snapshot file's status").run(|call| {
             deprecated(call, "status");
             status(call)
         }),

@@ -15,10 +15,10 @@ use quorum_kv::{Request, RequestOp, TxnRequest};
 
 pub(crate) const TXN: Command = Command::new(
     "txn [options]",
-    "Compare, then do one of two lists of requests, all at once",
+    "Run a transaction: compare, then apply requests atomically",
 )
 .run(txn)
-.flags(&[Flag::off("interactive", "ask for each part").short('i')]);
+.flags(&[Flag::off("interactive", "prompt for each part").short('i')]);
 
 /// The commands that a transaction may contain.
 static REQUESTS: Command = Command::new("", "").sub(&[PUT, GET, DEL]);
@@ -122,7 +122,7 @@ pub(super) fn words(line: &str) -> Result<Vec<String>, Stop> {
         b'\'' => match word.as_bytes().get(1..last) {
             Some(bytes) => Ok(String::from_utf8_lossy(bytes).into_owned()),
             None => {
-                let why = format!("etcdctl 3.5.16 cannot read the quotes of {word}");
+                let why = format!("etcdctl 3.5.16 cannot parse the quotes in {word}");
                 fail(2, why)
             }
         },

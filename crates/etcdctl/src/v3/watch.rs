@@ -12,18 +12,15 @@ use quorum_cluster::{Input, Job, WatchRequest};
 
 pub(crate) const WATCH: Command = Command::new(
     "watch [options] [key or prefix] [range_end] [--] [command arg1 arg2 ...]",
-    "Print what happens to keys, as it happens",
+    "Watch keys for changes",
 )
 .run(watch)
 .flags(&[
-    Flag::off("interactive", "read watches from standard input").short('i'),
-    Flag::off("prefix", "all keys that begin with the key"),
-    Flag::int("rev", "begin with this revision"),
-    Flag::off("prev-kv", "print what was there before, too"),
-    Flag::off(
-        "progress-notify",
-        "print from time to time how far the watch has come",
-    ),
+    Flag::off("interactive", "read watch commands from stdin").short('i'),
+    Flag::off("prefix", "all keys with this prefix"),
+    Flag::int("rev", "start from this revision"),
+    Flag::off("prev-kv", "also print the previous key and value"),
+    Flag::off("progress-notify", "print periodic progress notifications"),
 ]);
 
 fn watch(call: &mut Call) -> Result<Step, Stop> {

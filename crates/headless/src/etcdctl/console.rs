@@ -270,13 +270,14 @@ impl Console {
         while let Some(next) = entered {
             match next {
                 LineResult::Done(said, code) => {
-                    complaint = (code == 127).then(|| "there is no such program".to_owned());
+                    complaint = (code == 127).then(|| "command not found".to_owned());
                     output.append(said);
                 }
                 LineResult::Clear | LineResult::More => {}
                 LineResult::Job(_) => {
-                    complaint =
-                        Some("a session has no jobs: use @watch-begin and @watch-end".to_owned());
+                    complaint = Some(
+                        "sessions have no job control; use @watch-begin and @watch-end".to_owned(),
+                    );
                 }
                 LineResult::Begun(process, reaction) => {
                     let running = self.begin(Ran::default(), process, reaction);
@@ -290,7 +291,7 @@ impl Console {
                     }
                     if let Some(running) = self.foreground.take() {
                         if running.exit.is_none() {
-                            complaint = Some("the command does not end".to_owned());
+                            complaint = Some("the command did not exit".to_owned());
                         }
                         self.shell.exited(running.exit.unwrap_or(0));
                         output.append(running.output);
@@ -401,7 +402,7 @@ impl Console {
         self.pass(ARRIVE_US);
         let found = self.background.iter().position(|(begun, _)| begun == name);
         let Some(at) = found else {
-            return Err(format!("nothing of the name {name} was begun"));
+            return Err(format!("there is no @watch-begin named {name}"));
         };
         let (_, running) = self.background.remove(at);
         let in_front = self.foreground.replace(running);

@@ -46,7 +46,7 @@ impl Console {
                 return self.watch_begin(typed, name, command.trim());
             }
             "watch-end" => return self.watch_end(rest),
-            _ => return Err(format!("there is no directive @{name}")),
+            _ => return Err(format!("unknown directive @{name}")),
         }
         Ok(shown)
     }
@@ -64,10 +64,12 @@ impl Console {
     /// Sets flags for all members.
     fn server(&mut self, flags: &str) -> Result<(), String> {
         if self.has_begun() {
-            return Err("@server stands before the first command".to_owned());
+            return Err("@server must come before the first command".to_owned());
         }
         let number = |value: &str| -> Result<u64, String> {
-            value.parse().map_err(|_| format!("{value} is no number"))
+            value
+                .parse()
+                .map_err(|_| format!("{value} is not a number"))
         };
         for flag in flags.split_whitespace() {
             let (name, value) = flag.split_once('=').unwrap_or((flag, ""));
@@ -84,7 +86,7 @@ impl Console {
                 }
                 "--pre-vote" => self.options.raft.pre_vote = value != "false",
                 "--snapshot-count" => self.options.raft.compaction_distance = number(value)?,
-                _ => return Err(format!("members have no flag {name} here")),
+                _ => return Err(format!("unsupported member flag {name}")),
             }
         }
         self.options.validate().map_err(|why| why.to_string())
@@ -125,7 +127,7 @@ impl Console {
             .map(|member| member.id())
             .collect();
         match which {
-            "leader" => leader.ok_or_else(|| "nobody leads".to_owned()),
+            "leader" => leader.ok_or_else(|| "there is no leader".to_owned()),
             "follower" => {
                 let follower = running.into_iter().find(|member| Some(*member) != leader);
                 follower.ok_or_else(|| "there is no follower".to_owned())
@@ -162,7 +164,7 @@ impl Console {
     fn lead(&mut self, which: &str) -> Result<(), String> {
         let member = self.member(which)?;
         if !self.wait(30, |console| console.leader().is_some()) {
-            return Err("nobody is elected".to_owned());
+            return Err("no leader was elected".to_owned());
         }
         for _ in 0..5 {
             if self.leads(member) {
@@ -175,7 +177,7 @@ impl Console {
             self.wait(2, |console| console.leads(member));
         }
         if !self.leads(member) {
-            return Err(format!("{member} does not come to lead"));
+            return Err(format!("{member} did not become leader"));
         }
         // The others learn of the new leader.
         self.pass(SECOND / 2);
@@ -221,5 +223,5 @@ fn seconds(text: &str) -> Result<u64, String> {
     let number = text.parse().ok();
     let time = number.and_then(|number| Duration::try_from_secs_f64(number).ok());
     let us = time.and_then(|time| u64::try_from(time.as_micros()).ok());
-    us.ok_or_else(|| format!("{text} is no number of seconds"))
+    us.ok_or_else(|| format!("{text} is not a number of seconds"))
 }

@@ -16,13 +16,13 @@ use std::path::PathBuf;
 
 #[derive(Args, Debug)]
 pub(super) struct Etcdctl {
-    /// The session to run; `-` is standard input
+    /// Session file, or `-` for standard input
     #[arg(long, value_name = "FILE")]
     session: PathBuf,
-    /// Put names in the place of ids, times and sizes, so that runs can be compared
+    /// Replace IDs, times and sizes with placeholders, so that runs can be compared
     #[arg(long)]
     comparable: bool,
-    /// The seed of the cluster
+    /// Seed for the simulation
     #[arg(long, default_value_t = 1)]
     seed: u64,
 }

@@ -16,9 +16,11 @@ impl Console {
     /// Sets the number of members. With 0, the flags describe three members, and none of them has ever run.
     pub(super) fn members(&mut self, which: &str) -> Result<(), String> {
         if self.has_begun() {
-            return Err("@members stands before the first command".to_owned());
+            return Err("@members must come before the first command".to_owned());
         }
-        let number: usize = which.parse().map_err(|_| format!("{which} is no number"))?;
+        let number: usize = which
+            .parse()
+            .map_err(|_| format!("{which} is not a number"))?;
         self.options.members = number.max(1);
         if number == 0 {
             self.options.members = 3;
@@ -30,7 +32,7 @@ impl Console {
     /// Starts the etcd of a Kubernetes control plane, as kubeadm sets it up.
     pub(super) fn kubernetes(&mut self) -> Result<(), String> {
         if self.has_begun() {
-            return Err("@kubernetes stands before the first command".to_owned());
+            return Err("@kubernetes must come before the first command".to_owned());
         }
         self.options.members = 1;
         self.kubernetes = true;
@@ -59,14 +61,12 @@ impl Console {
 
     /// Starts processes with flags, and reports what has become of each.
     pub(super) fn launch(&mut self, line: &str, rest: &str) -> Result<Record, String> {
-        let words = shlex::split(rest).ok_or("a quote is not closed")?;
-        let (which, flags) = words
-            .split_first()
-            .ok_or("@launch takes the number of a member")?;
+        let words = shlex::split(rest).ok_or("unterminated quote")?;
+        let (which, flags) = words.split_first().ok_or("@launch takes a member number")?;
         let machines = which.split(',').map(|number| number.parse().map(NodeId));
         let machines: Vec<NodeId> = machines
             .collect::<Result<_, _>>()
-            .map_err(|_| format!("{which} is no member's number"))?;
+            .map_err(|_| format!("{which} is not a member number"))?;
         self.world();
         // A process takes a while until it asks the others.
         self.pass(SECOND / 2);
@@ -146,7 +146,7 @@ impl Console {
     pub(super) fn stop(&mut self, which: &str) -> Result<(), String> {
         let machine = number(which)?;
         let found = self.world().on_machine(machine).map(|member| member.id());
-        let member = found.ok_or_else(|| format!("{which} is no member's number"))?;
+        let member = found.ok_or_else(|| format!("{which} is not a member number"))?;
         self.act(Action::Stop { member })?;
         self.wait(15, |console| {
             let world = console.world();
@@ -187,7 +187,7 @@ impl Console {
                 directory,
                 bytes: what
                     .parse()
-                    .map_err(|_| format!("{what} is no number of bytes"))?,
+                    .map_err(|_| format!("{what} is not a number of bytes"))?,
             }),
             _ => return self.flip(&directory, what),
         };
@@ -199,9 +199,10 @@ impl Console {
     fn flip(&mut self, directory: &str, text: &str) -> Result<(), String> {
         let world = self.world();
         let member = world.holder(directory).and_then(|id| world.member(id));
-        let member = member.ok_or_else(|| format!("nobody has the data directory {directory}"))?;
+        let member =
+            member.ok_or_else(|| format!("no member uses the data directory {directory}"))?;
         let back = member.disk().durable().find(text.as_bytes());
-        let back = back.ok_or_else(|| format!("{text} does not stand in the log"))?;
+        let back = back.ok_or_else(|| format!("{text} is not in the log"))?;
         let member = member.id();
         self.act(Action::DamageDisk { member, back })
     }
@@ -237,5 +238,5 @@ pub(super) fn number(which: &str) -> Result<NodeId, String> {
     which
         .parse()
         .map(NodeId)
-        .map_err(|_| format!("{which} is no member's number"))
+        .map_err(|_| format!("{which} is not a member number"))
 }

@@ -82,13 +82,12 @@ fn items(text: &str) -> Result<Vec<Item>, String> {
                         None if let Some(at) = input.iter().position(|line| line.trim() == end) => {
                             let number = number + at + 1;
                             return Err(format!(
-                                "line {number}: remove the spaces around `{end}`, or it does not end the standard input"
+                                "line {number}: remove the spaces around `{end}` so that it ends the here-document"
                             ));
                         }
                         None => {
                             return Err(format!(
-                                "line {number}: the standard input has no end: a line `{end}` is \
-                                 missing"
+                                "line {number}: the here-document has no closing `{end}` line"
                             ));
                         }
                     }

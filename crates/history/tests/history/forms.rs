@@ -74,14 +74,17 @@ fn a_damaged_line_is_not_skipped() {
         ("0 :okay :read 1", ":okay"),
         ("INFO jepsen.util - 0 :okay :read 1", ":okay"),
         ("0 :ok :read “\"", "meant as quotes"),
-        ("0 :ok", "no function"),
-        ("0 :ok :read", "no whole value"),
-        ("0 :ok :read [0 [1", "no whole value"),
-        ("0 :ok :read [1 [1 3]]", "same key"),
+        ("0 :ok", "function is missing"),
+        ("0 :ok :read", "value is missing or incomplete"),
+        ("0 :ok :read [0 [1", "value is missing or incomplete"),
+        ("0 :ok :read [1 [1 3]]", "form and key"),
         ("0 :ok :read [0 3]", "[key [version value]]"),
-        ("0 :ok :read [0 [-1 3]]", "a version is"),
-        ("1 :invoke :txn [[:r 1 nil] [:append 2 3]]", ":f is :txn"),
-        ("INFO jepsen.core Running test:", "another test"),
+        ("0 :ok :read [0 [-1 3]]", "a version must be"),
+        (
+            "1 :invoke :txn [[:r 1 nil] [:append 2 3]]",
+            "unknown :f :txn",
+        ),
+        ("INFO jepsen.core Running test:", "a second test"),
     ] {
         let text = format!("0 :invoke :read [0 [nil nil]]\n{second}\n");
         let wrong = read(&text, None).unwrap_err();

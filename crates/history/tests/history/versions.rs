@@ -140,7 +140,7 @@ fn verdicts_are_those_of_trying_every_order() {
             report.text
         );
         good += u32::from(expected);
-        miscounted += u32::from(report.text.contains("do not add up"));
+        miscounted += u32::from(report.text.contains("inconsistent versions"));
     }
     assert!(good > 5_000 && miscounted > 200, "{good} {miscounted}");
 }

@@ -18,7 +18,7 @@ pub(super) fn decided(
     session.seek_position(place.from);
     let asked = session.trace().len();
     let Some(member) = decision.member.who(session.world(), &place.names) else {
-        return vec![Flaw::of(step, "there is nobody whom `as` could mean")];
+        return vec![Flaw::of(step, "`as` matches no member")];
     };
     let mut flaws = Vec::new();
     for (choice, rule) in decision.without.iter().enumerate() {
@@ -48,7 +48,7 @@ fn objection(
     place: &PlayedStep,
 ) -> Option<String> {
     let Some(first) = first else {
-        return Some("makes no difference up to the end of the story".to_owned());
+        return Some("has no effect before the script ends".to_owned());
     };
     let when = match first.member {
         _ if first.facts < asked => format!("before the question at {}", place.from.time),
@@ -59,7 +59,7 @@ fn objection(
         .member
         .map_or("something".to_owned(), |id| format!("infra{id}"));
     Some(format!(
-        "makes {who} act otherwise at {}, {when}",
+        "makes {who} behave differently at {}, {when}",
         first.time
     ))
 }
@@ -85,6 +85,6 @@ pub fn compare_decisions(lesson: &str, other: &str) -> Vec<Flaw> {
     let pairs = lesson.steps.iter().zip(besides.iter().zip(&others));
     let differ = pairs.filter(|(_, (one, other))| says(one) != says(other));
     differ
-        .map(|(step, _)| Flaw::of(step, "the decision is not as in the other language"))
+        .map(|(step, _)| Flaw::of(step, "the decision differs from the other language"))
         .collect()
 }

@@ -12,8 +12,7 @@ use std::ops::Range;
 /// What begins the lines of a task. Only a puzzle has the last two.
 const WORDS: [&str; 6] = ["show", "still", "goal", "hint", "unless", "almost"];
 
-const CHOICE: &str =
-    "for example: - Nothing can be written. | Look at the others: they still answer.";
+const CHOICE: &str = "for example: - All writes fail. | The other members still have a quorum.";
 
 impl Parser<'_> {
     /// Reads an `ask` block. Returns only the places of the replies: they refer to the story that comes next, so they
@@ -38,15 +37,19 @@ impl Parser<'_> {
                 }
                 _ if line.trim().is_empty() => continue,
                 _ => {
-                    let message = "an answer begins with `- `, or with `+ ` if it is the right one";
-                    self.wrong(bytes, message, "an answer and its reply stand on one line");
+                    let message = "an answer must start with `- `, or with `+ ` if it is correct";
+                    self.wrong(
+                        bytes,
+                        message,
+                        "keep an answer and its feedback on one line",
+                    );
                     continue;
                 }
             };
             let Some(bar) = line[indent + 2..].find(BAR) else {
                 self.wrong(
                     start..bytes.end,
-                    "this answer has no reply: write it behind ` | `",
+                    "this answer has no feedback; add it after ` | `",
                     CHOICE,
                 );
                 continue;
@@ -63,13 +66,11 @@ impl Parser<'_> {
         let text = self.text(asked);
         let right = choices.iter().filter(|choice| choice.is_right).count();
         let wrong = match (choices.len(), right) {
-            _ if text.blocks.is_empty() => {
-                "this asks nothing: write the question above its answers"
-            }
-            (0 | 1, _) => "a question has at least two answers",
-            (5.., _) => "a question has at most four answers",
-            (_, 0) => "no answer is the right one: let it begin with `+ `",
-            (_, 2..) => "one answer is the right one, and only that begins with `+ `",
+            _ if text.blocks.is_empty() => "the question is missing; write it above the answers",
+            (0 | 1, _) => "a question needs at least two answers",
+            (5.., _) => "a question can have at most four answers",
+            (_, 0) => "no answer is marked correct; start one with `+ `",
+            (_, 2..) => "only one answer can be marked correct with `+ `",
             _ => "",
         };
         if is_read && !wrong.is_empty() {
@@ -94,7 +95,7 @@ impl Parser<'_> {
                 "" => {}
                 "show" => show.extend(self.list(rest_bytes, part)),
                 "goal" => goals.push(self.goal(rest_bytes)),
-                "hint" if rest.trim().is_empty() => self.wrong(bytes, "this hint says nothing", ""),
+                "hint" if rest.trim().is_empty() => self.wrong(bytes, "this hint is empty", ""),
                 "hint" => {
                     hints.push(self.text(rest_bytes));
                     above.push(goals.len().max(1));
@@ -110,8 +111,8 @@ impl Parser<'_> {
                     match puzzle.needless.last_mut() {
                         Some(needless) => *needless = condition,
                         None => {
-                            let help = "it says when nobody needs the hint above it";
-                            self.wrong(bytes, "`unless` stands below a `hint`", help);
+                            let help = "it says when to skip that hint";
+                            self.wrong(bytes, "`unless` must follow a `hint`", help);
                         }
                     }
                 }
@@ -128,7 +129,9 @@ impl Parser<'_> {
                     };
                     let near = nearest(word, words.iter().copied());
                     let help = match near {
-                        _ if WORDS.contains(&word) => Some("only a `puzzle` has this".to_owned()),
+                        _ if WORDS.contains(&word) => {
+                            Some("this is allowed only in a `puzzle`".to_owned())
+                        }
                         near => near.map(|near| format!("did you mean `{near}`?")),
                     };
                     let message = format!("expected {expected}, found `{word}`");
@@ -138,14 +141,14 @@ impl Parser<'_> {
             }
         }
         let wrong = match &goals[..] {
-            [] => "a task has a `goal`: what is the case when it is done",
+            [] => "a task needs a `goal`: the condition that completes it",
             [_, _, ..] if goals.iter().flatten().any(|goal| goal.text.is_empty()) => {
-                "each of several goals says what it is, behind ` | `"
+                "with several goals, each needs a description after ` | `"
             }
             _ => "",
         };
         if !wrong.is_empty() {
-            let help = "for example: goal value name = joe at all | Everybody has the name.";
+            let help = "for example: goal value name = joe at all | All members have the key.";
             self.wrong(fence.bytes.clone(), wrong, help);
         }
         let goals: Option<Vec<Goal>> = goals.into_iter().collect();
@@ -166,10 +169,10 @@ impl Parser<'_> {
     pub(super) fn explain(&mut self, fence: &Fence) -> Text {
         let blocks = self.unlinked(fence.inside.clone());
         if blocks.is_empty() {
-            let help = "for example: Why could the old leader commit nothing?";
+            let help = "for example: Why couldn't the old leader commit?";
             self.wrong(
                 fence.bytes.clone(),
-                "this asks nothing: write the question into the block",
+                "the question is missing; write it inside the block",
                 help,
             );
         }
@@ -186,7 +189,7 @@ impl Parser<'_> {
         } = self.goal(bytes.clone())?;
         if text.is_empty() {
             let help = "for example: almost any is crashed | A crashed member is not enough.";
-            self.wrong(bytes, "say behind ` | ` why this does not count", help);
+            self.wrong(bytes, "after ` | `, explain why this does not count", help);
         }
         Some(NearMiss {
             goal,
@@ -214,7 +217,7 @@ impl Parser<'_> {
         let mut blocks = Vec::new();
         for section in sections(self.source.text, bytes, &[]) {
             blocks.extend(section.blocks(0..usize::MAX, &mut |_, at| {
-                self.wrong(at, "there can be no link here", "");
+                self.wrong(at, "links are not allowed here", "");
                 None
             }));
         }

@@ -63,30 +63,35 @@ impl Parser<'_> {
             let Some(name) = answer.without.clone() else {
                 without.push(None);
                 if who.is_some() && whole[answer.reply.clone()].starts_with("without ") {
-                    let message = "write one rule behind `without`, then ` | ` and the reply";
-                    let help = "for example: - Yes. | without one-vote-per-term | Both lead.";
+                    let message = "after `without`, write one rule, then ` | ` and the feedback";
+                    let help =
+                        "for example: - Yes. | without one-vote-per-term | Both are elected.";
                     self.wrong(answer.reply.clone(), message, help);
                 }
                 continue;
             };
             if who.is_none() {
                 let help = "begin the question with a line such as: as infra3";
-                self.wrong(name.clone(), "only a member can break a rule", help);
+                self.wrong(
+                    name.clone(),
+                    "`without` needs a member that makes the decision",
+                    help,
+                );
             } else if choice.is_right {
-                let help = "`without` belongs to an answer that begins with `- `";
-                self.wrong(name.clone(), "the right answer breaks no rule", help);
+                let help = "use `without` only on answers that start with `- `";
+                self.wrong(name.clone(), "the correct answer cannot break a rule", help);
             }
             without.push(self.piece(name.clone(), &whole[name], |words| words.rule()));
         }
         let who = who?;
         if !text.marks.is_empty() || !question.text.marks.is_empty() {
             let message =
-                "the words of a decision point at nothing, since the member does not see the ring";
-            self.wrong(who.clone(), message, "only its replies may");
+                "a decision's text cannot highlight anything, since the cluster view is hidden";
+            self.wrong(who.clone(), message, "put highlights in the feedback");
         }
         if section.fenced("quorum").next().is_none() {
-            let message = "this decision has no story that shows what comes of it";
-            let help = "write it below, in a `quorum` block";
+            let message = "this decision needs a script that shows its outcome";
+            let help = "add a `quorum` block below it";
             self.wrong(who.clone(), message, help);
         }
         let moral = self.moral(section);
@@ -103,7 +108,7 @@ impl Parser<'_> {
         let from = section.fenced("quorum").next_back()?.bytes.end;
         let at = section.text_after(from)?;
         let blocks = section.blocks(from..usize::MAX, &mut |_, at| {
-            self.wrong(at, "there can be no link here", "");
+            self.wrong(at, "links are not allowed here", "");
             None
         });
         if let [Block::Paragraph(spans)] = &blocks[..] {
@@ -114,9 +119,8 @@ impl Parser<'_> {
                 return Some(Moral { rule, promise });
             }
         }
-        let message =
-            "a decision ends with one paragraph: the rule in bold, then the promise that it keeps";
-        let help = "for example: **I vote once in a term.** A term has one leader at most.";
+        let message = "end a decision with one paragraph: the rule in bold, then the safety property it protects";
+        let help = "for example: **Vote once per term.** Each term has at most one leader.";
         self.wrong(at, message, help);
         None
     }

@@ -14,7 +14,8 @@ pub(crate) struct Front {
 /// The names of the fields. The last one is optional.
 const FIELDS: [&str; 4] = ["title", "minutes", "learn", "more"];
 
-const EXAMPLE: &str = "between two lines of --- write title, minutes and learn, for example: title: The leader crashes";
+const EXAMPLE: &str =
+    "write title, minutes and learn between two --- lines, for example: title: The leader crashes";
 
 impl Parser<'_> {
     /// Reads the top of the file. Returns it, and the byte at which the rest begins.
@@ -27,7 +28,7 @@ impl Parser<'_> {
         let end = (top + 1..=lines).find(|line| is_fence(self.source.line(*line)));
         let (true, Some(end)) = (is_fence(self.source.line(top)), end) else {
             let first = self.source.range(1);
-            self.wrong(first, "a lesson begins with its title", EXAMPLE);
+            self.wrong(first, "a lesson must start with front matter", EXAMPLE);
             return (Front::default(), 0);
         };
         let mut front = Front::default();
@@ -46,7 +47,7 @@ impl Parser<'_> {
                     near.map_or(EXAMPLE.to_owned(), |near| format!("did you mean `{near}`?"));
                 self.wrong(
                     bytes,
-                    "expected `title`, `minutes`, `learn` or `more`, and a colon",
+                    "expected `title:`, `minutes:`, `learn:` or `more:`",
                     &help,
                 );
                 continue;
@@ -59,7 +60,7 @@ impl Parser<'_> {
                 "more" => front.more = Some(value.to_owned()),
                 _ => match value.parse() {
                     Ok(minutes @ 1..=600) => front.minutes = minutes,
-                    _ => self.wrong(bytes, "`minutes` is a number, from 1 to 600", ""),
+                    _ => self.wrong(bytes, "`minutes` must be a number from 1 to 600", ""),
                 },
             }
         }
@@ -67,7 +68,7 @@ impl Parser<'_> {
             && self.errors.len() == errors
         {
             let at = self.source.range(end);
-            self.wrong(at, &format!("`{name}` is missing above this line"), EXAMPLE);
+            self.wrong(at, &format!("the front matter has no `{name}`"), EXAMPLE);
         }
         let rest = self.source.range(end).end;
         (front, rest)

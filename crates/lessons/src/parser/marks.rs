@@ -38,9 +38,7 @@ const THINGS: [(&str, Rule); 3] = [
     }),
     ("messages", |_| Ok(Mark::Messages)),
     ("entry", |words| {
-        Ok(Mark::Entry(Index(
-            words.number("the number of an entry", 1)?,
-        )))
+        Ok(Mark::Entry(Index(words.number("an entry index", 1)?)))
     }),
 ];
 
@@ -171,9 +169,8 @@ impl Parser<'_> {
             (is_name && !file.contains('/')).then(|| name.to_owned())
         });
         if lesson.is_none() {
-            let help =
-                "write https://…, #leader for what has a halo, or ../keys/en.md for a lesson";
-            self.wrong(at, "this link leads nowhere", help);
+            let help = "use https://…, #leader for a highlight, or ../keys/en.md for a lesson";
+            self.wrong(at, "invalid link target", help);
         }
         lesson.map(Link::Lesson)
     }
@@ -192,12 +189,8 @@ impl Parser<'_> {
     }
 
     fn too_many(&mut self, bytes: Range<usize>) {
-        let message = format!("this speaks of more than {MAX_MARKS} things at once");
-        self.wrong(
-            bytes,
-            &message,
-            "nobody can look at so many: leave some out, or make two steps",
-        );
+        let message = format!("this has more than {MAX_MARKS} highlights");
+        self.wrong(bytes, &message, "remove some, or split the step in two");
     }
 }
 

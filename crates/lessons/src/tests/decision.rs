@@ -241,33 +241,29 @@ fn the_checker_plays_each_answer_with_its_rule() {
         (
             "one-vote-per-term",
             "commit-own-term",
-            "`without commit-own-term` makes no difference",
+            "`without commit-own-term` has no effect",
         ),
         (
             "as infra3",
             "as infra2",
-            "makes infra3 act otherwise at 0.017 s, before infra2 decides",
+            "makes infra3 behave differently at 0.017 s, before infra2 decides",
         ),
         (
             "time-out infra5\n",
             "time-out infra5\nwait 20ms\n",
             "before the question at 0.023 s",
         ),
-        (
-            "as infra3",
-            "as leader",
-            "there is nobody whom `as` could mean",
-        ),
+        ("as infra3", "as leader", "`as` matches no member"),
         // Each reply is read in its own run.
         (
             "[infra5](#leader)",
             "[infra1](#leader)",
-            "this “infra1” is infra5",
+            "“infra1” refers to infra5",
         ),
         (
             "[infra1](#leader)",
             "[infra5](#leader)",
-            "this “infra5” is infra1",
+            "“infra5” refers to infra1",
         ),
     ] {
         let found = flaws(from, to);
@@ -285,7 +281,7 @@ fn a_rule_that_does_not_matter_changes_nothing_wherever_the_story_acts() {
         );
         let flaws = check_file(&read(&text), &text);
         assert!(
-            flaws[0].message.contains("makes no difference"),
+            flaws[0].message.contains("has no effect"),
             "{steps}: {flaws:?}"
         );
     }
@@ -308,17 +304,17 @@ fn a_mistake_in_a_decision_says_what_to_change() {
         (
             " | Both lead",
             " Both lead",
-            "write one rule behind `without`",
+            "after `without`, write one rule",
         ),
         (
             "+ No. |",
             "+ No. | without step-down |",
-            "the right answer breaks no rule",
+            "the correct answer cannot break a rule",
         ),
         (
             "I have voted.",
             "[I](#infra3) have voted.",
-            "point at nothing",
+            "cannot highlight anything",
         ),
         (
             "**I vote `once`.** One",
@@ -330,7 +326,7 @@ fn a_mistake_in_a_decision_says_what_to_change() {
         (
             "wait 80ms",
             "start 3 members",
-            "first `quorum` block of a step",
+            "a step's first `quorum` block",
         ),
     ] {
         let found = flaws(from, to);

@@ -457,7 +457,7 @@ fn time_stands_until_everything_is_sent_or_somebody_lets_it_pass() {
         "put nam joe via leader\nwait 5ms\n",
     );
     let flaws = crate::check(&read(&late));
-    assert!(flaws[0].message.contains("time stands still"), "{flaws:?}");
+    assert!(flaws[0].message.contains("time is frozen"), "{flaws:?}");
 }
 
 #[test]

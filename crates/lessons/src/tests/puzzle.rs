@@ -181,7 +181,7 @@ fn a_puzzle_that_needs_luck_gets_a_note_and_no_flaw() {
     let said = &notes(&read(&lucky), &lucky)[0];
     assert_eq!(said.line, 11);
     assert!(
-        said.message.contains("no sure way") && said.message.ends_with("2 lead"),
+        said.message.contains("is unreliable") && said.message.ends_with("2 lead"),
         "{said}"
     );
     assert_eq!(crate::check(&read(&lucky)), []);
@@ -191,7 +191,7 @@ fn a_puzzle_that_needs_luck_gets_a_note_and_no_flaw() {
         "puzzle\ngoal any is candidate\n```\n```quorum\ntime-out follower:1\nwait until any is candidate within 2s",
     );
     let said = &notes(&read(&brief), &brief)[0];
-    assert!(said.message.contains("soon after that"), "{said}");
+    assert!(said.message.contains("met only briefly"), "{said}");
 }
 
 #[test]
@@ -200,9 +200,9 @@ fn what_a_puzzle_says_beside_its_task_is_checked() {
         let errors = Lesson::parse(&PUZZLE.replace(from, to)).unwrap_err();
         errors.render("lesson")
     };
-    assert!(wrong("```puzzle", "```do").contains("only a `puzzle` has this"));
+    assert!(wrong("```puzzle", "```do").contains("allowed only in a `puzzle`"));
     assert!(wrong(" | That is infra2.", "").contains("why this does not count"));
-    assert!(wrong("goal infra1", "unless leader\ngoal infra1").contains("below a `hint`"));
+    assert!(wrong("goal infra1", "unless leader\ngoal infra1").contains("must follow a `hint`"));
     assert!(wrong("almost infra2", "almost infar2").contains("infar2"));
     let other = PUZZLE.replace("That is infra2.", "Esse é o infra2.");
     assert_eq!(compare_puzzles(PUZZLE, &other), []);

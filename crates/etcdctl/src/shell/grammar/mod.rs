@@ -202,7 +202,7 @@ impl Parser<'_> {
             match when {
                 When::Always if ends => return Ok(pipelines.into()),
                 _ if self.rest().is_empty() => return Err(Unfinished::More),
-                _ if ends => return wrong("after && and || a command must follow"),
+                _ if ends => return wrong("expected a command after && or ||"),
                 _ => {}
             }
             let commands = self.pipeline()?;
@@ -213,7 +213,7 @@ impl Parser<'_> {
                 _ if self.eat("||") => (When::Failure, false),
                 _ if self.eat("&") => (When::Always, true),
                 _ if self.eat(";") => (When::Always, false),
-                Some(other) => return wrong(format!("`{other}` cannot stand there")),
+                Some(other) => return wrong(format!("unexpected `{other}`")),
             };
             pipelines.push(Pipeline {
                 when,
@@ -232,7 +232,7 @@ impl Parser<'_> {
                 return Ok(commands);
             }
             if self.next() == Some('&') {
-                return wrong("write 2>&1 | in the place of |&");
+                return wrong("use 2>&1 | instead of |&");
             }
             self.lines();
             if self.rest().is_empty() {
@@ -247,18 +247,16 @@ impl Parser<'_> {
         let mut kind = match self.reserved() {
             "for" => self.begin_loop()?,
             "" if self.rest().starts_with("((") => {
-                return wrong(
-                    "this console does not calculate: put the number in the place of ((…))",
-                );
+                return wrong("this console has no arithmetic; replace ((…)) with a number");
             }
             "" if self.eat("(") => ShellCommandKind::Subshell(self.inner()?),
             word if UNKNOWN.contains(&word) => {
                 return wrong(format!(
-                    "this console knows no `{word}`; it has lists and `for`"
+                    "this console supports command lists and `for`, but not `{word}`"
                 ));
             }
             word if INNER.contains(&word) => {
-                return wrong(format!("nothing has begun to which this `{word}` belongs"));
+                return wrong(format!("unmatched `{word}`"));
             }
             _ => ShellCommandKind::Simple(Vec::new()),
         };
@@ -270,9 +268,9 @@ impl Parser<'_> {
             }
             match (self.next(), &mut kind) {
                 (None | Some('\n' | ';' | '&' | '|' | ')'), _) => break,
-                (Some('('), _) => return wrong("put `(` in quotes to mean it as it is"),
+                (Some('('), _) => return wrong("put `(` in quotes to use it literally"),
                 (_, ShellCommandKind::Simple(words)) => words.push(self.word()?),
-                _ => return wrong(format!("`{}` cannot stand there", self.reserved())),
+                _ => return wrong(format!("unexpected `{}`", self.reserved())),
             }
         }
         if matches!(&kind, ShellCommandKind::Simple(words) if words.is_empty())
@@ -280,8 +278,8 @@ impl Parser<'_> {
         {
             let sign = self
                 .next()
-                .map_or(String::new(), |sign| format!("`{sign}` "));
-            return wrong(format!("before {sign}a command must stand"));
+                .map_or(String::new(), |sign| format!(" before `{sign}`"));
+            return wrong(format!("expected a command{sign}"));
         }
         let typed = std::mem::replace(&mut self.typed, outer);
         let text = self.text[begin..self.at].trim_end().to_owned() + &typed;
@@ -300,7 +298,7 @@ impl Parser<'_> {
     }
 
     fn begin_loop(&mut self) -> Result<ShellCommandKind, Unfinished> {
-        const HEAD: &str = "a loop begins with `for NAME in WORDS`";
+        const HEAD: &str = "expected `for NAME in WORDS`";
         self.at += "for".len();
         self.blanks();
         let name = self.reserved().to_owned();
@@ -328,12 +326,12 @@ impl Parser<'_> {
         match self.reserved() {
             "do" => self.at += "do".len(),
             "" if self.rest().is_empty() => return Err(Unfinished::More),
-            _ => return wrong("a loop goes on with `do`: for i in 1 2; do …; done"),
+            _ => return wrong("expected `do`, as in: for i in 1 2; do …; done"),
         }
         let body = self.list(ListEnd::Done)?;
         self.at += "done".len();
         match body.is_empty() {
-            true => wrong("between `do` and `done` a command must stand"),
+            true => wrong("expected a command between `do` and `done`"),
             false => Ok(ShellCommandKind::For(name, words, body)),
         }
     }

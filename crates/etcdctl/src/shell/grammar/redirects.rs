@@ -17,7 +17,11 @@ impl Parser<'_> {
             "" | "1" if !reads => 1,
             "2" if !reads => 2,
             "0" if reads => 0,
-            other => return wrong(format!("here only 1 and 2 can go elsewhere, not {other}")),
+            other => {
+                return wrong(format!(
+                    "only file descriptors 1 and 2 can be redirected, not {other}"
+                ));
+            }
         };
         self.at += digits + usize::from(both);
         if self.eat("<<<") {
@@ -32,7 +36,7 @@ impl Parser<'_> {
         } else if !both && self.eat(">&") {
             let to = self.reserved();
             let Ok(to @ 1..=2) = to.parse() else {
-                return wrong("after >& stands 1 or 2, as in 2>&1");
+                return wrong("expected 1 or 2 after >&, as in 2>&1");
             };
             self.at += 1;
             all.push(Redirect::Copy(of, to));
@@ -53,7 +57,7 @@ impl Parser<'_> {
         self.blanks();
         let word = self.word()?;
         match word.is_empty() {
-            true => wrong("after < and > the name of a file must stand"),
+            true => wrong("expected a file name after < or >"),
             false => Ok(word),
         }
     }
@@ -66,7 +70,7 @@ impl Parser<'_> {
         self.at += typed.len();
         let end = typed.replace(['\'', '"', '\\'], "");
         if end.is_empty() {
-            return wrong("after << the word must follow that ends the text, as in <<EOF");
+            return wrong("expected a delimiter after <<, as in <<EOF");
         }
         let line = self.rest().find('\n').ok_or(Unfinished::More)? + self.at;
         let (line, mut at) = self.documents.unwrap_or((line, line + 1));

@@ -87,14 +87,14 @@ impl Parser<'_> {
                 }
             }
             let list = parse(&text).map_err(|why| match why {
-                Unfinished::More => Unfinished::Wrong(format!("`{text}` is no command")),
+                Unfinished::More => Unfinished::Wrong(format!("`{text}` is not a command")),
                 why => why,
             })?;
             word.push(Piece::Printed(list, quoted));
             return Ok(());
         }
         if self.rest().starts_with("$((") {
-            return wrong("this console does not calculate: put the number in the place of $((…))");
+            return wrong("this console has no arithmetic; replace $((…)) with a number");
         }
         if self.eat("$(") {
             let list = self.inner()?;
@@ -108,7 +108,7 @@ impl Parser<'_> {
                 self.at += 1;
                 let name = self.until('}')?;
                 if !is_name(name) && name != "?" {
-                    return wrong(format!("this console knows ${{NAME}}, not ${{{name}}}"));
+                    return wrong(format!("this console supports ${{NAME}}, not ${{{name}}}"));
                 }
                 name
             }
@@ -138,7 +138,7 @@ impl Parser<'_> {
 
 /// Why a variable with this name cannot be used.
 pub(in super::super) fn unknown(name: &str) -> String {
-    format!("this console knows no ${name}: put `$` in quotes like these, '$', to mean it as it is")
+    format!("this console does not support ${name}; write '$' for a literal $")
 }
 
 /// Whether a variable can have this name.

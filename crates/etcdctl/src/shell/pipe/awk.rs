@@ -50,7 +50,7 @@ struct Awk {
 }
 
 fn usage() -> String {
-    "this console's awk prints fields: awk [-F SEPARATOR] '[/PATTERN/ | NR==N | $N==\"TEXT\"] {print $1, $2}'".to_owned()
+    "this console's awk only prints fields: awk [-F SEPARATOR] '[/PATTERN/ | NR==N | $N==\"TEXT\"] {print $1, $2}'".to_owned()
 }
 
 pub(super) fn awk(words: &[String]) -> Result<Tool, String> {

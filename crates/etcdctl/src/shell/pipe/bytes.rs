@@ -111,7 +111,7 @@ fn set(text: &str) -> Result<Vec<char>, String> {
             text.replace(class, range)
         });
     if text.contains("[:") {
-        return Err(format!("tr: this console does not know {text}"));
+        return Err(format!("tr: this console does not support {text}"));
     }
     // Each character, and whether a backslash stood before it: then `-` means itself.
     let mut letters = Vec::new();
@@ -132,7 +132,7 @@ fn set(text: &str) -> Result<Vec<char>, String> {
         rest = more;
         if let [('-', false), (last, _), after @ ..] = more {
             if first > last {
-                return Err(format!("tr: {first}-{last} is in the wrong order"));
+                return Err(format!("tr: the range {first}-{last} is reversed"));
             }
             all.extend(*first..=*last);
             rest = after;
@@ -200,7 +200,7 @@ pub(super) fn base64(words: &[String]) -> Result<Tool, String> {
     };
     let options = BASE64.read("base64", words)?;
     let width = options.value('w').unwrap_or("76").parse::<usize>();
-    let width = width.map_err(|_| "base64: after -w a number must follow")?;
+    let width = width.map_err(|_| "base64: -w requires a number")?;
     if options.has('d') || options.has('D') {
         return whole(&options.rest, |text, out| {
             let text: String = text.split_whitespace().collect();
@@ -231,7 +231,7 @@ pub(super) fn base64(words: &[String]) -> Result<Tool, String> {
 pub(super) fn hexdump(words: &[String]) -> Result<Tool, String> {
     let options = known("C", &[]).read("hexdump", words)?;
     if !options.has('C') {
-        return Err("this console knows hexdump -C".to_owned());
+        return Err("this console supports only hexdump -C".to_owned());
     }
     whole(&options.rest, |text, dump| {
         let (mut before, mut starred) = (None, false);

@@ -74,7 +74,7 @@ pub(super) fn grep(name: &str, words: &[String]) -> Result<Tool, String> {
     };
     let number = |letter: char| -> Result<Option<usize>, String> {
         let number = options.value(letter).map(str::parse).transpose();
-        number.map_err(|_| format!("grep: after -{letter} a number must follow"))
+        number.map_err(|_| format!("grep: -{letter} requires a number"))
     };
     let around = number('C')?.unwrap_or(0);
     let patterns = texts.iter().flat_map(|text| text.split('\n'));

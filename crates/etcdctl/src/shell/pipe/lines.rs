@@ -102,7 +102,7 @@ struct Sort {
 pub(super) fn sort(words: &[String]) -> Result<Tool, String> {
     let options = SORT.read("sort", words)?;
     if options.has('V') || options.all('k').count() > 1 {
-        return Err("this console's sort knows -r, -n, -u, and one -k with -t".to_owned());
+        return Err("this console's sort supports -r, -n, -u, and one -k with -t".to_owned());
     }
     let key = options.value('k').unwrap_or_default();
     let numbers = key.trim_end_matches(['n', 'r']);
@@ -114,7 +114,7 @@ pub(super) fn sort(words: &[String]) -> Result<Tool, String> {
             .parse()
             .ok()
             .filter(|number| *number > 0)
-            .ok_or("sort: after -k a number must follow, or two like 2,3"),
+            .ok_or("sort: -k requires a number, or a range such as 2,3"),
     };
     let key = match numbers {
         "" => None,
@@ -132,7 +132,7 @@ pub(super) fn sort(words: &[String]) -> Result<Tool, String> {
         once: options.has('u'),
         key,
         between: match between {
-            Some(None) => return Err("sort: after -t one character must follow".to_owned()),
+            Some(None) => return Err("sort: -t requires a single character".to_owned()),
             between => between.flatten(),
         },
     };

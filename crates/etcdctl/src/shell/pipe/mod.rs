@@ -68,7 +68,10 @@ impl Pipe {
     ) -> Result<Pipe, Exit> {
         let filters = commands.iter().map(|command| match &command.kind {
             CommandKind::Simple(words, _) => Ok((filter(words, env)?, command.streams)),
-            _ => Err((BAD_LINE, "only tools that read stand here".to_owned())),
+            _ => Err((
+                BAD_LINE,
+                "only simple commands can read from a pipe".to_owned(),
+            )),
         });
         Ok(Pipe {
             source,
@@ -138,9 +141,7 @@ impl Pipe {
 fn filter(words: &[String], env: &Env) -> Result<Tool, Exit> {
     let refused = |why| (BAD_LINE, why);
     let [name, rest @ ..] = words else {
-        return Err(refused(
-            "after | the name of a program must follow".to_owned(),
-        ));
+        return Err(refused("expected a command after |".to_owned()));
     };
     let tool = match name.as_str() {
         "grep" | "egrep" | "fgrep" => grep::grep(name, rest),
@@ -158,7 +159,7 @@ fn filter(words: &[String], env: &Env) -> Result<Tool, Exit> {
         "hexdump" => bytes::hexdump(rest),
         "jq" => Ok(jq::jq(rest)?),
         other => Err(format!(
-            "{other}: command not found. Behind a | there are: {}",
+            "{other}: command not found. Available after |: {}",
             FILTERS.join(", ")
         )),
     };

@@ -42,7 +42,9 @@ fn delimiters(list: &str) -> Result<Vec<String>, String> {
     let mut rest = list.chars();
     while let Some(c) = rest.next() {
         all.push(match (c, if c == '\\' { rest.next() } else { None }) {
-            ('\\', None) => return Err("paste: write a backslash as delimiter twice".to_owned()),
+            ('\\', None) => {
+                return Err("paste: double a backslash to use it as a delimiter".to_owned());
+            }
             (_, Some('n')) => "\n".to_owned(),
             (_, Some('t')) => "\t".to_owned(),
             (_, Some('r')) => "\r".to_owned(),

@@ -60,7 +60,7 @@ fn posix(tool: &str, pattern: &str, basic: bool) -> Result<String, String> {
                 }
                 Some(next) => {
                     return Err(format!(
-                        "{tool}: here \\{next} means nothing; for a digit write [0-9]"
+                        "{tool}: \\{next} is not supported; for a digit, use [0-9]"
                     ));
                 }
                 None => return Err(format!("{tool}: Trailing backslash")),

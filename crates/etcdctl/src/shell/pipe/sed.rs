@@ -67,7 +67,7 @@ struct Sed {
 }
 
 fn usage() -> String {
-    "this console's sed replaces, deletes and prints: sed 's/PATTERN/TEXT/g', sed '/PATTERN/d', sed -n '2,5p'".to_owned()
+    "this console's sed supports s, d and p: sed 's/PATTERN/TEXT/g', sed '/PATTERN/d', sed -n '2,5p'".to_owned()
 }
 
 pub(super) fn sed(words: &[String]) -> Result<Tool, String> {
@@ -215,7 +215,9 @@ impl Parser<'_> {
                 (_, Some('n')) => made.push('\n'),
                 (_, Some('t')) => made.push('\t'),
                 (_, Some(c)) if c.is_ascii_alphabetic() => {
-                    return Err(format!("sed: this console does not know \\{c} in a text"));
+                    return Err(format!(
+                        "sed: this console does not support \\{c} in a replacement"
+                    ));
                 }
                 (_, Some(c)) | (c, _) => made.push(c),
             }

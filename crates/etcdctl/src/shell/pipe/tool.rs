@@ -59,7 +59,7 @@ impl Tool {
         if self.names.len() > 1 && ONE_AT_A_TIME.contains(&name) {
             let all = self.names.join(" ");
             return Err(format!(
-                "{name} reads one file at a time here; cat {all} | {name} … takes them as one"
+                "{name} reads only one file in this console; use cat {all} | {name} …"
             ));
         }
         let files = self.names.iter();

@@ -23,7 +23,7 @@ pub(super) fn read(lines: &[String]) -> Result<Option<Table>, String> {
     let height = lines.iter().take_while(of_table).count();
     let mut body = lines[..height].iter().filter(|line| !is_rule(line));
     let Some(first) = body.next() else {
-        return Err(format!("a table without a heading: {rule}"));
+        return Err(format!("table has no header: {rule}"));
     };
     // Headings are centred.
     let heading = cells(first).into_iter().map(|name| name.trim().to_owned());
@@ -34,11 +34,11 @@ pub(super) fn read(lines: &[String]) -> Result<Option<Table>, String> {
     };
     let columns = table.heading.len();
     if table.rows.iter().any(|row| row.len() != columns) {
-        let why = format!("a table whose rows have not all {columns} cells: {first}");
+        let why = format!("not all table rows have {columns} cells: {first}");
         return Err(why);
     }
     if table.draw() != lines[..height] {
-        let why = format!("a table that etcdctl would lay out otherwise: {first}");
+        let why = format!("table layout differs from etcdctl's: {first}");
         return Err(why);
     }
     Ok(Some(table))

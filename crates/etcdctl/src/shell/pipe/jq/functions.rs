@@ -38,7 +38,7 @@ pub(super) fn call(name: &str, input: &Value, given: &Value) -> Result<Value, Fa
         ("@base64d", ..) => {
             let bytes = Base64::decode_vec(&plain(input)).ok();
             let text = bytes.and_then(|bytes| String::from_utf8(bytes).ok());
-            let what = || format!("{name} for {input}, which is no text in base64");
+            let what = || format!("{name} for {input}, which is not base64-encoded text");
             Value::from(text.ok_or_else(|| Failure::Unknown(what()))?)
         }
         ("@tsv" | "@csv", Value::Array(_), _) | ("join", _, Value::String(_) | Value::Null) => {
@@ -150,7 +150,7 @@ pub(super) fn two(operator: &str, left: &Value, right: &Value) -> Result<Value, 
                 ("-", Some(one), Some(two)) => number(one - two),
                 ("*", Some(one), Some(two)) => number(one * two),
                 ("/", Some(one), Some(two)) => number(one / two),
-                ("+", ..) => return Err(Failure::Error(format!("there is no {what}"))),
+                ("+", ..) => return Err(Failure::Error(format!("cannot compute {what}"))),
                 _ => None,
             };
             result.ok_or(Failure::Unknown(what))?

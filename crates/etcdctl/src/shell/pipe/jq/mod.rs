@@ -54,7 +54,7 @@ pub(super) fn jq(words: &[String]) -> Result<Tool, Exit> {
             Ok(()) => (code, None),
             Err(Failure::Error(why)) => (5, Some(format!("jq: error: {why}"))),
             Err(Failure::Unknown(what)) => {
-                (5, Some(format!("jq: this console's jq has no {what}")))
+                (5, Some(format!("jq: this console does not support {what}")))
             }
         }
     };
@@ -108,8 +108,7 @@ impl Filter for Jq {
     fn end(&mut self, out: &mut String) {
         self.parse(out);
         if !self.begun.is_empty() {
-            let why =
-                "jq: error: this console's jq cannot read this; etcdctl prints JSON with -w json";
+            let why = "jq: error: cannot parse the input; use etcdctl -w json to get JSON";
             self.errors.push(why.to_owned());
             self.code = 4;
         }
@@ -177,7 +176,7 @@ mod tests {
             r#""a" | test("(?=a)")?"#,
         ] {
             let error = made(filter).unwrap_err();
-            assert!(error.contains("this console's jq"), "{filter}: {error}");
+            assert!(error.contains("this console"), "{filter}: {error}");
         }
     }
 
@@ -207,10 +206,10 @@ mod tests {
     fn what_is_wrong_is_said() {
         for (filter, part) in [
             (".a | foo", "foo/0"),
-            (".kvs[", "not finished"),
+            (".kvs[", "incomplete filter"),
             (".kvs.key", "Cannot index array"),
             (".count[]", "iterate over number"),
-            (".a ^ 1", "understand"),
+            (".a ^ 1", "cannot parse"),
         ] {
             let error = made(filter).unwrap_err();
             assert!(error.contains(part), "{filter}: {error}");

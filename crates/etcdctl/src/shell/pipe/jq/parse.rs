@@ -84,8 +84,8 @@ struct Parser<'a> {
 impl Parser<'_> {
     fn stuck(&self) -> String {
         match self.rest {
-            "" => "jq: the filter is not finished".to_owned(),
-            rest => format!("jq: this console's jq does not understand `{rest}`"),
+            "" => "jq: incomplete filter".to_owned(),
+            rest => format!("jq: this console cannot parse `{rest}`"),
         }
     }
 
@@ -113,7 +113,7 @@ impl Parser<'_> {
 
     fn count(&mut self) -> Result<(), String> {
         self.parts += 1;
-        let why = "jq: the filter is too long for this console's jq";
+        let why = "jq: the filter is too long for this console";
         let fits = self.parts <= MAX_PARTS;
         fits.then_some(()).ok_or_else(|| why.to_owned())
     }
@@ -242,7 +242,7 @@ impl Parser<'_> {
                 Ok(Filter::List(Box::new(items.two("|", *each))))
             }
             (Some(name), argument) => Ok(Filter::Call(name, argument)),
-            (None, _) => Err(format!("jq: this console's jq has no {word}/{count}")),
+            (None, _) => Err(format!("jq: this console does not support {word}/{count}")),
         }
     }
 
@@ -297,7 +297,7 @@ impl Parser<'_> {
                 [b'"', ..] | [b'\\', b'(', ..] => break,
                 [b'\\', _, ..] => end += 2,
                 [_, ..] => end += 1,
-                [] => return Err("jq: the filter is not finished".to_owned()),
+                [] => return Err("jq: incomplete filter".to_owned()),
             }
         }
         let (piece, rest) = self.rest.split_at(end);

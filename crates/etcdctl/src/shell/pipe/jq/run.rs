@@ -111,7 +111,9 @@ fn object(
     };
     run(name, input, &mut |name| {
         let Value::String(name) = name else {
-            return Err(Failure::Error(format!("the name {name} is no string")));
+            return Err(Failure::Error(format!(
+                "the object key {name} is not a string"
+            )));
         };
         run(value, input, &mut |value| {
             let mut object_so_far = begun.clone();

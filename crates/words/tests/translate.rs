@@ -1,0 +1,28 @@
+//! The deprecated `translate`, which finds a translation by its English text.
+#![expect(deprecated, reason = "this tests a deprecated function")]
+
+use quorum_words::{Language, lines, speak, translate};
+
+#[test]
+fn released_and_current_wordings_translate_alike() {
+    speak(Language::Portuguese);
+    for (released, current) in [
+        ("Nothing Goes Back", "Monotonicity"),
+        ("infra1 leads term 2", "infra1 is the leader of term 2"),
+        (
+            "this recording has an impossible value: a share of messages",
+            "this recording has an invalid value: a message fault probability",
+        ),
+    ] {
+        assert_ne!(translate(current), current);
+        assert_eq!(translate(released), translate(current));
+    }
+}
+
+#[test]
+fn every_released_key_has_a_translation() {
+    for (key, _) in lines(include_str!("../src/released.txt")) {
+        let mut translations = lines(Language::Portuguese.file());
+        assert!(translations.any(|(own, _)| own == key), "{key}");
+    }
+}
