@@ -18,8 +18,8 @@ const MOST = 1_200;
  */
 const HOME = import.meta.url.replace(/[?#].*/, '').replace(/[^/]*$/, '');
 /** What the element says if it does not know that folder. */
-const HOMELESS = '<quorum-cluster> needs the attribute home, because a bundler has packed it. '
-  + 'Copy node_modules/quorum-cluster to the static files of your site, as public/quorum for example, and write home="/quorum/".';
+const HOMELESS = '<quorum-cluster> needs the attribute home when it is bundled. '
+  + 'Copy node_modules/quorum-cluster to your site\'s static files, for example public/quorum, and set home="/quorum/".';
 /**
  * As wide as it finds room, and 8 : 5, or higher where it has to be. The ratio is that of something inside: were it the element's
  * own, it would become wider with its height, and leave the page. A page whose policy forbids styles allows this one.
@@ -41,7 +41,7 @@ function pageAt(home) {
   try {
     address = new URL(home ?? HOME, document.baseURI);
   } catch {
-    throw new Error(`home="${home}" is no address. Name the folder of Quorum on your site, such as home="/quorum/".`);
+    throw new Error(`home="${home}" is not a valid URL. Set it to Quorum's folder on your site, such as home="/quorum/".`);
   }
   // Vite's development server has no page for a folder. Nor may a host on which this page is opened as index.html.
   const namesFiles = import.meta.env?.DEV || (address.origin === location.origin && location.pathname.endsWith('/index.html'));
@@ -170,7 +170,7 @@ export class QuorumCluster extends Base {
   }
 
   #call(method, argument) {
-    if (!this.isConnected) return Promise.reject(new Error(`${method} needs an element that is in a page.`));
+    if (!this.isConnected) return Promise.reject(new Error(`${method} needs the element to be in the document.`));
     if (this.#trouble) return Promise.reject(new Error(this.#trouble));
     const message = { quorum: VERSION, id: ++this.#number, method, argument };
     const answer = new Promise((done, failed) => this.#calls.set(message.id, { done, failed }));

@@ -17,4 +17,4 @@ onmessage = ({ data: [given, work] }) => {
   run(['workbench']).catch((error) => setTimeout(() => { throw error; }));
 };
 // A browser that cannot hand over a compiled program has no workers for us.
-onmessageerror = () => { throw new Error('The program did not arrive.'); };
+onmessageerror = () => { throw new Error('The worker could not receive the Wasm module.'); };

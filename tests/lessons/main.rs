@@ -85,10 +85,14 @@ fn the_page_of_a_question_gets_its_story_if_it_can_show_the_steps() {
     assert!(written.unwrap().starts_with("0 scene\n"));
     let list = PLAYED.replace("Text.", "- A list");
     for (name, steps, expected) in [
-        ("none", READ.to_owned(), "needs a step with a story"),
+        (
+            "none",
+            READ.to_owned(),
+            "needs at least one step with a script",
+        ),
         ("late", [READ, PLAYED].concat(), "come last"),
         ("many", PLAYED.repeat(6), "has room for five"),
-        ("list", [&list, READ].concat(), "has one paragraph"),
+        ("list", [&list, READ].concat(), "must have one paragraph"),
     ] {
         let (said, written) = question(name, &steps);
         assert!(said.contains(expected), "{name}: {said}");
@@ -101,7 +105,9 @@ fn lesson_in_the_faq_folder_is_checked_as_a_question() {
     let faq = Path::new(env!("CARGO_TARGET_TMPDIR")).join("faq");
     question("faq/unplayed", "## What to do now\n- Nothing\n");
     std::fs::write(faq.join("questions.json"), "[]").unwrap();
-    assert!(text(&headless(&faq, "unplayed").stderr).contains("needs a step with a story"));
+    assert!(
+        text(&headless(&faq, "unplayed").stderr).contains("needs at least one step with a script")
+    );
 }
 
 /// The last step of "When is a write durable?" says this of all ten pairs. Learners try one.

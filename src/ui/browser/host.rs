@@ -49,11 +49,11 @@ impl Host {
             let expected = only.clone().or_else(|| known.borrow().clone());
             let refused = match expected.filter(|expected| *expected != from) {
                 Some(expected) => Some(format!(
-                    "this frame listens to {expected}, not to {from}: see its parameter host"
+                    "this iframe listens to {expected}, not to {from}: check its host parameter"
                 )),
                 None if version == VERSION => None,
                 None => Some(
-                    "this frame speaks another version of the messages: see its docs/embedding.md"
+                    "this iframe uses another version of the message protocol: see docs/embedding.md"
                         .to_owned(),
                 ),
             };

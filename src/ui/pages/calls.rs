@@ -105,7 +105,7 @@ impl Page {
             "step" => self.open_step(argument),
             "recording" => self.run.link().map(Value::from),
             _ => Err(format!(
-                "there is no {method}; there are {}",
+                "unknown method {method}; expected one of: {}",
                 METHODS.join(", ")
             )),
         };
@@ -133,7 +133,7 @@ impl Page {
 
     fn set_speed(&mut self, times: &str) -> Result<Value, String> {
         let speed = Speed::labelled(times).ok_or_else(|| {
-            format!("speed is one of 1/1000 to 10, for example 1/50, not {times}")
+            format!("speed must be a preset from 1/1000 to 10, for example 1/50, not {times}")
         })?;
         self.run.playback.set_speed(speed);
         Ok(Value::Null)
@@ -147,7 +147,7 @@ impl Page {
             .ok()
             .filter(|step| (1..=steps).contains(step));
         let step =
-            step.ok_or_else(|| format!("step is a number from 1 to {steps}, not {number}"))?;
+            step.ok_or_else(|| format!("step must be a number from 1 to {steps}, not {number}"))?;
         self.update(lesson::Message::Step(step - 1).into());
         Ok(Value::Null)
     }

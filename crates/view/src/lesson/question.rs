@@ -16,27 +16,25 @@ pub fn question_flaws(lesson: &Lesson) -> Vec<Flaw> {
         flaws.push(Flaw { line, message });
     };
     if played == 0 {
-        let message = "a question needs a step with a story: its page plays it";
+        let message = "an FAQ page needs at least one step with a script";
         wrong(&steps[0], message);
     } else if played > MOST_PICTURES {
-        let message = "the page of a question has room for five steps with a story";
+        let message = "an FAQ page has room for five steps with a script";
         wrong(&steps[MOST_PICTURES], message);
     }
     for (place, step) in steps.iter().enumerate().filter(|(_, step)| has_story(step)) {
         if place >= played {
-            let message =
-                "in a question, steps without a story come last: they stand beside the picture";
+            let message = "on an FAQ page, steps without a script must come last: they appear beside the animation";
             wrong(step, message);
         }
         if !matches!(step.text.blocks[..], [Block::Paragraph(_)]) {
-            let message = "in a question, a step with a story has one paragraph, which is read while it plays";
+            let message = "on an FAQ page, a step with a script must have one paragraph, which is shown while it plays";
             wrong(step, message);
         }
     }
     if !lesson.has_one_cluster() {
         let line = lesson.script.start.line;
-        let message =
-            "the page of a question plays one cluster: no later step can start its own".to_owned();
+        let message = "an FAQ page plays one cluster: later steps can't start another".to_owned();
         flaws.push(Flaw { line, message });
     }
     flaws
