@@ -1,5 +1,5 @@
 //! What the forms of the page show and do by their released names: `forms.txt` says it, written by the release itself.
-//! Only the wording of texts may differ from it since.
+//! Only wording may differ from it, and `reworded.txt` lists each such change.
 
 use quorum::cluster::{Action, Address, ClientId, World, WorldOptions};
 use quorum::raft::NodeId;
@@ -189,6 +189,18 @@ fn translations(paper: &mut Paper) {
     }
 }
 
+/// Returns `forms.txt` with the replacements from `reworded.txt` applied.
+fn expected() -> String {
+    let mut forms = include_str!("forms.txt").to_owned();
+    let table = include_str!("reworded.txt").lines();
+    for row in table.filter(|row| !row.is_empty() && !row.starts_with('#')) {
+        let (released, current) = row.split_once(" => ").expect("a row has two texts");
+        assert!(forms.contains(released), "unused row: {row}");
+        forms = forms.replace(released, current);
+    }
+    forms
+}
+
 #[test]
 fn forms_are_as_they_were() {
     let mut paper = Paper::default();
@@ -201,5 +213,5 @@ fn forms_are_as_they_were() {
         the_numbers_of_deeds(&mut paper);
         translations(&mut paper);
     }
-    assert_eq!(paper.0, include_str!("forms.txt"));
+    assert_eq!(paper.0, expected());
 }
