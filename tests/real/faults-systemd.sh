@@ -1,27 +1,27 @@
 #!/bin/sh
-# What was done in the simulation up to 1.000 s
+# Actions in the simulation up to 1.000 s
 # Start it with: sudo systemctl start quorum-infra1 quorum-infra2 quorum-infra3
-# Clients run in the background, because others act while they wait.
+# Clients run in the background so that later actions don't wait for them.
 
-# 0.000 s: Messages from infra1 to infra2 do not arrive
-# There is no command that does this to a real cluster.
+# 0.000 s: Messages from infra1 to infra2 are blocked
+# This action has no equivalent command on a real cluster.
 
-# 0.000 s: Messages to or from infra2 do not arrive, for 1.5 s
-# There is no command that does this to a real cluster.
+# 0.000 s: Messages to or from infra2 are blocked, for 1.5 s
+# This action has no equivalent command on a real cluster.
 
-# 0.000 s: 0.25 % of the messages from infra1 are duplicated
-# There is no command that does this to a real cluster.
+# 0.000 s: 0.25 % of messages from infra1 are duplicated
+# This action has no equivalent command on a real cluster.
 
-# 0.000 s: A message from infra1 to infra2 takes 5 µs
-# There is no command that does this to a real cluster.
+# 0.000 s: Messages from infra1 to infra2 take 5 µs
+# This action has no equivalent command on a real cluster.
 
-# 0.000 s: Every link is as it was at the start
-# There is no command that does this to a real cluster.
+# 0.000 s: All links are reset to their initial settings
+# This action has no equivalent command on a real cluster.
 
-# 0.000 s: The election timer of infra1 is ended by hand
-# There is no command that does this to a real cluster.
+# 0.000 s: An election timeout is forced on infra1
+# This action has no equivalent command on a real cluster.
 
-# 0.000 s: Planned for 2.000 s: infra1 crashes
+# 0.000 s: Scheduled for 2.000 s: infra1 crashes
 (
 sleep 2
 sudo systemctl kill --signal=KILL quorum-infra1
@@ -31,7 +31,7 @@ sudo systemctl kill --signal=KILL quorum-infra1
 sleep 1
 sudo systemctl kill --signal=KILL quorum-infra3
 
-# 1.000 s: infra3 gets an empty disk: it will not know what it promised
+# 1.000 s: infra3's disk is wiped: its persistent state is lost
 sudo rm -rf /var/lib/quorum-infra3/member
 
 wait

@@ -59,7 +59,7 @@ fn all_agree(name: &str, session: &Session) -> u64 {
     assert_eq!(row.expect(name).written[0], duration(lasted), "{name}");
 
     let summary = outage_summary(session.chronicle(), end).unwrap_or_default();
-    let told = format!("Nobody could write: {} of", duration(lasted));
+    let told = format!("Write downtime: {} of", duration(lasted));
     assert_eq!(summary.starts_with(&told), lasted > 0, "{name}: {summary}");
     // A pixel is a microsecond.
     let window = Window::whole(end);
@@ -153,7 +153,7 @@ fn nobody_can_write_from_the_alarm_of_a_full_database_until_it_is_disarmed() {
 
 #[test]
 fn the_sentence_below_the_stage_says_why_nobody_can_write_although_somebody_leads() {
-    let unheard = "gets no answers from a majority, so nobody can write. 2 writes are certain, and no member knows it";
+    let unheard = "can't reach a quorum, so no write can commit. 2 writes can't be lost, but no member knows yet";
     for (happens, expected) in [
         (
             "cut followers -> leader\nput a 1 via leader\nput b 1 via leader as B",
@@ -161,20 +161,20 @@ fn the_sentence_below_the_stage_says_why_nobody_can_write_although_somebody_lead
         ),
         (
             "crash followers\nput a 1 via leader",
-            "Nobody can write: infra3 knows 1 of 2 needed copies of entry 2",
+            "Writes are blocked: infra3 has 1 of the 2 acks needed for entry 2",
         ),
-        ("pause leader", "leads and is paused, so nobody can write."),
+        ("pause leader", "is paused, so writes are blocked."),
         (
             "stall leader\nput a 1 via leader",
-            "is waiting for its disk, so nobody can write.",
+            "is waiting for its disk, so writes are blocked.",
         ),
         (
             "stall followers",
-            "reaches too few members whose disks work, so nobody can write.",
+            "can't reach a quorum with working disks, so writes are blocked.",
         ),
         (
             "let next be follower:1\ndelay 200ms all <-> next\nmove-leader next",
-            "so nobody can write for a moment.",
+            "so writes are briefly blocked.",
         ),
     ] {
         let session = play(&format!(
@@ -339,16 +339,16 @@ wait until infra1 leads
 wait until entry 2 is synced at infra1 infra2";
     let told = |script: &str| certainty(&play(script), Index(2), Term(1)).unwrap();
     let open = told(until_copied);
-    assert_eq!(open.answer, "Still open: kept in 3 of 3 futures");
+    assert_eq!(open.answer, "Not yet certain: survives 3 of 3 scenarios");
     assert!(
-        open.remark.contains("can still replace it"),
+        open.remark.contains("could still overwrite it"),
         "{}",
         open.remark
     );
     let later = told(&format!(
         "{until_copied}\nwait until entry 2 is synced at infra3"
     ));
-    assert_eq!(later.answer, "Still open: kept in 1 of 3 futures");
+    assert_eq!(later.answer, "Not yet certain: survives 1 of 3 scenarios");
 }
 
 #[test]

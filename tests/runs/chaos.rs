@@ -53,9 +53,9 @@ fn a_failing_run_comes_with_a_link_that_shows_it() {
         said.lines()
             .find_map(|line| line.trim_start().strip_prefix(start))
     };
-    let again = line("again: ").expect("a command that does it again");
+    let again = line("reproduce: ").expect("a command that does it again");
     assert!(again.starts_with("quorum-headless chaos --seeds ") && again.ends_with(rule));
-    let link = line("in the page: ").expect("a link");
+    let link = line("replay: ").expect("a link");
     assert!(link.starts_with("https://example.org/q/#r="), "{link}");
     let saved = Saved::from_text(link).expect("it can be opened");
     let session = saved.replay().expect("it can be played");

@@ -91,7 +91,7 @@ fn a_mistake_in_a_pasted_file_is_named_with_its_line() {
     let script: String = script.lines().map(|line| format!("> {line}\n")).collect();
     let (_, printed) = said("run -", &script);
     assert!(
-        printed.starts_with("standard input:4:3: no statement"),
+        printed.starts_with("standard input:4:3: unknown statement"),
         "{printed}"
     );
     let (_, printed) = said("etcdctl --session -", &SESSION.replace("\nEOF", "\nEOF "));

@@ -30,7 +30,8 @@ fn a_command_in_the_background_has_no_date_from_the_past() {
         "@sleep 90\n@watch-begin d date +%R\n@watch-end d\n@watch-begin w etcdctl watch a -- date\netcdctl put a b\n@watch-end w\n",
     );
     assert!(
-        printed.contains("\n20:01\n") && printed.contains("has no clock"),
+        printed.contains("\n20:01\n")
+            && printed.contains("date: not available in a command started by another command"),
         "{printed}"
     );
 }

@@ -76,7 +76,7 @@ fn a_missing_file_is_named() {
     assert_eq!(output.status.code(), Some(2));
     let err = text(&output.stderr);
     assert!(
-        err.starts_with("no-such-story.quorum cannot be read: "),
+        err.starts_with("cannot read no-such-story.quorum: "),
         "{err}"
     );
 }

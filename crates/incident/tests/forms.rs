@@ -285,7 +285,10 @@ Oct 06 14:20:13 node-b etcd[900]: 9d44e6b01c7fa2e3 received MsgVoteResp rejectio
     ];
     let incident = support::read(&logs.map(|log| ("a.log".to_owned(), log)), 1 << 12);
     let remarks = quorum_incident::sentences::remarks(&incident).join(" ");
-    assert!(remarks.contains("time zone, 4 h 0 min away"), "{remarks}");
+    assert!(
+        remarks.contains("time zone, offset by 4 h 0 min"),
+        "{remarks}"
+    );
     assert_eq!(incident.span.0, incident.span.1);
 }
 

@@ -18,10 +18,10 @@ fn links_of_a_released_version_tell_whether_clients_could_write() {
         .map(|link| told(&Incident::from_link(link).unwrap()))
         .collect();
     let expected = [
-        "Nobody could write for 15.1 s, from 20:18:17.3 on. From 20:18:17.3 to 20:18:32.4 there was no majority.",
-        "Nobody could write for at least 1.0 s and at most 2.0 s, from 20:16:57.6 on. At 20:16:57.6 the network was cut, with infra1",
+        "Writes were unavailable for 15.1 s, starting at 20:18:17.3. From 20:18:17.3 to 20:18:32.4, the cluster had no quorum.",
+        "Writes were unavailable for at least 1.0 s and at most 2.0 s, starting at 20:16:57.6. At 20:16:57.6, a network partition separated infra1",
         // That version has not seen the outage, so its link has no lines about it.
-        "These lines do not tell whether clients could write. By 10:00:28.0",
+        "The logs don't show whether writes were available. By 10:00:28.0",
     ];
     for (told, expected) in told.iter().zip(expected) {
         assert!(told.starts_with(expected), "{told}");
@@ -52,9 +52,9 @@ fn what_is_not_understood_is_counted_and_shared_without_addresses() {
         };
         let parts = [
             "3 of 3 logs",
-            "Nobody could write for 1.6 s",
-            "ended without a word",
-            "50 warnings and errors",
+            "Writes were unavailable for 1.6 s",
+            "exited without logging a shutdown",
+            "50 unrecognised warnings and errors",
             "a failed",
         ];
         assert!(parts.map(place).is_sorted(), "{text}");

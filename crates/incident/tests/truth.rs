@@ -148,19 +148,19 @@ fn a_leader_that_gives_up_says_why() {
     for members in [&["infra"], &["infra3"]] {
         let (writes, told) = answer("followers-paused", members);
         assert!(
-            writes.contains("Nobody could write for at least 18.7 s and at most 20.7 s"),
+            writes.contains("Writes were unavailable for at least 18.7 s and at most 20.7 s"),
             "{writes}"
         );
-        assert!(told.contains("infra3 stepped down, since it heard from no majority. It led, and was elected again"), "{told}");
+        assert!(told.contains("infra3 stepped down because it had not heard from a quorum. It was the leader. Writes were unavailable until it was re-elected"), "{told}");
     }
     for members in [&["infra"], &["infra2"]] {
         let (writes, told) = answer("higher-term", members);
         assert!(
-            writes.ends_with("Nobody could write for 2.8 s, from 15:11:32.0 on."),
+            writes.ends_with("Writes were unavailable for 2.8 s, starting at 15:11:32.0."),
             "{writes}"
         );
         assert!(
-            told.contains("infra1 came with a higher term, and infra2 had to give up")
+            told.contains("a higher term from infra1 forced infra2 to step down")
                 && told.contains("--pre-vote"),
             "{told}"
         );
@@ -173,39 +173,39 @@ fn the_answer_begins_with_what_was_seen_and_whether_clients_could_write() {
         (
             "leader-killed",
             "infra",
-            "3 of 3 logs, 2026-12-20 20:13:07 to 20:13:42 UTC. Nobody could write for 1.6 s, from 20:13:20.5 on.",
+            "3 of 3 logs, 2026-12-20 20:13:07 to 20:13:42 UTC. Writes were unavailable for 1.6 s, starting at 20:13:20.5.",
         ),
         (
             "leaders-in-turn",
             "infra",
-            "2 times in which nobody could write, together 2.0 s. The longest began at 05:35:24.9.",
+            "2 write outages, totalling 2.0 s. The longest began at 05:35:24.9.",
         ),
         (
             "store-full",
             "infra",
-            "Nobody could write for at least 15.0 s: from 09:40:51.7 until the logs end.",
+            "Writes were unavailable for at least 15.0 s, from 09:40:51.7 to the end of the logs.",
         ),
         (
             "quorum-lost",
             "infra3",
-            "Nobody could write for at least 15.1 s, from",
+            "Writes were unavailable for at least 15.1 s, starting at",
         ),
         (
             "leader-half-cut",
             "infra",
-            "can tell, clients could write. From 05:42:11.6 on infra1 led. Clients of infra2 had to wait",
+            "can tell, the cluster accepted writes. From 05:42:11.6, it was led by infra1. Clients of infra2 had to wait",
         ),
         (
             "leader-half-cut",
             "infra2",
-            "These lines do not tell whether clients could write. Clients of infra2 had to wait",
+            "The logs don't show whether writes were available. Clients of infra2 had to wait",
         ),
         ("leader-half-cut", "infra3", "1 of 3 logs"),
-        ("leader-cut-off", "infra1", "If not, it was for at most"),
+        ("leader-cut-off", "infra1", "Any downtime lasted at most"),
         (
             "slow-disk-of-follower",
             "infra",
-            "infra2 led. Some requests had to wait.",
+            "led by infra2. Some requests were delayed.",
         ),
     ] {
         let (writes, _) = answer(name, &[member]);
@@ -217,7 +217,7 @@ fn the_answer_begins_with_what_was_seen_and_whether_clients_could_write() {
 fn a_member_that_both_ends_reach_is_a_witness_of_their_cut() {
     let (_, told) = answer("leader-half-cut", &["infra3"]);
     assert!(
-        told.starts_with("At 05:42:24.8 the network was cut between infra2 and infra1."),
+        told.starts_with("At 05:42:24.8, the network failed between infra2 and infra1."),
         "{told}"
     );
 }
@@ -225,11 +225,14 @@ fn a_member_that_both_ends_reach_is_a_witness_of_their_cut() {
 #[test]
 fn requests_that_arrive_late_and_all_at_once_are_no_cut_that_lasts() {
     let (_, told) = answer("flapping-link", &["infra2"]);
+    let open_ended = told.split(". ").filter(|sentence| {
+        sentence.contains("until at least")
+            && sentence.contains("infra1 had no contact with the leader")
+    });
     assert!(
-        told.matches("at least infra1 heard nothing of the leader")
-            .count()
-            == 4
-            && !told.contains("was cut"),
+        open_ended.count() == 4
+            && !told.contains("network partition")
+            && !told.contains("network failed"),
         "{told}"
     );
 }
@@ -238,7 +241,7 @@ fn requests_that_arrive_late_and_all_at_once_are_no_cut_that_lasts() {
 fn an_outage_is_told_although_nobody_knows_when_exactly_the_leader_ended() {
     let (_, told) = answer("power-failure", &["infra3"]);
     assert!(
-        told.contains("infra2 was elected at 09:40:11.2; until then nobody could write"),
+        told.contains("Writes were unavailable until infra2 was elected at 09:40:11.2"),
         "{told}"
     );
 }
@@ -247,7 +250,7 @@ fn an_outage_is_told_although_nobody_knows_when_exactly_the_leader_ended() {
 fn the_advice_names_the_whole_time_in_which_it_can_have_happened() {
     let (_, told) = answer("leaders-in-turn", &["infra2"]);
     assert!(
-        told.contains("system log of infra2 between 05:35:17.0 and 05:35:34.1"),
+        told.contains("system log on infra2 between 05:35:17.0 and 05:35:34.1"),
         "{told}"
     );
 }
@@ -279,10 +282,7 @@ fn how_long_a_process_was_away_is_said_only_if_the_lines_tell_when_it_ended() {
     };
     // Its own log does not tell when, so 13.8 s after its last line would be wrong: it was away for 3 s.
     let alone = told(&["infra1"]);
-    assert!(
-        alone.contains("infra1 started again at 09:42:09.3."),
-        "{alone}"
-    );
+    assert!(alone.contains("infra1 restarted at 09:42:09.3."), "{alone}");
     let beside_another = told(&["infra1", "infra2"]);
     assert!(
         beside_another.contains("09:42:09.3, 3.0 s later."),

@@ -381,7 +381,7 @@ mod tests {
             .unwrap();
         session.advance(60_000);
         let told = Names::default().plain(&sentence(&session, &Names::default()));
-        assert!(told.contains("so nobody can write"), "{told}");
+        assert!(told.contains("so no write can commit"), "{told}");
         for member in [1, 2, 3].map(NodeId) {
             session.act(Action::Crash { member }).unwrap();
         }

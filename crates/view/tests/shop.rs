@@ -91,69 +91,62 @@ fn the_words_follow_the_shop_through_the_loss_of_the_majority() {
     let mut session = three();
     let session = &mut session;
     let well = [
-        "6 pods serve the customers.",
+        "6 Pods are serving customers.",
         "API server",
-        "your commands",
-        "see 6 of 6 pods",
+        "idle",
+        "see 6 of 6 Pods",
     ];
     assert_eq!(read(session, 100), well);
     for id in [2, 3] {
         press(session, Target::Member(NodeId(id)), Command::Crash);
     }
     let (sells, waits) = (
-        "The shop still sells. Nothing can change.",
-        "API server: no answer from etcd",
+        "The shop is still up, but no changes are possible.",
+        "API server: no response from etcd",
     );
     for _ in 0..200 {
-        assert_eq!(
-            read(session, 13),
-            [sells, waits, "your commands", "hear nothing"]
-        );
+        assert_eq!(read(session, 13), [sells, waits, "idle", "no updates"]);
     }
     run(session, Kubectl::Get(Resource::Pods));
-    assert_eq!(read(session, 2_000)[2], "waits …");
-    let gives_up = "kubectl gives up. The pods are well.";
+    assert_eq!(read(session, 2_000)[2], "waiting…");
+    let gives_up = "kubectl fails, but the Pods keep running.";
     assert_eq!(
         read(session, 200),
-        [gives_up, waits, "timed out", "hear nothing"]
+        [gives_up, waits, "timed out", "no updates"]
     );
     press(session, WORKER3, Command::Crash);
     assert_eq!(read(session, 0)[0], "worker3 crashes");
     assert_eq!(
         read(session, 500)[..3],
-        [
-            "Nobody replaces the pods of worker3.",
-            waits,
-            "your commands"
-        ]
+        ["The Pods on worker3 can't be replaced.", waits, "idle"]
     );
     press(session, WORKER3, Command::Restart);
     assert_eq!(
         read(session, 100)[0],
-        "Nobody can tell worker3 which pods to run."
+        "worker3 can't find out which Pods to run."
     );
     press(session, WORKER3, Command::Crash);
     press(session, Target::Member(NodeId(1)), Command::Crash);
-    assert_eq!(read(session, 100)[1], "No API server runs");
+    assert_eq!(read(session, 100)[1], "No API server running");
     assert_eq!(idle_us(session.world()), None);
     for id in [1, 2] {
         press(session, Target::Member(NodeId(id)), Command::Restart);
     }
     let [sentence, .., controllers] = read(session, 1_500);
     assert!(
-        sentence.starts_with("worker3 is silent, but still"),
+        sentence.starts_with("worker3 isn't responding but still"),
         "{sentence}"
     );
     assert_eq!(
         (&*controllers, idle_us(session.world())),
-        ("wait a while", Some(2_000_000))
+        ("waiting", Some(2_000_000))
     );
-    assert!(read(session, 2_000)[0].starts_with("worker3 gets no more customers"));
+    assert!(read(session, 2_000)[0].starts_with("worker3 gets no more traffic"));
     assert_eq!(idle_us(session.world()), Some(3_000_000));
     while session.world().shop().unwrap().served() < 6 && session.step() {}
     assert_eq!(
         read(session, 20)[0],
-        "The controllers have added 2 new pods."
+        "The controllers have created 2 new Pods."
     );
     assert_eq!(read(session, 1_000), well);
     let worker1 = Target::Client(ClientId::worker(1));
@@ -170,10 +163,13 @@ fn a_full_database_is_no_lost_majority() {
     });
     ask(&mut session, Request::put("big", vec![b'.'; 300_000]));
     let [sentence, border, _, controllers] = read(&mut session, 3_000);
-    assert_eq!(sentence, "The shop still sells. Nothing can change.");
+    assert_eq!(
+        sentence,
+        "The shop is still up, but no changes are possible."
+    );
     assert_eq!(
         [border, controllers],
-        ["API server: etcd refuses writes", "can't write"]
+        ["API server: etcd rejects writes", "can't write"]
     );
 }
 

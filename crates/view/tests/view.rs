@@ -36,7 +36,7 @@ fn a_leader_that_waits_for_its_disk_is_what_everybody_waits_for() {
     session.act(stall).unwrap();
     put(&mut session, leader, "joe");
     let told = format!(
-        "infra{leader} is waiting for its disk, so nobody can write. One write is certain, and no member knows it"
+        "infra{leader} is waiting for its disk, so writes are blocked. One write can't be lost, but no member knows yet"
     );
     said(&mut session, &told);
 }
@@ -51,7 +51,7 @@ fn a_leader_with_a_slow_disk_is_waited_for_although_somebody_can_write() {
     };
     session.act(Action::SetDisk { member, disk }).unwrap();
     put(&mut session, member, "joe");
-    let told = format!("infra{member} is waiting for its disk, and sends nothing until then");
+    let told = format!("infra{member} is blocked on its disk and can't send messages");
     said(&mut session, &told);
 }
 
@@ -103,10 +103,7 @@ fn before_the_first_election_everybody_waits_for_the_shortest_timer() {
         .unwrap();
     assert_eq!(
         Names::default().plain(&frame.sentence),
-        format!(
-            "No leader: {} will be the first whose election timer runs out",
-            first.name
-        )
+        format!("No leader: {} will time out first", first.name)
     );
     assert_eq!(frame.vitals.leader, None);
     assert!(frame.members.iter().all(|m| m.note == "follower"));
@@ -182,7 +179,7 @@ fn logs_of_the_same_length_agree_only_if_they_end_alike() {
     let sentence = Names::default().plain(&frame(&session).sentence);
     assert_eq!(
         sentence,
-        format!("infra{new} leads term 2. Some of its entries are missing on 2 members")
+        format!("infra{new} is the leader of term 2. It is ahead of 2 members")
     );
 }
 
@@ -193,16 +190,13 @@ fn a_crashed_member_has_the_log_that_is_on_its_disk() {
     let member = NodeId(leader.0 % 3 + 1);
     session.act(Action::Crash { member }).unwrap();
     session.advance(SECOND);
-    let leads = format!("infra{leader} leads term 1.");
+    let leads = format!("infra{leader} is the leader of term 1.");
     let sentence = Names::default().plain(&frame(&session).sentence);
-    assert_eq!(sentence, format!("{leads} All logs agree up to entry 1"));
+    assert_eq!(sentence, format!("{leads} All logs match up to entry 1"));
     put(&mut session, leader, "joe");
     session.advance(SECOND);
     let sentence = Names::default().plain(&frame(&session).sentence);
-    assert_eq!(
-        sentence,
-        format!("{leads} One member lacks some of its entries")
-    );
+    assert_eq!(sentence, format!("{leads} One member is behind"));
 }
 
 #[test]
@@ -278,15 +272,15 @@ fn the_sentence_tells_the_life_of_a_write() {
     said(
         &mut session,
         &format!(
-            "{} commits entry 2: 2 of 3 members have stored it, a majority",
+            "{} commits entry 2: a quorum (2 of 3) has persisted it",
             name(leader)
         ),
     );
-    said(&mut session, "client A gets its answer: OK");
+    said(&mut session, "client A gets a response: OK");
     said(
         &mut session,
         &format!(
-            "{} leads term 1. All logs agree up to entry 2",
+            "{} is the leader of term 1. All logs match up to entry 2",
             name(leader)
         ),
     );
@@ -326,7 +320,7 @@ fn a_cut_is_seen_as_groups_and_as_lost_messages() {
     assert!(
         Names::default()
             .plain(&frame(&session).sentence)
-            .starts_with("The network is cut: ")
+            .starts_with("Network partition: ")
     );
     let lost = step_until(&mut session, "a lost message", |frame| {
         !frame.losses.is_empty()
@@ -364,7 +358,7 @@ fn a_cut_is_seen_as_groups_and_as_lost_messages() {
             || frame.members[leader.0 as usize - 1].role != RoleView::Leader
     });
     let old = &two.members[leader.0 as usize - 1];
-    assert!(old.role != RoleView::Leader || old.note == "still believes it leads");
+    assert!(old.role != RoleView::Leader || old.note == "stale leader");
 }
 
 #[test]

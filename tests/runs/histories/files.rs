@@ -55,7 +55,7 @@ fn a_register_may_hold_a_value_at_first() {
     assert_eq!(check(read, &["--initial", "0"]).0, 0);
     let (status, said) = check(read, &["--initial", "1"]);
     assert_eq!(status, 1, "{said}");
-    assert!(said.contains("before all others"), "{said}");
+    assert!(said.contains("initial value:"), "{said}");
 }
 
 #[test]

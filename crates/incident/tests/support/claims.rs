@@ -8,7 +8,7 @@ use quorum_incident::{Incident, sentences};
 /// that come more than a second after its beginning.
 const DENIALS: [(&str, &[&str]); 4] = [
     (
-        "no trouble",
+        "no problems",
         &[
             "lost leader",
             "ignored Msg",
@@ -24,7 +24,7 @@ const DENIALS: [(&str, &[&str]); 4] = [
         ],
     ),
     (
-        "without a word",
+        "without logging a shutdown",
         &[
             "process exited",
             "Killed process",
@@ -34,11 +34,11 @@ const DENIALS: [(&str, &[&str]); 4] = [
         ],
     ),
     (
-        "nobody was elected after it",
+        "no new one was elected",
         &["became leader", "elected leader"],
     ),
     (
-        "whether the others elected a new leader",
+        "whether the others elected a new one",
         &["became leader", "elected leader"],
     ),
 ];
@@ -91,17 +91,17 @@ pub fn denials(incident: &Incident, lines: &[&str]) -> Vec<String> {
         let Some(id) = finding.members.first().map(id).filter(|id| id.len() > 8) else {
             continue;
         };
-        if sentence.contains("No line tells that it came back") {
+        if sentence.contains("don't show it coming back") {
             deny(&sentence, &|line| {
                 line.contains("peer became active") && line.contains(id) && is_later(line)
             });
         }
-        if sentence.contains("No line tells that they heard each other again") {
+        if sentence.contains("don't show them reconnecting") {
             deny(&sentence, &|line| {
                 line.contains(&format!("{id} elected leader")) && is_later(line)
             });
         }
-        if sentence.contains("do not tell how long nobody led") {
+        if sentence.contains("don't show how long there was no leader") {
             let lost = lines
                 .iter()
                 .position(|line| line.contains(&format!("{id} lost leader {id}")));
@@ -160,7 +160,7 @@ pub fn wrong_outages(incident: &Incident, real: &[(Moment, Moment)]) -> Vec<Stri
     let mut seen =
         seen.filter(|(from, _)| (incident.span.0..incident.span.1 - 3 * SECOND).contains(from));
     let led = incident.reigns.first().map_or(0, |first| first.from);
-    if said.contains("can tell, clients could write")
+    if said.contains("can tell, the cluster accepted writes")
         && seen.clone().any(|(_, to)| to > led + SLACK)
     {
         wrong.push("for a while nobody could write");

@@ -120,18 +120,21 @@ fn what_no_line_names_is_not_claimed() {
     };
     let late = r#"leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk","to":"X","heartbeat-interval":"100ms","expected-duration":"200ms","exceeded-duration":"50ms"#;
     let (members, stage, said) = told("Z became follower at term 1");
-    let unknown = ["56e07ef9", "3946eed0", "c"].map(|name| format!("{name}, nothing known yet"));
+    let unknown = ["56e07ef9", "3946eed0", "c"].map(|name| format!("{name}, no data yet"));
     assert_eq!(members, unknown.join("; "));
-    assert_eq!(stage, "The cluster: 3 members, nothing known yet");
+    assert_eq!(stage, "Cluster: 3 members, no data yet");
     assert_eq!(said, "");
     // It led already when the log begins. Nobody knows when it was elected.
     let (_, stage, said) = told("raft.node: Z lost leader X at term 2");
-    assert_eq!(stage, "The cluster: 3 members, 3946eed0 leads term 2");
-    assert_eq!(said, "20:13:00.000: 3946eed0 leads term 2");
+    assert_eq!(
+        stage,
+        "Cluster: 3 members, 3946eed0 is the leader of term 2"
+    );
+    assert_eq!(said, "20:13:00.000: 3946eed0 is the leader of term 2");
     let (members, stage, said) = told(late);
     assert!(members.ends_with("c, leader"), "{members}");
-    assert_eq!(stage, "The cluster: 3 members, c leads");
-    assert_eq!(said, "20:13:00.000: c leads");
+    assert_eq!(stage, "Cluster: 3 members, leader: c");
+    assert_eq!(said, "20:13:00.000: leader: c");
 }
 
 #[test]
@@ -243,19 +246,19 @@ fn a_replay_has_the_outages_of_the_logs_and_says_how_it_differs() {
         let (count, said) = played(&recorded(name));
         assert_eq!(count, outages, "{name}: {said}");
         assert_eq!(
-            said.contains("; in the logs it was at least"),
+            said.contains(", compared with at least"),
             outages > 0,
             "{said}"
         );
         assert!(
-            !said.contains("but for") && !said.contains("Long faults"),
+            !said.contains("except for") && !said.contains("Long faults"),
             "{said}"
         );
         assert!(outages > 0 || !said.contains("elections"), "{said}");
     }
     let (_, said) = played(&recorded("leaders-in-turn"));
     assert!(
-        said.ends_with("at least 2.0 s. The elections end differently."),
+        said.ends_with("at least 2.0 s in the logs. The elections have different outcomes."),
         "{said}"
     );
     // What comes much later is left out, and what lasts long is shortened.
@@ -264,7 +267,7 @@ fn a_replay_has_the_outages_of_the_logs_and_says_how_it_differs() {
     far.findings[1].from -= 100 * SECOND;
     let (_, said) = played(&DrawnIncident::new(far));
     assert!(
-        said.contains("but for 1 of the 2 findings") && said.contains("cut to 1 min"),
+        said.contains("except for 1 of the 2 findings") && said.contains("shortened to 1 min"),
         "{said}"
     );
 }

@@ -124,7 +124,7 @@ mod tests {
 
     #[test]
     fn a_member_that_does_not_run_does_not_say_what_is_committed() {
-        assert_eq!(log_on_disk(Some((Index(1), Index(3)))), "1–3, on its disk");
+        assert_eq!(log_on_disk(Some((Index(1), Index(3)))), "1–3, on disk");
         assert_eq!(log_on_disk(None), "empty");
     }
 

@@ -116,17 +116,20 @@ fn a_leader_that_is_cut_off_knows_only_that_it_hears_nothing() {
     let alone = known(&session, old);
     assert_eq!(
         (alone.role, &facts(&alone)[0]),
-        (RoleView::Leader, &format!("You lead term {term}."))
+        (
+            RoleView::Leader,
+            &format!("You are the leader of term {term}.")
+        )
     );
-    assert_eq!(message(&alone), "No message for 2.0 s.");
+    assert_eq!(message(&alone), "No messages for 2.0 s.");
     let other = alone.ring.iter().find(|peer| peer.id != old).unwrap();
     assert_eq!(
         (other.term, other.led, &other.heard[..]),
-        (Some(term), false, "heard 2.0 s ago")
+        (Some(term), false, "last heard 2.0 s ago")
     );
     assert_eq!(other.stored, Some(Index(1)));
     session.advance(MEMORY_US);
-    assert_eq!(message(&known(&session, old)), "No message for over 10 s.");
+    assert_eq!(message(&known(&session, old)), "No messages for over 10 s.");
 }
 
 #[test]
@@ -137,13 +140,13 @@ fn the_others_stay_what_they_were_when_they_were_last_heard() {
     session.advance(20_000);
     let known = known(&session, me);
     let dead = known.ring.iter().find(|peer| peer.id == leader).unwrap();
-    assert!(dead.led && dead.stored.is_none() && dead.heard.starts_with("led "));
+    assert!(dead.led && dead.stored.is_none() && dead.heard.starts_with("was leader "));
     let said = format!(
-        "infra{leader}: I lead term {}. Up to entry 1, all is committed.",
+        "infra{leader}: I am the leader of term {}. Entries up to 1 are committed.",
         known.term
     );
     assert_eq!(message(&known), said);
-    assert!(facts(&known)[0].starts_with(&format!("You follow infra{leader}")));
+    assert!(facts(&known)[0].starts_with(&format!("You are following infra{leader}")));
 }
 
 #[test]
@@ -158,15 +161,15 @@ fn a_crash_takes_the_messages_and_leaves_the_disk() {
         (RoleView::Crashed, None, 3)
     );
     assert_eq!((down.log.len(), &facts(&down)[2]), (1, &facts(&before)[2]));
-    assert_eq!(message(&down), "You are down, and hear nothing.");
+    assert_eq!(message(&down), "You are down and receive no messages.");
     session.act(Action::Restart { member }).unwrap();
     let back = known(&session, member);
     assert!(
         back.ring
             .iter()
-            .all(|peer| !peer.led && peer.heard == "not heard yet")
+            .all(|peer| !peer.led && peer.heard == "no contact yet")
     );
-    assert_eq!(message(&back), "No message since you started.");
+    assert_eq!(message(&back), "No messages since you started.");
 }
 
 #[test]
@@ -190,7 +193,7 @@ fn a_follower_does_not_know_how_long_a_lease_lives() {
 fn at_its_vote_a_member_has_the_request_and_the_log_that_it_had_then() {
     let (mut session, leader) = three();
     let has_voted =
-        |id: &NodeId| facts(&known(&session, *id))[2].starts_with("You have voted for infra");
+        |id: &NodeId| facts(&known(&session, *id))[2].starts_with("You voted for infra");
     let me = (1..=3).map(NodeId).find(has_voted).unwrap();
     let vote = vote_moment(&session, me).unwrap();
     session.seek_position(vote);
@@ -222,7 +225,7 @@ fn vote_link_leads_to_the_vote_that_is_shown() {
             for member in session.world().present().map(Member::id) {
                 let shown = facts(&known(&session, member))[2].clone();
                 let moment = vote_moment(&session, member);
-                let Some(moment) = moment.filter(|_| shown.starts_with("You have voted")) else {
+                let Some(moment) = moment.filter(|_| shown.starts_with("You voted")) else {
                     assert!(!shown.contains("yourself"), "{shown}");
                     continue;
                 };

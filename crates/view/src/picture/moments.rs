@@ -219,10 +219,10 @@ mod tests {
         let moments = strip_moments(&session, stretch);
         let told = told(&session, &moments);
         for (told, (who, what)) in told.iter().zip([
-            (&old, "leads"),
+            (&old, "leader of term"),
             (&old, "crash"),
             (&new, "vote"),
-            (&new, "leads"),
+            (&new, "leader of term"),
         ]) {
             assert!(told.contains(who) && told.contains(what), "{told}");
         }

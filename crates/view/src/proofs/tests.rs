@@ -89,8 +89,8 @@ fn the_table_says_what_each_student_lacks() {
     );
     let expected = [
         "Ana: Finished.",
-        "Eva: Missing: task of step 3, explanation of step 3.",
-        "Leo: Missing: task of step 3.",
+        "Eva: Missing: the task in step 3, the explanation in step 3.",
+        "Leo: Missing: the task in step 3.",
     ];
     assert_eq!(standings(&table), expected);
     assert_eq!((table.finished(), table.done(0), table.done(1)), (1, 3, 1));
@@ -99,7 +99,7 @@ fn the_table_says_what_each_student_lacks() {
         .iter()
         .map(|row| row.cells[1].verdict())
         .collect();
-    assert_eq!(verdicts, ["reached", "not done", "not reached"]);
+    assert_eq!(verdicts, ["goal met", "not done", "goal not met"]);
     assert_eq!(table.rows[0].cells[1].explanation, WHY);
     assert!(
         table
@@ -134,14 +134,14 @@ fn whoever_hands_in_the_link_of_another_has_a_row_and_both_are_named() {
     let [cai, ana, eva, _] = &table.rows[..] else {
         panic!("{table:?}");
     };
-    assert_eq!(cai.remarks, ["The proof has the name “Ana”."]);
+    assert_eq!(cai.remarks, ["Submitted under the name “Ana”."]);
     assert_eq!(
         cai.cells[1].remarks,
-        ["The same run as Ana Souza.", "The same words as Ana Souza."]
+        ["Same run as Ana Souza.", "Same text as Ana Souza."]
     );
     assert_eq!(
         (&ana.cells[0].remarks[..], ana.remarks.len()),
-        (&["The same run as Cai Lin.".to_owned()][..], 0)
+        (&["Same run as Cai Lin.".to_owned()][..], 0)
     );
     assert!(
         eva.cells[1].remarks.is_empty(),
@@ -154,7 +154,7 @@ fn a_remark_names_three_and_counts_the_rest() {
     let links = ["A", "B", "C", "D", "E", "F"].map(|by| link(&homework(by, 0, "")));
     assert_eq!(
         table(&links.join("\n")).rows[1].cells[0].remarks,
-        ["The same run as A, C, D and 2 more."]
+        ["Same run as A, C, D and 2 more."]
     );
 }
 
@@ -215,7 +215,7 @@ fn the_exports_of_forms_are_read() {
         let expected = [
             "Ana Souza: Finished.",
             "Eva Lima: Finished.",
-            "Fin Ito: No proof.",
+            "Fin Ito: No submission.",
         ];
         assert_eq!(standings(&table(export)), expected, "{export}");
     }
@@ -232,7 +232,7 @@ fn a_first_student_without_a_link_is_no_heading_and_a_message_is_no_table() {
     let ana = link(&homework("Ana", 1_000, WHY));
     assert_eq!(
         standings(&table(&format!("Fin\t\nAna\t{ana}"))),
-        ["Fin: No proof.", "Ana: Finished."]
+        ["Fin: No submission.", "Ana: Finished."]
     );
     for message in [
         format!("Hello, teacher\nBest, {ana} and thanks"),
@@ -273,8 +273,8 @@ fn links_are_found_after_mail_programs_have_changed_them() {
 fn a_link_that_has_lost_its_end_keeps_its_name() {
     let link = link(&homework("Ana", 1_000, WHY));
     let table = table(&link[..link.len() - 9]);
-    assert_eq!(standings(&table), ["Ana: The proof cannot be judged."]);
-    assert!(table.rows[0].remarks[0].contains("damaged"), "{table:?}");
+    assert_eq!(standings(&table), ["Ana: This submission can't be graded."]);
+    assert!(table.rows[0].remarks[0].contains("corrupt"), "{table:?}");
 }
 
 #[test]
@@ -298,7 +298,7 @@ fn the_links_of_an_earlier_release_and_later_attempts_come_into_one_row() {
     assert_eq!(standings(&table), ["ana: Finished."]);
     assert_eq!(
         table.rows[0].remarks,
-        ["4 proofs under this name. The best runs count."]
+        ["4 submissions under this name. The best runs count."]
     );
 }
 
@@ -308,7 +308,7 @@ fn no_explanation_is_lost_when_a_name_comes_again() {
         ["Because.", "Because. Really.", "No idea."].map(|why| link(&homework("Ana", 0, why)));
     let row = &table(&all.join("\n")).rows[0];
     assert_eq!(row.cells[1].explanation, "No idea.");
-    assert_eq!(row.other, ["In an earlier proof: Because. Really."]);
+    assert_eq!(row.other, ["In an earlier submission: Because. Really."]);
 }
 
 #[test]
@@ -317,7 +317,7 @@ fn two_students_with_one_name_are_told_apart_by_their_addresses() {
     let table = table(&format!(
         "Ana\ta@example.org\t{ana}\nAna\tb@example.org\t\n"
     ));
-    assert_eq!(standings(&table), ["Ana: Finished.", "Ana: No proof."]);
+    assert_eq!(standings(&table), ["Ana: Finished.", "Ana: No submission."]);
 }
 
 #[test]
@@ -334,8 +334,8 @@ fn an_easier_lesson_passes_for_no_other() {
         &[with("Cai", &easier.name()), with("Leo", "crashes"), honest].join("\n"),
     ));
     let expected = [
-        "Cai: The proof is of another lesson.",
-        "Leo: Missing: task of step 3.",
+        "Cai: This submission is for another lesson.",
+        "Leo: Missing: the task in step 3.",
         "Ana: Finished.",
     ];
     assert_eq!(standings(&tables[0]), expected);
@@ -377,9 +377,9 @@ fn the_copied_table_has_the_whole_explanations_and_no_formula() {
     .join(" ");
     let long = long.trim_end();
     let expected = format!(
-        "Name\tResult\t1. One\tActions\t3. Three\tActions\tWhy does it stop?\tRemarks\tAlso sent\n\
-         '=1+1\tFinished.\treached\t1\treached\t2\t\"'-{long}\nend\"\t\t\n\
-         Eva\tFinished.\treached\t1\treached\t2\t\"\"\"No\"\" majority\"\t\tIt was fun.\n"
+        "Name\tResult\t1. One\tActions\t3. Three\tActions\tWhy does it stop?\tNotes\tOther text\n\
+         '=1+1\tFinished.\tgoal met\t1\tgoal met\t2\t\"'-{long}\nend\"\t\t\n\
+         Eva\tFinished.\tgoal met\t1\tgoal met\t2\t\"\"\"No\"\" majority\"\t\tIt was fun.\n"
     );
     assert_eq!(sheet(&table(&text)), expected);
 }

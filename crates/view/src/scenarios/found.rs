@@ -65,7 +65,7 @@ mod tests {
         };
         assert!(finds("old value", "stale-read") && finds("stale reads?", "stale-read"));
         assert!(
-            finds("forgetting versions", "disk-full"),
+            finds("discarding revisions", "disk-full"),
             "a comment of the script"
         );
         assert!(!finds("eader", "leader-crash"), "no part of a word");

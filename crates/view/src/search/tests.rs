@@ -132,9 +132,13 @@ fn a_search_that_is_stopped_while_it_shortens_does_not_say_that_it_does() {
         search.take(0, hunt.go_on().clone());
     }
     let size = |search: &Search| search.progress().found.unwrap().size;
-    assert!(size(&search).contains("shorter"));
+    assert!(size(&search).contains("Shrinking"));
     search.stop();
-    assert!(!size(&search).contains("shorter"), "{}", size(&search));
+    let size = size(&search);
+    assert!(
+        !size.contains("Shrinking") && !size.contains("shorter"),
+        "{size}"
+    );
 }
 
 #[test]
@@ -146,7 +150,7 @@ fn operators_who_start_an_emptied_member_as_an_old_one_lose_a_confirmed_write() 
     let (search, _) = search(&lost(Profile::Operators), &[1, 1]);
     let found = search.progress().found.unwrap();
     assert!(
-        found.failure.starts_with("A confirmed write is lost: "),
+        found.failure.starts_with("An acknowledged write is lost: "),
         "{found:?}"
     );
     let steps: String = found
@@ -154,7 +158,7 @@ fn operators_who_start_an_emptied_member_as_an_old_one_lose_a_confirmed_write() 
         .iter()
         .map(|(_, words)| words.as_str())
         .collect();
-    assert!(steps.contains("join the running cluster"), "{steps}");
+    assert!(steps.contains("join the existing cluster"), "{steps}");
     let session = search.session().unwrap();
     assert!(quorum_script::lost_write(session.moment()).is_some());
     // Without operators, an unconfirmed write is overwritten in the first runs, and a confirmed one never.
@@ -196,12 +200,12 @@ fn lost_write_is_named_and_explained_at_the_moment_of_its_loss() {
     let answer = why(&session, Topic::Operation(lost.id));
     let plain = |spans| Names::default().plain(spans);
     let chain: Vec<String> = answer.chain.iter().map(|it| plain(&it.sentence)).collect();
-    assert_eq!(plain(&answer.question), format!("Why is {command} lost?"));
+    assert_eq!(plain(&answer.question), format!("Why was {command} lost?"));
     assert!(
         chain
             .last()
             .unwrap()
-            .ends_with("was confirmed, and is lost"),
+            .ends_with("an acknowledged write is lost"),
         "{chain:#?}"
     );
     assert!(!chain.concat().contains("will not be lost"), "{chain:#?}");

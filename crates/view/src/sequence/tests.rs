@@ -290,7 +290,7 @@ fn the_paper_stands_alone() {
         assert!(file.contains(&format!(">{lane}</text>")));
     }
     assert_eq!(file.matches("<g").count(), file.matches("</g>").count());
-    assert!(file.contains("network cut"), "the legend");
+    assert!(file.contains("links cut"), "the legend");
 }
 
 #[test]

@@ -435,7 +435,7 @@ mod tests {
             told(1, session.now()),
             format!("client A: put name joe · {}", duration(took))
         );
-        let waits = "client B: put name ann · has waited for 1.2 s";
+        let waits = "client B: put name ann · pending for 1.2 s";
         assert_eq!(told(2, session.now()), waits);
         let words = crate::Scene::playhead_words(&session);
         assert!(words.ends_with(waits), "{words}");

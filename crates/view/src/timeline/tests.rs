@@ -106,7 +106,7 @@ fn the_time_in_which_nobody_could_write_is_a_band_that_says_how_long_it_was() {
     let crash = crash.filter(|mark| matches!(mark.what, Happening::Crashed(_)));
     assert_eq!(Some(all[1].from), crash.map(|mark| mark.at).next());
     let lasted = duration(all[1].lasted_us(session.end().time));
-    let name = format!("nobody could write · {lasted}");
+    let name = format!("write outage · {lasted}");
     let zoomed = |widths: u64| Window {
         from: all[1].from.time,
         span_us: widths * all[1].lasted_us(session.end().time),
@@ -127,7 +127,7 @@ fn the_time_in_which_nobody_could_write_is_a_band_that_says_how_long_it_was() {
     let words = told(&session, &near, WIDTH / 4);
     assert!(words.contains(&name), "{words}");
     let words = told(&session, &near, WIDTH * 3 / 4);
-    assert!(!words.contains("nobody"), "{words}");
+    assert!(!words.contains("outage"), "{words}");
 }
 
 #[test]
@@ -151,12 +151,12 @@ fn an_outage_that_is_not_over_is_named_as_far_as_it_has_come() {
     session.advance(98_000);
     let (from, end) = (session.chronicle().outages()[1].from, session.end().time);
     let lasted = duration(end.since(from.time));
-    let name = format!("nobody could write · {lasted}");
+    let name = format!("write outage · {lasted}");
     assert_eq!(timeline(&session, window, WIDTH).outages[0].label, name);
     let later = told(&session, &whole(&session), WIDTH - 1);
-    assert!(!later.contains("nobody"), "that is not known yet: {later}");
+    assert!(!later.contains("outage"), "that is not known yet: {later}");
     let summary = summary(&session).unwrap();
-    let begin = format!("Nobody could write: {lasted} of ");
+    let begin = format!("Write downtime: {lasted} of ");
     assert!(summary.starts_with(&begin), "{summary}");
     let playhead = told_now(&session);
     assert!(playhead.ends_with(&format!(" · {name}")), "{playhead}");

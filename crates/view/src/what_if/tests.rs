@@ -237,7 +237,7 @@ fn a_broken_promise_is_told_first_and_leads_to_its_moment() {
         told.collect::<Vec<_>>(),
         [
             "Leader Completeness is violated",
-            "Match Index Is True is violated",
+            "Match Index Accuracy is violated",
             "State Machine Safety is violated"
         ]
     );
@@ -464,7 +464,7 @@ fn a_write_may_be_carried_out_although_its_client_never_learns_that() {
     session.advance(5_000_000);
     let what_if = other(&session, |options| options.network.latency_us += 1, 1);
     assert_eq!(measured(&what_if, Figure::Unknown), [1, 1]);
-    let told = "Of the writes with unknown outcome, 1 took effect in this run, and 1 in the other.";
+    let told = "Of the writes with unknown outcome, 1 took effect in this run and 1 in the other.";
     assert_eq!(what_if.found().executed.as_deref(), Some(told));
 }
 

@@ -77,17 +77,17 @@ mod tests {
     fn what_stands_in_a_sentence_is_translated_too() {
         let refused = ActionError::NotStopped(ClientId(1));
         let english = "client B is not paused".to_owned();
-        let portuguese = "cliente B não está em pausa".to_owned();
+        let portuguese = "cliente B não está pausado".to_owned();
         assert_eq!(said(&refused), [english.clone(), english, portuguese]);
 
         let dropped = ConfChangeRefusal::Dropped(DropReason::NoLeader);
         let [itself, english, portuguese] = said(&dropped);
-        assert_eq!(itself, "the change was dropped: it knows no leader");
+        assert_eq!(itself, "the change was dropped: it has no known leader");
         assert_eq!(itself, english);
         assert!(portuguese.ends_with("não conhece líder"), "{portuguese}");
 
-        let [_, _, portuguese] = said(&OpenError::Value("a program cannot be read"));
-        assert!(!portuguese.contains("program cannot"), "{portuguese}");
+        let [_, _, portuguese] = said(&OpenError::Value("a command cannot be decoded"));
+        assert!(!portuguese.contains("command cannot"), "{portuguese}");
     }
 
     #[test]
@@ -114,7 +114,7 @@ mod tests {
         };
         assert_eq!(
             violation.wording(),
-            "Election Safety is violated: infra1 leads term 2, but infra2 leads term 2"
+            "Election Safety is violated: infra1 is the leader of term 2, but infra2 is the leader of term 2"
         );
     }
 }

@@ -40,17 +40,17 @@ fn a_vote_is_refused_to_a_candidate_whose_log_is_behind() {
     tells(
         &session,
         &why,
-        &format!("The log of infra{behind} ends at entry"),
+        &format!("infra{behind}'s log ends at entry"),
     );
     links(
         &session,
         &why,
-        &format!("The log of infra{ahead} ends at entry"),
+        &format!("infra{ahead}'s log is more up to date: it ends at entry"),
     );
     let refusal = links(
         &session,
         &why,
-        &format!("infra{ahead} refuses infra{behind}"),
+        &format!("infra{ahead} denies infra{behind}"),
     );
     assert_eq!(refusal, refused.step);
     ends_in(&why, Rule::UpToDateLog);
@@ -74,7 +74,7 @@ fn a_vote_is_refused_out_of_loyalty_to_a_leader_that_is_heard() {
     links(
         &session,
         &why,
-        &format!("infra{voter} heard from infra{leader}"),
+        &format!("infra{voter} recently heard from infra{leader}"),
     );
     ends_in(&why, Rule::LeaderStickiness);
 }
@@ -93,11 +93,11 @@ fn who_leads_in_the_place_of_a_member_with_a_slow_disk_says_so() {
     let write = put(&mut session, old, "joe");
     session.advance(50_000);
     let waits = why(&session, Topic::Operation(write));
-    let told = format!("infra{old} is waiting for its disk");
+    let told = format!("infra{old} is blocked on its disk");
     assert_eq!(links(&session, &waits, &told), wrote.step);
     session.advance(SECOND);
     let leads = why(&session, Topic::Leader);
-    let told = format!("infra{old} led before. It was waiting for its disk");
+    let told = format!("The previous leader, infra{old}, was blocked on its disk");
     assert_eq!(links(&session, &leads, &told), wrote.step);
     act(&mut session, Action::ResumeDisk { member: old });
     session.advance(SECOND);
@@ -139,8 +139,8 @@ fn a_vote_that_nobody_answers_is_explained_by_the_cut() {
         pre: true,
     };
     let why = why(&session, vote);
-    links(&session, &why, "is lost: the network is cut");
-    let sentence = format!("The network between infra{candidate} and infra{voter} is cut");
+    links(&session, &why, "is lost: the link is cut");
+    let sentence = format!("The link between infra{candidate} and infra{voter} is cut");
     assert_eq!(links(&session, &why, &sentence), cut);
     // The others are missing for the same reason.
     let offers = offers(&session);
@@ -169,7 +169,7 @@ fn without_a_majority_there_is_no_leader() {
     tells(
         &session,
         &why,
-        "At most 2 of 5 voters run and reach each other; a majority is 3",
+        "At most 2 of 5 voters are running and connected; the quorum is 3",
     );
     assert_eq!(links(&session, &why, "is cut"), cut);
     ends_in(&why, Rule::MajorityQuorum);
@@ -179,8 +179,8 @@ fn without_a_majority_there_is_no_leader() {
 fn before_the_first_election_the_timers_are_the_reason_and_then_the_campaign() {
     let mut session = session(3, 1);
     let waiting = why(&session, Topic::Leader);
-    tells(&session, &waiting, "Nobody has been elected yet");
-    tells(&session, &waiting, "runs out first");
+    tells(&session, &waiting, "No leader has been elected yet");
+    tells(&session, &waiting, "will time out first");
     ends_in(&waiting, Rule::RandomTimeouts);
     until(&mut session, "a campaign", |event| {
         matches!(
@@ -192,7 +192,7 @@ fn before_the_first_election_the_timers_are_the_reason_and_then_the_campaign() {
         )
     });
     let campaign = why(&session, Topic::Leader);
-    links(&session, &campaign, "of 2 needed votes");
+    links(&session, &campaign, "of the 2 votes it needs");
 }
 
 #[test]
@@ -202,12 +202,12 @@ fn a_leader_is_explained_by_its_votes() {
     let why = why(&session, Topic::Leader);
     assert_eq!(
         Names::default().plain(&why.question),
-        format!("Why does infra{leader} lead?")
+        format!("Why is infra{leader} the leader?")
     );
     assert!(
         told(&why)
             .iter()
-            .filter(|s| s.contains("counts the vote"))
+            .filter(|s| s.contains(" receives ") && s.ends_with("'s vote"))
             .count()
             >= 2
     );

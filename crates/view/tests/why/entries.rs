@@ -25,12 +25,12 @@ fn a_committed_entry_is_traced_back_to_the_majority_that_stored_it() {
     links(
         &session,
         &why,
-        &format!("infra{leader}, leader of term {term}, puts it into its log"),
+        &format!("infra{leader}, the leader of term {term}, appends it"),
     );
-    let commit = links(&session, &why, "of 5 voters, a majority");
+    let commit = links(&session, &why, "of 5 voters form a quorum");
     let acks = told(&why)
         .iter()
-        .filter(|s| s.contains("has it on"))
+        .filter(|s| s.contains("has persisted it"))
         .count();
     assert!(acks >= 3, "{:#?}", told(&why));
     let steps: Vec<u64> = why
@@ -88,10 +88,10 @@ fn an_entry_of_a_leader_in_the_minority_names_the_cut_for_each_missing_copy() {
     tells(
         &session,
         &why,
-        &format!("A commit needs 3 of 5 voters; infra{leader} knows of 2"),
+        &format!("A commit needs 3 of 5 voters; infra{leader} has counted 2"),
     );
     for id in far {
-        let sentence = format!("The network between infra{leader} and infra{id} is cut");
+        let sentence = format!("The link between infra{leader} and infra{id} is cut");
         assert_eq!(links(&session, &why, &sentence), cut);
     }
     ends_in(&why, Rule::MajorityQuorum);
@@ -120,13 +120,14 @@ fn a_copy_on_its_way_is_named_and_so_is_a_crashed_member() {
         links(&session, &why, &format!("infra{down} crashed")),
         crash
     );
-    tells(&session, &why, "The copy for");
-    let flying = why
-        .chain
-        .iter()
-        .find(|r| Names::default().plain(&r.sentence).contains("The copy for"));
+    tells(&session, &why, "The entry reaches");
+    let flying = why.chain.iter().find(|r| {
+        Names::default()
+            .plain(&r.sentence)
+            .contains("The entry reaches")
+    });
     assert!(matches!(flying.unwrap().topic, Some(Topic::Message(_))));
-    tells(&session, &why, "its disk has not synced it yet");
+    tells(&session, &why, "not yet persisted it");
 }
 
 #[test]
@@ -148,9 +149,9 @@ fn a_majority_of_copies_of_an_older_term_does_not_commit() {
     tells(
         &session,
         &why,
-        "2 of 3 voters have stored it, and 2 are a majority",
+        "2 of 3 voters have persisted it, and the quorum is 2",
     );
-    links(&session, &why, &format!("But it is of term {term}"));
+    links(&session, &why, &format!("But it is from term {term}"));
     ends_in(&why, Rule::CommitOwnTerm);
     assert_eq!(why.tone, Tone::Open);
 }
@@ -170,7 +171,7 @@ fn an_old_entry_is_committed_with_one_of_the_new_term() {
     session.advance(3 * SECOND);
     let why = why(&session, Topic::Entry(index, term));
     assert_eq!(why.tone, Tone::Good);
-    links(&session, &why, "A majority alone was not enough");
+    links(&session, &why, "a quorum was not enough");
     ends_in(&why, Rule::CommitOwnTerm);
 }
 
@@ -186,7 +187,11 @@ fn an_entry_that_a_later_leader_overwrote_is_gone() {
     let (index, term) = last_entry(&session, leader);
     session.advance(SECOND);
     let waiting = why(&session, Topic::Entry(index, term));
-    tells(&session, &waiting, &format!("infra{leader} will drop it"));
+    tells(
+        &session,
+        &waiting,
+        &format!("infra{leader} will discard it"),
+    );
     ends_in(&waiting, Rule::TruncateOnConflict);
     act(&mut session, Action::Heal);
     session.advance(SECOND);
@@ -195,7 +200,7 @@ fn an_entry_that_a_later_leader_overwrote_is_gone() {
     links(
         &session,
         &gone,
-        &format!("infra{leader} drops entry {index}"),
+        &format!("infra{leader} discards entry {index}"),
     );
     ends_in(&gone, Rule::TruncateOnConflict);
 }

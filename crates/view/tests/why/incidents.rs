@@ -20,7 +20,7 @@ fn a_member_with_a_damaged_disk_refuses_to_start() {
     let why = why(&session, Topic::Start(member));
     assert_eq!(why.tone, Tone::Bad);
     assert_eq!(steps(&why), [damaged, refused]);
-    tells(&session, &why, "cannot know what it has promised");
+    tells(&session, &why, "can't tell how it voted");
     ends_in(&why, Rule::DurableVote);
     assert!(
         offers(&session)
@@ -42,7 +42,7 @@ fn a_violation_names_both_moments_and_the_rule_that_was_switched_off() {
     };
     let why = why(&session, Topic::Violation(violated.step));
     assert_eq!(steps(&why), [violation.earlier.step, violation.later.step]);
-    tells(&session, &why, "A rule is switched off in this run");
+    tells(&session, &why, "A rule is disabled in this run");
     assert_eq!(why.rule.unwrap().property, violation.property.name());
     assert!(
         offers(&session)
@@ -81,7 +81,7 @@ fn a_message_tells_its_fate() {
     act(&mut session, Action::DropMessage { flight });
     let lost = why(&session, Topic::Message(flight));
     assert_eq!(lost.tone, Tone::Bad);
-    links(&session, &lost, "is dropped by hand");
+    links(&session, &lost, "is dropped manually");
     ends_in(&lost, Rule::ConsistencyCheck);
 }
 
@@ -96,7 +96,7 @@ fn what_is_asked_in_the_past_knows_nothing_of_the_future() {
     let why = why(&session, Topic::Operation(operation));
     assert_eq!(
         Names::default().plain(&why.question),
-        "Why does put name joe wait?"
+        "Why is put name joe pending?"
     );
     assert!(
         why.chain

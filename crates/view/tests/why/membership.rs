@@ -67,7 +67,7 @@ fn a_learner_is_no_part_of_the_quorum() {
     act(&mut session, Action::Join { member: NodeId(4) });
     session.advance(SECOND);
     assert_eq!(vitals(&session), (2, 3, Some(1)));
-    assert!(sentence(&session).contains("All logs agree"));
+    assert!(sentence(&session).contains("All logs match"));
     let voters = others(&session, &[leader, NodeId(4)]);
     act(&mut session, Action::Crash { member: voters[0] });
     put(&mut session, leader, "joe");
@@ -75,16 +75,16 @@ fn a_learner_is_no_part_of_the_quorum() {
     assert_eq!(vitals(&session), (2, 3, Some(0)));
     let (index, term) = last_entry(&session, leader);
     let committed = why(&session, Topic::Entry(index, term));
-    tells(&session, &committed, "That is 2 of 3 voters, a majority");
+    tells(&session, &committed, "2 of 3 voters form a quorum");
     act(&mut session, Action::Crash { member: voters[1] });
     put(&mut session, leader, "joe");
     session.advance(SECOND / 20);
     let waiting = sentence(&session);
-    assert!(waiting.contains("1 of 2 needed copies"), "{waiting}");
+    assert!(waiting.contains("1 of the 2 acks needed"), "{waiting}");
     session.advance(SECOND);
     assert_eq!(vitals(&session), (2, 3, None));
     let nobody = why(&session, Topic::Leader);
-    tells(&session, &nobody, "At most 1 of 3 voters run");
+    tells(&session, &nobody, "At most 1 of 3 voters are running");
     act(&mut session, Action::Crash { member: leader });
     act(&mut session, Action::Crash { member: NodeId(4) });
     assert_eq!(vitals(&session), (2, 3, None), "so the disks say");
@@ -98,10 +98,10 @@ fn a_voter_that_has_not_started_is_one_that_does_not_run() {
     let (index, term) = last_entry(&session, leader);
     add(&mut session, leader, false);
     assert_eq!(vitals(&session), (3, 4, Some(0)));
-    assert!(sentence(&session).contains("One member lacks some"));
+    assert!(sentence(&session).contains("One member is behind"));
     // When it was committed there were three.
     let before = why(&session, Topic::Entry(index, term));
-    tells(&session, &before, "of 3 voters, a majority");
+    tells(&session, &before, "of 3 voters form a quorum");
     act(&mut session, Action::Join { member: NodeId(4) });
     session.advance(SECOND);
     assert_eq!(vitals(&session), (3, 4, Some(1)));
@@ -116,17 +116,17 @@ fn a_member_that_was_removed_does_not_count_any_more() {
     }
     assert_eq!(session.world().leader().unwrap().id(), leader);
     assert_eq!(vitals(&session), (2, 3, Some(1)));
-    assert!(sentence(&session).contains("All logs agree"));
+    assert!(sentence(&session).contains("All logs match"));
     put(&mut session, leader, "joe");
     session.advance(SECOND / 2);
     let (index, term) = last_entry(&session, leader);
     let committed = why(&session, Topic::Entry(index, term));
-    tells(&session, &committed, "of 3 voters, a majority");
+    tells(&session, &committed, "of 3 voters form a quorum");
     // Its process has ended, and its disk is fine.
     let removed = others(&session, &[leader])[0];
     let ended = why(&session, Topic::Start(removed));
-    tells(&session, &ended, "has removed");
-    assert!(!told(&ended).iter().any(|fact| fact.contains("damaged")));
+    tells(&session, &ended, "was permanently removed");
+    assert!(!told(&ended).iter().any(|fact| fact.contains("corrupt")));
     assert_eq!(frame(&session).members.len(), 3);
 }
 

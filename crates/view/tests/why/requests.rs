@@ -22,7 +22,7 @@ fn a_write_in_the_minority_waits_and_is_lost_when_another_has_its_place() {
     let waits = why(&session, Topic::Operation(operation));
     assert_eq!(
         Names::default().plain(&waits.question),
-        "Why does put name joe wait?"
+        "Why is put name joe pending?"
     );
     links(&session, &waits, "It is entry");
     tells(&session, &waits, "A commit needs 3 of 5 voters");
@@ -34,14 +34,14 @@ fn a_write_in_the_minority_waits_and_is_lost_when_another_has_its_place() {
         "Why did put name joe fail?"
     );
     links(&session, &failed, "client A gives up");
-    let never = "So the write was never executed, and never will be";
+    let never = "The write was never applied and never will be";
     let is_explained = |session: &Session| {
         let why = why(session, Topic::Operation(operation));
-        links(session, &why, "It is entry 2 of term 1");
+        links(session, &why, "It is entry 2 in term 1");
         let replaced = links(
             session,
             &why,
-            "The log of a later leader is certain without this entry 2",
+            "A later leader's log has permanently superseded entry 2",
         );
         let partition = format!("A network partition separates infra{leader} from");
         assert_eq!(links(session, &why, &partition), cut);
@@ -56,7 +56,7 @@ fn a_write_in_the_minority_waits_and_is_lost_when_another_has_its_place() {
     session.advance(SECOND);
     let replaced = is_explained(&session);
     let why_then = why(&session, Topic::Operation(operation));
-    links(&session, &why_then, "wins the election and leads term 2");
+    links(&session, &why_then, "is elected leader of term 2");
     // The answer for an earlier moment does not know what came later.
     session.seek_step(replaced - 1);
     let before = why(&session, Topic::Operation(operation));
@@ -72,8 +72,8 @@ fn a_write_that_was_forwarded_to_a_dead_leader_is_never_executed() {
     let operation = put(&mut session, via, "joe");
     session.advance(3 * SECOND);
     let failed = why(&session, Topic::Operation(operation));
-    tells(&session, &failed, "No leader has put it into its log");
-    tells(&session, &failed, "never executed, and never will be");
+    tells(&session, &failed, "No leader appended it");
+    tells(&session, &failed, "never applied and never will be");
     assert_eq!(failed.tone, Tone::Bad);
 }
 
@@ -107,7 +107,7 @@ fn a_write_that_waits_somewhere_on_its_way_may_still_be_executed() {
         let operation = put(&mut session, via, "joe");
         session.advance(3 * SECOND);
         let failed = why(&session, Topic::Operation(operation));
-        tells(&session, &failed, "but may still be");
+        tells(&session, &failed, "but still could be");
     }
 }
 
@@ -142,7 +142,7 @@ fn a_lost_write_stays_lost_when_its_place_is_in_a_snapshot() {
             .all(|it| it.stored().entry(Index(2)).is_none())
     );
     let failed = why(&session, Topic::Operation(operation));
-    tells(&session, &failed, "never executed, and never will be");
+    tells(&session, &failed, "never applied and never will be");
     let told = told(&failed);
     assert!(!told.iter().any(|it| it.contains("committed")), "{told:#?}");
 }
@@ -161,7 +161,7 @@ fn a_write_that_may_still_be_executed_says_so() {
     tells(
         &session,
         &failed,
-        "has not been executed so far, but may still be",
+        "has not been applied yet, but still could be",
     );
     assert_eq!(failed.tone, Tone::Open);
 }
@@ -179,12 +179,12 @@ fn a_write_that_was_executed_without_an_answer_says_so() {
     act(&mut session, Action::CutLinks { links: links_to });
     session.advance(3 * SECOND);
     let failed = why(&session, Topic::Operation(operation));
-    links(&session, &failed, "Nothing can undo entry 2 any more");
-    tells(&session, &failed, "but the write will be executed");
+    links(&session, &failed, "Entry 2 can no longer be lost");
+    tells(&session, &failed, "The write will be applied, but");
     act(&mut session, Action::Heal);
     session.advance(SECOND);
     let failed = why(&session, Topic::Operation(operation));
-    tells(&session, &failed, "but the write was executed");
+    tells(&session, &failed, "The write was applied, but the client");
 }
 
 /// A leader that is cut off reads an old value by its lease, or at least could. `upset` is done to the other members before.
@@ -229,16 +229,16 @@ fn an_old_value_that_was_read_by_lease_is_explained_by_the_lease_and_the_clocks(
     });
     let read = why(&session, Topic::Operation(operation));
     let question = Names::default().plain(&read.question);
-    assert_eq!(question, "Why is the answer to get name old?");
+    assert_eq!(question, "Why did get name return stale data?");
     let found = session.whole_violations()[0].later.step;
     let violated = why(&session, Topic::Violation(found));
     for why in [&read, &violated] {
-        links(&session, why, "wins the election and leads term 2");
-        let lease = "asks nobody: it relies on its lease, which runs until 3.359 s";
+        links(&session, why, "is elected leader of term 2");
+        let lease = "skips the quorum check and relies on its leader lease, valid until 3.359 s";
         links(&session, why, lease);
         for member in others(&session, &[old]) {
             let clock = format!(
-                "The clock of infra{member} was 100 % faster than that of infra{old}; a lease allows 10 %"
+                "infra{member}'s clock ran 100% faster than infra{old}'s; the lease allows for 10% drift"
             );
             tells(&session, why, &clock);
         }
@@ -260,7 +260,7 @@ fn a_clock_that_was_set_forward_explains_an_old_value_that_was_read_by_lease() {
     });
     let why = why(&session, Topic::Operation(operation));
     links(&session, &why, "is set forward by 2 s");
-    links(&session, &why, "relies on its lease");
+    links(&session, &why, "relies on its leader lease");
     assert!(!told(&why).iter().any(|it| it.contains("faster")));
     assert!(steps(&why).is_sorted(), "{:#?}", told(&why));
 }
@@ -270,7 +270,7 @@ fn a_lease_that_had_ended_is_not_blamed_for_an_old_value() {
     let rules = Rules::all().without(Rule::ReadFreshRound);
     let (session, _, operation) = read_alone(rules, |_| None);
     let why = why(&session, Topic::Operation(operation));
-    tells(&session, &why, "answered without a fresh confirmation");
+    tells(&session, &why, "responded without a fresh confirmation");
     ends_in(&why, Rule::ReadFreshRound);
 }
 
@@ -296,11 +296,7 @@ fn a_write_that_a_slow_disk_held_up_names_the_disk() {
     let slow = put(&mut session, leader, "ann");
     session.advance(SECOND / 2);
     let why = why(&session, Topic::Operation(slow));
-    links(
-        &session,
-        &why,
-        &format!("The disk of infra{leader} took 10"),
-    );
+    links(&session, &why, &format!("infra{leader}'s disk took 10"));
 }
 
 #[test]
@@ -317,7 +313,7 @@ fn a_request_to_a_crashed_member_is_lost() {
     tells(
         &session,
         &why,
-        &format!("The client asks infra{member} again at {next}"),
+        &format!("The client retries via infra{member} at {next}"),
     );
 }
 
@@ -335,11 +331,7 @@ fn a_read_waits_for_the_confirmation_of_a_majority() {
     let operation = get(&mut session, leader, false);
     session.advance(60_000);
     let why = why(&session, Topic::Operation(operation));
-    tells(
-        &session,
-        &why,
-        "may answer only after a majority has confirmed",
-    );
+    tells(&session, &why, "can respond only after a quorum confirms");
     links(&session, &why, "is cut");
     ends_in(&why, Rule::ReadFreshRound);
 }
@@ -359,16 +351,20 @@ fn a_local_read_of_a_member_that_was_cut_off_is_old() {
     let why = why(&session, Topic::Operation(operation));
     assert_eq!(
         Names::default().plain(&why.question),
-        "Why is the answer to get name --consistency=s old?"
+        "Why did get name --consistency=s return stale data?"
     );
     links(&session, &why, "is at revision 2");
     links(
         &session,
         &why,
-        &format!("The answer of infra{alone} shows revision 1"),
+        &format!("infra{alone}'s response shows revision 1"),
     );
-    assert_eq!(links(&session, &why, "cut"), cut);
-    tells(&session, &why, "answers from its own store and asks nobody");
+    assert_eq!(links(&session, &why, "Network partition"), cut);
+    tells(
+        &session,
+        &why,
+        "serves this serializable read from its own store",
+    );
     assert!(steps(&why).is_sorted(), "{:#?}", told(&why));
     assert_eq!(why.rule, None, "nobody promised a fresh answer");
 }

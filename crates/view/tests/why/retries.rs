@@ -48,7 +48,7 @@ fn refused_attempt_links_to_the_retry_that_succeeded() {
             .plain(&answer.question)
             .ends_with("retried?")
     );
-    let step = links(&session, &answer, "and succeeded");
+    let step = links(&session, &answer, " succeeded");
     let is_retry = |event: &TraceEvent| matches!(event.fact, Fact::Called { operation, .. } if operation == last);
     assert_eq!(
         session.trace().iter().find(|it| is_retry(it)).unwrap().step,
@@ -77,7 +77,7 @@ fn only_the_last_attempt_is_called_given_up_or_not_executed() {
         let chain = told(&why(&session, Topic::Operation(attempt.id))).join("\n");
         assert_eq!(chain.contains("gives up"), retry.is_none(), "{chain}");
         assert!(
-            retry.is_none() || !chain.contains("not executed"),
+            retry.is_none() || !chain.contains("did not take effect"),
             "{chain}"
         );
         retried += usize::from(retry.is_some());

@@ -54,7 +54,7 @@ impl Page {
     }
 }
 
-const LOADING: [&str; 2] = ["This part of Quorum is loading…", "Cancel"];
+const LOADING: [&str; 2] = ["Loading…", "Cancel"];
 
 #[test]
 fn a_lesson_is_the_same_without_the_other_chunks() {
@@ -175,7 +175,7 @@ fn a_chunk_that_has_failed_is_tried_again_only_when_somebody_asks() {
     assert_eq!(page.wanted_chunks(), [Chunk::Workbench]);
     page.arrive(Chunk::Workbench);
     let note = page.note();
-    assert!(note[0].contains("could not be loaded"), "{note:?}");
+    assert!(note[0].contains("Could not load"), "{note:?}");
     assert_eq!(
         note[1..],
         ["Try again", "Reload and keep the run", "Cancel"]
@@ -319,7 +319,7 @@ fn a_call_fails_when_its_chunk_fails_and_the_next_call_retries() {
     page.host_calls("pause", "");
     page.arrive(Chunk::Lesson);
     let errors = page.call_errors();
-    assert!(matches!(&errors[..], [Some(why), None] if why.contains("could not be loaded")));
+    assert!(matches!(&errors[..], [Some(why), None] if why.contains("Could not load")));
     assert_eq!(page.wanted_chunks(), []);
     page.host_calls("act", "crash leader");
     assert_eq!(page.wanted_chunks(), [Chunk::Lesson]);

@@ -133,7 +133,7 @@ fn watching_the_other_run_keeps_the_comparison_and_offers_the_way_back() {
 fn columns_of_medians_are_headed_by_the_settings() {
     let mut page = both();
     let headings = |page: &Page| page.drawn().texts(".what-if thead th");
-    assert_eq!(headings(&page), ["this run", "the other"]);
+    assert_eq!(headings(&page), ["this run", "other run"]);
     assert_eq!(
         page.text("[data-testid=what-if-safety]"),
         "No run violates a safety property."

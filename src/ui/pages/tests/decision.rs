@@ -37,18 +37,20 @@ impl Page {
 /// For each decision: the message, and what comes of the wrong answer.
 #[rustfmt::skip]
 const DECISIONS: [(&str, &str, &[&str]); 8] = [
-    ("infra5 vote?Vote for me in term 1.My log is empty.", "A term has one leader at most.",
+    ("infra5 vote?Vote for me in term 1.My log is empty.", "Election Safety: each term has at most one leader.",
         &["client A put name joe OK", "client B put name ann OK", "✕ client A get name joe", "✕ client B get name ann"]),
-    ("infra1 vote?Vote for me in term 3.My last entry is 3, of term 1.", "A confirmed write is never lost.",
+    ("infra1 vote?Vote for me in term 3.My last entry is 3, from term 1.", "Leader Completeness: a new leader has every committed entry.",
         &["client A put name joe OK", "✕ client A get name ann"]),
-    ("infra1 append 4I lead term 3.Store entry 4: no-opMy entry 3 is of term 2.", "All members carry out the same writes.",
-        &["client A put name joe OK", "✕ client A get name there is no such key"]),
-    ("infra1 answerIt is term 2.", "", &["✕ client A put name joe no answer until it gives up"]),
-    ("client B requestget name", "A normal read is never old.", &["client A put name ann OK", "✕ client B get name joe"]),
-    ("client B request · 1 ms agoget name", "A normal read is never old.", &["client A put name ann OK", "✕ client B get name joe"]),
-    ("No message for 1.1 s.", "", &["✕ client A put name joe no answer until it gives up"]),
-    ("infra1 answerIt is term 3.I have stored up to entry 1.", "What is committed is never replaced.",
-        &["client B get city --consistency=s rome", "✕ client C get city --consistency=s there is no such key"]),
+    ("infra1 append 4I am the leader of term 3.Append entry 4: no-opMy entry 3 is from term 2.", "Log Matching: logs that share an entry are identical up to that entry.",
+        &["client A put name joe OK", "✕ client A get name key not found"]),
+    ("infra1 responseI am in term 2.", "", &["✕ client A put name joe timed out with no response"]),
+    ("client B requestget name", "Clients must not get outdated data. Such a response is a stale read.",
+        &["client A put name ann OK", "✕ client B get name joe"]),
+    ("client B request · 1 ms agoget name", "By default, reads are never stale, even right after an election.",
+        &["client A put name ann OK", "✕ client B get name joe"]),
+    ("No messages for 1.1 s.", "", &["✕ client A put name joe timed out with no response"]),
+    ("infra1 responseI am in term 3.I have persisted entries up to 1.", "State Machine Safety: all members apply the same entry at each index.",
+        &["client B get city --consistency=s rome", "✕ client C get city --consistency=s key not found"]),
 ];
 
 #[test]
@@ -61,8 +63,8 @@ fn each_wrong_answer_shows_who_suffers_and_then_the_right_one_leads_on() {
         page.decide(false);
         let drawn = page.drawn();
         let heading = match promise {
-            "" => "No promise breaks, but a client waits in vain",
-            _ => "A promise is broken",
+            "" => "No safety violation, but a client gets no response",
+            _ => "Safety violation",
         };
         assert_eq!(
             (
@@ -94,14 +96,14 @@ fn each_wrong_answer_shows_who_suffers_and_then_the_right_one_leads_on() {
         assert!(
             drawn
                 .text("[data-testid=sentence]")
-                .starts_with("Played without this rule: ")
+                .starts_with("Rule disabled in this run: ")
         );
         assert_eq!(drawn.text("#lesson-next"), "Back to your decision");
 
         page.send(Learner::Next);
         assert_eq!(page.source(), asked, "time has gone back");
         page.decide(true);
-        assert_eq!(page.text(".consequence h2"), "Your rule");
+        assert_eq!(page.text(".consequence h2"), "The rule");
         assert!(page.run.session.whole_violations().is_empty());
         page.send(Learner::Next);
     }
@@ -109,7 +111,7 @@ fn each_wrong_answer_shows_who_suffers_and_then_the_right_one_leads_on() {
     assert_eq!(end.all(".morals tbody tr small").len(), 8);
     assert!(
         end.text(".morals tbody tr")
-            .ends_with("A term has one leader at most.")
+            .ends_with("Election Safety: each term has at most one leader.")
     );
 }
 
@@ -117,7 +119,7 @@ fn each_wrong_answer_shows_who_suffers_and_then_the_right_one_leads_on() {
 fn election_timer_of_a_decision_is_as_short_as_in_other_lessons() {
     for number in 1..=DECISIONS.len() {
         let has = deciding(number).text(".has");
-        if let Some((_, left)) = has.split_once("It runs out in ") {
+        if let Some((_, left)) = has.split_once("Expires in ") {
             let (amount, unit) = left.split_once(char::is_whitespace).unwrap();
             let is_short = unit.starts_with("ms") || amount.parse::<f64>().unwrap() <= 2.0;
             assert!(is_short, "decision {number}: {left}");
@@ -312,7 +314,7 @@ fn another_language_keeps_what_has_come_of_the_answer() {
     let outcome = page.text(".consequence");
     speak(Language::English);
     assert!(
-        outcome.contains("Todos os membros") && outcome.contains("cliente A"),
+        outcome.contains("logs com uma entrada em comum") && outcome.contains("cliente A"),
         "{outcome}"
     );
 }
@@ -343,10 +345,7 @@ fn two_leaders_of_one_term_are_both_called_so_and_their_logs_do_not_agree() {
     let roles: Vec<_> = notes.iter().map(|it| it.split(" · ").next()).collect();
     assert_eq!(roles, [Some("leader"); 2]);
     let sentence = page.run.sentence();
-    assert!(
-        sentence.ends_with("Some of its entries are missing on 2 members"),
-        "{sentence}"
-    );
+    assert!(sentence.ends_with("It is ahead of 2 members"), "{sentence}");
 }
 
 #[test]

@@ -273,7 +273,7 @@ fn a_member_with_a_damaged_or_empty_disk_refuses_to_start() {
     let answer = page.text("[data-testid=why]");
     for part in [
         "already been bootstrapped",
-        "removed from the cluster and added anew",
+        "Remove it from the cluster and add it again",
     ] {
         assert!(answer.contains(part), "{answer}");
     }
@@ -309,7 +309,7 @@ fn a_removed_member_leaves_the_stage_the_form_and_the_partition_panel() {
     assert!(!endpoints(&page).contains(&format!("infra{gone}")));
     page.send(toggle(ViewId::Cut));
     assert_eq!(page.drawn().all(".cut-panel .chip").len(), 4);
-    assert_eq!(page.text(".cut-panel .primary"), "Cut 3 | 1");
+    assert_eq!(page.text(".cut-panel .primary"), "Partition 3 | 1");
 }
 
 #[test]

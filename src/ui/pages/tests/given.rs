@@ -114,7 +114,7 @@ fn a_lesson_with_a_mistake_is_not_given_away() {
     ));
     teacher.send(Navigation::Open(ViewId::Share));
     let lesson = given(&teacher);
-    assert!(lesson.name.unwrap_err().contains("mistake"));
+    assert!(lesson.name.unwrap_err().contains("Fix the error"));
     assert!(
         lesson.files[0].1.contains("wait unti"),
         "but it can be saved"

@@ -66,7 +66,7 @@ fn script_hides_the_solution_until_the_task_is_done() {
     page.send(lesson::Message::Step(1));
     assert_eq!(
         page.text(".lesson-script"),
-        "# The solution appears here when the task is done."
+        "# The solution appears here once you complete the task."
     );
     isolate_the_leader(&mut page);
     assert!(page.text(".lesson-script").contains("isolate old"));
@@ -136,7 +136,7 @@ fn the_form_halfway_does_not_ask_what_comes_later() {
     page.send(lesson::Message::Proof(Edit::Show(true)));
     assert!(page.drawn().has("dialog .explain"));
     assert!(
-        page.drawn().text("dialog").contains("gone when you close"),
+        page.drawn().text("dialog").contains("lost when you close"),
         "no browser stores it here"
     );
 }
@@ -153,7 +153,7 @@ fn the_teacher_gets_the_english_lesson_if_there_is_no_other_and_a_file_is_told_b
         teacher
             .drawn()
             .text(".mistakes")
-            .starts_with("There is no link")
+            .starts_with("No submission link")
     );
     teacher.send(proofs::Message::File(Err("No text.".to_owned())));
     assert!(teacher.drawn().text(".mistakes").contains("CSV UTF-8"));
@@ -175,7 +175,7 @@ fn the_teacher_gets_the_english_lesson_if_there_is_no_other_and_a_file_is_told_b
     teacher.send(layout::Message::Speak(Language::English));
     assert_eq!(
         teacher.drawn().text("tbody .unfinished"),
-        "Missing: task of step 1, explanation of step 2, task of step 3."
+        "Missing: the task in step 1, the explanation in step 2, the task in step 3."
     );
 }
 
@@ -198,7 +198,7 @@ fn the_handout_has_room_for_the_explanation_and_the_learner_stays_where_they_are
     let drawn = page.drawn();
     assert_eq!(
         drawn.texts(".printout .step h2"),
-        ["1. Write", "2. Two leaders", "3. One again"]
+        ["1. Write", "2. Two leaders", "3. One leader again"]
     );
     assert!(
         drawn

@@ -233,7 +233,8 @@ fn the_keys_of_an_incident_are_those_that_do_something() {
     page.send(Navigation::Open(ViewId::Help));
     let help = page.drawn().text(".help dl");
     assert!(help.contains("select a member"), "{help}");
-    assert!(!help.contains("crash") && !help.contains("planner") && !help.contains("cut"));
+    assert!(!help.contains("crash") && !help.contains("planner"));
+    assert!(!help.contains("partition") && !help.contains(" cut "));
 }
 
 #[test]
@@ -255,9 +256,12 @@ fn logs_that_are_dropped_on_a_run_are_not_added_to_those_of_before() {
     page.turn_to(&Workbench);
     read(&mut page, &["infra1"]);
     let has_log = |page: &Page| page.drawn().text(".remarks");
-    assert!(has_log(&page).contains("no log of infra2 and infra3"));
+    assert!(has_log(&page).contains("no log for infra2 and infra3"));
     read(&mut page, &["infra2"]);
-    assert!(has_log(&page).contains("no log of infra3"), "here they are");
+    assert!(
+        has_log(&page).contains("no log for infra3"),
+        "here they are"
+    );
 }
 
 #[test]

@@ -193,15 +193,15 @@ fn milestones_separate_the_time_at_risk_from_certain_committed_and_acknowledged(
     assert_eq!(
         drawn.texts(".milestones h2"),
         [
-            "If the power fails now, it may be lost.",
+            "If the power fails now, the write may be lost.",
             "Certain after 18 ms"
         ]
     );
     let at_risk = drawn.texts(".at-risk li");
-    let disks = at_risk.iter().filter(|it| it.ends_with("has it on disk"));
+    let disks = at_risk.iter().filter(|it| it.ends_with("persists it"));
     assert_eq!(disks.count(), 2, "{at_risk:?}");
     let safe = drawn.texts(".safe li");
-    let ends = ["on disk: certain", "knows: committed", "hears OK"];
+    let ends = ["persists it: now certain", "commits it", "receives OK"];
     assert_eq!(safe.len(), ends.len());
     assert!(
         safe.iter().zip(ends).all(|(it, end)| it.ends_with(end)),

@@ -9,7 +9,7 @@ fn follower() -> (Page, u64, u64) {
     let (mut page, leader) = written(5);
     let me = leader % 5 + 1;
     page.press(&[" ", &me.to_string()]);
-    assert_eq!(page.text(".action-bar .be"), "Be this member");
+    assert_eq!(page.text(".action-bar .be"), "View as this member");
     page.send(Navigation::Be);
     (page, me, leader)
 }
@@ -22,8 +22,8 @@ fn one_button_shows_what_a_member_knew_when_it_voted() {
         format!("You are infra{me}")
     );
     assert_eq!(page.drawn().texts(".has .cell"), ["no-op", "name=joe"]);
-    assert_eq!(page.drawn().texts(".has .cloth"), ["out of your sight"; 4]);
-    assert_eq!(page.drawn().buttons("Go to that moment").len(), 1);
+    assert_eq!(page.drawn().texts(".has .cloth"), ["state unknown"; 4]);
+    assert_eq!(page.drawn().buttons("Go to the vote").len(), 1);
     page.send(knowledge::Message::Vote);
     assert!(
         page.text(".mail")
@@ -67,11 +67,8 @@ fn keys_step_through_the_messages_of_the_member_and_choose_another() {
         assert_eq!(page.text(".mail .from"), format!("infra{leader} heartbeat"));
     }
     page.press(&[&leader.to_string()]);
-    assert_eq!(page.text(".has dd"), "You lead term 1.");
-    assert_eq!(
-        page.text(".has .cloth"),
-        "told you that it has up to entry 2"
-    );
+    assert_eq!(page.text(".has dd"), "You are the leader of term 1.");
+    assert_eq!(page.text(".has .cloth"), "acknowledged up to entry 2");
 }
 
 #[test]
@@ -79,11 +76,11 @@ fn the_page_follows_the_run_while_it_plays_and_into_another_branch() {
     let (mut page, me, _) = follower();
     page.press(&["c", " "]);
     page.frame_after(1_000_000);
-    assert_eq!(page.text(".mail"), "You are down, and hear nothing.");
+    assert_eq!(page.text(".mail"), "You are down and receive no messages.");
     page.press(&["ctrl+z"]);
     page.send(Control::Switch(Command::Isolate, NodeId(me)));
     page.advance(5_000_000);
-    assert!(page.text(".mail").starts_with("No message for 5."));
+    assert!(page.text(".mail").starts_with("No messages for 5."));
 }
 
 #[test]

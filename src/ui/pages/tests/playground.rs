@@ -95,7 +95,7 @@ impl Visit {
     /// Presses each highlighted button after `thinking` seconds, until the tour ends.
     fn follow_tour(&mut self, thinking: f64) -> Vec<String> {
         let mut presses = Vec::new();
-        while !self.drawn.text(TOUR).starts_with("That is Raft") {
+        while !self.drawn.text(TOUR).starts_with("That's Raft") {
             assert!(
                 self.wall_us < 90_000_000,
                 "stuck at {}",
@@ -270,7 +270,7 @@ fn tour_is_hidden_at_another_size_or_once_finished_and_restarts_with_five_member
     (0..9).for_each(|_| visit.press("fewer"));
     assert_eq!(
         visit.drawn.text(".pg-error"),
-        "The playground has 1 to 9 members."
+        "The playground supports 1 to 9 members."
     );
     visit.press("network");
     assert!(visit.drawn.text(".pg-error").starts_with("A single member"));
@@ -316,7 +316,7 @@ fn fifty_quick_writes_all_commit() {
 fn every_action_works_or_explains_itself_with_all_members_down() {
     let mut visit = Visit::new();
     (1..=5).for_each(|id| visit.send(Control::Switch(Command::Crash, NodeId(id))));
-    visit.until(STATUS, "No member is running");
+    visit.until(STATUS, "All members are down");
     assert_eq!(visit.drawn.texts(".applied"), ["joe"; 5]);
     visit.press("write-b");
     assert!(

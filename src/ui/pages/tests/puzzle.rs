@@ -20,7 +20,7 @@ fn a_puzzle_counts_the_moves_and_takes_them_back() {
     page.send(Control::Switch(Command::Isolate, leader));
     page.run.playback.playing = true;
     page.watch(Phase::Done { by_learner: true });
-    assert_eq!(page.text(MOVES), "Your moves: 1. It takes no fewer.");
+    assert_eq!(page.text(MOVES), "Your moves: 1. That is the minimum.");
     assert!(page.text(".seen").contains("different terms"));
 }
 
@@ -99,7 +99,7 @@ fn hints_of_a_puzzle_come_when_they_are_asked_for() {
     }
     assert!(!page.drawn().has("[data-testid=hint]"));
     let button = |page: &Page| page.drawn().texts(".moves button")[0].clone();
-    for words in ["must not hear", "does not know it", "Isolate"] {
+    for words in ["must not find out", "doesn't know right away", "Isolate"] {
         assert_eq!(button(&page), "Hint");
         page.send(lesson::Message::Hint);
         assert!(page.text("[data-testid=hint]").contains(words));
@@ -110,7 +110,10 @@ fn hints_of_a_puzzle_come_when_they_are_asked_for() {
     let leader = page.run.session.world().leader().unwrap().id();
     page.send(Control::Switch(Command::Isolate, leader));
     page.send(lesson::Message::Hint);
-    assert!(page.text("[data-testid=hint]").contains("Let time pass"));
+    assert!(
+        page.text("[data-testid=hint]")
+            .contains("Let the simulation run")
+    );
 }
 
 #[test]
@@ -118,7 +121,7 @@ fn whoever_almost_solves_a_puzzle_reads_why_it_does_not_count() {
     let mut page = learning("two-leaders");
     let leader = page.run.session.world().leader().unwrap().id();
     page.send(Control::Switch(Command::Crash, leader));
-    let why = "Whoever is down believes nothing. The old leader has to go on running.";
+    let why = "A crashed member can't act as leader. Keep the old leader running.";
     assert_eq!(page.text("[data-testid=almost]"), why);
     assert_eq!(page.tools.lesson.said, why);
     page.send(lesson::Message::StartAgain);

@@ -82,13 +82,16 @@ fn kubectl_lists_scales_and_deletes() {
 #[test]
 fn kubectl_says_what_it_does_not_know() {
     let said = printed(&mut page(3), "kubectl get pods", 0);
-    assert!(said.contains("no shop. Choose \"With a shop\""), "{said}");
+    assert!(
+        said.contains("demo is not running. Select it under \"New cluster\""),
+        "{said}"
+    );
     let page = &mut with_shop();
     let steps = page.run.session.steps();
     for (line, what) in [
         (
             "kubectl logs shop-1",
-            "not simulate `kubectl logs shop-1`; here kubectl knows: get pods",
+            "not simulate `kubectl logs shop-1`; supported commands: get pods",
         ),
         (
             "kubectl get services",
@@ -105,11 +108,11 @@ fn kubectl_says_what_it_does_not_know() {
         ("kubectl scale deployment shop", "\"replicas\" not set"),
         (
             "kubectl scale deployment web --replicas=1",
-            "the only deployment here is shop",
+            "the only Deployment is shop",
         ),
         (
             "kubectl scale deployment shop --replicas=-1",
-            "from 0 to 12 here, not -1",
+            "must be 0 to 12 in this demo, not -1",
         ),
         ("kubectl", "kubectl delete pod NAME"),
     ] {
@@ -171,7 +174,7 @@ fn who_may_crash_members_may_crash_workers() {
 fn a_cluster_has_a_shop_or_the_objects_of_kubeadm() {
     let mut page = with_shop();
     assert!(
-        page.text(".shop").contains("see 6 of 6 pods"),
+        page.text(".shop").contains("see 6 of 6 Pods"),
         "nobody waits for it to open"
     );
     page.send(toggle(ViewId::Settings));
@@ -187,9 +190,9 @@ fn a_cluster_has_a_shop_or_the_objects_of_kubeadm() {
 fn the_lesson_points_at_the_shop_and_says_what_it_leaves_out() {
     let page = learning("pods");
     assert!(page.drawn().has(".api-server[data-spoken=true] .tag"));
-    assert!(page.text("[data-worker=worker1]").starts_with("pod"));
-    assert!(page.text(".marks").contains("It leaves out"));
-    assert!(!learning("keys").text(".marks").contains("It leaves out"));
+    assert!(page.text("[data-worker=worker1]").starts_with("Pod"));
+    assert!(page.text(".marks").contains("It omits"));
+    assert!(!learning("keys").text(".marks").contains("It omits"));
 }
 
 #[test]
@@ -203,7 +206,7 @@ fn the_learner_waits_for_the_controllers_long_enough_to_read_why_and_no_longer()
         sentences.push(page.run.sentence());
         assert!(sentences.len() < 300, "half a minute has passed");
     }
-    for words in ["worker3 is silent", "worker3 gets no more customers"] {
+    for words in ["worker3 isn't responding", "worker3 gets no more traffic"] {
         let tenths = sentences.iter().filter(|it| it.starts_with(words)).count();
         assert!(tenths >= 35, "{words}: {tenths} tenths of a second");
     }

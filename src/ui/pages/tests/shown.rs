@@ -150,13 +150,17 @@ fn a_violation_has_its_evidence_and_the_rule_that_is_off() {
         "only what is violated is open: {open:?}"
     );
     let evidence = drawn.text(&format!("{row} [data-testid=evidence]"));
-    let parts = ["put name ann → OK", "Against it", "get name → name joe"];
+    let parts = [
+        "put name ann → OK",
+        "Conflicting event",
+        "get name → name joe",
+    ];
     assert!(
         parts.iter().all(|part| evidence.contains(part)),
         "{evidence}"
     );
     let rule = drawn.text(".rule-off");
-    assert!(rule.contains("A deposed leader that has not noticed it yet"));
+    assert!(rule.contains("A leader that does not know it has been replaced"));
 
     page.press(&["Home"]);
     let drawn = page.drawn();
@@ -230,10 +234,10 @@ fn while_all_members_are_down_the_header_tells_no_term_and_no_revision() {
 fn a_missing_key_is_an_answer() {
     let (mut page, leader) = written(3);
     let answers = |page: &Page| page.drawn().texts("[data-testid=answer]").join("\n");
-    assert!(!answers(&page).contains("no such key"));
+    assert!(!answers(&page).contains("key not found"));
     page.ask_for(Verb::Get, "nobody", "", leader);
     page.until_answered();
-    assert!(answers(&page).contains("there is no such key"));
+    assert!(answers(&page).contains("key not found"));
 }
 
 #[test]
@@ -245,9 +249,9 @@ fn an_empty_chart_of_the_clients_says_why() {
         page.text(".clients-empty")
     };
     let said = send(operations::Message::Chart(Gesture::Size(900.0, 400.0)));
-    assert!(said.starts_with("Nobody has asked for anything"), "{said}");
+    assert!(said.starts_with("No requests"), "{said}");
     let said = send(operations::Message::Prefix("x".to_owned()));
-    assert_eq!(said, "Nobody has asked for such keys yet.");
+    assert_eq!(said, "No requests for keys with this prefix yet.");
 }
 
 #[test]
@@ -357,7 +361,8 @@ fn the_planner_says_how_many_may_fail() {
         assert_eq!(number("planner-quorum"), quorum.to_string());
         assert_eq!(number("planner-tolerated"), (members - quorum).to_string());
         let is_even = members % 2 == 0;
-        let adds_nothing = number("planner-why").contains("even number adds nothing");
+        let adds_nothing =
+            number("planner-why").contains("The extra member is one more that can fail");
         assert_eq!(adds_nothing, is_even, "{members}");
         for shape in drawn.all("[data-shape]") {
             let value = |name| shape.value().attr(name).unwrap();
@@ -385,7 +390,10 @@ fn the_cluster_is_written_for_real_in_three_forms() {
     let files = |page: &Page| page.drawn().texts("[data-testid=real] option");
     assert_eq!(files(&page), ["Procfile", "commands.sh"]);
     let differs = page.drawn().texts("[data-testid=real] li").join("\n");
-    assert!(differs.contains("slow links need Compose"), "{differs}");
+    assert!(
+        differs.contains("Use Compose for partitions and slow links"),
+        "{differs}"
+    );
     let shown = page.text("#real-text");
     assert_eq!(shown.matches("etcd --name infra").count(), 3, "{shown}");
     page.send(real::Message::Form(Form::Compose));

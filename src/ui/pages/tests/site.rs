@@ -26,9 +26,9 @@ fn the_tab_says_what_is_open_and_begins_with_what_differs() {
     assert_eq!(title(&page), "Workbench · Quorum");
     let scenario = SCENARIOS.iter().find(|one| one.name == "kubeadm").unwrap();
     page.send(scenarios::Message::Watch(scenario));
-    assert_eq!(title(&page), "The etcd of a kubeadm cluster · Quorum");
+    assert_eq!(title(&page), "etcd in a kubeadm cluster · Quorum");
     page.turn_to(&Proofs);
-    assert_eq!(title(&page), "Check proofs · Quorum");
+    assert_eq!(title(&page), "Check submissions · Quorum");
     page.turn_to(&Incident);
     assert_eq!(title(&page), "What happened to your cluster? · Quorum");
 }

@@ -15,7 +15,7 @@ fn a_lease_shows_its_remaining_time_and_its_keys() {
     page.press(&[&leader.to_string()]);
     page.send(Navigation::Open(ViewId::Keys));
     let lease = page.text(&format!("[data-lease='{id}']"));
-    assert!(lease.contains("90 s left of 100 s"), "{lease}");
+    assert!(lease.contains("90 s left (TTL 100 s)"), "{lease}");
     assert!(lease.ends_with("lock"), "{lease}");
 }
 
@@ -27,12 +27,16 @@ fn a_crashed_member_shows_its_disk_instead_of_its_store() {
     assert!(page.drawn().has("#key-list [data-key=name]"));
     page.press(&["c"]);
     let tab = page.text(".inspector");
-    let is_down = format!("infra{leader} is down, so nobody can read its store");
+    let is_down = format!("infra{leader} is down, so its store can't be read");
     assert!(tab.contains(&is_down), "{tab}");
 
     page.send(Navigation::Open(ViewId::Selected));
     let drawn = page.drawn();
-    assert!(drawn.text(".inspector").contains("Its disk holds this"));
+    assert!(
+        drawn
+            .text(".inspector")
+            .contains("It will restart from this persisted state")
+    );
     assert_eq!(drawn.text("[data-fact=revision]"), "2");
     assert_eq!(drawn.text(".keys [data-key=name] td"), "joe");
 }

@@ -120,7 +120,7 @@ fn the_address_counts_for_the_first_run_if_the_stored_one_is_damaged() {
     let damaged = open("damaged");
     let trouble = damaged.tools.share.trouble();
     assert!(
-        trouble.is_some_and(|why| why.contains("cannot be restored")),
+        trouble.is_some_and(|why| why.contains("Could not restore")),
         "{trouble:?}"
     );
     assert_eq!(damaged.url_parameters, None, "they are applied");

@@ -13,9 +13,9 @@ fn a_committed_entry_tells_how_and_ends_in_the_rule() {
     let facts = drawn.text(".told");
     for fact in [
         "client A sends it to infra".to_owned(),
-        "has it on disk: certain".to_owned(),
-        format!("infra{leader} knows: committed"),
-        "client A hears OK".to_owned(),
+        "persists it: now certain".to_owned(),
+        format!("infra{leader} commits it"),
+        "client A receives OK".to_owned(),
     ] {
         assert!(facts.contains(&fact), "{facts}");
     }
@@ -43,7 +43,7 @@ fn an_entry_and_its_command_wait_because_of_the_cut() {
     let question = drawn.text("[data-testid=why-question]");
     assert_eq!(question, "Why is entry 2 not committed?");
     let facts = page.chain();
-    let of_majority = format!("A commit needs 3 of 5 voters; infra{leader} knows of 2");
+    let of_majority = format!("A commit needs 3 of 5 voters; infra{leader} has counted 2");
     assert!(facts.contains(&of_majority), "{facts}");
     assert_eq!(facts.matches(" is cut").count(), 3, "{facts}");
     assert_eq!(
@@ -55,7 +55,7 @@ fn an_entry_and_its_command_wait_because_of_the_cut() {
     let command = Navigation::Why(Some(Topic::Operation(OperationId(1))));
     page.send(command);
     let question = page.text("[data-testid=why-question]");
-    assert_eq!(question, "Why does put name joe wait?");
+    assert_eq!(question, "Why is put name joe pending?");
     assert_eq!(
         page.drawn().texts(".why h2")[0],
         question,
@@ -68,19 +68,16 @@ fn an_entry_and_its_command_wait_because_of_the_cut() {
     // The others have elected a leader meanwhile, whose own entry has that place.
     let facts = page.chain();
     assert!(
-        facts.contains("The log of a later leader is certain without this entry 2"),
+        facts.contains("A later leader's log has permanently superseded entry 2"),
         "{facts}"
     );
-    assert!(
-        facts.contains("never executed, and never will be"),
-        "{facts}"
-    );
+    assert!(facts.contains("never applied and never will be"), "{facts}");
 }
 
 #[test]
 fn the_line_of_an_entry_begins_with_the_question_and_says_what_an_empty_entry_is() {
     let (mut page, _) = written(3);
-    for (index, what) in [(1, "An empty entry: "), (2, "put name joe")] {
+    for (index, what) in [(1, "A no-op entry. "), (2, "put name joe")] {
         page.send(Navigation::Why(Some(Topic::Entry(Index(index), Term(1)))));
         let drawn = page.drawn();
         let question = format!("Why is entry {index} committed?");
@@ -122,7 +119,10 @@ fn keys_go_from_mark_to_mark_and_begin_at_the_playhead() {
     for (key, id) in [("M", 12), ("M", 11), ("m", 12), ("m", 12)] {
         selects(&mut page, key, id);
     }
-    assert_eq!(page.text("[data-testid=time-told]"), "There is none.");
+    assert_eq!(
+        page.text("[data-testid=time-told]"),
+        "No such event in that direction."
+    );
     let fourth = page.run.session.chronicle().requests()[3];
     for (key, id) in [("m", 5), ("M", 4)] {
         page.run.go_to(fourth.called.after(100_000));
@@ -151,7 +151,7 @@ fn without_a_majority_the_crashes_explain_that_nobody_leads() {
     assert_eq!(page.drawn().buttons("Why is there no leader?").len(), 1);
     page.send(Navigation::Why(Some(Topic::Leader)));
     let facts = page.chain();
-    let few = "At most 1 of 3 voters run and reach each other; a majority is 2";
+    let few = "At most 1 of 3 voters are running and connected; the quorum is 2";
     assert!(facts.contains(few), "{facts}");
     assert!(facts.contains(&format!("infra{other} crashed")), "{facts}");
 }

@@ -113,7 +113,7 @@ fn a_refusal_calls_a_member_by_its_name() {
     page.run.session.act(Action::Join { member }).unwrap();
     page.pass(1_000_000);
     page.enter("rm -rf spare.etcd");
-    let why = "spare is running; crash it before its disk is replaced\n[exit 1]\n";
+    let why = "spare is running; crash it before replacing its disk\n[exit 1]\n";
     assert!(page.text().ends_with(why), "{}", page.text());
 }
 
@@ -532,7 +532,11 @@ fn who_may_not_write_cannot_do_so_in_the_console_either() {
     page.run.allowed = Allowed::only(vec![Permission::Crash]);
     page.enter("etcdctl put name joe");
     page.pass(1_000_000);
-    assert!(page.text().contains("does not allow"), "{}", page.text());
+    assert!(
+        page.text().contains("has disabled this action"),
+        "{}",
+        page.text()
+    );
     assert!(page.run.session.operations().is_empty());
 }
 
@@ -641,7 +645,7 @@ fn after_a_restore_the_checks_say_what_it_has_lost() {
     assert!(checks.violated > 0);
     for found in checks.rows.iter().flat_map(|row| &row.violations) {
         let said = &found.last().unwrap().claim;
-        assert!(said.contains("has restored a snapshot"), "{said}");
+        assert!(said.contains("has since restored a snapshot"), "{said}");
     }
 }
 

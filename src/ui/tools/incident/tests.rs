@@ -66,7 +66,7 @@ fn a_line_leads_into_its_log_and_on_from_there() {
 fn members_are_called_as_somebody_wants_and_nothing_real_is_shared() {
     let mut state = killed();
     state.update(Message::Call(2, "blue".to_owned()), &mut Run::any());
-    assert!(told(&state).contains("the process of blue ended"));
+    assert!(told(&state).contains("blue exited"));
     let mut run = Run::any();
     state.update(Message::Save, &mut run);
     let Some(Effect::Save(name, text)) = run.effects.pop() else {
@@ -111,7 +111,10 @@ fn what_is_pasted_is_read_like_a_file() {
 #[test]
 fn what_cannot_be_read_is_told() {
     let told = |state: State| state.error.unwrap_or_default();
-    assert!(told(read(&[("notes.txt", b"Dear diary".to_vec())])).contains("of an etcd member"));
+    assert!(
+        told(read(&[("notes.txt", b"Dear diary".to_vec())]))
+            .contains("recognisable etcd log lines")
+    );
     assert!(
         told(read(&[(
             "x.gz",
@@ -210,7 +213,7 @@ fn a_report_for_a_ticket_says_what_happened_and_names_nobody() {
     state.update(Message::Report, &mut Run::any());
     let (text, _) = state.report.clone().unwrap();
     assert!(
-        text.contains("the process of infra3 ended without a word"),
+        text.contains("infra3 exited without logging a shutdown"),
         "{text}"
     );
     assert!(

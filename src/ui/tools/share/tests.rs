@@ -184,7 +184,7 @@ fn a_run_that_cannot_have_been_ends_with_a_reason() {
     let before = page.hash();
     page.open(&saved.to_file());
     let trouble = page.state.trouble.clone().unwrap();
-    assert!(trouble.contains("impossible"), "{trouble}");
+    assert!(trouble.contains("invalid action"), "{trouble}");
     assert_eq!(page.hash(), before);
 }
 

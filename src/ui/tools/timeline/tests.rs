@@ -397,11 +397,11 @@ fn while_nobody_can_write_the_picture_goes_on_and_the_sum_is_told() {
         labels.push(page.time.picture.outages.last().unwrap().label.clone());
     }
     assert!(
-        labels[0].contains("nobody could write") && labels[0] != labels[1],
+        labels[0].contains("write outage") && labels[0] != labels[1],
         "{labels:?}"
     );
     let summary = page.time.outages.unwrap();
-    assert!(summary.starts_with("Nobody could write: "), "{summary}");
+    assert!(summary.starts_with("Write downtime: "), "{summary}");
 }
 
 #[test]

@@ -85,7 +85,7 @@ fn persisted_write_is_a_chip_until_it_is_applied_and_no_follower_is_stale() {
         fixture.session.step();
     }
     shown.dedup();
-    let chip = "name = joe, ann is in its log, but not applied";
+    let chip = "name = joe, ann is appended but not applied";
     assert_eq!(shown, ["name = joe", chip, "name = ann"]);
 }
 
@@ -109,7 +109,7 @@ fn field_keeps_its_value_until_the_response() {
 fn impossible_write_says_what_to_change_and_sends_nothing() {
     let mut fixture = Fixture::new(3);
     for (value, error) in [
-        (" ".to_owned(), "Type one"),
+        (" ".to_owned(), "Enter a value"),
         ("é".repeat(1_001), "Shorten it"),
     ] {
         fixture.clients.type_value(A, value);
@@ -122,17 +122,12 @@ fn impossible_write_says_what_to_change_and_sends_nothing() {
     for member in fixture.replication().sides[side].members.clone() {
         fixture.crash(member.0);
     }
-    assert!(
-        fixture
-            .write(A)
-            .unwrap_err()
-            .contains("on the side of client A")
-    );
+    assert!(fixture.write(A).unwrap_err().contains("on client A's side"));
     for member in fixture.replication().sides[1 - side].members.clone() {
         fixture.crash(member.0);
     }
     assert!(fixture.write(B).unwrap_err().contains("Restart a member"));
-    assert!(fixture.sentence().starts_with("No member is running"));
+    assert!(fixture.sentence().starts_with("All members are down"));
     assert_eq!(fixture.writes().len(), 1);
 }
 
@@ -280,7 +275,7 @@ fn writing_on_both_sides_at_once_is_explained_and_never_resent() {
     assert!(
         fixture
             .sentence()
-            .starts_with("The logs agree again. bob was never committed")
+            .starts_with("The logs match again. bob was never committed")
     );
 }
 

@@ -350,11 +350,11 @@ mod tests {
         };
         assert_eq!(
             cut(&[&[1, 2], &[3, 4]]),
-            "The network is cut: infra1, infra2 | infra3, infra4. No side has 3 of 4: nothing can be written"
+            "Network partition: infra1, infra2 | infra3, infra4. No side has 3 of 4, so no write can commit"
         );
         assert_eq!(
             cut(&[&[1, 2], &[3]]),
-            "The network is cut: infra1, infra2 | infra3"
+            "Network partition: infra1, infra2 | infra3"
         );
     }
 
@@ -368,7 +368,7 @@ mod tests {
                     links: Links::BetweenMembers,
                     loss_ppm: 25_000,
                 },
-                "2.5 % of the messages between members are lost",
+                "2.5 % of messages between members are lost",
             ),
             (
                 Action::SetDuplication {
@@ -383,32 +383,32 @@ mod tests {
                     latency_us: 20_000,
                     jitter_us: 500,
                 },
-                "A message from infra1 takes 20 ms to 20.5 ms",
+                "Messages from infra1 take 20 ms to 20.5 ms",
             ),
             (
                 Action::CutLinks { links }.during(1_500_000),
-                "Messages to infra1 do not arrive, for 1.5 s",
+                "Messages to infra1 are blocked, for 1.5 s",
             ),
             (
                 Action::HoldLinks {
                     links: Links::between(Address::Member(member), Address::Client(ClientId(0))),
                 }
                 .at(SimTime(2_000_000)),
-                "Planned for 2.000 s: Messages between infra1 and client A are held",
+                "Scheduled for 2.000 s: Messages between infra1 and client A are held",
             ),
             (
                 Action::SetClockRate {
                     member,
                     rate: ClockRate(-100_000),
                 },
-                "The clock of infra1 runs 10 % too slow",
+                "infra1's clock runs 10 % slow",
             ),
             (
                 Action::JumpClock {
                     member,
                     by_us: -300,
                 },
-                "The clock of infra1 is set back by 300 µs",
+                "infra1's clock is set back by 300 µs",
             ),
             (
                 Action::SetDisk {
@@ -419,7 +419,7 @@ mod tests {
                         jitter_us: 0,
                     },
                 },
-                "The disk of infra1 takes 10 ms for a write",
+                "infra1's disk takes 10 ms per write",
             ),
             (
                 Action::Crash { member }.during(1_000_000),
