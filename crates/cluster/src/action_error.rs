@@ -21,13 +21,13 @@ sentences! {
     pub enum ActionError {
         /// There is no such member. The second number says how many there are.
         NoSuchMember(member: NodeId, last: usize) => phrase!("error.no-such-member",
-            "there is no member {member}; this cluster has infra1 to {last}", member, last = format!("infra{last}"));
+            "there is no member {member}; this cluster's members are infra1 to {last}", member, last = format!("infra{last}"));
         /// There is no such client.
         NoSuchClient(client: ClientId) => phrase!("error.no-such-client",
             "there is no {client}; clients are named A to Z", client);
         /// A crashed member cannot crash.
         AlreadyCrashed(member: NodeId) => phrase!("error.crashed-already",
-            "{member} has crashed already; restart it first", member);
+            "{member} has already crashed; restart it first", member);
         /// A running member cannot be restarted.
         AlreadyRunning(member: NodeId) => phrase!("error.running-already",
             "{member} is running; only a crashed member can be restarted", member);
@@ -53,7 +53,7 @@ sentences! {
             "command {n} is not running", n);
         /// The program takes no more input.
         ReadsNothing(n: RunId) => phrase!("error.reads-nothing",
-            "command {n} takes no more input", n);
+            "command {n} is not accepting input", n);
         /// The program is too large.
         Program(#[from] error: ProgramRefusal) => error.phrase();
         /// Too many programs run.
@@ -61,10 +61,10 @@ sentences! {
             "at most {n} commands can run at once", n);
         /// The member has been started before.
         HasStarted(member: NodeId) => phrase!("error.has-started",
-            "{member} is not a new member; restart it if it is down", member);
+            "{member} has already been started; if it is down, restart it instead", member);
         /// The cluster does not know of the member.
         NotAdded(member: NodeId) => phrase!("error.not-added",
-            "{member} was not added to the cluster; add it first (member add)", member);
+            "{member} has not been added to the cluster; run member add first", member);
         /// Too many members were added.
         TooManyMembers(n: usize) => phrase!("error.too-many-members",
             "at most {n} members can be started in one run", n);
@@ -96,28 +96,28 @@ sentences! {
             "there is nothing to restore: these links are not cut");
         /// All links are held already.
         AlreadyHeld => phrase!("error.already-held",
-            "these links are already holding messages");
+            "messages on these links are already being held");
         /// None of the links is held.
         NotHeld => phrase!("error.not-held",
-            "there is nothing to release: these links are not holding messages");
+            "there is nothing to release: no messages are being held on these links");
         /// Every link is as it was at the start.
         NothingToReset => phrase!("error.nothing-to-reset",
-            "all links already have their initial settings");
+            "all links are already at their initial settings");
         /// The probability is above 1, which is [`PPM`] parts per million.
         TooProbable(n: u32) => phrase!("error.too-probable",
-            "a probability can be at most {most} parts per million, not {n}", most = PPM, n);
+            "a probability cannot exceed {most} parts per million (got {n})", most = PPM, n);
         /// A delay is too long, in microseconds.
         TooSlow(us: u64) => phrase!("error.too-slow",
-            "a delay can be at most {most} s, not {n} ms", most = MAX_DELAY_US / 1_000_000, n = us / 1_000);
+            "a delay cannot exceed {most} s (got {n} ms)", most = MAX_DELAY_US / 1_000_000, n = us / 1_000);
         /// The message has arrived, is lost, or was never sent.
         NoSuchMessage(n: FlightId) => phrase!("error.no-such-message",
             "message {n} is not in flight", n);
         /// The message is held by hand already.
         MessageHeld(n: FlightId) => phrase!("error.message-held",
-            "message {n} is held already", n);
+            "message {n} is already on hold", n);
         /// The message is not held by hand.
         MessageNotHeld(n: FlightId) => phrase!("error.message-not-held",
-            "message {n} is not held", n);
+            "message {n} is not on hold", n);
         /// The link is cut.
         LinkIsCut(from: Address, to: Address) => phrase!("error.link-is-cut",
             "the link from {from} to {to} is cut; restore it before delivering a message", from, to);
@@ -138,7 +138,7 @@ sentences! {
             "{member}'s disk has no write in progress, so a torn write is not possible", member);
         /// The disk has fewer records than that.
         NoSuchRecord { member: NodeId, records: u64 } => phrase!("error.no-such-record",
-            "{member}'s disk has {records} records, numbered from 0 (the newest)", member, records);
+            "there is no such record; records are numbered from 0 (the newest), and {member}'s disk has {records}", member, records);
         /// A running process uses its disk.
         DiskInUse(member: NodeId) => phrase!("error.disk-in-use",
             "{member} is running; crash it before replacing its disk", member);
@@ -153,16 +153,16 @@ sentences! {
             "{member} has no certificates; start it with https URLs first", member);
         /// The certificates have expired already, or are still valid: nothing would change.
         SameCertificates(member: NodeId) => phrase!("error.same-certificates",
-            "{member}'s certificates are already in that state", member);
+            "this would have no effect on {member}'s certificates", member);
         /// The snapshot cannot be restored, for this reason.
         CannotRestore(why: String) => Phrase::untranslated(why);
         /// The rate of a clock is too low or too high.
         ClockRate(rate: ClockRate) => phrase!("error.clock-rate",
-            "clock drift must be between {least} and {most} ppm, not {n}",
+            "clock drift must be between {least} and {most} ppm (got {n})",
             least = ClockRate::SLOWEST.0, most = ClockRate::FASTEST.0, n = rate.0);
         /// A clock may not be set that far forwards or backwards.
         ClockJump => phrase!("error.clock-jump",
-            "a clock can jump by at most {n} h at a time", n = MAX_JUMP_US / 3_600_000_000);
+            "a clock cannot jump by more than {n} h at a time", n = MAX_JUMP_US / 3_600_000_000);
         /// The action cannot be limited to a while, because nothing about it can be undone.
         CannotEnd => phrase!("error.cannot-end",
             "this action cannot be undone, so it cannot have a duration");
@@ -185,13 +185,13 @@ sentences! {
         /// There is no shop.
         NoShop => phrase!("error.no-shop", "the Kubernetes demo is not running; start it first");
         /// The shop has fewer workers.
-        NoSuchWorker(client: ClientId) => phrase!("error.no-such-worker", "the Kubernetes demo has no {client}", client);
+        NoSuchWorker(client: ClientId) => phrase!("error.no-such-worker", "{client} does not exist in the Kubernetes demo", client);
         /// Only workers crash and restart. The controllers run on every control-plane machine.
         NoWorker(client: ClientId) => phrase!("error.no-worker",
-            "only worker nodes and members can crash and restart, not {client}", client);
+            "{client} cannot be crashed or restarted; only worker nodes and members can", client);
         /// The worker is down already.
         WorkerIsDown(client: ClientId) => phrase!("error.worker-is-down",
-            "{client} is down already; restart it first", client);
+            "{client} is already down; restart it first", client);
         /// The worker runs already.
         WorkerRuns(client: ClientId) => phrase!("error.worker-runs",
             "{client} is already running; crash it first", client);

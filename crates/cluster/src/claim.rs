@@ -28,18 +28,18 @@ sentences! {
             "{member} votes for {candidate} in term {term}", member, candidate, term);
         /// A member's log holds an entry, after one of the term `prev_term`.
         Holds { member: NodeId, index: Index, term: Term, prev_term: Term, digest: u64 } => phrase!("claim.holds",
-            "{member} has entry {index} of term {term} (hash {digest}) after an entry of term {before}",
+            "{member} has entry {index} from term {term} (hash {digest}), preceded by an entry from term {before}",
             member, index, term, digest = short(*digest), before = prev_term);
         /// A member that is in this term lacks an entry that its log should hold. There may be one of another term instead.
         Lacks { member: NodeId, term: Term, index: Index, instead: Option<Term> } => match instead {
             None => phrase!("claim.lacks",
-                "{member}, in term {term}, has no entry {index}", member, term, index),
+                "{member} is in term {term} and has no entry at index {index}", member, term, index),
             Some(other) => phrase!("claim.lacks-instead",
-                "{member}, in term {term}, has an entry of term {other} at index {index}", member, term, other, index),
+                "{member} is in term {term} and has an entry from term {other} at index {index}", member, term, other, index),
         };
         /// A member that was in this term considers an entry committed.
         Committed { member: NodeId, term: Term, index: Index, entry_term: Term } => phrase!("claim.committed",
-            "{member}, in term {term}, considers entry {index} of term {of} committed",
+            "{member} is in term {term} and considers entry {index} (from term {of}) committed",
             member, term, index, of = entry_term);
         /// A member has applied an entry. `prefix` is the fingerprint of all entries up to this one, and `revision` that of
         /// the store afterwards.
@@ -48,14 +48,14 @@ sentences! {
             member, index, digest = short(*prefix), revision);
         /// A member has taken or received a snapshot.
         Snapshotted { member: NodeId, index: Index, term: Term, digest: u64 } => phrase!("claim.snapshotted",
-            "{member} has a snapshot up to entry {index} of term {term} (hash {digest})",
+            "{member} has a snapshot up to entry {index} from term {term} (hash {digest})",
             member, index, term, digest = short(*digest));
         /// Only these members have an entry on their disks.
         DurableOn { index: Index, members: Vec<NodeId>, conf: ConfState } => phrase!("claim.durable-on",
             "entry {index} is persisted on {members}, which is not a quorum of {conf}", index, members, conf);
         /// A number of a member that must never decrease has this value.
         Stands { member: NodeId, counter: Counter, value: u64 } => phrase!("claim.stands",
-            "{member} has {counter} {n}", member, counter, n = value);
+            "{member}'s {counter} is {n}", member, counter, n = value);
         /// A leader believes that a member has stored all entries up to an index.
         Matches { leader: NodeId, term: Term, member: NodeId, index: Index } => phrase!("claim.matches",
             "{leader}, leader of term {term}, believes {member} has persisted entries up to {index}",
@@ -63,9 +63,9 @@ sentences! {
         /// A member's disk does not hold an entry. There may be one of another term instead.
         NotDurable { member: NodeId, index: Index, instead: Option<Term> } => match instead {
             None => phrase!("claim.not-durable",
-                "{member}'s disk has no entry {index}", member, index),
+                "{member}'s disk has no entry at index {index}", member, index),
             Some(other) => phrase!("claim.not-durable-instead",
-                "{member}'s disk has an entry of term {other} at index {index}", member, other, index),
+                "{member}'s disk has an entry from term {other} at index {index}", member, other, index),
         };
         /// A configuration is in force at a member.
         InForce { member: NodeId, conf: ConfState } => phrase!("claim.in-force",
@@ -86,11 +86,11 @@ sentences! {
         /// The answers to these operations fit into one order of events: the end of the longest one
         /// that was found. There are none if the first one fits nowhere.
         Ordered { operations: Vec<OperationId> } => phrase!("claim.ordered",
-            "all earlier responses are consistent");
+            "the earlier responses are consistent with each other");
         /// No order of events explains the answers to all these operations, which are in the order in
         /// which they returned.
         Contradict { operations: Vec<OperationId> } => phrase!("claim.contradict",
-            "no order of operations explains them together with the response to operation {n}",
+            "the response to operation {n} contradicts the earlier responses, no matter how the operations are ordered",
             n = operations.last().map_or(0, |operation| operation.0));
         /// The state of a key when a revision was the newest: the revision that changed the key last, and the
         /// fingerprint of its value; `None` if the key did not exist.
@@ -101,7 +101,7 @@ sentences! {
         /// A revision changed these keys, among those that are watched.
         Changed { revision: u64, keys: Vec<Bytes> } => match &keys[..] {
             [] => phrase!("claim.changed-none",
-                "revision {revision} changes no watched key", revision),
+                "revision {revision} does not change any watched key", revision),
             keys => phrase!("claim.changed",
                 "revision {revision} changes the keys {keys}", revision, keys = list_of(keys)),
         };
@@ -121,10 +121,10 @@ sentences! {
         /// A claim after an operator has given up what the cluster had agreed on.
         AfterLoss { loss: Loss, claim: Box<Claim> } => match loss {
             Loss::Restored => phrase!("claim.after-restore",
-                "an operator has since restored a snapshot, which loses all later writes, as in real etcd: {claim}",
+                "{claim} (an operator has restored a snapshot; as in real etcd, this discards all writes made after the snapshot)",
                 claim),
             Loss::Forced => phrase!("claim.after-force",
-                "an operator has since used --force-new-cluster, which loses writes that only other members had, as in real etcd: {claim}",
+                "{claim} (an operator has used --force-new-cluster; as in real etcd, this discards writes that only the other members had)",
                 claim),
         };
     }
@@ -143,7 +143,7 @@ sentences! {
         /// The index of the snapshot on the disk.
         StoredSnapshot => phrase!("counter.snapshot", "persisted snapshot index");
         /// The index up to which a leader believes this member's log to agree with its own.
-        Match(member: NodeId) => phrase!("counter.match", "match index of {member}", member);
+        Match(member: NodeId) => phrase!("counter.match", "match index for {member}", member);
     }
 }
 
@@ -162,7 +162,7 @@ fn stood(revision: &u64, key: &Bytes, print: Option<(u64, u64)>) -> Phrase {
     match print {
         Some((modified, value)) => phrase!(
             "claim.stood",
-            "at revision {revision}, key {key} has value hash {digest}, written at revision {modified}",
+            "at revision {revision}, key {key} has a value (hash {digest}) that was written at revision {modified}",
             revision,
             key = key,
             digest = short(value),

@@ -97,13 +97,13 @@ sentences! {
     pub enum WorldOptionsError {
         /// Too few or too many members.
         Members(n: usize) => phrase!("error.members",
-            "a cluster must have 1 to {most} members, not {n}", most = MAX_MEMBERS, n);
+            "a cluster must have between 1 and {most} members (got {n})", most = MAX_MEMBERS, n);
         /// A time is too long. `what` is the name of the option, in words.
         TooLong { what: &'static str, us: u64 } => phrase!("error.too-long",
-            "{what} can be at most one hour, not {n} microseconds", what = Phrase::words(what), n = us);
+            "{what} cannot exceed one hour (got {n} microseconds)", what = Phrase::words(what), n = us);
         /// The options ask for an edition that this version of the program does not know.
         Edition(n: u64) => phrase!("error.edition",
-            "this version supports editions 0 to {most} of etcd's rules, not {n}", most = EDITION, n);
+            "edition {n} of the simulated etcd rules is not supported; this version of Quorum supports 0 to {most}", most = EDITION, n);
         /// The protocol's options are refused.
         Raft(#[from] error: quorum_raft::OptionsError) => error.phrase();
     }

@@ -323,7 +323,7 @@ sentences! {
     pub enum ProgramRefusal {
         /// Too many endpoints or watches.
         TooMany(n: usize) => phrase!("error.program",
-            "a command has at most {most} endpoints or watches, not {n}", most = Program::MAX_PARTS, n);
+            "a command cannot have more than {most} endpoints or watches (got {n})", most = Program::MAX_PARTS, n);
     }
 }
 

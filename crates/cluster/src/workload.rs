@@ -64,19 +64,19 @@ sentences! {
     pub enum WorkloadError {
         /// Too few or too many requests.
         Rate(n: u64) => phrase!("error.workload-rate",
-            "a client can send 1 to {most} requests per second, not {n}", most = Workload::MAX_PER_SECOND, n);
+            "a client's request rate must be between 1 and {most} per second (got {n})", most = Workload::MAX_PER_SECOND, n);
         /// Too few or too many keys.
         Keys(n: u64) => phrase!("error.workload-keys",
-            "a workload must use 1 to {most} keys, not {n}", most = Workload::MAX_KEYS, n);
+            "a workload must use between 1 and {most} keys (got {n})", most = Workload::MAX_KEYS, n);
         /// Reads and swaps together are more than 100 percent.
         Shares(n: u64) => phrase!("error.workload-shares",
-            "reads and compare-and-swaps can add up to at most 100%, not {n}%", n);
+            "reads and compare-and-swaps together cannot exceed 100% (got {n}%)", n);
         /// The stale reads, or the puts with a lease, are more than 100 percent.
         Share(n: u64) => phrase!("error.workload-share",
-            "the share of serializable reads or of puts with a lease can be at most 100%, not {n}%", n);
+            "the percentage of serializable reads, or of puts with a lease, cannot exceed 100% (got {n}%)", n);
         /// The values are too large.
         Value(n: u64) => phrase!("error.workload-value",
-            "a workload's values can be at most {most} bytes, not {n}", most = Workload::MAX_VALUE_BYTES, n);
+            "a workload's value size cannot exceed {most} bytes (got {n})", most = Workload::MAX_VALUE_BYTES, n);
     }
 }
 

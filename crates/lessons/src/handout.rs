@@ -42,7 +42,7 @@ impl Say for HandoutError {
             ),
             HandoutError::TooLong(n) => phrase!(
                 "error.lesson-link",
-                "this lesson is too long for a link ({n} characters; the limit is {most}); save it as a file, then host it or package it",
+                "this lesson is too long for a link ({n} characters; the limit is {most}); save it as a file, then host the file or export it as a package",
                 n = n,
                 most = MAX_LINK
             ),

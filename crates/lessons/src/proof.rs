@@ -74,7 +74,7 @@ impl Say for ProofError {
             ),
             ProofError::NoTask => phrase!(
                 "error.proof-no-task",
-                "this link contains a run, but does not identify a task"
+                "this link contains a run, but does not say which task it is for"
             ),
             ProofError::NoSuchTask(step) => phrase!(
                 "error.proof-no-such-task",
@@ -88,7 +88,7 @@ impl Say for ProofError {
             ),
             ProofError::OtherRun => phrase!(
                 "error.proof-other-run",
-                "this run does not match the start of the task: it is from another lesson, or the lesson has changed"
+                "this run does not start from the task's initial state: it is from another lesson, or the lesson has changed"
             ),
             ProofError::TooLong(steps) => phrase!(
                 "error.proof-too-long",

@@ -210,11 +210,11 @@ impl Say for OptionsError {
             ),
             OptionsError::LeaseWithoutCheckQuorum => phrase!(
                 "error.lease-check-quorum",
-                "lease-based reads require check_quorum; without it, another leader could be elected before the lease expires"
+                "lease-based reads require check_quorum; otherwise, another leader could be elected before the lease expires"
             ),
             OptionsError::DriftTooLarge { drift } => phrase!(
                 "error.drift",
-                "the clock drift bound ({n} thousandths) must be below 1000, or the leader lease has no duration",
+                "the maximum clock drift ({n} parts per thousand) must be below 1000, or the leader's lease would expire immediately",
                 n = drift
             ),
             OptionsError::NoId => phrase!(
@@ -224,7 +224,7 @@ impl Say for OptionsError {
             // This text is part of the trace hash when a member fails to start.
             OptionsError::Stored(why) => phrase!(
                 "error.stored",
-                "what is stored on disk is not a valid Raft state: {why}",
+                "the data on disk is not a valid Raft state: {why}",
                 why = Phrase::words(why)
             ),
         }

@@ -447,13 +447,18 @@ impl Say for ConfChangeRefusal {
 impl Say for DropReason {
     fn phrase(&self) -> Phrase {
         match self {
-            DropReason::NoLeader => phrase!("said.because.no-leader", "it has no known leader"),
+            DropReason::NoLeader => {
+                phrase!("said.because.no-leader", "it doesn't know of a leader")
+            }
             DropReason::Transferring => phrase!(
                 "said.because.transferring",
                 "a leadership transfer is in progress"
             ),
             DropReason::TooMuchUncommitted => {
-                phrase!("said.because.uncommitted", "too much data is uncommitted")
+                phrase!(
+                    "said.because.uncommitted",
+                    "too much data is waiting to be committed"
+                )
             }
             DropReason::ForwardingDisabled => phrase!(
                 "said.because.no-forwarding",

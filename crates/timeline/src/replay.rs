@@ -39,7 +39,7 @@ sentences! {
         /// The positions are not in order, or the replayed run does not have this one: a step that should happen at this
         /// time.
         Place { step: u64, time: SimTime } => phrase!("error.replay-place",
-            "this recording does not replay correctly: step {step} cannot be at {time}; it was edited or made by another version",
+            "this recording cannot be replayed: step {step} does not occur at the recorded time ({time}); the recording was edited, or was made by another version of Quorum",
             step = step, time = time);
         /// The branches have more steps than [`MAX_STEPS`].
         TooManySteps(n: u64) => phrase!("error.replay-steps",
@@ -55,10 +55,10 @@ sentences! {
             n = n, most = MAX_ACTIONS);
         /// There is no branch, there are too many, or the current one does not exist.
         Branches(n: usize) => phrase!("error.replay-branches",
-            "this recording has {n} branches; it must have 1 to {most}", n = n, most = MAX_BRANCHES);
+            "this recording has {n} branches; it must have between 1 and {most}", n = n, most = MAX_BRANCHES);
         /// A branch has a parent that does not come before it.
         Parent(n: usize) => phrase!("error.replay-parent",
-            "branch {n} of this recording is not preceded by its parent branch", n = n);
+            "this recording is invalid: the parent of branch {n} must be listed before it", n = n);
         /// The name of a branch is invalid.
         Name(#[from] error: BranchError) => phrase!("error.replay-name",
             "this recording has an invalid branch name: {why}", why = error.phrase());

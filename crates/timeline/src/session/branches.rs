@@ -46,7 +46,7 @@ sentences! {
             "a branch named “{name}” already exists", name = name);
         /// The name is empty or too long.
         NameLength => phrase!("error.name-length",
-            "a branch name must have 1 to {most} characters", most = MAX_NAME);
+            "a branch name must be between 1 and {most} characters long", most = MAX_NAME);
     }
 }
 

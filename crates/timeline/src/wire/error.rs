@@ -14,7 +14,7 @@ sentences! {
             "there is nothing to open: the link or file is empty");
         /// The text is longer than any recording.
         TooLong => phrase!("error.open-too-long",
-            "this is too long to be a recording");
+            "this link or file is too large to be a recording");
         /// The text is something else.
         Foreign => phrase!("error.open-foreign",
             "this is not a Quorum recording; if it is a script, run it with quorum-headless run");
