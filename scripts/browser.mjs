@@ -112,8 +112,8 @@ export async function underWrites(page, speed) {
   await page.locator('.vitals[data-leader]').waitFor();
   await page.locator('#network').click();
   const inspector = page.locator('.inspector');
-  await inspector.getByRole('button', { name: 'A new client …' }).click();
-  await page.getByLabel('requests a second').fill('50');
+  await inspector.getByRole('button', { name: 'New client…' }).click();
+  await page.getByLabel('requests per second').fill('50');
   await page.getByLabel('% reads').fill('0');
   await inspector.getByRole('button', { name: 'Send continuously' }).click();
   await page.getByLabel('Speed', { exact: true }).selectOption(String(speed));

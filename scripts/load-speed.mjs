@@ -36,8 +36,8 @@ async function record(browser, url) {
   await page.getByRole('button', { name: 'Start', exact: true }).click();
   await page.locator('.vitals[data-leader]').waitFor();
   await page.locator('#network').click();
-  await page.getByRole('button', { name: 'A new client …' }).click();
-  await page.getByLabel('requests a second').fill(String(REQUESTS_PER_SECOND));
+  await page.getByRole('button', { name: 'New client…' }).click();
+  await page.getByLabel('requests per second').fill(String(REQUESTS_PER_SECOND));
   await page.getByRole('button', { name: 'Send continuously' }).click();
   await page.locator('#share').click();
   const link = await page.getByLabel('Link to this run').inputValue();

@@ -181,8 +181,8 @@ try {
   for (const hasShop of [false, true]) {
     const one = await open(browser, `${url}?workbench`, size);
     await one.getByRole('button', { name: 'New cluster' }).click();
-    await one.getByRole('button', { name: 'timers of the Raft paper' }).click();
-    await one.getByLabel('With a shop').setChecked(hasShop);
+    await one.getByRole('button', { name: "the Raft paper's timeouts" }).click();
+    await one.getByLabel('Kubernetes demo').setChecked(hasShop);
     await one.getByRole('button', { name: 'Start', exact: true }).click();
     await one.locator('.vitals[data-leader]').waitFor();
     await one.getByLabel('Speed', { exact: true }).selectOption('5');

@@ -33,8 +33,8 @@ async function measure(members, requests) {
   await page.locator('.vitals[data-leader]').waitFor();
   if (requests > 0) {
     await page.locator('#network').click();
-    await page.locator('.inspector').getByRole('button', { name: 'A new client …' }).click();
-    await page.getByLabel('requests a second').fill(String(requests));
+    await page.locator('.inspector').getByRole('button', { name: 'New client…' }).click();
+    await page.getByLabel('requests per second').fill(String(requests));
     await page.locator('.inspector').getByRole('button', { name: 'Send continuously' }).click();
   }
   const times = [];

@@ -42,7 +42,7 @@ async function alone(page) {
 
 /** Makes the console higher. */
 async function higher(page) {
-  await page.getByRole('separator', { name: 'Height of the console' }).focus();
+  await page.getByRole('separator', { name: 'Console height' }).focus();
   for (let i = 0; i < 12; i++) await page.keyboard.press('ArrowUp');
 }
 
@@ -64,9 +64,9 @@ async function staleRead(page) {
   await page.getByRole('button', { name: 'New cluster' }).click();
   await page.getByRole('textbox', { name: 'Members' }).fill('3');
   await page.getByRole('textbox', { name: 'Seed' }).fill('7');
-  for (const group of ['Rules of Raft', 'Elections']) await page.locator('.settings summary', { hasText: group }).click();
+  for (const group of ["Raft's rules", 'Elections']) await page.locator('.settings summary', { hasText: group }).click();
   await page.locator('[data-rule=read-fresh-round]').click();
-  await page.getByRole('checkbox', { name: 'a leader without a quorum steps down (check-quorum)' }).uncheck();
+  await page.getByRole('checkbox', { name: 'leader steps down without a quorum (check-quorum)' }).uncheck();
   await page.getByRole('button', { name: 'Start', exact: true }).click();
   await pause(page);
   const leader = async () => Number((await vital(page, 'leader')).replace('infra', '')) || 0;
@@ -163,7 +163,7 @@ const pictures = [
     // Operations that contradict each other, as the Clients tab draws them.
     file: 'pictures/clients.png', width: 1440, height: 640, of: ['.inspector'],
     async go(page) {
-      await page.getByRole('separator', { name: 'Width of the inspector' }).focus();
+      await page.getByRole('separator', { name: 'Inspector width' }).focus();
       for (let i = 0; i < 14; i++) await page.keyboard.press('ArrowLeft');
       await staleRead(page);
     },
@@ -175,7 +175,7 @@ const pictures = [
       await leaderCrashes(page);
       await page.getByRole('button', { name: 'New cluster' }).click();
       await page.locator('.settings summary', { hasText: 'Elections' }).click();
-      await page.getByLabel('election timeout, ms').fill('600');
+      await page.getByLabel('election timeout (ms)').fill('600');
       await page.locator('.new-cluster').getByRole('button', { name: 'Compare' }).click();
       await page.getByRole('button', { name: 'Try 100 seeds' }).click();
       await page.locator('.what-if caption', { hasText: '100 runs' }).waitFor({ timeout: 120_000 });
@@ -190,8 +190,8 @@ const pictures = [
       await pause(page);
       await page.keyboard.press('e');
       await page.locator('#network').click();
-      await page.locator('.inspector').getByRole('button', { name: 'A new client …' }).click();
-      await page.getByLabel('requests a second').fill('20');
+      await page.locator('.inspector').getByRole('button', { name: 'New client…' }).click();
+      await page.getByLabel('requests per second').fill('20');
       await page.locator('.inspector').getByRole('button', { name: 'Send continuously' }).click();
       const commits = async () => {
         for (let i = 0; i < 60; i++) await page.keyboard.press('Shift+ArrowRight');
@@ -234,7 +234,7 @@ const pictures = [
       await page.getByRole('button', { name: 'New cluster' }).click();
       await page.getByRole('textbox', { name: 'Members' }).fill('3');
       await page.getByRole('textbox', { name: 'Seed' }).fill('7');
-      await page.getByLabel('Places').selectOption('Three regions worldwide');
+      await page.getByLabel('Placement').selectOption('Three regions worldwide');
       await page.getByRole('button', { name: 'Start', exact: true }).click();
       await pause(page);
       // Nothing else is on its way then, and the write takes what the table says.
@@ -256,7 +256,7 @@ const pictures = [
       await page.locator('#cut').click();
       const panel = page.locator('.cut-panel');
       await panel.getByRole('button', { name: 'X →' }).click();
-      await panel.getByRole('button', { name: 'Lose', exact: true }).click();
+      await panel.getByRole('button', { name: 'Drop', exact: true }).click();
       await page.locator('#cut').click();
       await panel.getByRole('button', { name: 'X →' }).click();
     },
@@ -267,8 +267,8 @@ const pictures = [
     async go(page) {
       await pause(page);
       await openTab(page, 'checks');
-      await page.getByRole('button', { name: 'Look for a run that goes wrong' }).click();
-      await page.getByLabel('Rule of Raft that is switched off').selectOption({ index: 8 });
+      await page.getByRole('button', { name: 'Find a counterexample' }).click();
+      await page.getByLabel('Raft rule to disable').selectOption({ index: 8 });
       await page.locator('.search').getByRole('button', { name: 'Search' }).click();
       await page.locator('[data-shortest=true]').waitFor({ timeout: 120_000 });
     },

@@ -215,8 +215,8 @@ pageTest('a screen reader hears what happens, not more often than it can speak, 
 pageTest('the stage is a described picture whose members are buttons', {}, async (page) => {
   const leader = await untilLeader(page);
   await pause(page);
-  await page.getByRole('group', { name: /^The cluster: 5 members, infra\d leads term \d/ }).waitFor();
-  const stage = page.getByRole('group', { name: /^The cluster: 5 members/ });
+  await page.getByRole('group', { name: /^Cluster: 5 members, infra\d is the leader of term \d/ }).waitFor();
+  const stage = page.getByRole('group', { name: /^Cluster: 5 members/ });
   assert.equal(await stage.getByRole('button', { name: /^infra\d, (follower|leader)/ }).count(), 5);
   await stage.getByRole('button', { name: new RegExp(`^infra${leader}, leader`) }).click();
   await act(page, 'Crash');

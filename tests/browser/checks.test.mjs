@@ -22,9 +22,9 @@ pageTest('every property is listed with a count that grows, and its sentence ope
   await page.locator('[data-property]').nth(12).waitFor();
   assert.equal(await verdict(page, 'Election Safety'), 'ok');
   assert.equal(await verdict(page, 'Linearizability'), 'faint', 'nobody has asked for anything');
-  const before = await checked(page, 'Nothing Goes Back');
+  const before = await checked(page, 'Monotonicity');
   await until(page, (least) => {
-    const text = document.querySelector('[data-property="Nothing Goes Back"] summary .mono').textContent;
+    const text = document.querySelector('[data-property="Monotonicity"] summary .mono').textContent;
     return Number(text.replace(/\D/g, '')) > least;
   }, before);
   await property(page, 'Election Safety').locator('summary').click();
@@ -41,14 +41,14 @@ pageTest('one steps to a violation and back, and reads what contradicts what', {
   await page.getByLabel('Step by').selectOption('violation');
   await page.keyboard.press('Home');
   assert.doesNotMatch(await violated(), /violated/);
-  await page.getByRole('button', { name: 'Go to the next one' }).click();
+  await page.getByRole('button', { name: 'Next event' }).click();
   assert.match(await violated(), /violated/);
   assert.match(await sentence.textContent(), /is violated: client \w: put name ann → OK, but client \w: get name → name joe/);
   const there = await steps(page);
   await page.keyboard.press('ArrowLeft');
   assert.doesNotMatch(await violated(), /violated/);
   await page.keyboard.press('End');
-  await page.getByRole('button', { name: 'Go back to the one before' }).click();
+  await page.getByRole('button', { name: 'Previous event' }).click();
   assert.equal(await steps(page), there);
   // Its question has the same words.
   await page.locator('.say-why').click();

@@ -58,7 +58,7 @@ pageTest('a lesson can be used with 1,000 kB, and what needs more says so and fo
   await page.getByTestId('reply').waitFor();
   await page.locator('.topbar .more').click();
   await page.locator('#share').click();
-  await page.getByRole('status').filter({ hasText: 'is loading' }).waitFor();
+  await page.getByRole('status').filter({ hasText: 'Loading…' }).waitFor();
   await accessibleInBothThemes(page);
   go();
   await page.locator('#share-link').waitFor();
@@ -80,7 +80,7 @@ test('the first chunk stays under 670 kB, without Markdown, the script parser an
   assert.ok(size <= 670_000, `The first chunk has ${size} bytes. Move code into another chunk: see src/ui/pages/chunks.rs.`);
   const files = await Promise.all(names.map((name) => readFile(`${root}/dist/${name}`)));
   // An HTML entity that pulldown-cmark knows, an error message of the script parser, and a step of the tour.
-  for (const text of ['DoubleLongLeftRightArrow', 'a script starts one cluster', 'How many members must store it']) {
+  for (const text of ['DoubleLongLeftRightArrow', 'is allowed only as the first statement', 'How many members must store the value']) {
     const holders = names.filter((_, i) => files[i].includes(text));
     assert.ok(holders.length > 0 && !holders.includes(first), `"${text}" is in: ${holders}`);
   }
@@ -102,7 +102,7 @@ for (const [name, text] of [
       return transfer;
     }, [name, text]);
     await page.dispatchEvent('body', 'drop', { dataTransfer });
-    await page.getByRole('status').filter({ hasText: 'is loading' }).waitFor();
+    await page.getByRole('status').filter({ hasText: 'Loading…' }).waitFor();
     go();
     await page.locator('.lesson-text').getByText('They elect a leader').first().waitFor();
   });
@@ -114,7 +114,7 @@ pageTest('a chunk that could not be loaded is tried again', { address }, async (
   await isThere(page);
   assert.equal(await page.locator('.chunk-note').count(), 0, 'nobody has missed it yet');
   await page.locator('#share').click();
-  await page.getByRole('status').filter({ hasText: 'could not be loaded' }).waitFor();
+  await page.getByRole('status').filter({ hasText: 'Could not load' }).waitFor();
   await page.unroute(later);
   await page.getByRole('button', { name: 'Try again' }).click();
   await page.locator('#share-link').waitFor();

@@ -33,7 +33,7 @@ pageTest('an operation is named under the pointer, and a click selects it and go
   const live = await clock(page);
   const bar = await plot(page).locator('.sq-write').first().boundingBox();
   await page.mouse.move(bar.x + bar.width / 2, bar.y + bar.height / 2);
-  assert.match(await page.getByTestId('clients-tip').textContent(), /client A: put a 1 at infra\d.*OK.*takes effect/);
+  assert.match(await page.getByTestId('clients-tip').textContent(), /client A: put a 1 via infra\d.*OK.*takes effect/);
   await page.mouse.down();
   await page.mouse.up();
   assert.match(await operation(page).textContent(), /put a 1/);
@@ -52,8 +52,8 @@ pageTest('operations that contradict each other are framed, and lead to the evid
   const linear = page.locator('[data-property="Linearizability"]');
   assert.equal(await linear.getAttribute('data-verdict'), 'error');
   await linear.locator('.asked', { hasText: 'get name' }).first().click();
-  assert.match(await operation(page).textContent(), /contradicts others/);
-  await operation(page).getByRole('button', { name: 'See the evidence' }).click();
+  assert.match(await operation(page).textContent(), /conflicts with other operations/);
+  await operation(page).getByRole('button', { name: 'Show evidence' }).click();
   await page.getByTestId('checks').waitFor();
 });
 
@@ -67,21 +67,21 @@ const inSight = (page, look) => plot(page).evaluate((one, kind) => {
 pageTest('before anybody asks for anything the tab says how to, and the first write is in sight at once', {}, async (page) => {
   const leader = await three(page);
   await openTab(page, 'clients');
-  assert.match(await page.locator('.clients-empty').textContent(), /yet: put a key/);
+  assert.match(await page.locator('.clients-empty').textContent(), /yet\. Put a key/);
   await send(page, 'put', 'a', '1', leader);
   await untilAnswered(page);
   await until(page, () => document.querySelector('.clients .sq-write'));
   assert.equal(await inSight(page, '.sq-write'), 1);
-  await page.getByLabel('Keys that begin with').fill('zebra');
-  await page.locator('.clients-empty', { hasText: 'such keys' }).waitFor();
-  await page.getByLabel('Keys that begin with').fill('');
+  await page.getByLabel('Key prefix').fill('zebra');
+  await page.locator('.clients-empty', { hasText: 'keys with this prefix' }).waitFor();
+  await page.getByLabel('Key prefix').fill('');
   await until(page, () => document.querySelector('.clients .sq-write'));
   await pause(page);
 });
 
 pageTest('the empty tab offers continuous requests', { paused: true }, async (page) => {
   await openTab(page, 'clients');
-  await page.getByRole('button', { name: 'Send requests continuously …' }).click();
+  await page.getByRole('button', { name: 'Send requests continuously…' }).click();
   await page.getByTestId('client').getByRole('button', { name: 'Send continuously' }).click();
   await openTab(page, 'clients');
   await play(page);

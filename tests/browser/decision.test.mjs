@@ -103,10 +103,10 @@ pageTest('a reload after a wrong answer asks the same decision again', { soak: t
 
 pageTest('the pages that need no program have the words of a decision, and not its marks', { address: 'lessons/you-are-infra3/' }, async (page) => {
   const first = await page.locator('article section').first().evaluate((section) => section.textContent);
-  assert.match(first, /same term\.\s*Do you vote for infra5\?.*Answer.*Vote only once in a term/is);
+  assert.match(first, /same term\.\s*Do you vote for infra5\?.*Answer.*Vote only once per term/is);
   assert.doesNotMatch(await page.locator('article').evaluate((all) => all.textContent), /as infra3|without \S+-|start 5/);
   await page.goto(new URL('../../questions/two-leaders/', page.url()).href);
-  await page.getByRole('link', { name: 'You are infra3' }).click();
+  await page.getByRole('link', { name: "Raft's safety rules: you are infra3" }).click();
   await page.getByRole('heading', { name: 'A client reads from you' }).waitFor();
   await page.getByTestId('mail').waitFor();
 });
@@ -114,18 +114,18 @@ pageTest('the pages that need no program have the words of a decision, and not i
 pageTest('in the workbench one button shows what a member knew when it voted', { paused: true, width: 1280, height: 720, parts: false }, async (page) => {
   await stepUntil(page, async () => await page.locator('.member[data-role=leader]').count() === 1);
   await page.locator('.member[data-role=follower]').first().click();
-  await page.getByRole('button', { name: 'Be this member' }).click();
-  await page.getByRole('button', { name: 'Go to that moment' }).click();
+  await page.getByRole('button', { name: 'View as this member' }).click();
+  await page.getByRole('button', { name: 'Jump to your vote' }).click();
   await page.getByTestId('mail').getByText('Vote for me').waitFor();
   assert.deepEqual(await page.evaluate(look, true), []);
   await accessible(page);
-  await page.getByLabel('The member that you are').selectOption({ index: 1 });
-  await page.getByLabel('Your time').press('Home');
-  await page.getByTestId('mail').getByText('No message since you started.').waitFor();
+  await page.getByLabel('View as member').selectOption({ index: 1 });
+  await page.getByLabel('Your timeline').press('Home');
+  await page.getByTestId('mail').getByText('No messages since you started.').waitFor();
   await page.keyboard.press('3');
   await page.locator('.me').getByRole('img', { name: /^infra3/ }).waitFor();
-  assert.equal(await page.getByLabel('The member that you are').inputValue(), 'You are infra3');
-  await page.getByRole('button', { name: 'See all' }).click();
+  assert.equal(await page.getByLabel('View as member').inputValue(), 'You are infra3');
+  await page.getByRole('button', { name: 'Show all' }).click();
   await page.locator('.stage .member').first().waitFor();
 });
 

@@ -9,8 +9,8 @@ leftOpen('inspector');
 
 const height = (page) => page.locator('.write').evaluate((one) => one.getBoundingClientRect().height);
 const width = (page) => page.locator('.inspector').evaluate((one) => one.getBoundingClientRect().width);
-const dock = (page) => page.getByRole('separator', { name: 'Height of the console' });
-const side = (page) => page.getByRole('separator', { name: 'Width of the inspector' });
+const dock = (page) => page.getByRole('separator', { name: 'Console height' });
+const side = (page) => page.getByRole('separator', { name: 'Inspector width' });
 
 async function openConsole(page) {
   await page.keyboard.press('/');

@@ -16,7 +16,7 @@ for (const [width, height] of [[800, 500], [640, 400], [320, 320]]) {
     await page.locator('.address-note .btn').click();
     assert.equal(await page.locator('.address-note').count(), 0);
     assert.equal(await page.locator('html').getAttribute('data-theme'), 'dark');
-    await page.getByText('lidera').first().waitFor();
+    await page.getByText('é o líder').first().waitFor();
     assert.equal(await page.locator('.topbar').count(), 0);
     assert.equal(await page.locator('.logrow[data-member]').count(), 5);
     assert.equal(await page.locator('#cut').isVisible(), false);
@@ -144,7 +144,7 @@ pageTest('an element whose home is no address says so, and sends an error', { so
     document.querySelector('main').insertAdjacentHTML('beforeend', '<quorum-cluster home="https://"></quorum-cluster>');
     document.querySelector('quorum-cluster').addEventListener('error', ({ detail }) => done(detail.message));
   }));
-  assert.match(message, /no address.*home="\/quorum\/"/);
+  assert.match(message, /not a valid URL.*home="\/quorum\/"/);
   assert.equal(await page.getByRole('alert').textContent(), message);
 });
 

@@ -52,18 +52,18 @@ async function savedTexts(page, name) {
 
 pageTest('a saved picture and a saved strip contain no tooltip', { address: `?workbench&at=8.1&play=no${crashUnderLoad}` }, async (page) => {
   await until(page, () => document.querySelector('.stagewrap text title'));
-  const tooltip = /Requests without an answer/;
+  const tooltip = /Pending requests/;
   assert.match(await page.locator('.stagewrap text title').first().textContent(), tooltip);
   await button(page, 'Share').click();
-  const picture = await savedTexts(page, 'Save picture');
+  const picture = await savedTexts(page, 'Save image');
   assert.match(picture, /^\w+ … \+\d+ \d+ ms$/m);
   assert.doesNotMatch(picture, tooltip);
 
   await page.keyboard.press('Escape');
   await page.keyboard.press('End');
   await button(page, 'Share').click();
-  await button(page, 'Save as a strip …').click();
-  const strip = await savedTexts(page, 'Save strip');
+  await button(page, 'Save as a storyboard…').click();
+  const strip = await savedTexts(page, 'Save storyboard');
   assert.doesNotMatch(strip, tooltip);
   assert.match(strip, /^infra3 crashed/m);
 });
@@ -75,18 +75,18 @@ pageTest('a saved sequence diagram has the members and their messages', { addres
   assert.ok(texts.includes('infra1') && texts.includes('infra5'), texts.join('|'));
   assert.deepEqual(clipped, []);
   await button(page, 'Share').click();
-  assert.match(await savedTexts(page, 'Save picture'), /^infra5$/m);
+  assert.match(await savedTexts(page, 'Save image'), /^infra5$/m);
 });
 
 pageTest('each form of the embed code is pasted as it is shown, and its poster is an image', { paused: true }, async (page) => {
   await button(page, 'Share').click();
-  await button(page, 'Embed in your page …').click();
+  await button(page, 'Embed in your page…').click();
   for (const form of ['HTML', '<quorum-cluster>', 'Markdown']) {
     await button(page, form).click();
     await button(page, 'Copy').click();
     assert.equal(await pasted(page), await page.locator('#embed-code').inputValue(), form);
   }
-  const { texts, clipped } = await viewed(page, await saved(page, 'Save the picture'));
+  const { texts, clipped } = await viewed(page, await saved(page, 'Save preview image'));
   assert.ok(texts.length > 0);
   assert.deepEqual(clipped, []);
 });
@@ -95,7 +95,7 @@ pageTest('a command of a lesson is pasted with its spaces, tabs and line breaks'
   const command = 'etcdctl put  name\tjoe \\\n  --endpoints=127.0.0.1:2379';
   const lesson = ['---', 'title: Copy', 'minutes: 1', 'learn: Commands.', '---', '```quorum', 'start 3 members', '```', '## Type', 'Type this.', '', '```', command, '```', ''];
   await page.getByRole('textbox', { name: 'Your own lesson' }).fill(lesson.join('\n'));
-  await button(page, 'Read it').click();
+  await button(page, 'Preview').click();
   await button(page.locator('.command-text'), 'Copy').click();
   assert.equal(await pasted(page), command);
 });

@@ -19,7 +19,7 @@ pageTest('the leader crashes, another takes over, and it returns as a follower',
   assert.equal((await roles(page))[leader - 1], 'crashed');
   await until(page, (old) => ![`infra${old}`, undefined].includes(document.querySelector('.vitals').dataset.leader), leader);
   assert.ok(Number(await vital(page, 'term')) >= 2);
-  assert.equal(await vital(page, 'can-lose'), '0 more');
+  assert.equal(await vital(page, 'can-lose'), '0');
   await act(page, 'Restart');
   await until(page, (id) => document.querySelector(`.member[data-member="${id}"]`).dataset.role === 'follower', leader);
 });
@@ -45,7 +45,7 @@ pageTest('5 = 3|2: the minority cannot commit, the majority can, and healing mak
   // A leader that hears from no majority steps down soon: cut and write while time stands still.
   await pause(page);
   await cut(page, minority);
-  assert.match(await page.getByTestId('stage').getAttribute('aria-label'), /cut between/);
+  assert.match(await page.getByTestId('stage').getAttribute('aria-label'), /partitioned into/);
   await send(page, 'put', 'name', 'john', leader);
   await play(page);
   await until(page, (id) => [...document.querySelectorAll(`.logrow[data-member="${id}"] .cell`)].some((cell) => cell.ariaLabel.includes('john')), leader);
@@ -84,7 +84,7 @@ pageTest('a stroke across the ring cuts, a click on the wall heals', { main: tru
   assert.equal(await page.locator('.stroke text').textContent(), '3 | 2');
   await page.mouse.move(to.x, to.y + 60, { steps: 5 });
   await page.mouse.up();
-  assert.match(await page.getByTestId('stage').getAttribute('aria-label'), /cut between infra1, infra2, infra3 and infra4, infra5/);
+  assert.match(await page.getByTestId('stage').getAttribute('aria-label'), /partitioned into infra1, infra2, infra3 and infra4, infra5/);
   const onWall = await page.locator('.wall-line').evaluate((line) => {
     const { x, y } = line.getPointAtLength(line.getTotalLength() * 0.9).matrixTransform(line.getScreenCTM());
     return [x, y];
@@ -103,7 +103,7 @@ pageTest('a stroke may begin at a member or its name, and a click there selects 
     assert.equal(await page.locator('.stroke').count(), 0);
     await page.keyboard.press('Escape');
     await drag(page, from, { x: two.x + 90, y: two.y + 80 }, left);
-    assert.match(await stageName(page), /cut between/);
+    assert.match(await stageName(page), /partitioned into/);
     await page.getByRole('button', { name: 'Heal', exact: true }).click();
     await member(page, 1).click();
   }
@@ -112,9 +112,9 @@ pageTest('a stroke may begin at a member or its name, and a click there selects 
 pageTest('any two groups can be cut with the panel', { paused: true }, async (page) => {
   await cut(page, [1, 3]);
   assert.equal(await page.getByTestId('wall').count(), 2, 'members that are not neighbours get a wall each');
-  assert.match(await member(page, 3).getAttribute('aria-label'), /side Y of the cut/);
+  assert.match(await member(page, 3).getAttribute('aria-label'), /side Y of the partition/);
   await cut(page, [5]);
-  assert.match(await page.getByTestId('stage').getAttribute('aria-label'), /cut between infra1, infra2, infra3, infra4 and infra5/);
+  assert.match(await page.getByTestId('stage').getAttribute('aria-label'), /partitioned into infra1, infra2, infra3, infra4 and infra5/);
 });
 
 /** Presses, moves through these points and lets go, with the mouse. */
@@ -138,7 +138,7 @@ pageTest('every fault of a member: for good, for a while, at a time', {}, async 
   await act(page, 'Pause');
   assert.equal(await member(page, follower).getAttribute('data-paused'), 'true');
   assert.equal(await member(page, follower).locator('.hatching').count(), 1);
-  const timeOut = page.locator('.inspector').getByRole('button', { name: 'End its timer now' });
+  const timeOut = page.locator('.inspector').getByRole('button', { name: 'Force election timeout' });
   assert.equal(await timeOut.getAttribute('aria-disabled'), 'true');
   assert.match(await timeOut.getAttribute('title'), /is paused/);
   await timeOut.click({ force: true });
@@ -151,8 +151,8 @@ pageTest('every fault of a member: for good, for a while, at a time', {}, async 
   assert.equal(await page.getByTestId('wall').count(), 0);
 
   await openFaults(page);
-  await page.locator('.when').getByLabel('for', { exact: true }).fill('0.2');
-  await act(page, 'Crash, 0.2 s');
+  await page.locator('.when').getByLabel('duration', { exact: true }).fill('0.2');
+  await act(page, 'Crash for 0.2 s');
   assert.equal((await roles(page))[follower - 1], 'crashed');
   assert.match(await page.locator('.faults li').textContent(), /crashes.*until/);
   await play(page);
@@ -161,8 +161,8 @@ pageTest('every fault of a member: for good, for a while, at a time', {}, async 
   await page.locator('.faults li').waitFor({ state: 'detached' });
 
   await pause(page);
-  await page.locator('.when').getByLabel('for', { exact: true }).fill('');
-  await page.locator('.when').getByLabel('at', { exact: true }).fill(((await clock(page)) + 0.5).toFixed(3));
+  await page.locator('.when').getByLabel('duration', { exact: true }).fill('');
+  await page.locator('.when').getByLabel('start at', { exact: true }).fill(((await clock(page)) + 0.5).toFixed(3));
   await act(page, 'Crash');
   assert.notEqual((await roles(page))[follower - 1], 'crashed');
   await play(page);
@@ -170,7 +170,7 @@ pageTest('every fault of a member: for good, for a while, at a time', {}, async 
 
   // For axe: src/ui/pages/tests/faults.rs checks the content of this state.
   await pause(page);
-  await page.locator('.when').getByLabel('at', { exact: true }).fill('');
+  await page.locator('.when').getByLabel('start at', { exact: true }).fill('');
   await act(page, 'Replace with an empty disk');
   await act(page, 'Restart');
   await page.locator('.badge.refused').waitFor();
@@ -192,9 +192,9 @@ for (const [how, options] of [['a click', {}], ['a tap', { width: 390, height: 8
     await openFaults(page);
     const form = page.locator('.inspector .fault-form');
     await form.getByRole('button', { name: 'Delay' }).click();
-    await form.getByRole('button', { name: 'Lose' }).click();
-    assert.match(await drawn(2, 3).getAttribute('aria-label'), /infra2 → infra3: cut, loses 20 %, 100 ms to 120 ms/);
-    assert.match(await page.getByTestId('link').textContent(), /works as usual/);
+    await form.getByRole('button', { name: 'Drop' }).click();
+    assert.match(await drawn(2, 3).getAttribute('aria-label'), /infra2 → infra3: cut, 20 % loss, 100 ms to 120 ms/);
+    assert.match(await page.getByTestId('link').textContent(), /healthy/);
   });
 }
 
@@ -209,7 +209,7 @@ pageTest('a link with the same delay in both directions has one label', { paused
 pageTest('the link of a client is a link too', { paused: true }, async (page) => {
   await send(page, 'put', 'name', 'joe', 2);
   await page.locator('[data-client="client A"] [role=button]').press('Enter');
-  assert.match(await page.getByTestId('client').textContent(), /talks to.*infra2/);
+  assert.match(await page.getByTestId('client').textContent(), /connected to.*infra2/);
   await act(page, 'infra2');
   assert.equal(await page.evaluate(() => document.activeElement.closest('.inspector .actions') !== null), true);
   await page.locator('.inspector').getByRole('button', { name: '2 → A' }).click();
@@ -248,7 +248,7 @@ pageTest('a message is followed, held, released, doubled, dropped, delivered', {
   assert.equal(await bar.getByRole('button').count(), 0, 'nothing is left to be done');
   await page.keyboard.press('n');
   await act(page, 'Drop');
-  assert.match(await page.getByTestId('message-state').textContent(), /lost at .*dropped by hand/);
+  assert.match(await page.getByTestId('message-state').textContent(), /lost at .*dropped manually/);
 });
 
 pageTest('a wall is dragged elsewhere; further strokes make further groups; each wall heals alone', { paused: true }, async (page) => {
@@ -269,7 +269,7 @@ pageTest('a wall is dragged elsewhere; further strokes make further groups; each
   const grab = await near(part(three, four, 0.5));
   const to = part(two, three, 0.5);
   await drag(page, grab, { x: to.x + 60, y: to.y });
-  assert.match(await stageName(page), /cut between infra3, infra4, infra5 and infra1, infra2|cut between infra1, infra2 and infra3|infra3, infra4, infra5/);
+  assert.match(await stageName(page), /partitioned into infra3, infra4, infra5 and infra1, infra2|partitioned into infra1, infra2 and infra3|infra3, infra4, infra5/);
   const between = part(one, two, 0.5);
   await drag(page, { x: between.x + 40, y: between.y - 60 }, part(between, three, 0.4));
   const walls = await page.getByTestId('wall').count();
@@ -291,5 +291,5 @@ pageTest('a stroke of a finger cuts', { paused: true, width: 390, height: 844, h
     await touch.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: point(at.x - 4 * i, at.y) });
   }
   await touch.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
-  assert.match(await stageName(page), /cut between infra2, infra3, infra4, infra5 and infra1/);
+  assert.match(await stageName(page), /partitioned into infra2, infra3, infra4, infra5 and infra1/);
 });

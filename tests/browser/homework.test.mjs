@@ -39,7 +39,7 @@ async function copy(phone, name) {
 pageTest('the buttons of the editor stay clear of its focus ring', { address: '?lesson=' }, async (page) => {
   for (const viewport of [{ width: 1280, height: 720 }, { width: 390, height: 664 }]) {
     await page.setViewportSize(viewport);
-    const [above, field] = [await button(page, 'Read it').boundingBox(), await page.getByRole('textbox', { name: 'Your own lesson' }).boundingBox()];
+    const [above, field] = [await button(page, 'Preview').boundingBox(), await page.getByRole('textbox', { name: 'Your own lesson' }).boundingBox()];
     assert.ok(field.y - (above.y + above.height) >= 8, `${viewport.width}`);
   }
 });
@@ -49,10 +49,10 @@ pageTest('a run that no longer does its task is not handed in', { address: '?les
   await page.route('**/mine.md', (route) => route.fulfill({ body: text }));
   await page.goto(new URL('?lesson=mine.md', page.url()).href);
   await button(page, 'Put').click();
-  await page.getByText('1 of 4 done').waitFor();
+  await page.getByText('You have completed 1 of 4 parts.').waitFor();
   text = lesson.replace('Store a name', 'Put a name');
   await page.reload();
-  await page.getByText('1 of 4 done').waitFor();
+  await page.getByText('You have completed 1 of 4 parts.').waitFor();
   text = lesson.replace('seed 4', 'seed 5');
   await page.reload();
   await button(page, 'Put').waitFor();
@@ -71,43 +71,43 @@ pageTest('one student finishes, one copies, one stops halfway, and the table say
   await ana.getByLabel('Only one of the two').fill(why);
   // Phones load a page again when their owner comes back from another app.
   await ana.reload();
-  await ana.getByText('3 of 4 done').waitFor();
+  await ana.getByText('You have completed 3 of 4 parts.').waitFor();
   await ana.locator('#lesson-next').tap();
   await ana.getByRole('heading', { name: 'One again' }).waitFor();
   await button(ana, 'Heal').tap();
-  await ana.getByText('4 of 4 done').waitFor();
+  await ana.getByText('You have completed 4 of 4 parts.').waitFor();
   await ana.locator('#lesson-next').tap();
-  await button(ana, 'Copy my proof …').tap();
+  await button(ana, 'Copy submission link …').tap();
   assert.equal(await ana.getByLabel('Only one of the two').inputValue(), why);
   const whole = await copy(ana, 'Ana');
-  await ana.getByText('This browser keeps your work.').waitFor();
-  await button(ana, 'Forget it').tap();
-  await ana.getByText('Missing: task of step 1').waitFor();
-  await button(ana, 'Bring it back').tap();
-  await button(ana, 'Copy my proof').tap();
-  assert.equal(await ana.getByLabel('The proof, as a link').inputValue(), whole);
+  await ana.getByText('Your work is saved in this browser.').waitFor();
+  await button(ana, 'Clear my work').tap();
+  await ana.getByText('Missing: the task in step 1').waitFor();
+  await button(ana, 'Restore my work').tap();
+  await button(ana, 'Copy submission link').tap();
+  assert.equal(await ana.getByLabel('Submission link').inputValue(), whole);
   await ana.context().close();
 
   const eva = await student(page, link);
-  await button(eva, 'Copy my proof …').tap();
+  await button(eva, 'Copy submission link …').tap();
   const half = await copy(eva, 'Eva');
   await accessible(eva);
   // A click on the link shows what the teacher will see.
   await eva.goto(half);
-  await eva.getByRole('heading', { name: /^0 of 1 finished/ }).waitFor();
+  await eva.getByRole('heading', { name: /^0 of 1 students finished/ }).waitFor();
   await eva.context().close();
 
   await page.goto(new URL('?proofs', page.url()).href);
   const rows = [['Timestamp', 'Name', 'Proof'], ['2026-12-22 10:01', 'Ana Souza', whole], ['2026-12-22 10:09', 'Cai Lin', whole],
     ['2026-12-22 10:12', 'Eva Lima', half], ['2026-12-22 10:30', 'Fin Ito', 'I was ill']];
   const file = { name: 'answers.csv', mimeType: 'text/csv', buffer: Buffer.from(rows.join('\r\n')) };
-  await page.getByLabel('Open a file …').setInputFiles(file);
-  await page.getByRole('heading', { name: /^2 of 4 finished/ }).waitFor();
+  await page.getByLabel('Open a file…').setInputFiles(file);
+  await page.getByRole('heading', { name: /^2 of 4 students finished/ }).waitFor();
   const row = (name) => page.getByRole('row').filter({ has: page.getByRole('rowheader', { name: new RegExp(`^${name}`) }) });
-  await row('Eva').getByText('Missing: task of step 2, explanation of step 2, task of step 3.').waitFor();
-  await row('Cai').getByText('The proof has the name “Ana”.').waitFor();
-  assert.equal(await row('Cai').getByText('The same run as Ana Souza.').count(), 3);
-  await row('Fin').getByText('No proof.').waitFor();
+  await row('Eva').getByText('Missing: the task in step 2, the explanation in step 2, the task in step 3.').waitFor();
+  await row('Cai').getByText('Submitted under the name “Ana”.').waitFor();
+  assert.equal(await row('Cai').getByText('Same run as Ana Souza.').count(), 3);
+  await row('Fin').getByText('No submission.').waitFor();
   assert.equal(await row('Ana').locator('.explanation').innerText(), why);
   await accessible(page);
 
@@ -119,7 +119,7 @@ pageTest('one student finishes, one copies, one stops halfway, and the table say
   const explanations = headings.findIndex((heading) => heading.startsWith('Only one of the two'));
   assert.equal(students.find(([name]) => name === 'Ana Souza')[explanations], why);
 
-  await page.getByRole('button', { name: 'Play the run of Ana Souza: 2. Two leaders' }).click();
+  await page.getByRole('button', { name: "Replay Ana Souza's run: 2. Two leaders" }).click();
   await page.getByRole('dialog').getByText('four of five answer it').waitFor();
   // The run plays by itself, from before the second leader.
   const leaders = page.frameLocator('dialog iframe').locator('.member[data-member][data-role=leader]');
@@ -128,5 +128,5 @@ pageTest('one student finishes, one copies, one stops halfway, and the table say
   const sentence = await page.frameLocator('dialog iframe').locator('.say').boundingBox();
   assert.ok(sentence.height < 70, 'the stage has the spare room');
   await button(page.getByRole('dialog'), 'Close').click();
-  assert.equal(await page.locator(':focus').getAttribute('aria-label'), 'Play the run of Ana Souza: 2. Two leaders');
+  assert.equal(await page.locator(':focus').getAttribute('aria-label'), "Replay Ana Souza's run: 2. Two leaders");
 });

@@ -96,7 +96,7 @@ pageTest('whoever presses a picture after an update is told to reload', {}, asyn
   await page.locator('#poster').waitFor();
   isReplaced = true;
   await page.locator('#poster').click();
-  await page.getByRole('alert').getByText('reload this page').waitFor();
+  await page.getByRole('alert').getByText('reload the page').waitFor();
   assert.equal(await page.getByRole('main').count(), 1);
   page.problems = page.problems.filter((problem) => !/404|request failed/.test(problem));
 });

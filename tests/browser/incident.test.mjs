@@ -31,7 +31,7 @@ for (const [width, height] of [[1440, 900], [1366, 641], [390, 664]]) {
     await accessible(page);
     await read(page);
     const told = await findings(page);
-    assert.match(told[0], /^At 20:13:20\.5 the process of infra3 ended without a word/);
+    assert.match(told[0], /^At 20:13:20\.5, infra3 exited without logging a shutdown/);
     assert.equal(await clock(page), '20:13:20.502');
     assert.equal(await page.locator('.member[data-member="3"]').getAttribute('data-role'), 'crashed');
     // What is concluded looks different from what is logged.
@@ -86,21 +86,21 @@ pageTest('members get other names, and what is shared holds nothing real', { add
   await read(page);
   await page.locator('.names summary').click();
   await page.getByLabel('Member 3').fill('blue');
-  assert.match((await findings(page))[0], /the process of blue ended/);
+  assert.match((await findings(page))[0], /blue exited/);
   assert.match(await page.locator('.stagewrap').textContent(), /blue/);
 
   await page.locator('.share-incident summary').click();
-  assert.equal(await page.getByLabel('Replace names, addresses and keys').isChecked(), true);
-  await button(page, 'Copy a report for a ticket').click();
+  assert.equal(await page.getByLabel('Anonymise names, addresses and keys').isChecked(), true);
+  await button(page, 'Copy incident report').click();
   const report = await pasted(page);
   assert.equal(report, await page.locator('#incident-report').inputValue());
-  assert.match(report, /the process of infra3 ended/);
+  assert.match(report, /infra3 exited/);
   assert.doesNotMatch(report, /blue|10\.0\.0\./);
   const saved = page.waitForEvent('download');
   await button(page, 'Save as a file').click();
   const file = await (await saved).path();
   assert.doesNotMatch(readFileSync(file, 'utf8'), /blue|10\.0\.0\./);
-  await button(page, 'Copy a link').click();
+  await button(page, 'Copy link').click();
   const link = await pasted(page);
   const told = (await findings(page)).map((told) => told.replace('blue', 'infra3'));
 
@@ -110,14 +110,14 @@ pageTest('members get other names, and what is shared holds nothing real', { add
   assert.deepEqual(await findings(page), told);
   await page.reload();
   await happened(page).waitFor();
-  await button(page, 'Read other logs').click();
+  await button(page, 'Analyse other logs').click();
   assert.equal(new URL(page.url()).hash, '');
   await page.locator('#incident-files').setInputFiles(file);
   await happened(page).waitFor();
   assert.deepEqual(await findings(page), told);
 
   // A link that is typed over other logs, and the way back.
-  await button(page, 'Read other logs').click();
+  await button(page, 'Analyse other logs').click();
   await read(page, 'leader-moved');
   await page.goto(link);
   await until(page, (first) => document.querySelector('[data-testid=incident] .finding b')?.textContent === first, told[0]);
@@ -126,26 +126,26 @@ pageTest('members get other names, and what is shared holds nothing real', { add
 });
 
 pageTest('lines are pasted, and other text is refused in a sentence', { address }, async (page) => {
-  const text = page.getByLabel('Or paste lines here');
+  const text = page.getByLabel('Or paste log lines here');
   await text.fill('<img src=x onerror=alert(1)>');
-  await page.getByRole('alert').filter({ hasText: 'of an etcd member' }).waitFor();
+  await page.getByRole('alert').filter({ hasText: 'recognisable etcd log lines' }).waitFor();
   await text.fill(gunzipSync(readFileSync(logs('leader-killed')[0])).toString());
   await happened(page).waitFor();
-  assert.match((await findings(page))[0], /the process of infra3 ended/);
+  assert.match((await findings(page))[0], /infra3 exited/);
 });
 
 pageTest('the answer begins with whether clients could write, and quotes what is not understood', { address, width: 390, height: 664, look: accessibleInBothThemes }, async (page) => {
   await read(page);
-  assert.match(await page.getByTestId('incident-seen').textContent(), /^3 of 3 logs, 2026-12-20 20:13:07 to /);
-  assert.equal(await page.getByTestId('incident-writes').textContent(), 'Nobody could write for 1.6 s, from 20:13:20.5 on.');
-  await happened(page).getByText('Look at the system log of infra3').waitFor();
-  await button(page, 'Read other logs').click();
+  assert.match(await page.getByTestId('incident-seen').textContent(), /^Logs from 3 of 3 members, 2026-12-20 20:13:07 to /);
+  assert.equal(await page.getByTestId('incident-writes').textContent(), 'Writes were unavailable for 1.6 s, starting at 20:13:20.5.');
+  await happened(page).getByText('Check the system log on infra3').waitFor();
+  await button(page, 'Analyse other logs').click();
   const line = (msg) => JSON.stringify({ level: 'error', ts: '2026-10-06T10:00:10Z', caller: 'etcdserver/x.go:1', msg });
-  await page.getByLabel('Or paste lines here').fill(['wal 1 failed', 'wal 2 failed', 'a', 'b', 'c'].map(line).join('\r'));
+  await page.getByLabel('Or paste log lines here').fill(['wal 1 failed', 'wal 2 failed', 'a', 'b', 'c'].map(line).join('\r'));
   const unknown = page.getByTestId('incident-unknown');
-  await unknown.getByRole('heading', { name: '5 warnings and errors that Quorum does not know' }).waitFor();
-  assert.match(await unknown.locator('li').first().innerText(), /and 1 like it\s+10:00:10.000 wal 1 failed/);
-  assert.doesNotMatch(await happened(page).textContent(), /no trouble/);
+  await unknown.getByRole('heading', { name: '5 unrecognised warnings and errors' }).waitFor();
+  assert.match(await unknown.locator('li').first().innerText(), /and 1 similar\s+10:00:10.000 wal 1 failed/);
+  assert.doesNotMatch(await happened(page).textContent(), /no problems/);
   await button(page, 'pasted.log:1').click();
   await button(page, '← What happened').click();
   await unknown.locator('.to-line:focus').waitFor();
@@ -154,7 +154,7 @@ pageTest('the answer begins with whether clients could write, and quotes what is
 pageTest('the picture shows a term only after a line has named it', { address }, async (page) => {
   await page.locator('#incident-files').setInputFiles(logs('slow-disk-of-follower')[2]);
   await happened(page).waitFor();
-  await page.getByText('nothing known yet').first().waitFor();
+  await page.getByText('no data yet').first().waitFor();
   assert.deepEqual(await page.locator('.term-number').allTextContents(), []);
 });
 
@@ -181,7 +181,7 @@ pageTest('long logs are read piece by piece, and that can be stopped', { address
 
 pageTest('it is played here by a simulated cluster', { address }, async (page) => {
   await read(page);
-  await button(page, 'Play it here').click();
+  await button(page, 'Replay in the simulator').click();
   await page.locator('.clock[data-step]').waitFor();
   assert.equal(await page.locator('.member').count(), 3);
   assert.equal(new URL(page.url()).search, '?workbench');
@@ -190,24 +190,24 @@ pageTest('it is played here by a simulated cluster', { address }, async (page) =
   // The browser goes between the two.
   await page.goBack();
   await happened(page).waitFor();
-  assert.match((await findings(page))[0], /the process of infra3 ended/);
+  assert.match((await findings(page))[0], /infra3 exited/);
   await page.goForward();
   await page.locator('.clock[data-step]').waitFor();
 });
 
 pageTest('the answer says where to look, also if the worst finding cannot', { address }, async (page) => {
   await read(page, 'quorum-lost');
-  assert.match((await findings(page))[0], /there was no majority/);
+  assert.match((await findings(page))[0], /the cluster had no quorum/);
   const advice = await happened(page).locator('.next').allTextContents();
   assert.equal(advice.length, 1);
-  assert.match(advice[0], /Look at the system log of infra1/);
+  assert.match(advice[0], /Check the system log on infra1/);
 });
 
 pageTest('a replay says in full how it differs, until it is played', { address, width: 390, height: 664 }, async (page) => {
   await read(page, 'higher-term');
   await happened(page).locator('.next code', { hasText: '--pre-vote' }).waitFor();
-  await button(page, 'Play it here').click();
-  const told = page.getByTestId('time-told').filter({ hasText: 'in the logs it was at least 2.8 s' });
+  await button(page, 'Replay in the simulator').click();
+  const told = page.getByTestId('time-told').filter({ hasText: 'at least 2.8 s in the logs' });
   assert.ok(await told.evaluate((one) => one.scrollWidth <= one.clientWidth), 'nothing is cut off');
   await button(page, 'Play').click();
   await told.waitFor({ state: 'detached' });
@@ -232,7 +232,7 @@ pageTest('from an incident one gets back to the lesson, also after it was played
   await page.goBack();
   await heading.getByText(before).waitFor();
   await page.goForward();
-  await button(page, 'Play it here').click();
+  await button(page, 'Replay in the simulator').click();
   await page.locator('.clock[data-step]').waitFor();
   await page.goBack();
   await happened(page).waitFor();
@@ -242,8 +242,8 @@ pageTest('from an incident one gets back to the lesson, also after it was played
 
 pageTest('logs that are dropped on a run are read too', {}, async (page) => {
   await drop(page);
-  assert.match(await page.locator('.remarks').textContent(), /no log of infra2 and infra3/);
-  await button(page, 'Read other logs').click();
+  assert.match(await page.locator('.remarks').textContent(), /No log was provided for infra2 and infra3/);
+  await button(page, 'Analyse other logs').click();
   await page.goBack();
   await page.locator('.clock[data-step]').waitFor();
 });

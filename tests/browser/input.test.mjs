@@ -45,9 +45,13 @@ pageTest('every control is reachable with Tab, in reading order', { paused: true
     await page.keyboard.press('Tab');
     const at = await page.evaluate(() => {
       const focused = document.activeElement;
-      return focused === document.body ? null : focused.getAttribute('aria-label') || focused.id || focused.textContent;
+      // Two controls can have the same name, so the round ends when an element comes up again.
+      window.visited ??= new Set();
+      if (focused === document.body || window.visited.has(focused)) return null;
+      window.visited.add(focused);
+      return focused.getAttribute('aria-label') || focused.id || focused.textContent;
     });
-    if (at === null || order.includes(at)) break;
+    if (at === null) break;
     order.push(at);
   }
   const place = (text) => order.findIndex((one) => one.startsWith(text));
@@ -59,7 +63,7 @@ pageTest('every control is reachable with Tab, in reading order', { paused: true
 
 pageTest('a word opens its definition, Escape closes it', {}, async (page) => {
   await untilLeader(page);
-  await page.getByRole('button', { name: 'can lose', exact: true }).click();
+  await page.getByRole('button', { name: 'fault tolerance', exact: true }).click();
   assert.match(await page.locator('.definition').textContent(), /majority/);
   await page.keyboard.press('Escape');
   assert.equal(await page.locator('.definition').isVisible(), false);

@@ -101,7 +101,7 @@ pageTest('everything is done by keyboard alone, and the focus is never lost', { 
   await press(page, 'x');
   await press(page, ' ');
   await press(page, ' ');
-  await tabTo(page, /^Cut \d/);
+  await tabTo(page, /^Partition \d/);
   await press(page, 'Enter');
   await page.getByTestId('wall').waitFor({ state: 'attached' });
   await tabTo(page, /^Heal/);
@@ -140,22 +140,22 @@ pageTest('everything is done by keyboard alone, and the focus is never lost', { 
   // The sequence, moved and left by keys.
   await press(page, 's');
   await page.getByTestId('sequence').waitFor();
-  await tabTo(page, /^Messages over time/);
+  await tabTo(page, /^Chart of messages over time/);
   await press(page, 'ArrowDown');
   await press(page, 'ArrowLeft');
   await accessible(page);
   await press(page, 's');
   // The help names every key; Escape closes it.
   await press(page, '?');
-  await page.getByRole('dialog', { name: 'Keys' }).waitFor();
+  await page.getByRole('dialog', { name: 'Keyboard shortcuts' }).waitFor();
   await accessible(page);
-  assert.equal(await press(page, 'Escape'), 'Keys');
+  assert.equal(await press(page, 'Escape'), 'Keyboard shortcuts');
   // The settings.
   await tabTo(page, 'New cluster');
   await press(page, 'Enter');
   await tabTo(page, 'Elections');
   await press(page, 'Enter');
-  await tabTo(page, /^heartbeat every/);
+  await tabTo(page, /^heartbeat interval/);
   await type(page, '70');
   await accessible(page);
   assert.equal(await press(page, 'Escape'), 'New cluster');

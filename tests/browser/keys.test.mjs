@@ -28,17 +28,17 @@ pageTest('deleted keys and compacted revisions are told', {}, async (page) => {
   await written(page, ['etcdctl put name a', 'etcdctl put name b', 'etcdctl put name c', 'etcdctl compact 4', 'etcdctl put gone x', 'etcdctl del gone', 'etcdctl lease grant 9000']);
   await listed(page, ['name']);
   await key(page, 'name').click();
-  await open(page).getByText('2 older ones are compacted.').waitFor();
-  await page.getByText('compacted up to 4').waitFor();
-  await page.getByLabel('Which keys').selectOption('Deleted too');
+  await open(page).getByText('Older revisions removed by compaction: 2.').waitFor();
+  await page.getByText('compacted up to revision 4').waitFor();
+  await page.getByLabel('Filter keys').selectOption('Include deleted');
   await listed(page, ['gone', 'name']);
   assert.match(await key(page, 'gone').textContent(), /deleted/);
   // For axe: src/ui/pages/tests/store.rs checks the content of these states.
   await page.locator('[data-lease]').waitFor();
   await accessible(page);
-  await page.getByLabel('Which keys').blur();
+  await page.getByLabel('Filter keys').blur();
   await page.keyboard.press('c');
-  await page.getByText('is down, so nobody can read its store').waitFor();
+  await page.getByText("is down, so its store can't be read").waitFor();
   await accessible(page);
   await page.locator('#tab-selected').click();
 });

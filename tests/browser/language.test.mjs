@@ -26,7 +26,7 @@ const spoken = (page) => page.evaluate(() => document.documentElement.lang);
 pageTest('the first visit speaks the language of the browser', { locale: 'pt-PT' }, async (page) => {
   assert.equal(await spoken(page), 'pt-BR');
   await page.getByRole('button', { name: 'Novo cluster' }).waitFor();
-  await page.waitForFunction(() => /mandato|temporizador|voto/.test(document.querySelector('[data-testid=sentence]').textContent));
+  await page.waitForFunction(() => /mandato|timeout|voto/.test(document.querySelector('[data-testid=sentence]').textContent));
   await page.locator('footer').getByRole('button', { name: 'Pausar' }).click();
 });
 
@@ -43,7 +43,7 @@ pageTest('a click changes the language at once, the run goes on where it was, an
   assert.equal(await spoken(page), 'pt-BR');
   await until(page, (id) => document.activeElement.id === id, 'language');
   assert.deepEqual([await steps(page), await page.getByTestId('clock').textContent(), await page.locator('.member').count()], before);
-  assert.match(await page.getByTestId('sentence').textContent(), /lidera|mandato/);
+  assert.match(await page.getByTestId('sentence').textContent(), /é o líder|mandato/);
   assert.match(await page.locator('.member').first().getAttribute('aria-label'), /seguidor|líder/);
   await page.reload();
   await page.locator('.member').first().waitFor();
@@ -94,7 +94,7 @@ function texts(page) {
 /** What is the same in both languages: names, terms that the field uses in English everywhere, commands, numbers. */
 const same = new RegExp(`^(${[
   'Quorum', 'OK', '\\? Error: .*', // What etcd says.
-  'main', 'evento?', 'log', 'Log', 'cluster', 'heartbeat', 'snapshot', 'Put', 'Get', 'Delete', 'etcdctl', 'match · next',
+  'main', 'evento?', 'log', 'Log', 'cluster', 'heartbeat', 'Heartbeat', 'snapshot', 'commit', 'via', 'Put', 'Get', 'Delete', 'etcdctl', 'match · next',
   'T\\d+', '[\\d.,]+ (s|ms)', '[\\d/]+×', 'link', 'put .*', 'get .*', 'del .*', '127\\.0.*', 'Ctrl-C', 'ctrl [ZY]', 'esc', 'space',
   'home', 'end', 'page (up|down)', 'shift.*', 'infra.*↔.*', 'sync.*', 'Snapshots', 'name', 'joe', 'append.*', 'commit \\d+', 'I am .*',
   '[a-z]+(-[a-z]+)+', // The names of rules.

@@ -18,14 +18,14 @@ const heading = (page, name) => page.getByRole('heading', { level: 1, name });
 
 for (const size of [{ width: 1440, height: 900 }, { width: 390, height: 844, hasTouch: true, isMobile: true }]) {
   pageTest(`a lesson asks, the run answers, and then the learner does it, ${size.width} px wide`, { main: true, soak: size.width !== 390, address, ...size }, async (page) => {
-    await heading(page, 'One member leads').waitFor();
+    await heading(page, 'One member is the leader').waitFor();
     await page.locator('.member[data-spoken=true][data-role=leader]').waitFor();
     await forward(page).click();
-    await page.getByRole('button', { name: 'Nothing can be written until somebody repairs it.' }).click();
+    await page.getByRole('button', { name: 'Writes fail until the leader is repaired.' }).click();
     const reply = page.getByTestId('reply');
-    await reply.getByText('Here four others are left').waitFor();
+    await reply.getByText('Here, four members remain').waitFor();
     // On a phone there is no room for this.
-    await page.getByText('Stopped here').waitFor({ state: 'attached' });
+    await page.getByText('Paused here').waitFor({ state: 'attached' });
     await accessible(page);
     await forward(page).click();
     await heading(page, 'Your turn').waitFor();
@@ -35,17 +35,17 @@ for (const size of [{ width: 1440, height: 900 }, { width: 390, height: 844, has
     await page.getByRole('button', { name: 'Restart' }).click();
     await page.locator('.goal[data-reached=true]').nth(1).waitFor();
     await forward(page).click();
-    await page.getByText('A cluster replaces a lost leader by itself').first().waitFor();
-    await page.getByRole('button', { name: '12 · How many may fail' }).click();
+    await page.getByText('Failover is automatic').first().waitFor();
+    await page.getByRole('button', { name: '12 · Quorum and fault tolerance' }).click();
     await page.waitForURL(/\?lesson=how-many-may-fail$/);
     await page.getByTestId('lesson-step').getByText('Step 1').waitFor();
     await page.goBack();
-    await heading(page, 'One member leads').waitFor();
+    await heading(page, 'One member is the leader').waitFor();
   });
 }
 
 pageTest('Enter alone leads through a lesson, and skips no question', { soak: true, address }, async (page) => {
-  await heading(page, 'One member leads').waitFor();
+  await heading(page, 'One member is the leader').waitFor();
   await forward(page).focus();
   await page.keyboard.press('Enter');
   await page.locator('#lesson-question:focus').waitFor();
@@ -68,17 +68,17 @@ pageTest('Enter alone leads through a lesson, and skips no question', { soak: tr
 });
 
 pageTest('whoever acts on their own is told, and led back', { address }, async (page) => {
-  await heading(page, 'One member leads').waitFor();
+  await heading(page, 'One member is the leader').waitFor();
   await page.locator('.member[data-member="1"]').click();
   await page.getByRole('button', { name: 'Crash', exact: true }).click();
-  await page.getByText('You are exploring.').waitFor();
+  await page.getByText('You are exploring on your own.').waitFor();
   await page.getByRole('button', { name: 'Back to the lesson' }).click();
   await page.locator('.member[data-member="1"][data-role=follower]').waitFor();
-  assert.equal(await page.getByText('You are exploring.').count(), 0);
+  assert.equal(await page.getByText('You are exploring on your own.').count(), 0);
 });
 
 pageTest('the workbench shows the same run, with the words at its side', { address }, async (page) => {
-  await heading(page, 'One member leads').waitFor();
+  await heading(page, 'One member is the leader').waitFor();
   await page.getByRole('button', { name: 'Workbench' }).click();
   await page.locator('#open-inspector').waitFor();
   await page.locator('.docked .lesson-text').getByText('Every write goes through the').waitFor();
@@ -88,7 +88,7 @@ pageTest('the workbench shows the same run, with the words at its side', { addre
 });
 
 pageTest('after a reload, and in another language, a lesson goes on at the same step', { address }, async (page) => {
-  await heading(page, 'One member leads').waitFor();
+  await heading(page, 'One member is the leader').waitFor();
   await page.getByRole('button', { name: /^Step 3/ }).click();
   await heading(page, 'Your turn').waitFor();
   await page.getByRole('button', { name: 'Put' }).click();
@@ -112,7 +112,7 @@ pageTest('in a frame that may not store anything a lesson works, too', { address
     frame.style = 'width: 800px; height: 500px';
     document.body.append(frame);
   });
-  await page.frameLocator('iframe').locator('.lesson-text').getByText('Somebody asks Kubernetes for a web server').waitFor();
+  await page.frameLocator('iframe').locator('.lesson-text').getByText('When you create a web server Pod').waitFor();
   // Axe cannot look into the frame.
   await page.evaluate(() => document.querySelector('iframe').remove());
 });
@@ -142,7 +142,7 @@ pageTest('the form has what the task asks for, and who presses the wrong button 
   await heading(page, 'Your turn').waitFor();
   // This stops time, and not infra5.
   await page.locator('.small-controls .play').click();
-  await page.getByTestId('hint').getByText('Click infra5').waitFor();
+  await page.getByTestId('hint').getByText('Select infra5').waitFor();
   await page.goto(new URL('?lesson=majority-commit&step=4', page.url()).href);
   await isThere(page);
   await heading(page, 'Your turn').waitFor();
@@ -157,7 +157,7 @@ pageTest('on a phone a cut and a write are made below the picture', { address: '
   assert.ok(Math.min(width, height) >= 30, `a finger hits a member of ${width} x ${height}`);
   await page.locator('#cut').tap();
   assert.deepEqual(await outOfSight(page, '.member .disc'), [], 'the panel covers no member');
-  await page.locator('.cut-panel').getByRole('button', { name: /^Cut/ }).last().tap();
+  await page.locator('.cut-panel').getByRole('button', { name: /^Partition/ }).last().tap();
   await page.locator('.goal[data-reached=true]').first().waitFor();
   await page.getByRole('button', { name: 'Put', exact: true }).tap();
   assert.deepEqual(await outOfSight(page, '.member .disc'), []);
@@ -179,7 +179,7 @@ for (const size of [{ width: 1366, height: 680 }, { width: 390, height: 664, has
 }
 
 pageTest('on a phone the menu of a lesson turns the theme', { address, width: 390, height: 664, hasTouch: true, isMobile: true }, async (page) => {
-  await heading(page, 'One member leads').waitFor();
+  await heading(page, 'One member is the leader').waitFor();
   assert.equal(await page.locator('#theme').isVisible(), false);
   await page.getByRole('button', { name: 'More' }).tap();
   await page.locator('#theme').tap();
@@ -193,18 +193,18 @@ pageTest('in a narrow window a long title leaves the switch to the workbench who
 });
 
 pageTest('Why? answers beside the lesson, which goes on when the answer is closed', { address }, async (page) => {
-  await heading(page, 'One member leads').waitFor();
+  await heading(page, 'One member is the leader').waitFor();
   await page.getByRole('button', { name: 'Why?' }).click();
   const answer = page.locator('#lesson-why');
   await answer.getByTestId('why-question').waitFor();
-  await heading(page, 'One member leads').waitFor();
+  await heading(page, 'One member is the leader').waitFor();
   await accessible(page);
   await answer.getByRole('button', { name: 'Close' }).click();
   await answer.waitFor({ state: 'detached' });
 });
 
 pageTest('what everybody waits for is not told while a question is open', { address }, async (page) => {
-  await heading(page, 'One member leads').waitFor();
+  await heading(page, 'One member is the leader').waitFor();
   await page.getByTestId('sentence').waitFor();
   await forward(page).click();
   await page.locator('button.choice').first().waitFor();
@@ -223,7 +223,7 @@ pageTest('a lesson of one\'s own is played as it is written, with its mistakes n
   await page.getByText('did you mean `until`?').waitFor();
   await field.fill(text);
   await page.reload();
-  await page.getByRole('button', { name: 'Read it' }).click();
+  await page.getByRole('button', { name: 'Preview' }).click();
   await heading(page, 'One member leads').waitFor();
 });
 
@@ -234,19 +234,19 @@ pageTest('whoever has done a task has a proof of it, and a teacher sees that it 
   await page.locator('.member[data-member="3"]').click();
   await page.getByRole('button', { name: 'Restart' }).click();
   await page.locator('.goal[data-reached=true]').nth(1).waitFor();
-  await page.getByText('has got what it missed').waitFor();
+  await page.getByText('rejoined as a follower and caught up').waitFor();
   await forward(page).click();
-  await page.getByRole('button', { name: 'Copy my proof …' }).click();
+  await page.getByRole('button', { name: 'Copy submission link …' }).click();
   await page.getByLabel('Your name').fill('Ana');
   await page.getByLabel('Your explanation').fill('The leader sent what it had missed.');
-  await page.getByRole('button', { name: 'Copy my proof', exact: true }).click();
-  const link = await page.getByRole('textbox', { name: 'The proof, as a link' }).inputValue();
+  await page.getByRole('button', { name: 'Copy submission link', exact: true }).click();
+  const link = await page.getByRole('textbox', { name: 'Submission link' }).inputValue();
   await page.goto(`${new URL('/', page.url())}?proofs`);
   await page.locator('.paste textarea').fill(`Hello, here it is: ${link}\nBruno Lima\t${link}\n${link.replace('by=Ana', 'by=Eva').slice(0, 90)}`);
-  await page.getByText('2 of 3 finished').waitFor();
+  await page.getByText('2 of 3 students finished').waitFor();
   await page.getByText('The leader sent what it had missed.').first().waitFor();
-  await page.getByText('The same run as Ana.').waitFor();
-  await page.getByText('cannot be judged').waitFor();
+  await page.getByText('Same run as Ana.').waitFor();
+  await page.getByText("can't be graded").waitFor();
 });
 
 /** Drops a file or a folder on the page through the browser, since a drop that a script makes has no folders. */
@@ -259,9 +259,9 @@ async function drop(page, file) {
 pageTest('a folder with a lesson in two languages is dropped on the page, and read in each', { address: '?lesson=keys' }, async (page) => {
   await page.locator('.lesson-text h1').waitFor();
   await drop(page, fileURLToPath(new URL('../../lessons/leader-crashes', import.meta.url)));
-  await page.getByRole('heading', { name: 'One member leads' }).waitFor();
+  await page.getByRole('heading', { name: 'One member is the leader' }).waitFor();
   await page.locator('#language').click();
-  await page.getByRole('heading', { name: 'Um membro lidera' }).waitFor();
+  await page.getByRole('heading', { name: 'Um membro é o líder' }).waitFor();
 });
 
 /** What a teacher writes in a few minutes. */
@@ -312,7 +312,7 @@ pageTest('a lesson is written, given away as a link, and taken by somebody who h
   const field = page.getByRole('textbox', { name: 'Your own lesson' });
   await field.fill(written.replace('crash leader', 'crush leader'));
   await page.getByRole('button', { name: 'Share', exact: true }).click();
-  await page.getByRole('alert').getByText('Your lesson has a mistake').waitFor();
+  await page.getByRole('alert').getByText('Fix the error shown below the editor').waitFor();
   await page.keyboard.press('Escape');
   await field.fill(written);
   const link = await shares(page);
@@ -345,7 +345,7 @@ pageTest('a link to a lesson opens in the page that is one file', { soak: true, 
 pageTest('a lesson is saved as a page that opens it, without a server', { address: '?lesson=' }, async (page) => {
   await page.getByRole('textbox', { name: 'Your own lesson' }).fill(written);
   await shares(page);
-  const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save as a page' }).click()]);
+  const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save as a web page' }).click()]);
   const file = path.join(await mkdtemp(path.join(os.tmpdir(), 'quorum-lesson-')), download.suggestedFilename());
   await download.saveAs(file);
   const student = await stranger(page);
@@ -357,7 +357,7 @@ pageTest('a lesson is saved as a page that opens it, without a server', { addres
 pageTest('a lesson of one\'s own stands in the page of somebody else', { soak: true, address: '?lesson=' }, async (page) => {
   await page.getByRole('textbox', { name: 'Your own lesson' }).fill(written);
   await shares(page);
-  await page.getByRole('button', { name: 'Embed in your page …' }).click();
+  await page.getByRole('button', { name: 'Embed in your page…' }).click();
   const codes = [];
   for (const form of ['HTML', '<quorum-cluster>']) {
     await page.getByRole('button', { name: form, exact: true }).click();

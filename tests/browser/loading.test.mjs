@@ -67,11 +67,11 @@ const boxes = (page, container) => page.locator(container).evaluate(async (withi
 pageTest('Next, pressed twice before the app has loaded, shows that it is loading and acts once', { main: true, ...start, ...phone }, async (page) => {
   const load = await preview(page, 'lesson=leader-crashes');
   assert.equal(await showsLoading(page), false);
-  await page.getByRole('progressbar', { name: 'Loading Quorum …', exact: true }).waitFor();
+  await page.getByRole('progressbar', { name: 'Loading Quorum…', exact: true }).waitFor();
   await button(page, 'Next').tap();
   await button(page, 'Next').tap();
   assert.equal(await button(page, 'Next').getAttribute('aria-busy'), 'true');
-  assert.deepEqual([await showsLoading(page), await heading(page)], [true, 'One member leads']);
+  assert.deepEqual([await showsLoading(page), await heading(page)], [true, 'One member is the leader']);
   await accessibleInBothThemes(page);
   await load();
   assert.equal(await heading(page), 'What if it crashes?');
@@ -94,7 +94,7 @@ pageTest('the latest early answer counts, at the previewed step, even if another
 
 pageTest('a host that connects late gets the step, and then the early answer', start, async (page) => {
   const [frame, release] = await framed(page, 'lesson=leader-crashes&step=2&alone=marked');
-  await frame.locator('#preview').getByText('Your first answer counts.').waitFor();
+  await frame.locator('#preview').getByText('Only your first answer is graded.').waitFor();
   await button(frame, 'lowest number').click();
   release();
   await isThere(frame);
@@ -108,9 +108,9 @@ pageTest('the preview shows the step of the URL, or else of the stored progress'
   for (const [stored, query, expected] of [
     ['keys:2 leader-crashes:3', '', 'Your turn'],
     ['leader-crashes:3', '&step=2&lang=pt', 'E se ele cair?'],
-    ['leader-crashes:done', '&step=0', 'One member leads'],
-    ['', '&step=1.5', 'One member leads'],
-    ['', '&step=99', 'What you know now'],
+    ['leader-crashes:done', '&step=0', 'One member is the leader'],
+    ['', '&step=1.5', 'One member is the leader'],
+    ['', '&step=99', 'Summary'],
   ]) {
     await page.evaluate((progress) => localStorage.setItem('quorum.lessons', progress), stored);
     await page.goto(new URL(`?lesson=leader-crashes${query}`, page.url()).href);
@@ -155,7 +155,7 @@ for (const query of ['lesson=no-way', 'workbench']) {
     await page.evaluate(() => localStorage.clear());
     await page.route('**/*.wasm', (route) => route.abort());
     await page.goto(new URL(`?${query}`, page.url()).href);
-    const message = page.locator('#loading > [role=alert]').filter({ hasText: 'could not be loaded' });
+    const message = page.locator('#loading > [role=alert]').filter({ hasText: 'Could not load' });
     await message.waitFor();
     const [bar, below] = await Promise.all([message.boundingBox(), page.locator('#preview .page').boundingBox()]);
     assert.ok(bar.y + bar.height <= below.y);
@@ -171,7 +171,7 @@ pageTest('without a preview, the page says that it is loading, and the app start
   assert.equal(await showsLoading(page), true);
   release();
   await isThere(page);
-  assert.equal(await heading(page), 'Kubernetes writes things down');
+  assert.equal(await heading(page), 'Where Kubernetes keeps its state');
 });
 
 for (const [query, size] of [

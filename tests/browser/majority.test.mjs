@@ -110,7 +110,7 @@ for (const size of [{ width: 800 }, { width: 375, ...touch }]) {
 
   pageTest(`an embed with log and form plays after its poster, and fits an iframe of ${size.width}×500`, { address: elected, paused: true }, async (page) => {
     await cut(page, [1, 2]);
-    const frame = await paste(page, size, 'Chosen parts');
+    const frame = await paste(page, size, 'Selected panels');
     await frame.getByRole('button', { name: 'Put', exact: true }).click();
     await advanceUntil(frame, '.answers .outcome', 'OK');
     assert.deepEqual(await hidden(frame, '.member .disc, .write-form .primary, .answers .outcome, .logrow[data-member] .rowname'), []);
@@ -187,7 +187,7 @@ for (const size of [{ width: 360, height: 830, ...touch }, { width: 390, height:
     const [panel, stage] = await Promise.all(['.branches', '.stage'].map((part) => page.locator(part).boundingBox()));
     assert.ok(panel.y >= stage.y, 'it covers the header');
     assert.ok(panel.x >= stage.x + stage.width - 1 || panel.y >= stage.y + stage.height - 1, 'it covers the stage');
-    await page.locator('.branches').getByRole('button', { name: 'Go there' }).last().click();
+    await page.locator('.branches').getByRole('button', { name: 'Switch to branch' }).last().click();
     assert.equal(await page.locator('.branches [data-current=true] input').inputValue(), 'branch 2');
   });
 }

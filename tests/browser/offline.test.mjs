@@ -66,7 +66,7 @@ for (const hasFolders of [true, false]) {
     assert.equal(page.url(), `${url}index.html?lesson=keys`);
     assert.ok(await heading(page));
     await page.goto(`${url}index.html?lesson=leader-crashes`);
-    assert.equal(await heading(page), 'One member leads');
+    assert.equal(await heading(page), 'One member is the leader');
   });
 }
 

@@ -42,7 +42,7 @@ pageTest('one file has the whole workbench', {}, async (page) => {
   await page.getByTestId('sequence').waitFor();
   await page.locator('#share').click();
   await page.locator('#share-link').waitFor();
-  await page.getByRole('button', { name: 'Embed in your page …' }).click();
+  await page.getByRole('button', { name: 'Embed in your page…' }).click();
   await page.getByRole('dialog').waitFor();
   await page.frameLocator('.embed iframe, dialog iframe').first().locator('#poster').waitFor();
   // The dialog shows how it looks in a frame: that is the same file.

@@ -26,7 +26,7 @@ pageTest('two of three members are lost, and the cluster is whole again', {}, as
   }
   await member(page, survivor).click();
   await act(page, 'Crash');
-  await act(page, 'Continue without the others (--force-new-cluster)');
+  await act(page, 'Force a new cluster (--force-new-cluster)');
   await untilLeader(page);
   // The others are no members any more.
   assert.deepEqual(await roles(page), ['leader']);
@@ -45,7 +45,7 @@ pageTest('a member that is down is started with flags, and says why it ends', {}
   await untilLeader(page);
   await member(page, 2).click();
   await act(page, 'Crash');
-  await page.getByRole('button', { name: 'Start it with other flags' }).click();
+  await page.getByRole('button', { name: 'Start with different flags' }).click();
   const line = page.locator('#console-line');
   assert.match(await line.inputValue(), /^etcd --name infra2 .*--initial-cluster-state new --data-dir infra2.etcd$/);
   assert.ok(await line.evaluate((field) => field === document.activeElement));
@@ -77,7 +77,7 @@ pageTest('a new cluster is a control plane whose certificates run out and are re
   await setSpeed(page, speeds.fastest);
   await page.locator('#new-cluster').click();
   await page.getByRole('textbox', { name: 'Members' }).fill('3');
-  await page.getByLabel(/as kubeadm sets it up/).check();
+  await page.getByLabel(/Simulate a kubeadm control plane/).check();
   await page.getByRole('button', { name: 'Start', exact: true }).click();
   await untilLeader(page);
   await page.keyboard.press('/');
@@ -85,7 +85,7 @@ pageTest('a new cluster is a control plane whose certificates run out and are re
   const flags = `--endpoints=https://127.0.0.1:2379 --cacert=${pki}/ca.crt --cert=${pki}/server.crt --key=${pki}/server.key`;
   await enter(page, `export ETCDCTL_API=3; etcdctl ${flags} get /registry/pods --prefix --keys-only | grep default | wc -l`);
   await holds(page, '2');
-  await act(page, 'Let its certificates expire');
+  await act(page, 'Expire certificates');
   await page.locator('.member-text[data-of="1"] [data-badge=certificate]').waitFor();
   assert.match(await member(page, 1).getAttribute('aria-label'), /certificates expired/);
   assert.equal(await page.locator('[data-badge=certificate]').count(), 1);

@@ -75,7 +75,7 @@ for (const [width, height, theme, soak] of [[1280, 720, 'light', false], [2400, 
     await stepUntil(page, async () => await page.getByTestId('loss').count() > 0 && await page.locator('.flight').count() > 0);
     await button(page, 'Share').click();
     await accessible(page);
-    const [svg, png] = [await saved(page, 'Save picture as SVG'), await saved(page, 'Save picture as PNG')];
+    const [svg, png] = [await saved(page, 'Save image as SVG'), await saved(page, 'Save image as PNG')];
     assert.doesNotMatch(svg.toString(), /var\(|class=|style|foreignObject|paint-order|drag to move/);
     const size = svg.toString().match(/width="(\d+)" height="(\d+)"/).slice(1).map(Number);
     const [wide, high] = [png.readUInt32BE(16), png.readUInt32BE(20)];
@@ -90,8 +90,8 @@ pageTest('messages over time are saved as they are seen, too', { soak: true, add
   await arrived(page);
   await button(page, 'Sequence').click();
   await button(page, 'Share').click();
-  assert.match((await saved(page, 'Save picture as SVG')).toString(), /Messages between members[^]*>infra5</);
-  assert.ok((await saved(page, 'Save picture as PNG')).readUInt32BE(16) >= 1920);
+  assert.match((await saved(page, 'Save image as SVG')).toString(), /Messages between members[^]*>infra5</);
+  assert.ok((await saved(page, 'Save image as PNG')).readUInt32BE(16) >= 1920);
 });
 
 pageTest('a strip tells the stretch that is marked on the timeline, in the words that one gives it', { address }, async (page) => {
@@ -101,10 +101,10 @@ pageTest('a strip tells the stretch that is marked on the timeline, in the words
   await stepUntil(page, async () => await page.locator('.member[data-role=leader]').count() > 0);
   await step(page, 0.2);
   await button(page, 'Share').click();
-  await button(page, 'Save as a strip …').click();
+  await button(page, 'Save as a storyboard…').click();
   const sentences = () => page.locator('.strip textarea').evaluateAll((all) => all.map((one) => one.value));
   const told = await sentences();
-  [/^infra3 leads/, /^infra3 crash/, /votes/, /leads term 2/].forEach((says, place) => assert.match(told[place], says));
+  [/^infra3 is the leader/, /^infra3 crash/, /votes/, /leader of term 2/].forEach((says, place) => assert.match(told[place], says));
   const crowns = await page.locator('.strip .still').evaluateAll((all) => all.map((one) => one.querySelectorAll('.crown').length));
   assert.deepEqual(crowns, [1, 0, 0, 1]);
   await accessible(page);
@@ -118,14 +118,14 @@ pageTest('a strip tells the stretch that is marked on the timeline, in the words
   await page.mouse.move(area.x - 40, area.y + area.height + 12, { steps: 3 });
   await page.mouse.up();
   await page.locator('.strip figcaption').first().getByText('0.000 s').waitFor();
-  await page.getByLabel('The sentence of picture 4').fill('A new <leader> & peace.');
+  await page.getByLabel('Caption for panel 4').fill('A new <leader> & peace.');
   const timer = () => page.locator('.strip .timer .arc').first().getAttribute('d');
   const before = await timer();
-  await page.getByLabel('Beginning of the stretch').press('ArrowRight');
+  await page.getByLabel('Start of the time range').press('ArrowRight');
   assert.notEqual(await timer(), before, 'the picture is of the new moment');
   assert.equal(await page.locator('.strip figcaption').first().getByText('0.000 s').count(), 0);
 
-  const svg = (await saved(page, 'Save strip as SVG')).toString();
+  const svg = (await saved(page, 'Save storyboard as SVG')).toString();
   const texts = await page.evaluate((svg) => [...new DOMParser().parseFromString(svg, 'image/svg+xml').querySelectorAll('text:not([stroke])')]
     .map((text) => text.textContent), svg);
   assert.equal(texts.filter((text) => text === 'infra1').length, 4);
@@ -164,7 +164,7 @@ async function printed(page) {
 pageTest('a lesson is printed whole and light, from a dark phone too', { address: '?lesson=leader-crashes', width: 390, height: 664, theme: 'dark' }, async (page) => {
   await page.locator('.member[data-member]').first().waitFor();
   const { text, discs, ink, cutOff } = await printed(page);
-  assert.match(text, /1\. One member leads[^]*2\. What if it crashes\?[^]*The others elect a new leader[^]*3\. Your turn[^]*What you know now/);
+  assert.match(text, /1\. One member is the leader[^]*2\. What if it crashes\?[^]*The others elect a new leader[^]*3\. Your turn[^]*Summary/);
   assert.doesNotMatch(text, /Next|Step 1/);
   assert.deepEqual([discs, ink, cutOff], [15, 'rgb(29, 33, 40)', []]);
   // The browser waits for nobody when it prints.
@@ -178,10 +178,10 @@ pageTest('the workbench is printed with what has happened, and the button waits 
   await cut(page, [3]);
   await page.evaluate(() => { window.print = () => { window.had = document.querySelectorAll('.printout .disc').length; }; });
   await button(page, 'Share').click();
-  await button(page, 'Print …').click();
+  await button(page, 'Print…').click();
   await until(page, () => window.had === 5);
   const { text, cutOff } = await printed(page);
-  assert.match(text, /after 3\.000 s[^]*What happened[^]*infra3 wins the election[^]*3\.000 s/);
+  assert.match(text, /at 3\.000 s[^]*What happened[^]*infra3 is elected leader[^]*3\.000 s/);
   assert.deepEqual(cutOff, []);
 });
 

@@ -17,7 +17,7 @@ async function start(page, arrangement, members) {
   await openPanel(page);
   await page.getByRole('textbox', { name: 'Members' }).fill(String(members));
   await page.getByRole('textbox', { name: 'Seed' }).fill('7');
-  await page.getByLabel('Places').selectOption(arrangement);
+  await page.getByLabel('Placement').selectOption(arrangement);
   assert.deepEqual(await warnings(page), []);
   await page.getByRole('button', { name: 'Start', exact: true }).click();
   await page.getByTestId('places').waitFor({ state: 'attached' });

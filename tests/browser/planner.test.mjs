@@ -25,7 +25,7 @@ pageTest('what 3-2 leaves standing can be tried', {}, async (page) => {
 pageTest('a cluster of the chosen size is started', {}, async (page) => {
   await openTool(page, 'Planner');
   await choose(page, 9);
-  await page.getByRole('button', { name: 'Start 9 members' }).click();
+  await page.getByRole('button', { name: 'Start 9-member cluster' }).click();
   await page.locator('.member').nth(8).waitFor();
   assert.match(await vital(page, 'leader'), /infra\d/);
 });

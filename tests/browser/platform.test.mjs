@@ -74,8 +74,8 @@ async function answer(frame, lesson, step, isRight) {
 /** Saves the lesson that the page shows, and returns the files of its package. */
 async function saved(page) {
   await page.locator('#share').click();
-  await page.getByRole('button', { name: 'Embed in your page …' }).click();
-  const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save for a learning platform' }).click()]);
+  await page.getByRole('button', { name: 'Embed in your page…' }).click();
+  const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Export SCORM package' }).click()]);
   return unpacked(await readFile(await download.path()));
 }
 
@@ -92,7 +92,7 @@ pageTest('a lesson begins, is left, goes on and ends, and its score is the share
   // Two questions and a task. One right answer is a third.
   let frame = await open();
   await frame.getByRole('button', { name: /^Step 2/ }).click();
-  await frame.getByText('Your first answer counts.').waitFor();
+  await frame.getByText('Only your first answer is graded.').waitFor();
   await answer(frame, lesson, 2, true);
   await until(page, () => API.cmi.core.score.raw === '33');
   const left = await known(page);
@@ -138,7 +138,7 @@ pageTest('a lesson that is done stays so, whatever the platform has kept of it',
   await page.frameLocator('iframe').locator('body').evaluate(() => {
     document.querySelector('iframe').contentWindow.postMessage({ quorum: 1, id: 1, method: 'load', argument: 'keys' }, '*');
   });
-  await frame.getByRole('heading', { name: 'Kubernetes writes things down' }).waitFor();
+  await frame.getByRole('heading', { name: 'Where Kubernetes keeps its state' }).waitFor();
   await frame.getByRole('button', { name: /^Step 2/ }).click();
   await frame.locator('button.choice').first().waitFor();
   assert.deepEqual((await known(page)).core, done);

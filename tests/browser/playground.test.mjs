@@ -104,7 +104,7 @@ pageTest('one click writes a value: the client gets OK and all members apply it'
 });
 
 playgroundTest('Enter in the field of a client writes the typed value as text', { soak: true }, async (page) => {
-  const field = page.getByRole('textbox', { name: 'Value of client B' });
+  const field = page.getByRole('textbox', { name: 'Value for client B' });
   await field.fill('');
   await field.pressSequentially('<b>c i');
   await field.press('Enter');
@@ -186,7 +186,7 @@ playgroundTest('the tour can be finished by touch on a phone without scrolling',
 for (const size of [phone, { width: 1280, height: 620, hasTouch: true }]) {
   playgroundTest(`the tour is in Portuguese in a Brazilian browser at ${size.width}×${size.height}`, { ...size, locale: 'pt-BR', soak: true }, async (page) => {
     const prompts = await takeTour(page, tapWithoutScrolling);
-    const expected = [/^Aperte Escrever/, /derrube o líder/, /reinicie/, /^Particione a rede/, /do lado do líder/, /na maioria/, /^Restaure a rede/, /^Isso é Raft/];
+    const expected = [/^Aperte Escrever/, /derrube o líder/, /reinicie/, /^Particione a rede/, /do lado do líder/, /no lado majoritário/, /^Restaure a rede/, /^Isso é Raft/];
     expected.forEach((pattern, i) => assert.match(prompts[i], pattern));
   });
 }
@@ -251,7 +251,7 @@ loadTest('a button that has the focus in the first frame keeps it after loading'
 loadTest('if the module fails to load, an error replaces the loading message', { soak: true }, async (page) => {
   await page.route('**/*.wasm', (route) => route.abort());
   await page.goto(siteUrl(page));
-  await page.getByRole('alert').filter({ hasText: 'could not be loaded' }).waitFor();
+  await page.getByRole('alert').filter({ hasText: 'Could not load' }).waitFor();
   assert.equal(await page.locator('#first-frame').getByText('Loading the cluster…').isVisible(), false);
   page.problems = page.problems.filter((problem) => !/ERR_FAILED|request failed/.test(problem));
 });
@@ -347,7 +347,7 @@ playgroundTest("the playground leaves the workbench's saved run untouched, and t
   await page.getByTestId('clock').waitFor();
   assert.equal((await roles(page))[3], 'crashed');
   await page.locator('#share').click();
-  await page.getByRole('button', { name: 'Reopen the run before this one' }).click();
+  await page.getByRole('button', { name: 'Reopen the previous run' }).click();
   await advanceUntil(page, '.member[data-member="2"][data-role=crashed]');
   assert.deepEqual(await roles(page), savedRoles);
 });
@@ -500,7 +500,7 @@ playgroundTest('a click on a write replays it without sending it again', {}, asy
 });
 
 playgroundTest("via chooses a client's member, and shows the fail-over when that member crashes", {}, async (page) => {
-  const via = page.getByRole('combobox', { name: 'Member of client A' });
+  const via = page.getByRole('combobox', { name: 'Endpoint for client A' });
   const source = () => page.locator('#app .pg-source').first().textContent();
   assert.equal(await via.inputValue(), `via infra${VIA_A}`);
   await via.selectOption('via infra1');

@@ -21,7 +21,7 @@ pageTest('a question shows its decisive moment, plays its scenes, and stands sti
   assert.deepEqual(await picture(page), ['candidate', 'crashed', 'crashed']);
   await page.getByText('context deadline exceeded').waitFor();
   const outcomes = await page.locator('.scenes a span:not(.said)').allTextContents();
-  assert.deepEqual(outcomes, ['✓ web', '✓ web', 'no answer', '✓ web']);
+  assert.deepEqual(outcomes, ['✓ web', '✓ web', 'no response', '✓ web']);
   await page.getByRole('button', { name: 'Watch' }).click();
   await pass(page, 4_000);
   assert.deepEqual(await picture(page), ['leader', 'follower', 'follower']);
@@ -29,7 +29,7 @@ pageTest('a question shows its decisive moment, plays its scenes, and stands sti
   await page.getByRole('button', { name: 'Pause' }).click();
   await pass(page, 10_000);
   assert.deepEqual(await picture(page), ['leader', 'follower', 'follower']);
-  await page.getByRole('button', { name: 'Go on' }).click();
+  await page.getByRole('button', { name: 'Continue' }).click();
   await pass(page, 30_000);
   assert.deepEqual(await picture(page), ['leader', 'follower', 'crashed']);
   assert.match(await page.locator('#says').textContent(), /infra2 comes back/);
@@ -102,7 +102,7 @@ pageTest('each question is a handout on one sheet of paper', { address: 'questio
 });
 
 pageTest('without a script each scene says what happens', { address: 'questions/two-of-three-down/', javaScriptEnabled: false, alone: true, look: () => {} }, async (page) => {
-  await page.getByText('infra3 goes down. Two of three are a majority, and etcd still answers.').waitFor();
+  await page.getByText('infra3 goes down. Two of three are a majority, or quorum, so etcd still responds.').waitFor();
   assert.equal(await page.getByRole('button', { name: 'Watch' }).count(), 0);
 });
 
@@ -119,11 +119,11 @@ pageTest('the real cluster opens at the moment of the question, in its language'
 
 pageTest('the question about pods shows the shop, and leads to its lesson', { address: 'questions/do-pods-keep-running/pt.html' }, async (page) => {
   assert.deepEqual(await picture(page), ['candidate', 'crashed', 'crashed']);
-  await page.locator('.stage').getByText('Servidor da API: o etcd não responde').waitFor();
+  await page.locator('.stage').getByText('Servidor de API: o etcd não responde').waitFor();
   const widths = await page.locator('.shop :is(.pod-wall, .pod-dark, .customer)').evaluateAll((all) => all.map((one) => one.getBBox().width));
   assert.equal(widths.filter((wide) => wide > 0).length, 6 * 4, 'each pod has its shapes');
   await page.getByRole('link', { name: 'Experimente você mesmo' }).click();
-  await page.getByRole('heading', { name: 'Uma loja em três máquinas' }).waitFor();
+  await page.getByRole('heading', { name: 'Uma loja em três nós' }).waitFor();
 });
 
 pageTest('a scene opens as a lesson', { address: 'questions/two-of-three-down/' }, async (page) => {
@@ -140,7 +140,7 @@ pageTest('a pasted error finds its question, and other words say that there is n
   const slowDisk = page.locator('#found li', { hasText: 'change its leader all the time' });
   assert.equal(await slowDisk.locator('.matches').innerText(), 'etcdserver: request timed out');
   await field.fill('pizza');
-  await page.getByText('No question has these words.').waitFor();
+  await page.getByText('No matching questions.').waitFor();
   await page.getByRole('button', { name: 'unhealthy cluster' }).click();
   await page.keyboard.press('Enter');
   await page.getByRole('heading', { level: 1, name: /Do I remove it first/ }).waitFor();
@@ -162,8 +162,8 @@ pageTest('on a phone, what is found stands right below the field in which somebo
 
 pageTest('the first page speaks the language that was chosen for a question', { address: 'questions/two-of-three-down/' }, async (page) => {
   await page.getByRole('link', { name: 'PT', exact: true }).click();
-  await page.getByRole('link', { name: 'O curso' }).click();
-  await page.getByRole('link', { name: 'Buscar no FAQ' }).waitFor();
+  await page.getByRole('link', { name: 'Curso' }).click();
+  await page.getByRole('link', { name: 'Buscar nas perguntas frequentes' }).waitFor();
 });
 
 pageTest('a lesson has its words, and starts', { address: 'lessons/leader-crashes/', width: 390, height: 664 }, async (page) => {

@@ -205,8 +205,8 @@ export async function log(page, id) {
 export async function send(page, verb, key, value, through, { local = false } = {}) {
   await page.getByLabel('key', { exact: true }).fill(key);
   if (value !== undefined) await page.getByLabel('value', { exact: true }).fill(value);
-  await page.getByLabel('through').selectOption(`infra${through}`);
-  await page.getByLabel('local read').setChecked(local);
+  await page.getByLabel('via', { exact: true }).selectOption(`infra${through}`);
+  await page.getByLabel('serializable read').setChecked(local);
   const name = { put: 'Put', get: 'Get', delete: 'Delete' }[verb];
   await page.getByRole('button', { name, exact: true }).click();
 }
@@ -232,12 +232,12 @@ export async function untilAnswered(page) {
 
 /** Cuts the network with the panel: these members on side Y, all others on side X. */
 export async function cut(page, sideY) {
-  await page.getByRole('button', { name: 'Cut', exact: true }).click();
+  await page.getByRole('button', { name: 'Partition', exact: true }).click();
   const chips = page.locator('.cut-panel .chip');
   for (let i = 0; i < await chips.count(); i++) {
     const wanted = sideY.includes(i + 1) ? 'Y' : 'X';
     if (await chips.nth(i).getAttribute('data-side') !== wanted) await chips.nth(i).click();
   }
-  await page.getByRole('button', { name: /^Cut \d/ }).click();
+  await page.getByRole('button', { name: /^Partition \d/ }).click();
   await page.getByTestId('wall').first().waitFor({ state: 'attached' });
 }

@@ -75,7 +75,7 @@ for (const parameters of ['', '?lesson=keys', '?at=1&speed=1']) {
     const context = await page.context().browser().newContext({ locale: 'en' });
     const other = await context.newPage();
     await other.goto(link.replace('#', `${parameters}#`));
-    await other.getByText('Opened: a run of').waitFor();
+    await other.getByText('Run opened (duration:').waitFor();
     if (!parameters.includes('at=')) assert.deepEqual(await seen(other), before);
     await other.keyboard.press('ArrowLeft');
     await frames(other, 5);
@@ -106,7 +106,7 @@ pageTest('a link that is typed into the address of the open page opens too', {},
   const [link, before] = [await share(page), await seen(page)];
   await newCluster(page, 3, 99);
   await page.evaluate((hash) => { location.hash = hash; }, new URL(link).hash);
-  await page.getByText('Opened: a run of').waitFor();
+  await page.getByText('Run opened (duration:').waitFor();
   assert.deepEqual(await seen(page), before);
 });
 
@@ -117,7 +117,7 @@ pageTest('a damaged, a foreign and an empty link are refused with a reason, and 
   const code = new URL(link).hash.slice(3);
   const middle = code.length >> 1;
   const damaged = code.slice(0, middle) + (code[middle] === 'A' ? 'B' : 'A') + code.slice(middle + 1);
-  const expected = [[`r=${damaged}`, /damaged/], ['r=hello%20world', /not a recording/], ['r=', /damaged/], ['r=AAAAAAAA', /damaged/]];
+  const expected = [[`r=${damaged}`, /incomplete or corrupt/], ['r=hello%20world', /not a Quorum recording/], ['r=', /incomplete or corrupt/], ['r=AAAAAAAA', /incomplete or corrupt/]];
   for (const [hash, reason] of expected) {
     await page.evaluate((text) => { location.hash = text; }, hash);
     assert.match(await trouble(page), reason);
@@ -144,7 +144,7 @@ pageTest('a file is saved, and opens again with all branches', { main: true }, a
   await page.keyboard.press('Escape');
   await newCluster(page, 3, 5);
   await openFile(page, text);
-  await page.getByText('Opened: a run of').waitFor();
+  await page.getByText('Run opened (duration:').waitFor();
   assert.deepEqual(await seen(page), before);
   assert.equal(await page.locator('.tl-branch').count(), 2);
 });
@@ -161,7 +161,7 @@ pageTest('a file that is dropped on the page opens', {}, async (page) => {
     return transfer;
   }, code);
   await page.dispatchEvent('body', 'drop', { dataTransfer: data });
-  await page.getByText('Opened: a run of').waitFor();
+  await page.getByText('Run opened (duration:').waitFor();
   assert.deepEqual(await seen(page), before);
 });
 
@@ -205,9 +205,9 @@ pageTest('a kept run that cannot be opened says so and can be saved', { paused: 
     });
   });
   await page.reload();
-  assert.match(await trouble(page), /last visit.*(damaged|not a recording)/);
+  assert.match(await trouble(page), /last run.*(incomplete or corrupt|not a Quorum recording)/);
   const saving = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Save it as a file' }).click();
+  await page.getByRole('button', { name: 'Save that run as a file' }).click();
   const file = path.join(os.tmpdir(), `quorum-kept-${process.pid}.quorum`);
   await (await saving).saveAs(file);
   assert.equal(await readFile(file, 'utf8'), 'damaged-by-somebody');
@@ -233,7 +233,7 @@ pageTest('a program that breaks says so and offers the run', {}, async (page) =>
   await page.waitForFunction(() => document.querySelectorAll('.member:not([data-role=crashed])').length === 5);
   await pause(page);
   await openFile(page, text);
-  await page.getByText('Opened: a run of').waitFor();
+  await page.getByText('Run opened (duration:').waitFor();
   assert.equal((await seen(page))[2], before[2], 'the saved file holds the run');
 });
 
@@ -271,7 +271,7 @@ pageTest('while the program is loaded, its progress is shown; and that it could 
   assert.ok(texts.length > 0 && texts.every((text) => new RegExp(`^\\d+ of ${length}$`).test(text)), `${texts} of ${length}`);
   await page.route('**/*.wasm', (route) => route.abort());
   await page.reload();
-  await page.getByRole('alert').filter({ hasText: 'could not be loaded' }).waitFor();
+  await page.getByRole('alert').filter({ hasText: 'Could not load' }).waitFor();
   assert.equal(await page.getByRole('main').count(), 1);
   page.problems.length = 0; // The request that failed is what is tested.
 });

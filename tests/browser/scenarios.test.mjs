@@ -37,7 +37,7 @@ for (const [width, height] of sizes) {
     await pause(page);
     assert.match(await page.getByTestId('scenario').textContent(), /A removed member returns/);
     await toTheEnd(page);
-    assert.match(await page.getByTestId('scenario-state').textContent(), /everything it expected came true/);
+    assert.match(await page.getByTestId('scenario-state').textContent(), /all its checks passed/);
     const excess = await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
     assert.ok(excess <= 0, `${excess} px too wide`);
     for (const target of await page.locator('#left button:visible').all()) {

@@ -7,26 +7,26 @@ import { openTab } from './tabs.mjs';
 
 async function open(page) {
   await openTab(page, 'checks');
-  await page.getByRole('button', { name: 'Look for a run that goes wrong' }).click();
+  await page.getByRole('button', { name: 'Find a counterexample' }).click();
   await page.getByTestId('search').waitFor();
 }
 const begin = (page) => page.locator('.search').getByRole('button', { name: 'Search', exact: true }).click();
 
 pageTest('without the majority rule two leaders are found, and the run is watched', {}, async (page) => {
   await open(page);
-  const rules = page.getByLabel('Rule of Raft that is switched off');
+  const rules = page.getByLabel('Raft rule to disable');
   await rules.selectOption(await rules.locator('option', { hasText: 'majority' }).first().textContent());
   await page.locator('#search-members').selectOption('4');
   await begin(page);
   await page.locator('[data-shortest=true]').waitFor();
   assert.match(await page.getByTestId('search-failure').textContent(), /✕ \w+/);
-  await page.locator('.search').getByRole('button', { name: 'Watch it' }).click();
+  await page.locator('.search').getByRole('button', { name: 'Watch this run' }).click();
   await page.locator('[data-vital=violated]', { hasText: '✕' }).waitFor();
 });
 
 pageTest('a condition of the script language is looked for, by a worker', {}, async (page) => {
   await open(page);
-  const never = page.getByLabel('What must never be the case');
+  const never = page.getByLabel('Condition to search for');
   await never.fill('2 laed');
   await begin(page);
   await page.getByText('did you mean `lead`?').waitFor();
@@ -47,8 +47,8 @@ pageTest('a condition of the script language is looked for, by a worker', {}, as
   await page.locator('[data-shortest=true]').waitFor();
   assert.deepEqual(await page.evaluate(() => [...window.heard]), ['message']);
   assert.deepEqual(loaded.filter((address) => address.endsWith('.wasm')), [], 'it gets the program from the page');
-  assert.match(await page.getByTestId('search-failure').textContent(), /This happened: 2 lead/);
-  await page.locator('.search').getByRole('button', { name: 'Watch it' }).click();
+  assert.match(await page.getByTestId('search-failure').textContent(), /Condition met: 2 lead/);
+  await page.locator('.search').getByRole('button', { name: 'Watch this run' }).click();
   await page.locator('.member[data-role=leader]').nth(1).waitFor();
 });
 
@@ -57,9 +57,9 @@ for (const [width, height] of [[1280, 720], [390, 664]]) {
     await open(page);
     const overflow = await page.getByTestId('search').evaluate((form) => form.scrollWidth - form.clientWidth);
     assert.equal(overflow, 0, 'the suggestions wrap');
-    const rules = page.getByLabel('Rule of Raft that is switched off');
+    const rules = page.getByLabel('Raft rule to disable');
     await rules.selectOption(await rules.locator('option', { hasText: 'votes only for a candidate' }).first().textContent());
-    await page.getByRole('button', { name: 'A confirmed write is lost' }).click();
+    await page.getByRole('button', { name: 'An acknowledged write is lost' }).click();
     await begin(page);
     await page.locator('[data-shortest=true]').waitFor();
     const failure = page.getByTestId('search-failure');
@@ -68,9 +68,9 @@ for (const [width, height] of [[1280, 720], [390, 664]]) {
       return [top + 2, bottom - 2].every((y) => document.elementFromPoint(left + 2, y) === one);
     });
     assert.ok(isInView);
-    const [, command] = /is lost: (.+), by client/.exec(await failure.textContent());
-    await page.getByRole('button', { name: 'Watch it' }).click();
-    assert.equal(await page.getByTestId('why-question').textContent(), `Why is ${command} lost?`);
+    const [, command] = /is lost: (.+) from client/.exec(await failure.textContent());
+    await page.getByRole('button', { name: 'Watch this run' }).click();
+    assert.equal(await page.getByTestId('why-question').textContent(), `Why was ${command} lost?`);
   });
 }
 
@@ -79,5 +79,5 @@ pageTest('with all of Raft it goes on until it is stopped', {}, async (page) => 
   await begin(page);
   await page.waitForFunction(() => Number(/\d+/.exec(document.querySelector('[data-testid=search-sum]').textContent)) > 3);
   await page.locator('.search').getByRole('button', { name: 'Stop' }).click();
-  await page.getByText('Nothing went wrong in any of these runs.').waitFor();
+  await page.getByText('No counterexample found in these runs.').waitFor();
 });

@@ -71,7 +71,7 @@ pageTest('dragging moves in time, and a click selects the message under it', {},
   await page.mouse.move(area.x + 700, area.y + 60, { steps: 6 });
   await page.mouse.up();
   assert.ok((await axis(page))[0] < first);
-  await page.getByRole('button', { name: 'Follow the present' }).click();
+  await page.getByRole('button', { name: 'Follow the playhead' }).click();
 });
 
 pageTest('cuts are bands, losses crosses, crashes bars', {}, async (page) => {

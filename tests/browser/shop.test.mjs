@@ -58,8 +58,8 @@ for (const [name, size, locale] of [['a phone', phone, 'pt-BR'], ['a laptop', { 
 }
 
 pageTest('the legend of the lesson says what the shop leaves out', { address: '?lesson=pods', width: 1280, height: 720 }, async (page) => {
-  await page.getByText('What the marks mean').click();
-  const isInSight = await page.getByText('It leaves out').evaluate((note) => {
+  await page.getByText('Legend').click();
+  const isInSight = await page.getByText("It doesn't simulate").evaluate((note) => {
     const { x, y } = note.getBoundingClientRect();
     return document.elementFromPoint(x + 4, y + 4) === note;
   });
@@ -77,12 +77,12 @@ pageTest('the puzzle is solved in two moves by keyboard', { soak: true, address:
   await page.locator('.chip').nth(1).press('Enter');
   await page.locator('.cut-panel').getByRole('button', { name: '1 | 1 | 1' }).press('Enter');
   await play(page);
-  await page.getByTestId('moves').getByText('Your moves: 2. It takes no fewer.').waitFor();
+  await page.getByTestId('moves').getByText('Your moves: 2. You found the shortest solution.').waitFor();
 });
 
 pageTest('in the workbench, the ring below a shop is cut by a stroke, and a worker has its buttons', { paused: true, look: accessibleInBothThemes }, async (page) => {
   await page.getByRole('button', { name: 'New cluster' }).click();
-  await page.getByLabel('With a shop').check();
+  await page.getByLabel('Kubernetes demo').check();
   await page.getByRole('button', { name: 'Start', exact: true }).click();
   await shows(page, 6, 0);
   await page.locator('footer').getByRole('button', { name: 'Pause' }).click();
@@ -100,5 +100,5 @@ pageTest('in the workbench, the ring below a shop is cut by a stroke, and a work
   assert.ok(Math.abs(bar.y - own.y - own.height) < 8 && Math.abs(bar.x + bar.width / 2 - own.x - own.width / 2) < 20, 'its buttons are right below it');
   await page.locator('.action-bar').getByRole('button', { name: 'Crash' }).click();
   await shows(page, 4, 2);
-  await page.getByRole('button', { name: 'worker1 has crashed. Customers without an answer: 2.' }).waitFor();
+  await page.getByRole('button', { name: 'worker1 has crashed. Customers waiting for a response: 2.' }).waitFor();
 });

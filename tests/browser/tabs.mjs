@@ -9,7 +9,7 @@ export async function openTab(page, name) {
   await tab.click();
 }
 
-/** Opens a tool on the left: 'Planner', 'For real', …. In a wide window the left side is open at first. */
+/** Opens a tool on the left: 'Planner', 'Export to etcd', …. In a wide window the left side is open at first. */
 export async function openTool(page, name) {
   if (!(await page.locator('#left').count())) await page.locator('#open-left:visible, #open-left-sheet:visible').click();
   await page.getByRole('tab', { name }).click();
@@ -47,11 +47,11 @@ export async function staleRead(page) {
   await page.getByRole('button', { name: 'New cluster' }).click();
   await page.getByRole('textbox', { name: 'Members' }).fill('3');
   await page.getByRole('textbox', { name: 'Seed' }).fill('7');
-  for (const group of ['Rules of Raft', 'Elections']) {
+  for (const group of ["Raft's rules", 'Elections']) {
     await page.locator('.settings summary', { hasText: group }).click();
   }
   await page.locator('[data-rule=read-fresh-round]').click();
-  await page.getByRole('checkbox', { name: 'a leader without a quorum steps down (check-quorum)' }).uncheck();
+  await page.getByRole('checkbox', { name: 'leader steps down without a quorum (check-quorum)' }).uncheck();
   await page.getByRole('button', { name: 'Start', exact: true }).click();
   const old = await untilLeader(page);
   await setSpeed(page, speeds.real);

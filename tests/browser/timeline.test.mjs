@@ -205,10 +205,10 @@ pageTest('acting in the past opens a branch: switch, rename, compare, delete', {
   await runUntil(page, 3);
   const end = await clock(page);
   await clickAt(page, 0.5);
-  await page.getByRole('button', { name: 'in the past' }).waitFor();
+  await page.getByRole('button', { name: 'rewound' }).waitFor();
   await page.keyboard.press('1');
   await page.keyboard.press('c');
-  assert.match(await told(page), /New branch: branch 2/);
+  assert.match(await told(page), /Created branch 2/);
   const branches = page.locator('.tl-branch');
   assert.equal(await branches.count(), 2);
   await branches.first().click();
@@ -224,18 +224,18 @@ pageTest('acting in the past opens a branch: switch, rename, compare, delete', {
   await panel.getByLabel('Name of branch 2').press('Enter');
   await panel.getByLabel('Name of without infra1').waitFor();
   for (const isCrashed of [false, true]) {
-    await panel.getByRole('button', { name: 'Go there', exact: true }).click();
+    await panel.getByRole('button', { name: 'Switch to branch', exact: true }).click();
     await page.keyboard.press('End');
     assert.equal((await roles(page))[0] === 'crashed', isCrashed, 'it goes to the other branch');
   }
   await panel.getByRole('button', { name: 'Compare' }).click();
   const compared = await page.getByTestId('compared').textContent();
   assert.match(compared, /without infra1: infra1 crashed/);
-  assert.match(compared, /infra1, process: crashed in without infra1, running in main/);
-  await panel.getByRole('button', { name: 'Delete …' }).click();
+  assert.match(compared, /infra1, process: crashed in without infra1 but running in main/);
+  await panel.getByRole('button', { name: 'Delete…' }).click();
   await panel.getByRole('button', { name: 'Keep' }).click();
   assert.equal(await panel.locator('[data-branch]').count(), 2);
-  await panel.getByRole('button', { name: 'Delete …' }).click();
+  await panel.getByRole('button', { name: 'Delete…' }).click();
   await panel.getByRole('button', { name: 'Delete', exact: true }).click();
   assert.equal(await panel.locator('[data-branch]').count(), 0);
   assert.equal(await branches.count(), 0);
@@ -270,8 +270,8 @@ pageTest('crashes, cuts and restarts are drawn, and a long run keeps the picture
   }
   assert.ok(await page.locator('.tl-crash').count());
   assert.ok(await page.locator('.tl-restart').count());
-  await page.getByRole('button', { name: 'Cut', exact: true }).click();
-  await page.getByRole('button', { name: /^Cut \d/ }).click();
+  await page.getByRole('button', { name: 'Partition', exact: true }).click();
+  await page.getByRole('button', { name: /^Partition \d/ }).click();
   await runUntil(page, (await clock(page)) + 0.5);
   assert.ok(await page.locator('.tl-cut').count());
   const elements = await page.locator('.timeline *').count();

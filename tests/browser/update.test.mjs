@@ -10,7 +10,7 @@ import { root } from '../../scripts/tools.mjs';
 import { pageTest } from './support.mjs';
 
 const TYPES = { '.html': 'text/html', '.js': 'text/javascript', '.css': 'text/css', '.wasm': 'application/wasm' };
-const OLD_HEADING = 'Kubernetes writes things down';
+const OLD_HEADING = 'Where Kubernetes keeps its state';
 const NEW_HEADING = 'A corrected heading';
 const read = (name) => readFileSync(path.join(root, 'dist', name));
 const oldRelease = /name="release" content="(\w+)"/.exec(read('index.html'))[1];
@@ -127,7 +127,7 @@ for (const [name, query, act] of [
     await isThere(page);
     host.deploy();
     await act(page);
-    const reload = page.getByRole('button', { name: 'Reload and keep the run' });
+    const reload = page.getByRole('button', { name: 'Reload and keep this run' });
     await reload.waitFor();
     const state = async () => [
       await page.locator('#app .member[data-role=crashed]').evaluateAll((all) => all.map((one) => one.dataset.member)),

@@ -30,7 +30,7 @@ for (const [width, height] of [[1440, 900], [1024, 768], [390, 844]]) {
 
 pageTest('the button starts the first lesson, and Back leads to the welcome page', { main: true, address }, async (page) => {
   await page.getByRole('link', { name: 'Start the first lesson' }).click();
-  await page.getByRole('heading', { name: 'Kubernetes writes things down' }).waitFor();
+  await page.getByRole('heading', { name: 'Where Kubernetes keeps its state' }).waitFor();
   assert.match(page.url(), /\?lesson=keys$/);
   await page.goBack();
   await page.getByRole('link', { name: /Start the first lesson|Continue with/ }).waitFor();
@@ -74,7 +74,7 @@ pageTest('a question opens like a lesson, and its words are there before the pro
   assert.equal(await page.title(), 'Two of three servers are down. Why does kubectl not answer? 5 of 5');
   go();
   await isThere(page);
-  const next = page.getByRole('link', { name: 'Make a new cluster from it' });
+  const next = page.getByRole('link', { name: 'Create a new cluster from it' });
   assert.equal(await next.evaluate((link) => link.href), `${home}?lesson=questions/gone-for-good`);
   assert.equal(await page.title(), 'Two of three servers are down. Why does kubectl not answer? 5 of 5');
   await page.locator('#share').click();
@@ -181,7 +181,7 @@ async function withhold(page) {
 pageTest('the words of a lesson stay when the program cannot be loaded', { address: '?', previews: true }, async (page) => {
   await page.route('**/*.wasm', (route) => route.abort());
   await page.goto(new URL('?lesson=leader-crashes', page.url()).href);
-  await page.getByRole('alert').filter({ hasText: 'could not be loaded' }).waitFor();
-  await page.getByRole('heading', { name: 'One member leads' }).waitFor();
+  await page.getByRole('alert').filter({ hasText: 'Could not load' }).waitFor();
+  await page.getByRole('heading', { name: 'One member is the leader' }).waitFor();
   page.problems.length = 0; // The request that failed is what is tested.
 });

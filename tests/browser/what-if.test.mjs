@@ -40,7 +40,7 @@ async function crashed(page) {
 async function compare(page, timeout) {
   await page.getByRole('button', { name: 'New cluster' }).click();
   await page.locator('.settings summary', { hasText: 'Elections' }).click();
-  await page.getByLabel('election timeout, ms').fill(timeout);
+  await page.getByLabel('election timeout (ms)').fill(timeout);
   await page.locator('.new-cluster').getByRole('button', { name: 'Compare' }).click();
 }
 
@@ -51,10 +51,10 @@ pageTest('a longer election timeout is compared with the run, and the other run 
   await page.locator('[data-figure=Leaderless]').waitFor();
   const [here, there] = (await row(page, 'Leaderless')).map(ms);
   assert.ok(there > here, `${here} ms and ${there} ms`);
-  assert.match(await page.getByTestId('what-if-sentence').textContent(), /Nobody could write: .* instead of /);
+  assert.match(await page.getByTestId('what-if-sentence').textContent(), /Write downtime: .* instead of /);
   assert.equal(await clock(page), before, 'the run is where it was');
   await page.getByRole('button', { name: 'Watch the other run' }).click();
-  await page.getByText('This is the other run, at the same moment.').first().waitFor({ state: 'attached' });
+  await page.getByText('This is the other run at the same point in time.').first().waitFor({ state: 'attached' });
   assert.equal(await clock(page), before);
   await accessible(page);
   await page.getByRole('button', { name: 'Back to your run' }).click();
@@ -75,7 +75,7 @@ pageTest('many seeds are tried while the page goes on, and can be stopped', {}, 
     [...document.querySelectorAll('.what-if button')].find((one) => one.textContent === 'Stop').click();
   });
   await page.getByRole('button', { name: 'Try 100 seeds' }).waitFor();
-  assert.match(await page.locator('.what-if caption').textContent(), /Medians of \d+ runs/);
+  assert.match(await page.locator('.what-if caption').textContent(), /Values are medians of \d+ runs/);
 });
 
 pageTest('both runs are watched at once, and what is done in one is done in the other', {}, async (page) => {
@@ -98,7 +98,7 @@ pageTest('both runs are watched at once, and what is done in one is done in the 
 pageTest('a broken promise comes first, and leads to its moment', {}, async (page) => {
   await watch(page, 'figure-8');
   await page.getByRole('button', { name: 'New cluster' }).click();
-  await page.locator('.settings summary', { hasText: 'Rules' }).click();
+  await page.locator('.settings summary', { hasText: "Raft's rules" }).click();
   await page.getByLabel('commit-own-term').uncheck();
   await page.locator('.new-cluster').getByRole('button', { name: 'Compare' }).click();
   const promise = page.locator('.promises li').first();
@@ -107,7 +107,7 @@ pageTest('a broken promise comes first, and leads to its moment', {}, async (pag
   const moment = promise.locator('.moment');
   const time = Number.parseFloat(await moment.textContent());
   await moment.click();
-  await page.getByText('This is another run, at the moment when it breaks the promise.').first().waitFor({ state: 'attached' });
+  await page.getByText('This is another run from the comparison, at the moment of the violation.').first().waitFor({ state: 'attached' });
   assert.ok(Math.abs(await clock(page) - time) < 0.001);
   assert.match(await page.locator('[data-testid=sentence]').textContent(), /^Leader Completeness is violated/);
 });
@@ -127,5 +127,5 @@ pageTest('a link holds the comparison', {}, async (page) => {
 pageTest('the settings of the run itself are no comparison', {}, async (page) => {
   await page.getByRole('button', { name: 'New cluster' }).click();
   await page.locator('.new-cluster').getByRole('button', { name: 'Compare' }).click();
-  assert.match(await page.locator('#what-if-error').textContent(), /Change one under New cluster/);
+  assert.match(await page.locator('#what-if-error').textContent(), /Change one under “New cluster”/);
 });

@@ -62,8 +62,8 @@ pageTest('an entry that waits names the cut, and a link leads to that moment and
   await cell(page, leader, index).click();
   assert.equal(await question(page), `Why is entry ${index} not committed?`);
   const facts = await chain(page);
-  assert.ok(facts.includes(`A commit needs 3 of 5 voters; infra${leader} knows of 2`), facts.join('\n'));
-  for (const id of far) assert.ok(facts.includes(`The network between infra${leader} and infra${id} is cut`));
+  assert.ok(facts.includes(`A commit needs acknowledgements from 3 of 5 voters; infra${leader} has 2 so far`), facts.join('\n'));
+  for (const id of far) assert.ok(facts.includes(`The link between infra${leader} and infra${id} is cut`));
   assert.equal(await page.getByTestId('certainty').getAttribute('data-verdict'), 'open');
 
   const before = await clock(page);
@@ -73,7 +73,7 @@ pageTest('an entry that waits names the cut, and a link leads to that moment and
   assert.ok(Math.abs((await clock(page)) - moment) < 0.002, 'the playhead is there');
   assert.equal(await question(page), `Why is entry ${index} not committed?`, 'the answer stays');
   assert.ok((await page.locator('.why-chain li[aria-current=step]').count()) >= 1);
-  await page.getByRole('button', { name: 'Go back there' }).click();
+  await page.getByRole('button', { name: 'Go to that time' }).click();
   assert.equal(await clock(page), before);
 });
 
@@ -87,7 +87,7 @@ pageTest('the cells can be walked with the arrows and asked with Enter', {}, asy
   assert.equal(await page.evaluate(() => document.activeElement.dataset.index), '1');
   assert.match(await page.getByTestId('life-card').textContent(), /Entry 1/);
   await page.keyboard.press('Enter');
-  assert.match(await page.locator('.verdict').textContent(), /^Certain after \d+ ms$/);
+  assert.match(await page.locator('.verdict').textContent(), /^Durable after \d+ ms$/);
   assert.equal(await steps(page), happened, 'the arrows did not step');
 });
 
@@ -100,7 +100,7 @@ pageTest('a row of the line of certainty plays what happens if the power fails a
   // Only the leader has the write on disk then, and in this row it never returns.
   const kept = await rows.first().locator('.kept').boundingBox();
   await page.mouse.click(kept.x + kept.width / 2, box.y + box.height / 2);
-  await page.getByTestId('time-told').filter({ hasText: 'Lost for good' }).waitFor();
+  await page.getByTestId('time-told').filter({ hasText: 'will never come back' }).waitFor();
   await stepUntil(page, async () => (await page.getByTestId('certainty').getAttribute('data-verdict')) === 'gone');
   assert.equal((await roles(page)).filter((role) => role === 'crashed').length, 1);
   await page.getByRole('button', { name: 'Go back', exact: true }).click();
@@ -114,7 +114,7 @@ pageTest('a click on the mark of a write frames it and shows its line, and the l
   await pause(page);
   const [x, y] = /M(\d+) (\d+)/.exec(await page.locator('.tl-area .tl-write').getAttribute('d')).slice(1).map(Number);
   await page.locator('.tl-area').click({ position: { x, y } });
-  assert.match(await page.locator('.verdict').textContent(), /^Certain after \d+ ms$/);
+  assert.match(await page.locator('.verdict').textContent(), /^Durable after \d+ ms$/);
   const [area, frame] = [await page.locator('.tl-area').boundingBox(), await page.locator('.tl-selected').boundingBox()];
   assert.ok(Math.hypot(frame.x + frame.width / 2 - area.x - x, frame.y + frame.height / 2 - area.y - y) < 2, JSON.stringify({ x, y, area, frame }));
   assert.ok(await page.locator('.scroller').evaluate((logs) => logs.scrollHeight - logs.clientHeight) < 4);
@@ -143,6 +143,6 @@ pageTest('retried attempts have their own marker, and none of them is called a f
   const marker = await page.locator('[data-testid=timeline] .tl-retried').boundingBox();
   await page.mouse.click(marker.x + marker.width - 3, marker.y + marker.height / 2);
   assert.equal(await page.getByTestId('why-question').textContent(), 'Why was put load/3 0.1.193 retried?');
-  await page.locator('.why-chain li', { hasText: 'and succeeded' }).getByRole('button', { name: 'Why?' }).click();
+  await page.locator('.why-chain li', { hasText: /a retry via \S+ succeeded/ }).getByRole('button', { name: 'Why?' }).click();
   await page.getByText('Entry 80 is committed').waitFor();
 });

@@ -30,8 +30,8 @@ pageTest('the workbench begins with ring, sentence, log, form and timeline; the 
 
 pageTest('the scenarios have groups, and lead to the questions', { ...small, address: '?workbench=scenarios' }, async (page) => {
   await page.locator('.scenario').first().waitFor();
-  assert.deepEqual(await page.locator('#left section h2').allTextContents(), ['Writes and reads', 'Operators at 3 a.m.']);
-  const questions = page.getByRole('link', { name: 'More in the questions' });
+  assert.deepEqual(await page.locator('#left section h2').allTextContents(), ['Writes and reads', 'Operations and recovery']);
+  const questions = page.getByRole('link', { name: 'More in the FAQ' });
   assert.equal(await questions.evaluate((link) => link.href), new URL('questions/', page.url()).href);
 });
 
@@ -47,7 +47,7 @@ pageTest('a new cluster has the timers of etcd, and the timeline says how long n
   await pause(page);
   // Zooms in until the label of that election is readable.
   await page.keyboard.press('E');
-  const band = page.getByTestId('outage').filter({ hasText: 'nobody could write' });
+  const band = page.getByTestId('outage').filter({ hasText: 'write outage' });
   for (let i = 0; i < 12 && await band.count() === 0; i++) await page.getByRole('button', { name: 'Zoom in' }).click();
   const seconds = Number.parseFloat((await band.last().textContent()).match(/[\d.]+ s/)[0]);
   assert.ok(seconds >= 1 && seconds < 10, `${seconds} s`);
@@ -96,7 +96,7 @@ pageTest('a campaign brings one question about a missing vote, and questions sta
   for (let i = 0; i < 3; i++) await page.keyboard.press('e');
   await until(page, () => document.querySelectorAll('.question').length > 1);
   const questions = await page.locator('.question').allTextContents();
-  assert.ok(questions.filter((text) => /answer from|refuse|vote/.test(text)).length <= 1, questions.join('; '));
+  assert.ok(questions.filter((text) => /responded to|deny|vote/.test(text)).length <= 1, questions.join('; '));
   assert.ok(await excess(page, '.questions') <= 0);
   const wide = await page.locator('.inspector-body').evaluate((one) => one.scrollWidth - one.clientWidth);
   assert.ok(wide <= 0);
@@ -126,7 +126,7 @@ pageTest('pages without a run leave the one of the last visit as it was', { soak
   await longRun(page);
   const before = [await steps(page), await clock(page)];
   const home = page.url().split('?')[0];
-  for (const [address, heading] of [['?incident', 'What happened to your cluster?'], ['?proofs', 'Check proofs']]) {
+  for (const [address, heading] of [['?incident', 'What happened to your cluster?'], ['?proofs', 'Check submissions']]) {
     await page.goto(home + address);
     await page.getByRole('heading', { name: heading }).waitFor();
     assert.equal(await page.getByRole('dialog').count(), 0);
@@ -144,7 +144,7 @@ pageTest('whoever cancels the opening of a run finds it again, even after having
   const presses = await page.addInitScript(pressAtOnce, ['[aria-label="Opening the run"]', 'Cancel']);
   const cancel = async () => {
     await page.reload();
-    await page.getByText('can reopen the run of your last visit').waitFor();
+    await page.getByText('can reopen your last run').waitFor();
     assert.equal(await page.locator('.member').count(), 5);
   };
   await cancel();
@@ -156,7 +156,7 @@ pageTest('whoever cancels the opening of a run finds it again, even after having
   await page.reload();
   await page.locator('.member[data-role=crashed]').waitFor();
   await page.locator('#share').click();
-  await page.getByRole('button', { name: 'Reopen the run before this one' }).click();
+  await page.getByRole('button', { name: 'Reopen the previous run' }).click();
   await page.locator('.member').nth(24).waitFor();
   assert.deepEqual([await steps(page), await clock(page)], before);
 });

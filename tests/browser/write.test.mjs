@@ -25,7 +25,7 @@ pageTest('name=joe is written through a follower, read from every member, and de
   await send(page, 'delete', 'name', undefined, 3);
   assert.deepEqual(await untilAnswered(page), { member: 3, outcome: 'done', text: '1' });
   await send(page, 'get', 'name', undefined, leader);
-  assert.equal((await untilAnswered(page)).text, 'there is no such key');
+  assert.equal((await untilAnswered(page)).text, 'key not found');
 });
 
 // On a phone the cluster stays in view, which leaves room for one response.
@@ -109,7 +109,7 @@ pageTest('a write through a crashed member waits, says until when, and goes thro
   await act(page, 'Crash');
   await send(page, 'put', 'name', 'joe', other);
   await page.getByTestId('answer').getByRole('button', { name: 'Why?' }).click();
-  await stepUntil(page, async () => /asks infra\d again at/.test(await page.locator('.inspector').textContent()));
+  await stepUntil(page, async () => /retries via infra\d at/.test(await page.locator('.inspector').textContent()));
   assert.equal((await answers(page))[0].outcome, 'pending');
   await member(page, other).click();
   await act(page, 'Restart');

@@ -65,7 +65,7 @@ export async function tour(browser, home) {
   const link = await browser.evaluate(`${one('#share-link')}.value`);
   // The files stay in the page: no driver takes downloads.
   await browser.evaluate(`window.files = [], HTMLAnchorElement.prototype.click = () => {}, URL.createObjectURL = (blob) => (blob.text().then((text) => files.push(text)), ''), 0`);
-  await press(button('Save picture as PNG'), 'the button that saves a picture');
+  await press(button('Save image as PNG'), 'the button that saves a picture');
   await until(browser, `files[0]?.includes('PNG')`, 'the PNG');
   await press(button('as SVG'), 'the button that saves an SVG');
   await until(browser, `files[1]?.includes('>infra5<') && !/NaN|var\\(/.test(files[1])`, 'the SVG');
