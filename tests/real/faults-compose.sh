@@ -1,6 +1,6 @@
 #!/bin/sh
 # Actions in the simulation up to 1.000 s
-# Start it with: docker compose up --detach
+# To start the cluster, run: docker compose up --detach
 # Clients run in the background so that later actions don't wait for them.
 in_network_of() {
   pid=$(docker inspect --format '{{.State.Pid}}' "quorum-$1-1") && shift && sudo nsenter --net --target "$pid" "$@"
@@ -29,7 +29,7 @@ unblock 172.30.0.12 infra1
 unblock 172.30.0.12 infra3
 unblock 172.30.0.13 infra2
 
-# 0.000 s: An election timeout is forced on infra1
+# 0.000 s: infra1's election timer is forced to expire
 # This action has no equivalent command on a real cluster.
 
 # 0.000 s: Scheduled for 2.000 s: infra1 crashes

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Actions in the simulation up to 1.000 s
-# Start it with: goreman -exit-on-stop=false -f Procfile start
+# To start the cluster, run: goreman -exit-on-stop=false -f Procfile start
 # Clients run in the background so that later actions don't wait for them.
 signal() { pkill "-$1" -f "^[^ ]*etcd --name $2 "; }
 
@@ -19,7 +19,7 @@ signal() { pkill "-$1" -f "^[^ ]*etcd --name $2 "; }
 # 0.000 s: All links are reset to their initial settings
 # This action has no equivalent command on a real cluster.
 
-# 0.000 s: An election timeout is forced on infra1
+# 0.000 s: infra1's election timer is forced to expire
 # This action has no equivalent command on a real cluster.
 
 # 0.000 s: Scheduled for 2.000 s: infra1 crashes

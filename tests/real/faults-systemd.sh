@@ -1,6 +1,6 @@
 #!/bin/sh
 # Actions in the simulation up to 1.000 s
-# Start it with: sudo systemctl start quorum-infra1 quorum-infra2 quorum-infra3
+# To start the cluster, run: sudo systemctl start quorum-infra1 quorum-infra2 quorum-infra3
 # Clients run in the background so that later actions don't wait for them.
 
 # 0.000 s: Messages from infra1 to infra2 are blocked
@@ -18,7 +18,7 @@
 # 0.000 s: All links are reset to their initial settings
 # This action has no equivalent command on a real cluster.
 
-# 0.000 s: An election timeout is forced on infra1
+# 0.000 s: infra1's election timer is forced to expire
 # This action has no equivalent command on a real cluster.
 
 # 0.000 s: Scheduled for 2.000 s: infra1 crashes

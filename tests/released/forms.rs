@@ -194,6 +194,7 @@ fn expected() -> String {
     let mut forms = include_str!("forms.txt").to_owned();
     let table = include_str!("reworded.txt").lines();
     for row in table.filter(|row| !row.is_empty() && !row.starts_with('#')) {
+        let row = row.replace("\\n", "\n");
         let (released, current) = row.split_once(" => ").expect("a row has two texts");
         assert!(forms.contains(released), "unused row: {row}");
         forms = forms.replace(released, current);

@@ -59,7 +59,7 @@ fn all_agree(name: &str, session: &Session) -> u64 {
     assert_eq!(row.expect(name).written[0], duration(lasted), "{name}");
 
     let summary = outage_summary(session.chronicle(), end).unwrap_or_default();
-    let told = format!("Write downtime: {} of", duration(lasted));
+    let told = format!("Writes unavailable for {} out of", duration(lasted));
     assert_eq!(summary.starts_with(&told), lasted > 0, "{name}: {summary}");
     // A pixel is a microsecond.
     let window = Window::whole(end);
@@ -153,7 +153,7 @@ fn nobody_can_write_from_the_alarm_of_a_full_database_until_it_is_disarmed() {
 
 #[test]
 fn the_sentence_below_the_stage_says_why_nobody_can_write_although_somebody_leads() {
-    let unheard = "can't reach a quorum, so no write can commit. 2 writes can't be lost, but no member knows yet";
+    let unheard = "can't reach a quorum, so no write can commit. 2 writes are already durable, but no member knows that yet";
     for (happens, expected) in [
         (
             "cut followers -> leader\nput a 1 via leader\nput b 1 via leader as B",
@@ -170,7 +170,7 @@ fn the_sentence_below_the_stage_says_why_nobody_can_write_although_somebody_lead
         ),
         (
             "stall followers",
-            "can't reach a quorum with working disks, so writes are blocked.",
+            "can't reach enough members with working disks, so writes are blocked.",
         ),
         (
             "let next be follower:1\ndelay 200ms all <-> next\nmove-leader next",
@@ -339,7 +339,10 @@ wait until infra1 leads
 wait until entry 2 is synced at infra1 infra2";
     let told = |script: &str| certainty(&play(script), Index(2), Term(1)).unwrap();
     let open = told(until_copied);
-    assert_eq!(open.answer, "Not yet certain: survives 3 of 3 scenarios");
+    assert_eq!(
+        open.answer,
+        "Not yet durable: survives 3 of 3 failure scenarios"
+    );
     assert!(
         open.remark.contains("could still overwrite it"),
         "{}",
@@ -348,7 +351,10 @@ wait until entry 2 is synced at infra1 infra2";
     let later = told(&format!(
         "{until_copied}\nwait until entry 2 is synced at infra3"
     ));
-    assert_eq!(later.answer, "Not yet certain: survives 1 of 3 scenarios");
+    assert_eq!(
+        later.answer,
+        "Not yet durable: survives 1 of 3 failure scenarios"
+    );
 }
 
 #[test]

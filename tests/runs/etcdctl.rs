@@ -433,7 +433,7 @@ proptest! {
             session.push('\n');
         }
         if let Ok((_, complaints)) = run_etcdctl_session(&session, true, 1) {
-            let stuck = complaints.iter().find(|complaint| complaint.contains("does not end"));
+            let stuck = complaints.iter().find(|complaint| complaint.contains("did not exit"));
             prop_assert!(stuck.is_none(), "{stuck:?}");
         }
     }

@@ -216,7 +216,7 @@ mod tests {
         assert_eq!(check(|o| o.disk.sync_us = MAX_DURATION_US), Ok(()));
         assert_eq!(
             check(|o| o.disk.sync_us = MAX_DURATION_US + 1).unwrap_err(),
-            "the fsync time can be at most one hour, not 3600000001 microseconds"
+            "the fsync time cannot exceed one hour (got 3600000001 microseconds)"
         );
         let huge: [fn(&mut WorldOptions); 10] = [
             |o| o.network.latency_us = u64::MAX,

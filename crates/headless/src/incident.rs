@@ -183,7 +183,7 @@ mod tests {
             panic!("{out}")
         };
         assert!(
-            seen.starts_with("3 of 3 logs")
+            seen.starts_with("Logs from 3 of 3 members")
                 && writes.starts_with("Writes were unavailable for 1.6 s"),
             "{out}"
         );

@@ -19,7 +19,7 @@ fn links_of_a_released_version_tell_whether_clients_could_write() {
         .collect();
     let expected = [
         "Writes were unavailable for 15.1 s, starting at 20:18:17.3. From 20:18:17.3 to 20:18:32.4, the cluster had no quorum.",
-        "Writes were unavailable for at least 1.0 s and at most 2.0 s, starting at 20:16:57.6. At 20:16:57.6, a network partition separated infra1",
+        "Writes were unavailable for between 1.0 s and 2.0 s, starting at 20:16:57.6. At 20:16:57.6, a network partition separated infra1",
         // That version has not seen the outage, so its link has no lines about it.
         "The logs don't show whether writes were available. By 10:00:28.0",
     ];
@@ -51,7 +51,7 @@ fn what_is_not_understood_is_counted_and_shared_without_addresses() {
                 .unwrap_or_else(|| panic!("{words}: {text}"))
         };
         let parts = [
-            "3 of 3 logs",
+            "Logs from 3 of 3 members",
             "Writes were unavailable for 1.6 s",
             "exited without logging a shutdown",
             "50 unrecognised warnings and errors",

@@ -53,7 +53,7 @@ fn one_member_that_is_missing_does_not_explain_a_missing_majority() {
     let told = sentences::findings(&support::read(&files, 1 << 16));
     assert_eq!(
         told[0].then,
-        "Missing: infra1. The remaining members failed to form a quorum."
+        "Unavailable members: infra1. The remaining members failed to form a quorum."
     );
 }
 

@@ -148,10 +148,10 @@ fn a_leader_that_gives_up_says_why() {
     for members in [&["infra"], &["infra3"]] {
         let (writes, told) = answer("followers-paused", members);
         assert!(
-            writes.contains("Writes were unavailable for at least 18.7 s and at most 20.7 s"),
+            writes.contains("Writes were unavailable for between 18.7 s and 20.7 s"),
             "{writes}"
         );
-        assert!(told.contains("infra3 stepped down because it had not heard from a quorum. It was the leader. Writes were unavailable until it was re-elected"), "{told}");
+        assert!(told.contains("infra3 stepped down because it had not heard from a quorum. This member was the leader. Writes were unavailable until it was re-elected"), "{told}");
     }
     for members in [&["infra"], &["infra2"]] {
         let (writes, told) = answer("higher-term", members);
@@ -160,7 +160,7 @@ fn a_leader_that_gives_up_says_why() {
             "{writes}"
         );
         assert!(
-            told.contains("a higher term from infra1 forced infra2 to step down")
+            told.contains("infra2 had to step down because infra1 had a higher term")
                 && told.contains("--pre-vote"),
             "{told}"
         );
@@ -173,7 +173,7 @@ fn the_answer_begins_with_what_was_seen_and_whether_clients_could_write() {
         (
             "leader-killed",
             "infra",
-            "3 of 3 logs, 2026-12-20 20:13:07 to 20:13:42 UTC. Writes were unavailable for 1.6 s, starting at 20:13:20.5.",
+            "Logs from 3 of 3 members, 2026-12-20 20:13:07 to 20:13:42 UTC. Writes were unavailable for 1.6 s, starting at 20:13:20.5.",
         ),
         (
             "leaders-in-turn",
@@ -193,15 +193,19 @@ fn the_answer_begins_with_what_was_seen_and_whether_clients_could_write() {
         (
             "leader-half-cut",
             "infra",
-            "can tell, the cluster accepted writes. From 05:42:11.6, it was led by infra1. Clients of infra2 had to wait",
+            "No write outage was detected in these logs. From 05:42:11.6, the cluster was led by infra1. Clients of infra2 had to wait",
         ),
         (
             "leader-half-cut",
             "infra2",
             "The logs don't show whether writes were available. Clients of infra2 had to wait",
         ),
-        ("leader-half-cut", "infra3", "1 of 3 logs"),
-        ("leader-cut-off", "infra1", "Any downtime lasted at most"),
+        ("leader-half-cut", "infra3", "Logs from 1 of 3 members"),
+        (
+            "leader-cut-off",
+            "infra1",
+            "Any downtime lasted no longer than",
+        ),
         (
             "slow-disk-of-follower",
             "infra",

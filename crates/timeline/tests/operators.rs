@@ -164,8 +164,8 @@ fn what_a_forced_cluster_lacks_is_said_to_be_lost_by_that() {
     assert!(!violations.is_empty(), "a confirmed write is gone");
     for violation in violations {
         let said = violation.later.claim.to_string();
-        let cause = "an operator has since used --force-new-cluster, which loses writes that only other members had, as in real etcd: ";
-        assert!(said.starts_with(cause), "{said}");
+        let cause = " (an operator has used --force-new-cluster; as in real etcd, this discards writes that only the other members had)";
+        assert!(said.ends_with(cause), "{said}");
     }
 }
 
@@ -399,8 +399,11 @@ fn after_a_restore_the_checks_name_it_as_the_cause() {
         get(&mut session, l, false);
         session.advance(SECOND);
         let found = session.whole_violations();
-        let is_named =
-            |found: &Violation| found.to_string().contains("has since restored a snapshot");
+        let is_named = |found: &Violation| {
+            found
+                .to_string()
+                .contains("an operator has restored a snapshot")
+        };
         assert!(!found.is_empty(), "a confirmed write is gone");
         assert!(
             found.iter().all(|it| is_named(it) == (edition == 3)),

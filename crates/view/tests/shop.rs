@@ -94,14 +94,14 @@ fn the_words_follow_the_shop_through_the_loss_of_the_majority() {
         "6 Pods are serving customers.",
         "API server",
         "idle",
-        "see 6 of 6 Pods",
+        "6/6 Pods ready",
     ];
     assert_eq!(read(session, 100), well);
     for id in [2, 3] {
         press(session, Target::Member(NodeId(id)), Command::Crash);
     }
     let (sells, waits) = (
-        "The shop is still up, but no changes are possible.",
+        "The shop is still up, but Kubernetes can't make any changes.",
         "API server: no response from etcd",
     );
     for _ in 0..200 {
@@ -134,14 +134,14 @@ fn the_words_follow_the_shop_through_the_loss_of_the_majority() {
     }
     let [sentence, .., controllers] = read(session, 1_500);
     assert!(
-        sentence.starts_with("worker3 isn't responding but still"),
+        sentence.starts_with("worker3 is down but still"),
         "{sentence}"
     );
     assert_eq!(
         (&*controllers, idle_us(session.world())),
         ("waiting", Some(2_000_000))
     );
-    assert!(read(session, 2_000)[0].starts_with("worker3 gets no more traffic"));
+    assert!(read(session, 2_000)[0].starts_with("worker3 no longer gets traffic"));
     assert_eq!(idle_us(session.world()), Some(3_000_000));
     while session.world().shop().unwrap().served() < 6 && session.step() {}
     assert_eq!(
@@ -165,7 +165,7 @@ fn a_full_database_is_no_lost_majority() {
     let [sentence, border, _, controllers] = read(&mut session, 3_000);
     assert_eq!(
         sentence,
-        "The shop is still up, but no changes are possible."
+        "The shop is still up, but Kubernetes can't make any changes."
     );
     assert_eq!(
         [border, controllers],

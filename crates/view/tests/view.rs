@@ -36,7 +36,7 @@ fn a_leader_that_waits_for_its_disk_is_what_everybody_waits_for() {
     session.act(stall).unwrap();
     put(&mut session, leader, "joe");
     let told = format!(
-        "infra{leader} is waiting for its disk, so writes are blocked. One write can't be lost, but no member knows yet"
+        "infra{leader} is waiting for its disk, so writes are blocked. One write is already durable, but no member knows that yet"
     );
     said(&mut session, &told);
 }
@@ -51,7 +51,7 @@ fn a_leader_with_a_slow_disk_is_waited_for_although_somebody_can_write() {
     };
     session.act(Action::SetDisk { member, disk }).unwrap();
     put(&mut session, member, "joe");
-    let told = format!("infra{member} is blocked on its disk and can't send messages");
+    let told = format!("infra{member} is waiting for its disk and can't send messages");
     said(&mut session, &told);
 }
 
@@ -264,7 +264,7 @@ fn the_sentence_tells_the_life_of_a_write() {
     said(
         &mut session,
         &format!(
-            "{} receives from {}: append entry 2, committed up to 1 (term 1)",
+            "{} receives a message from {}: append entry 2; commit index is 1 (term 1)",
             name(follower),
             name(leader)
         ),
@@ -325,7 +325,7 @@ fn a_cut_is_seen_as_groups_and_as_lost_messages() {
     let lost = step_until(&mut session, "a lost message", |frame| {
         !frame.losses.is_empty()
     });
-    assert_eq!(lost.losses[0].reason, "cut");
+    assert_eq!(lost.losses[0].reason, "link cut");
     // A write after a heartbeat, on the same way.
     put(&mut session, leader, "joe");
     let twice = step_until(&mut session, "two lost on one way", |frame| {

@@ -123,9 +123,9 @@ fn lesson_page_has_the_moral_of_a_decision() {
     files.insert("lessons/keys/en.md".into(), text);
     let site = site_of(files).unwrap();
     let answers = select(body(&site, "lessons/keys/"), "details p", "");
-    assert!(
-        answers.contains(&"Vote only once in a term. A term has one leader at most.".to_owned())
-    );
+    assert!(answers.contains(
+        &"Vote only once per term. Election Safety: each term has at most one leader.".to_owned()
+    ));
 }
 
 #[test]
@@ -136,7 +136,7 @@ fn preview_has_each_step_and_the_end_with_only_usable_buttons_enabled() {
     let steps = [0, 1, 2].map(|step| join(&preview, &preview["steps"][step]["html"]));
     let html = |step: usize| steps[step].as_str();
     let headings = [0, 1, 2].map(|step| select(html(step), "h1", "").concat());
-    assert_eq!(headings, ["Read", "Guess", "O que você sabe agora"]);
+    assert_eq!(headings, ["Read", "Guess", "Resumo"]);
     assert!(
         select(html(0), ".lesson-text p", "")[0].contains("<script>alert(1)</script> style=\"x\".")
     );
@@ -174,7 +174,7 @@ fn question_page_shows_the_end_of_its_key_scene() {
     assert_eq!(select(page, ".stage .cut", "d")[0].matches('M').count(), 2);
     assert_eq!(
         select(page, ".scenes a span:not(.said)", ""),
-        ["still waits", "still waits", "no answer"]
+        ["waiting", "waiting", "no response"]
     );
     assert_eq!(
         select(page, ".try a", "href")[1],
@@ -235,7 +235,7 @@ fn invalid_content_is_reported_with_the_file_to_change() {
         ),
         (
             with_file(question, LESSON),
-            "en.md:12: in a question, steps without a story come last",
+            "en.md:12: on an FAQ page, steps without a script must come last",
         ),
         (
             with_file(

@@ -34,7 +34,7 @@ const DENIALS: [(&str, &[&str]); 4] = [
         ],
     ),
     (
-        "no new one was elected",
+        "no new leader had been elected",
         &["became leader", "elected leader"],
     ),
     (
@@ -91,17 +91,17 @@ pub fn denials(incident: &Incident, lines: &[&str]) -> Vec<String> {
         let Some(id) = finding.members.first().map(id).filter(|id| id.len() > 8) else {
             continue;
         };
-        if sentence.contains("don't show it coming back") {
+        if sentence.contains("don't show the member coming back") {
             deny(&sentence, &|line| {
                 line.contains("peer became active") && line.contains(id) && is_later(line)
             });
         }
-        if sentence.contains("don't show them reconnecting") {
+        if sentence.contains("don't show the members reconnecting") {
             deny(&sentence, &|line| {
                 line.contains(&format!("{id} elected leader")) && is_later(line)
             });
         }
-        if sentence.contains("don't show how long there was no leader") {
+        if sentence.contains("don't show how long the cluster had no leader") {
             let lost = lines
                 .iter()
                 .position(|line| line.contains(&format!("{id} lost leader {id}")));
@@ -160,8 +160,7 @@ pub fn wrong_outages(incident: &Incident, real: &[(Moment, Moment)]) -> Vec<Stri
     let mut seen =
         seen.filter(|(from, _)| (incident.span.0..incident.span.1 - 3 * SECOND).contains(from));
     let led = incident.reigns.first().map_or(0, |first| first.from);
-    if said.contains("can tell, the cluster accepted writes")
-        && seen.clone().any(|(_, to)| to > led + SLACK)
+    if said.contains("No write outage was detected") && seen.clone().any(|(_, to)| to > led + SLACK)
     {
         wrong.push("for a while nobody could write");
     }

@@ -145,7 +145,7 @@ fn an_entry_of_an_older_term_is_certain_with_a_later_one() {
     let names = Names::of(session.world());
     let told = told.told.iter().map(|it| names.plain(&it.sentence));
     let told: Vec<String> = told.collect();
-    let later = "a quorum persists a later entry: now certain";
+    let later = "a quorum persists a later entry, which makes this one durable";
     assert!(told.iter().any(|it| it == later), "{told:?}");
 }
 

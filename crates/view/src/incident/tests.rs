@@ -251,14 +251,14 @@ fn a_replay_has_the_outages_of_the_logs_and_says_how_it_differs() {
             "{said}"
         );
         assert!(
-            !said.contains("except for") && !said.contains("Long faults"),
+            !said.contains("leaves out") && !said.contains("Long faults"),
             "{said}"
         );
         assert!(outages > 0 || !said.contains("elections"), "{said}");
     }
     let (_, said) = played(&recorded("leaders-in-turn"));
     assert!(
-        said.ends_with("at least 2.0 s in the logs. The elections have different outcomes."),
+        said.ends_with("at least 2.0 s in the logs. The simulated elections turn out differently from the real ones."),
         "{said}"
     );
     // What comes much later is left out, and what lasts long is shortened.
@@ -267,7 +267,7 @@ fn a_replay_has_the_outages_of_the_logs_and_says_how_it_differs() {
     far.findings[1].from -= 100 * SECOND;
     let (_, said) = played(&DrawnIncident::new(far));
     assert!(
-        said.contains("except for 1 of the 2 findings") && said.contains("shortened to 1 min"),
+        said.contains("leaves out 1 of the 2 findings") && said.contains("shortened to 1 min"),
         "{said}"
     );
 }

@@ -125,7 +125,7 @@ fn a_leader_that_is_cut_off_knows_only_that_it_hears_nothing() {
     let other = alone.ring.iter().find(|peer| peer.id != old).unwrap();
     assert_eq!(
         (other.term, other.led, &other.heard[..]),
-        (Some(term), false, "last heard 2.0 s ago")
+        (Some(term), false, "last contact 2.0 s ago")
     );
     assert_eq!(other.stored, Some(Index(1)));
     session.advance(MEMORY_US);
@@ -142,7 +142,7 @@ fn the_others_stay_what_they_were_when_they_were_last_heard() {
     let dead = known.ring.iter().find(|peer| peer.id == leader).unwrap();
     assert!(dead.led && dead.stored.is_none() && dead.heard.starts_with("was leader "));
     let said = format!(
-        "infra{leader}: I am the leader of term {}. Entries up to 1 are committed.",
+        "infra{leader}: I am the leader of term {}. Entries up to index 1 are committed.",
         known.term
     );
     assert_eq!(message(&known), said);

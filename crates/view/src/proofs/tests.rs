@@ -137,7 +137,7 @@ fn whoever_hands_in_the_link_of_another_has_a_row_and_both_are_named() {
     assert_eq!(cai.remarks, ["Submitted under the name “Ana”."]);
     assert_eq!(
         cai.cells[1].remarks,
-        ["Same run as Ana Souza.", "Same text as Ana Souza."]
+        ["Same run as Ana Souza.", "Same explanation as Ana Souza."]
     );
     assert_eq!(
         (&ana.cells[0].remarks[..], ana.remarks.len()),
@@ -298,7 +298,7 @@ fn the_links_of_an_earlier_release_and_later_attempts_come_into_one_row() {
     assert_eq!(standings(&table), ["ana: Finished."]);
     assert_eq!(
         table.rows[0].remarks,
-        ["4 submissions under this name. The best runs count."]
+        ["There are 4 submissions under this name. The best run for each task counts."]
     );
 }
 

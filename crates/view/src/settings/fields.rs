@@ -53,7 +53,7 @@ mod tests {
             "99999999999999999999999",
         ] {
             let message = parse_members(bad).unwrap_err();
-            assert!(message.contains("1 to 25"), "{bad}: {message}");
+            assert!(message.contains("between 1 and 25"), "{bad}: {message}");
         }
     }
 

@@ -121,7 +121,7 @@ fn the_time_in_which_nobody_could_write_is_a_band_that_says_how_long_it_was() {
         span_us: 1_000_000,
     };
     let label = timeline(&session, start, WIDTH).outages[0].label.clone();
-    assert!(label.starts_with("starting · "), "{label}");
+    assert!(label.starts_with("starting up · "), "{label}");
     assert!(view.outages.iter().all(|outage| outage.from < outage.to));
     let near = timeline(&session, zoomed(2), WIDTH);
     let words = told(&session, &near, WIDTH / 4);
@@ -156,7 +156,7 @@ fn an_outage_that_is_not_over_is_named_as_far_as_it_has_come() {
     let later = told(&session, &whole(&session), WIDTH - 1);
     assert!(!later.contains("outage"), "that is not known yet: {later}");
     let summary = summary(&session).unwrap();
-    let begin = format!("Write downtime: {lasted} of ");
+    let begin = format!("Writes unavailable for {lasted} out of ");
     assert!(summary.starts_with(&begin), "{summary}");
     let playhead = told_now(&session);
     assert!(playhead.ends_with(&format!(" · {name}")), "{playhead}");

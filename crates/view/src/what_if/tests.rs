@@ -53,7 +53,7 @@ fn a_longer_election_timeout_leaves_the_cluster_without_a_leader_for_longer() {
     let [here, there] = measured(&what_if, Figure::Leaderless);
     assert!(there > here * 2, "{here} {there}");
     let found = what_if.found();
-    let changed = ["Elections, election timeout, ms: 450 instead of 150"];
+    let changed = ["Elections, election timeout (ms): 450 instead of 150"];
     assert_eq!(found.changes, changed, "the form has one field for it");
     assert!(
         found.sentence.contains(" instead of "),
@@ -245,7 +245,7 @@ fn a_broken_promise_is_told_first_and_leads_to_its_moment() {
         let [place] = &promise.places[..] else {
             panic!("only the other run breaks it: {promise:?}");
         };
-        assert_eq!(place.name, "in the other run at");
+        assert_eq!(place.name, "in the other run:");
         assert_eq!(place.moment.in_run(&session), None);
         let there = what_if.run_at(place.moment).unwrap();
         assert_eq!(place.text, names::seconds(there.now()));
@@ -278,7 +278,7 @@ fn a_promise_that_only_this_run_breaks_is_told_too() {
         let [place] = &promise.places[..] else {
             panic!("only this run breaks it: {promise:?}");
         };
-        assert_eq!(place.name, "in this run at");
+        assert_eq!(place.name, "in this run:");
         let at = place.moment.in_run(&session).unwrap();
         assert_eq!(place.text, names::seconds(at.time));
     }
@@ -313,7 +313,7 @@ fn over_many_seeds_a_promise_is_told_with_the_runs_that_break_it() {
     for promise in &found.broken {
         let place = &promise.places[0];
         let seeds = seeds(place.moment.broken.property);
-        assert_eq!(place.text, format!("{} of {compared} runs", seeds.len()));
+        assert_eq!(place.text, format!("in {} of {compared} runs", seeds.len()));
         let there = what_if.run_at(place.moment).unwrap();
         assert_eq!(there.seed(), session.seed() + seeds[0]);
         assert!(checks::broken(&there).contains(&place.moment.broken));

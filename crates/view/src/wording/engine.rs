@@ -82,7 +82,10 @@ mod tests {
 
         let dropped = ConfChangeRefusal::Dropped(DropReason::NoLeader);
         let [itself, english, portuguese] = said(&dropped);
-        assert_eq!(itself, "the change was dropped: it has no known leader");
+        assert_eq!(
+            itself,
+            "the change was dropped: it doesn't know of a leader"
+        );
         assert_eq!(itself, english);
         assert!(portuguese.ends_with("não conhece líder"), "{portuguese}");
 

@@ -168,7 +168,8 @@ fn a_plan_is_done_at_its_time_or_says_why_not() {
             Fact::Refused { reason, .. } => Some(reason),
             _ => None,
         });
-    let expected = ActionError::AlreadyCrashed(member).to_string();
+    // The trace keeps the released wording of an error.
+    let expected = format!("infra{member} has crashed already; restart it first");
     assert_eq!(refused, Some(expected), "the second one comes too late");
 }
 

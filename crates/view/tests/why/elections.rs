@@ -50,7 +50,7 @@ fn a_vote_is_refused_to_a_candidate_whose_log_is_behind() {
     let refusal = links(
         &session,
         &why,
-        &format!("infra{ahead} denies infra{behind}"),
+        &format!("infra{ahead} rejects infra{behind}'s"),
     );
     assert_eq!(refusal, refused.step);
     ends_in(&why, Rule::UpToDateLog);
@@ -74,7 +74,7 @@ fn a_vote_is_refused_out_of_loyalty_to_a_leader_that_is_heard() {
     links(
         &session,
         &why,
-        &format!("infra{voter} recently heard from infra{leader}"),
+        &format!("infra{voter} recently heard from the leader, infra{leader}"),
     );
     ends_in(&why, Rule::LeaderStickiness);
 }
@@ -93,7 +93,7 @@ fn who_leads_in_the_place_of_a_member_with_a_slow_disk_says_so() {
     let write = put(&mut session, old, "joe");
     session.advance(50_000);
     let waits = why(&session, Topic::Operation(write));
-    let told = format!("infra{old} is blocked on its disk");
+    let told = format!("infra{old} is waiting for its disk");
     assert_eq!(links(&session, &waits, &told), wrote.step);
     session.advance(SECOND);
     let leads = why(&session, Topic::Leader);
@@ -180,7 +180,7 @@ fn before_the_first_election_the_timers_are_the_reason_and_then_the_campaign() {
     let mut session = session(3, 1);
     let waiting = why(&session, Topic::Leader);
     tells(&session, &waiting, "No leader has been elected yet");
-    tells(&session, &waiting, "will time out first");
+    tells(&session, &waiting, "expires first");
     ends_in(&waiting, Rule::RandomTimeouts);
     until(&mut session, "a campaign", |event| {
         matches!(

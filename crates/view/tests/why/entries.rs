@@ -25,12 +25,12 @@ fn a_committed_entry_is_traced_back_to_the_majority_that_stored_it() {
     links(
         &session,
         &why,
-        &format!("infra{leader}, the leader of term {term}, appends it"),
+        &format!("infra{leader}, the leader of term {term}, appends entry"),
     );
     let commit = links(&session, &why, "of 5 voters form a quorum");
     let acks = told(&why)
         .iter()
-        .filter(|s| s.contains("has persisted it"))
+        .filter(|s| s.contains("has persisted the entry"))
         .count();
     assert!(acks >= 3, "{:#?}", told(&why));
     let steps: Vec<u64> = why
@@ -88,7 +88,7 @@ fn an_entry_of_a_leader_in_the_minority_names_the_cut_for_each_missing_copy() {
     tells(
         &session,
         &why,
-        &format!("A commit needs 3 of 5 voters; infra{leader} has counted 2"),
+        &format!("A commit needs acknowledgements from 3 of 5 voters; infra{leader} has 2 so far"),
     );
     for id in far {
         let sentence = format!("The link between infra{leader} and infra{id} is cut");
@@ -149,9 +149,13 @@ fn a_majority_of_copies_of_an_older_term_does_not_commit() {
     tells(
         &session,
         &why,
-        "2 of 3 voters have persisted it, and the quorum is 2",
+        "2 of 3 voters have persisted the entry, and the quorum is 2",
     );
-    links(&session, &why, &format!("But it is from term {term}"));
+    links(
+        &session,
+        &why,
+        &format!("But the entry is from term {term}"),
+    );
     ends_in(&why, Rule::CommitOwnTerm);
     assert_eq!(why.tone, Tone::Open);
 }
@@ -190,7 +194,7 @@ fn an_entry_that_a_later_leader_overwrote_is_gone() {
     tells(
         &session,
         &waiting,
-        &format!("infra{leader} will discard it"),
+        &format!("infra{leader} will discard the entry"),
     );
     ends_in(&waiting, Rule::TruncateOnConflict);
     act(&mut session, Action::Heal);

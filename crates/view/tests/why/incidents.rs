@@ -76,7 +76,7 @@ fn a_message_tells_its_fate() {
     let flight = is_append(&sent).unwrap();
     let flying = why(&session, Topic::Message(flight));
     assert_eq!(flying.tone, Tone::Open);
-    assert_eq!(links(&session, &flying, "sends to"), sent.step);
+    assert_eq!(links(&session, &flying, " a message: "), sent.step);
     tells(&session, &flying, "It arrives in");
     act(&mut session, Action::DropMessage { flight });
     let lost = why(&session, Topic::Message(flight));

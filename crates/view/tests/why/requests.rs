@@ -24,8 +24,12 @@ fn a_write_in_the_minority_waits_and_is_lost_when_another_has_its_place() {
         Names::default().plain(&waits.question),
         "Why is put name joe pending?"
     );
-    links(&session, &waits, "It is entry");
-    tells(&session, &waits, "A commit needs 3 of 5 voters");
+    links(&session, &waits, "The write becomes entry");
+    tells(
+        &session,
+        &waits,
+        "A commit needs acknowledgements from 3 of 5 voters",
+    );
     assert_eq!(links(&session, &waits, "is cut"), cut);
     session.advance(2 * SECOND);
     let failed = why(&session, Topic::Operation(operation));
@@ -37,11 +41,11 @@ fn a_write_in_the_minority_waits_and_is_lost_when_another_has_its_place() {
     let never = "The write was never applied and never will be";
     let is_explained = |session: &Session| {
         let why = why(session, Topic::Operation(operation));
-        links(session, &why, "It is entry 2 in term 1");
+        links(session, &why, "The write becomes entry 2 in term 1");
         let replaced = links(
             session,
             &why,
-            "A later leader's log has permanently superseded entry 2",
+            "Entry 2 is permanently lost because a later leader's log has replaced it",
         );
         let partition = format!("A network partition separates infra{leader} from");
         assert_eq!(links(session, &why, &partition), cut);
@@ -72,7 +76,7 @@ fn a_write_that_was_forwarded_to_a_dead_leader_is_never_executed() {
     let operation = put(&mut session, via, "joe");
     session.advance(3 * SECOND);
     let failed = why(&session, Topic::Operation(operation));
-    tells(&session, &failed, "No leader appended it");
+    tells(&session, &failed, "No leader appended the write");
     tells(&session, &failed, "never applied and never will be");
     assert_eq!(failed.tone, Tone::Bad);
 }
@@ -157,7 +161,7 @@ fn a_write_that_may_still_be_executed_says_so() {
     let operation = put(&mut session, leader, "joe");
     session.advance(3 * SECOND);
     let failed = why(&session, Topic::Operation(operation));
-    links(&session, &failed, "It is entry 2");
+    links(&session, &failed, "The write becomes entry 2");
     tells(
         &session,
         &failed,
@@ -179,7 +183,7 @@ fn a_write_that_was_executed_without_an_answer_says_so() {
     act(&mut session, Action::CutLinks { links: links_to });
     session.advance(3 * SECOND);
     let failed = why(&session, Topic::Operation(operation));
-    links(&session, &failed, "Entry 2 can no longer be lost");
+    links(&session, &failed, "Entry 2 is now durable");
     tells(&session, &failed, "The write will be applied, but");
     act(&mut session, Action::Heal);
     session.advance(SECOND);
@@ -238,7 +242,7 @@ fn an_old_value_that_was_read_by_lease_is_explained_by_the_lease_and_the_clocks(
         links(&session, why, lease);
         for member in others(&session, &[old]) {
             let clock = format!(
-                "infra{member}'s clock ran 100% faster than infra{old}'s; the lease allows for 10% drift"
+                "infra{member}'s clock ran 100% faster than infra{old}'s, but the lease allows for only 10% drift"
             );
             tells(&session, why, &clock);
         }
@@ -270,7 +274,11 @@ fn a_lease_that_had_ended_is_not_blamed_for_an_old_value() {
     let rules = Rules::all().without(Rule::ReadFreshRound);
     let (session, _, operation) = read_alone(rules, |_| None);
     let why = why(&session, Topic::Operation(operation));
-    tells(&session, &why, "responded without a fresh confirmation");
+    tells(
+        &session,
+        &why,
+        "responded without waiting for a quorum to confirm",
+    );
     ends_in(&why, Rule::ReadFreshRound);
 }
 
@@ -363,7 +371,7 @@ fn a_local_read_of_a_member_that_was_cut_off_is_old() {
     tells(
         &session,
         &why,
-        "serves this serializable read from its own store",
+        "This is a serializable read (--consistency=s), so",
     );
     assert!(steps(&why).is_sorted(), "{:#?}", told(&why));
     assert_eq!(why.rule, None, "nobody promised a fresh answer");

@@ -178,7 +178,7 @@ fn a_chunk_that_has_failed_is_tried_again_only_when_somebody_asks() {
     assert!(note[0].contains("Could not load"), "{note:?}");
     assert_eq!(
         note[1..],
-        ["Try again", "Reload and keep the run", "Cancel"]
+        ["Try again", "Reload and keep this run", "Cancel"]
     );
     assert!(!page.wanted_chunks().contains(&Chunk::Workbench));
     page.send(layout::Message::TryAgain);

@@ -39,9 +39,9 @@ impl Page {
 const DECISIONS: [(&str, &str, &[&str]); 8] = [
     ("infra5 vote?Vote for me in term 1.My log is empty.", "Election Safety: each term has at most one leader.",
         &["client A put name joe OK", "client B put name ann OK", "✕ client A get name joe", "✕ client B get name ann"]),
-    ("infra1 vote?Vote for me in term 3.My last entry is 3, from term 1.", "Leader Completeness: a new leader has every committed entry.",
+    ("infra1 vote?Vote for me in term 3.My last entry is at index 3, from term 1.", "Leader Completeness: a new leader has every committed entry.",
         &["client A put name joe OK", "✕ client A get name ann"]),
-    ("infra1 append 4I am the leader of term 3.Append entry 4: no-opMy entry 3 is from term 2.", "Log Matching: logs that share an entry are identical up to that entry.",
+    ("infra1 append 4I am the leader of term 3.Append entry 4: no-opMy entry at index 3 is from term 2.", "Log Matching: logs that share an entry are identical up to that entry.",
         &["client A put name joe OK", "✕ client A get name key not found"]),
     ("infra1 responseI am in term 2.", "", &["✕ client A put name joe timed out with no response"]),
     ("client B requestget name", "Clients must not get outdated data. Such a response is a stale read.",
@@ -49,7 +49,7 @@ const DECISIONS: [(&str, &str, &[&str]); 8] = [
     ("client B request · 1 ms agoget name", "By default, reads are never stale, even right after an election.",
         &["client A put name ann OK", "✕ client B get name joe"]),
     ("No messages for 1.1 s.", "", &["✕ client A put name joe timed out with no response"]),
-    ("infra1 responseI am in term 3.I have persisted entries up to 1.", "State Machine Safety: all members apply the same entry at each index.",
+    ("infra1 responseI am in term 3.I have persisted entries up to index 1.", "State Machine Safety: all members apply the same entry at each index.",
         &["client B get city --consistency=s rome", "✕ client C get city --consistency=s key not found"]),
 ];
 
@@ -103,7 +103,7 @@ fn each_wrong_answer_shows_who_suffers_and_then_the_right_one_leads_on() {
         page.send(Learner::Next);
         assert_eq!(page.source(), asked, "time has gone back");
         page.decide(true);
-        assert_eq!(page.text(".consequence h2"), "The rule");
+        assert_eq!(page.text(".consequence h2"), "Rule to remember");
         assert!(page.run.session.whole_violations().is_empty());
         page.send(Learner::Next);
     }

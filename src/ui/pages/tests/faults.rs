@@ -140,7 +140,7 @@ fn a_fault_for_a_while_ends_and_one_at_a_time_waits() {
     page.send(inspector::Message::Lasts("0.5".to_owned()));
     page.send(inspector::Message::At("0.1".to_owned()));
     page.send(Navigation::Open(ViewId::Selected));
-    assert!(!page.drawn().buttons("Pause, 0.5 s").is_empty());
+    assert!(!page.drawn().buttons("Pause for 0.5 s").is_empty());
     page.send(control(Command::Pause));
     assert_eq!(page.run.notice, None);
     let paused = |page: &Page| {
@@ -285,7 +285,12 @@ fn leadership_is_transferred_to_the_selected_member() {
     let other = leader % 3 + 1;
     page.send(select(Target::Member(NodeId(other))));
     page.send(Navigation::Open(ViewId::Selected));
-    assert_eq!(page.drawn().buttons("Transfer leadership here").len(), 1);
+    assert_eq!(
+        page.drawn()
+            .buttons("Transfer leadership to this member")
+            .len(),
+        1
+    );
     page.send(control(Command::Transfer));
     page.advance(200_000);
     assert_eq!(page.drawn().roles()[other as usize - 1], "leader");

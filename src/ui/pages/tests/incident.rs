@@ -256,10 +256,10 @@ fn logs_that_are_dropped_on_a_run_are_not_added_to_those_of_before() {
     page.turn_to(&Workbench);
     read(&mut page, &["infra1"]);
     let has_log = |page: &Page| page.drawn().text(".remarks");
-    assert!(has_log(&page).contains("no log for infra2 and infra3"));
+    assert!(has_log(&page).contains("No log was provided for infra2 and infra3"));
     read(&mut page, &["infra2"]);
     assert!(
-        has_log(&page).contains("no log for infra3"),
+        has_log(&page).contains("No log was provided for infra3"),
         "here they are"
     );
 }

@@ -194,14 +194,20 @@ fn milestones_separate_the_time_at_risk_from_certain_committed_and_acknowledged(
         drawn.texts(".milestones h2"),
         [
             "If the power fails now, the write may be lost.",
-            "Certain after 18 ms"
+            "Durable after 18 ms"
         ]
     );
     let at_risk = drawn.texts(".at-risk li");
-    let disks = at_risk.iter().filter(|it| it.ends_with("persists it"));
+    let disks = at_risk
+        .iter()
+        .filter(|it| it.ends_with("persists the entry"));
     assert_eq!(disks.count(), 2, "{at_risk:?}");
     let safe = drawn.texts(".safe li");
-    let ends = ["persists it: now certain", "commits it", "receives OK"];
+    let ends = [
+        "persists the entry, making it durable",
+        "commits the entry",
+        "receives OK",
+    ];
     assert_eq!(safe.len(), ends.len());
     assert!(
         safe.iter().zip(ends).all(|(it, end)| it.ends_with(end)),
@@ -250,7 +256,10 @@ fn step_after_a_task_first_says_that_the_run_is_no_longer_the_students() {
     page.send(Control::Switch(Command::Restart, NodeId(3)));
     page.watch(Phase::Done { by_learner: true });
     page.send(lesson::Message::Next);
-    assert!(page.text(".lesson-text h1 + p").contains("its own run"));
+    assert!(
+        page.text(".lesson-text h1 + p")
+            .contains("its scripted run")
+    );
 }
 
 #[test]

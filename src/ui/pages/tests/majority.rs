@@ -111,14 +111,14 @@ fn writes_on_both_sides_of_a_partition_are_explained() {
     page.ask_for(Verb::Put, "name", "ann", 3);
     page.ask_for(Verb::Put, "name", "bob", 5);
     assert!(page.play_until(METER, "2 of 5 · needs 3") < 3.0);
-    assert!(page.play_until(".write-state", "is the leader now. Send it again.") < 13.0);
+    assert!(page.play_until(".write-state", "is now the leader. Send the request again.") < 13.0);
     assert_eq!(
         page.drawn().texts(STATE),
         ["No majority", "Lost: forwarded to the old leader"]
     );
     page.ask_for(Verb::Put, "name", "eve", 5);
     page.play_until(".stale", "stale");
-    assert!(!page.text(".answers").contains("Send it again"));
+    assert!(!page.text(".answers").contains("Send the request again"));
     page.act(Action::Heal);
     page.play_until(STATE, "Discarded");
     page.advance(500_000);
@@ -193,7 +193,7 @@ fn meter_counts_a_request_that_is_no_put() {
     let mut page = workbench();
     page.ask_for(Verb::Delete, "name", "", 3);
     page.play_until(METER, "3 of 5 · Committed");
-    assert_eq!(page.text(".meter-title"), "Entry 2: acknowledged by");
+    assert_eq!(page.text(".meter-title"), "Entry 2 acknowledged by:");
 }
 
 #[test]

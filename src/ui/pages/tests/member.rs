@@ -23,7 +23,7 @@ fn one_button_shows_what_a_member_knew_when_it_voted() {
     );
     assert_eq!(page.drawn().texts(".has .cell"), ["no-op", "name=joe"]);
     assert_eq!(page.drawn().texts(".has .cloth"), ["state unknown"; 4]);
-    assert_eq!(page.drawn().buttons("Go to the vote").len(), 1);
+    assert_eq!(page.drawn().buttons("Jump to your vote").len(), 1);
     page.send(knowledge::Message::Vote);
     assert!(
         page.text(".mail")

@@ -236,7 +236,10 @@ fn writing_on_both_sides_at_once_leads_to_a_commit_within_twenty_seconds() {
         visit.press("write-a");
         visit.until(".pg-state", "Lost: forwarded to the old leader");
         visit.until(STATUS, "forwarded ann to the old leader");
-        visit.until(STATUS, "infra5 now leads the majority. Write again.");
+        visit.until(
+            STATUS,
+            "infra5 is now the leader on the majority side. Write again.",
+        );
         assert_eq!(visit.suggested(), ["write-a"]);
         assert_eq!(visit.drawn.all(".pg-write").len(), 3, "nothing is resent");
         visit.wait(1.0);

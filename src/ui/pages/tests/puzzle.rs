@@ -20,7 +20,10 @@ fn a_puzzle_counts_the_moves_and_takes_them_back() {
     page.send(Control::Switch(Command::Isolate, leader));
     page.run.playback.playing = true;
     page.watch(Phase::Done { by_learner: true });
-    assert_eq!(page.text(MOVES), "Your moves: 1. That is the minimum.");
+    assert_eq!(
+        page.text(MOVES),
+        "Your moves: 1. You found the shortest solution."
+    );
     assert!(page.text(".seen").contains("different terms"));
 }
 

@@ -174,7 +174,7 @@ fn who_may_crash_members_may_crash_workers() {
 fn a_cluster_has_a_shop_or_the_objects_of_kubeadm() {
     let mut page = with_shop();
     assert!(
-        page.text(".shop").contains("see 6 of 6 Pods"),
+        page.text(".shop").contains("6/6 Pods ready"),
         "nobody waits for it to open"
     );
     page.send(toggle(ViewId::Settings));
@@ -191,8 +191,12 @@ fn the_lesson_points_at_the_shop_and_says_what_it_leaves_out() {
     let page = learning("pods");
     assert!(page.drawn().has(".api-server[data-spoken=true] .tag"));
     assert!(page.text("[data-worker=worker1]").starts_with("Pod"));
-    assert!(page.text(".marks").contains("It omits"));
-    assert!(!learning("keys").text(".marks").contains("It omits"));
+    assert!(page.text(".marks").contains("It doesn't simulate"));
+    assert!(
+        !learning("keys")
+            .text(".marks")
+            .contains("It doesn't simulate")
+    );
 }
 
 #[test]
@@ -206,7 +210,7 @@ fn the_learner_waits_for_the_controllers_long_enough_to_read_why_and_no_longer()
         sentences.push(page.run.sentence());
         assert!(sentences.len() < 300, "half a minute has passed");
     }
-    for words in ["worker3 isn't responding", "worker3 gets no more traffic"] {
+    for words in ["worker3 is down", "worker3 no longer gets traffic"] {
         let tenths = sentences.iter().filter(|it| it.starts_with(words)).count();
         assert!(tenths >= 35, "{words}: {tenths} tenths of a second");
     }

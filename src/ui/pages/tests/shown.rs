@@ -165,7 +165,11 @@ fn a_violation_has_its_evidence_and_the_rule_that_is_off() {
     page.press(&["Home"]);
     let drawn = page.drawn();
     assert!(!drawn.has("[data-vital=violated]"));
-    assert!(drawn.text(row).contains("holds so far, but is violated at"));
+    assert!(
+        drawn
+            .text(row)
+            .contains("holds for now, but will be violated at")
+    );
 }
 
 #[test]
@@ -212,11 +216,11 @@ fn a_member_that_lags_is_named_beside_the_key() {
     let drawn = page.drawn();
     let stores = drawn.text("[data-testid=stores]");
     assert!(
-        stores.contains(&format!("infra{away} 1 behind")),
+        stores.contains(&format!("infra{away} behind by 1")),
         "{stores}"
     );
     let key = drawn.text("#key-list [data-key=name]");
-    let lags = format!("infra{away} has not applied this yet: joe at revision 2");
+    let lags = format!("infra{away} has not applied this change yet (its copy: joe at revision 2)");
     assert!(key.contains(&lags), "{key}");
 }
 
@@ -361,8 +365,7 @@ fn the_planner_says_how_many_may_fail() {
         assert_eq!(number("planner-quorum"), quorum.to_string());
         assert_eq!(number("planner-tolerated"), (members - quorum).to_string());
         let is_even = members % 2 == 0;
-        let adds_nothing =
-            number("planner-why").contains("The extra member is one more that can fail");
+        let adds_nothing = number("planner-why").contains("The extra member can fail too");
         assert_eq!(adds_nothing, is_even, "{members}");
         for shape in drawn.all("[data-shape]") {
             let value = |name| shape.value().attr(name).unwrap();
@@ -391,7 +394,7 @@ fn the_cluster_is_written_for_real_in_three_forms() {
     assert_eq!(files(&page), ["Procfile", "commands.sh"]);
     let differs = page.drawn().texts("[data-testid=real] li").join("\n");
     assert!(
-        differs.contains("Use Compose for partitions and slow links"),
+        differs.contains("To reproduce partitions and slow links, choose Compose"),
         "{differs}"
     );
     let shown = page.text("#real-text");
@@ -426,7 +429,7 @@ fn errors_are_read_out_at_once() {
     page.send(settings::Message::Members("26".to_owned()));
     page.send(settings::Message::Start);
     let drawn = page.drawn();
-    assert!(drawn.text("#members-error").contains("1 to 25"));
+    assert!(drawn.text("#members-error").contains("between 1 and 25"));
     for error in drawn.all(".error") {
         assert_eq!(error.value().attr("role"), Some("alert"), "{}", text(error));
     }

@@ -9,12 +9,12 @@ fn a_committed_entry_tells_how_and_ends_in_the_rule() {
     let (mut page, leader) = written(3);
     page.send(Navigation::Why(Some(Topic::Entry(Index(2), Term(1)))));
     let drawn = page.drawn();
-    assert!(drawn.text(".verdict").starts_with("Certain after "));
+    assert!(drawn.text(".verdict").starts_with("Durable after "));
     let facts = drawn.text(".told");
     for fact in [
-        "client A sends it to infra".to_owned(),
-        "persists it: now certain".to_owned(),
-        format!("infra{leader} commits it"),
+        "client A sends the write to infra".to_owned(),
+        "persists the entry, making it durable".to_owned(),
+        format!("infra{leader} commits the entry"),
         "client A receives OK".to_owned(),
     ] {
         assert!(facts.contains(&fact), "{facts}");
@@ -43,7 +43,8 @@ fn an_entry_and_its_command_wait_because_of_the_cut() {
     let question = drawn.text("[data-testid=why-question]");
     assert_eq!(question, "Why is entry 2 not committed?");
     let facts = page.chain();
-    let of_majority = format!("A commit needs 3 of 5 voters; infra{leader} has counted 2");
+    let of_majority =
+        format!("A commit needs acknowledgements from 3 of 5 voters; infra{leader} has 2 so far");
     assert!(facts.contains(&of_majority), "{facts}");
     assert_eq!(facts.matches(" is cut").count(), 3, "{facts}");
     assert_eq!(
@@ -68,7 +69,7 @@ fn an_entry_and_its_command_wait_because_of_the_cut() {
     // The others have elected a leader meanwhile, whose own entry has that place.
     let facts = page.chain();
     assert!(
-        facts.contains("A later leader's log has permanently superseded entry 2"),
+        facts.contains("Entry 2 is permanently lost because a later leader's log has replaced it"),
         "{facts}"
     );
     assert!(facts.contains("never applied and never will be"), "{facts}");
@@ -94,11 +95,14 @@ fn an_entry_that_is_certain_says_why_it_is_not_committed() {
     page.until(|drawn| drawn.all("[data-certain=true]").len() == 3);
     page.send(Navigation::Why(Some(Topic::Entry(Index(3), Term(1)))));
     let drawn = page.drawn();
-    assert!(drawn.text(".verdict").starts_with("Certain after "));
+    assert!(drawn.text(".verdict").starts_with("Durable after "));
     let question = drawn.text("[data-testid=why-question]");
     assert_eq!(question, "Why is entry 3 not committed?");
     let facts = page.chain();
-    assert!(facts.contains("A commit needs 2 of 3 voters"), "{facts}");
+    assert!(
+        facts.contains("A commit needs acknowledgements from 2 of 3 voters"),
+        "{facts}"
+    );
 }
 
 #[test]
@@ -121,7 +125,7 @@ fn keys_go_from_mark_to_mark_and_begin_at_the_playhead() {
     }
     assert_eq!(
         page.text("[data-testid=time-told]"),
-        "No such event in that direction."
+        "No more matching events in that direction."
     );
     let fourth = page.run.session.chronicle().requests()[3];
     for (key, id) in [("m", 5), ("M", 4)] {

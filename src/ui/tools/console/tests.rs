@@ -645,7 +645,10 @@ fn after_a_restore_the_checks_say_what_it_has_lost() {
     assert!(checks.violated > 0);
     for found in checks.rows.iter().flat_map(|row| &row.violations) {
         let said = &found.last().unwrap().claim;
-        assert!(said.contains("has since restored a snapshot"), "{said}");
+        assert!(
+            said.contains("an operator has restored a snapshot"),
+            "{said}"
+        );
     }
 }
 

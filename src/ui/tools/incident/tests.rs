@@ -149,7 +149,7 @@ fn the_same_night_is_played_by_a_simulated_cluster() {
     let Some(Effect::Say(differs)) = effects.next() else {
         panic!("it does not say how it differs");
     };
-    assert!(differs.contains("a client writes 2×"), "{differs}");
+    assert!(differs.contains("a client writes 2 times"), "{differs}");
 }
 
 #[test]

@@ -401,7 +401,7 @@ fn while_nobody_can_write_the_picture_goes_on_and_the_sum_is_told() {
         "{labels:?}"
     );
     let summary = page.time.outages.unwrap();
-    assert!(summary.starts_with("Write downtime: "), "{summary}");
+    assert!(summary.starts_with("Writes unavailable for "), "{summary}");
 }
 
 #[test]

@@ -85,7 +85,7 @@ fn persisted_write_is_a_chip_until_it_is_applied_and_no_follower_is_stale() {
         fixture.session.step();
     }
     shown.dedup();
-    let chip = "name = joe, ann is appended but not applied";
+    let chip = "name = joe, ann is in the log but not yet applied";
     assert_eq!(shown, ["name = joe", chip, "name = ann"]);
 }
 
@@ -232,7 +232,7 @@ fn writing_on_both_sides_at_once_is_explained_and_never_resent() {
     assert!(
         fixture
             .sentence()
-            .ends_with("now leads the majority. **Write again.**")
+            .ends_with("is now the leader on the majority side. **Write again.**")
     );
     fixture.session.advance(6_000_000);
     assert_eq!(

@@ -350,7 +350,7 @@ mod tests {
         };
         assert_eq!(
             cut(&[&[1, 2], &[3, 4]]),
-            "Network partition: infra1, infra2 | infra3, infra4. No side has 3 of 4, so no write can commit"
+            "Network partition: infra1, infra2 | infra3, infra4. No side has a quorum (3 of 4), so no write can commit"
         );
         assert_eq!(
             cut(&[&[1, 2], &[3]]),
@@ -375,7 +375,7 @@ mod tests {
                     links: links.clone(),
                     duplicate_ppm: 0,
                 },
-                "No messages to infra1 are duplicated",
+                "Messages to infra1 are no longer duplicated",
             ),
             (
                 Action::SetDelay {
@@ -394,7 +394,7 @@ mod tests {
                     links: Links::between(Address::Member(member), Address::Client(ClientId(0))),
                 }
                 .at(SimTime(2_000_000)),
-                "Scheduled for 2.000 s: Messages between infra1 and client A are held",
+                "Scheduled for 2.000 s: Messages between infra1 and client A are put on hold",
             ),
             (
                 Action::SetClockRate {

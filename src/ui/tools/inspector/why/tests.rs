@@ -93,7 +93,7 @@ fn a_future_is_a_branch_in_which_the_power_fails_and_some_members_never_return()
         run.status
             .clone()
             .unwrap()
-            .contains(&format!("Permanently lost: infra{leader}."))
+            .contains(&format!("and infra{leader} will never come back."))
     );
     pass(&mut run, 2_000_000);
     state.refresh(&run);
