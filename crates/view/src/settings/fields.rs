@@ -53,7 +53,11 @@ mod tests {
             "99999999999999999999999",
         ] {
             let message = parse_members(bad).unwrap_err();
-            assert!(message.contains("between 1 and 25"), "{bad}: {message}");
+            let range = match bad {
+                "" => "1 to 25",
+                _ => "between 1 and 25",
+            };
+            assert!(message.contains(range), "{bad}: {message}");
         }
     }
 
