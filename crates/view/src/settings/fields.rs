@@ -54,8 +54,8 @@ mod tests {
         ] {
             let message = parse_members(bad).unwrap_err();
             let range = match bad {
-                "" => "1 to 25",
-                _ => "between 1 and 25",
+                "0" | "26" => "between 1 and 25",
+                _ => "1 to 25",
             };
             assert!(message.contains(range), "{bad}: {message}");
         }
