@@ -73,7 +73,7 @@ pageTest('one student finishes, one copies, one stops halfway, and the table say
   await ana.reload();
   await ana.getByText('You have completed 3 of 4 parts.').waitFor();
   await ana.locator('#lesson-next').tap();
-  await ana.getByRole('heading', { name: 'One again' }).waitFor();
+  await ana.getByRole('heading', { name: 'One leader again' }).waitFor();
   await button(ana, 'Heal').tap();
   await ana.getByText('You have completed 4 of 4 parts.').waitFor();
   await ana.locator('#lesson-next').tap();

@@ -3,8 +3,8 @@
   <metadata><schema>ADL SCORM</schema><schemaversion>1.2</schemaversion></metadata>
   <organizations default="course">
     <organization identifier="course">
-      <title>A majority is enough</title>
-      <item identifier="item-1" identifierref="lesson-1" isvisible="true"><title>A majority is enough</title></item>
+      <title>Log replication and commit</title>
+      <item identifier="item-1" identifierref="lesson-1" isvisible="true"><title>Log replication and commit</title></item>
     </organization>
   </organizations>
   <resources>

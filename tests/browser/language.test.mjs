@@ -94,11 +94,11 @@ function texts(page) {
 /** What is the same in both languages: names, terms that the field uses in English everywhere, commands, numbers. */
 const same = new RegExp(`^(${[
   'Quorum', 'OK', '\\? Error: .*', // What etcd says.
-  'main', 'evento?', 'log', 'Log', 'cluster', 'heartbeat', 'Heartbeat', 'snapshot', 'commit', 'via', 'Put', 'Get', 'Delete', 'etcdctl', 'match · next',
+  'main', 'evento?', 'log', 'Log', 'cluster', 'heartbeat', 'Heartbeat', 'snapshot', 'Put', 'Get', 'Delete', 'etcdctl', 'match · next',
   'T\\d+', '[\\d.,]+ (s|ms)', '[\\d/]+×', 'link', 'put .*', 'get .*', 'del .*', '127\\.0.*', 'Ctrl-C', 'ctrl [ZY]', 'esc', 'space',
   'home', 'end', 'page (up|down)', 'shift.*', 'infra.*↔.*', 'sync.*', 'Snapshots', 'name', 'joe', 'append.*', 'commit \\d+', 'I am .*',
   '[a-z]+(-[a-z]+)+', // The names of rules.
-  'Ongaro, raft-dev 2015',
+  'Ongaro, raft-dev 2015', 'commit', 'via', 'Script',
 ].join('|')})$`);
 
 const states = {
