@@ -40,7 +40,7 @@ test('each page of a site with an address has a preview', { tag: '@soak' }, asyn
   await cp(path.join(root, 'index.html'), path.join(into, 'index.html'));
   process.env.SITE = site;
   await assemble(into, false).finally(() => delete process.env.SITE);
-  const files = (await readdir(into, { recursive: true })).filter((name) => /^(index|(lessons|questions)\/.*)\.html$/.test(name));
+  const files = (await readdir(into, { recursive: true })).filter((name) => /^(index|(lessons|questions|glossary)\/.*)\.html$/.test(name));
   const printed = await readFile(path.join(into, 'questions/ports/pt.html'), 'utf8');
   assert.ok(printed.includes('<b>Quorum</b> example.org/quorum/questions/ports/pt.html') && printed.includes('class="print code"'));
   assert.ok(files.length > 120, `${files.length} pages`);
