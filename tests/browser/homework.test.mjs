@@ -77,7 +77,7 @@ pageTest('one student finishes, one copies, one stops halfway, and the table say
   await button(ana, 'Heal').tap();
   await ana.getByText('You have completed 4 of 4 parts.').waitFor();
   await ana.locator('#lesson-next').tap();
-  await button(ana, 'Copy submission link …').tap();
+  await button(ana, 'Copy submission link…').tap();
   assert.equal(await ana.getByLabel('Only one of the two').inputValue(), why);
   const whole = await copy(ana, 'Ana');
   await ana.getByText('Your work is saved in this browser.').waitFor();
@@ -89,7 +89,7 @@ pageTest('one student finishes, one copies, one stops halfway, and the table say
   await ana.context().close();
 
   const eva = await student(page, link);
-  await button(eva, 'Copy submission link …').tap();
+  await button(eva, 'Copy submission link…').tap();
   const half = await copy(eva, 'Eva');
   await accessible(eva);
   // A click on the link shows what the teacher will see.
@@ -119,7 +119,7 @@ pageTest('one student finishes, one copies, one stops halfway, and the table say
   const explanations = headings.findIndex((heading) => heading.startsWith('Only one of the two'));
   assert.equal(students.find(([name]) => name === 'Ana Souza')[explanations], why);
 
-  await page.getByRole('button', { name: "Replay Ana Souza's run: 2. Two leaders" }).click();
+  await page.getByRole('button', { name: "Play Ana Souza's run: 2. Two leaders" }).click();
   await page.getByRole('dialog').getByText('four of five answer it').waitFor();
   // The run plays by itself, from before the second leader.
   const leaders = page.frameLocator('dialog iframe').locator('.member[data-member][data-role=leader]');
@@ -128,5 +128,5 @@ pageTest('one student finishes, one copies, one stops halfway, and the table say
   const sentence = await page.frameLocator('dialog iframe').locator('.say').boundingBox();
   assert.ok(sentence.height < 70, 'the stage has the spare room');
   await button(page.getByRole('dialog'), 'Close').click();
-  assert.equal(await page.locator(':focus').getAttribute('aria-label'), "Replay Ana Souza's run: 2. Two leaders");
+  assert.equal(await page.locator(':focus').getAttribute('aria-label'), "Play Ana Souza's run: 2. Two leaders");
 });

@@ -236,7 +236,7 @@ pageTest('whoever has done a task has a proof of it, and a teacher sees that it 
   await page.locator('.goal[data-reached=true]').nth(1).waitFor();
   await page.getByText('rejoined as a follower and caught up').waitFor();
   await forward(page).click();
-  await page.getByRole('button', { name: 'Copy submission link …' }).click();
+  await page.getByRole('button', { name: 'Copy submission link…' }).click();
   await page.getByLabel('Your name').fill('Ana');
   await page.getByLabel('Your explanation').fill('The leader sent what it had missed.');
   await page.getByRole('button', { name: 'Copy submission link', exact: true }).click();

@@ -10,7 +10,7 @@ use super::play::{PlayedStep, play_for};
 use super::watch::Watch;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 use quorum_base::{Phrase, Say, phrase, says};
-use quorum_timeline::{OpenError, Recording, ReplayError, Saved};
+use quorum_timeline::{OpenError, Recording, ReplayError, Saved, Session};
 use thiserror::Error;
 
 /// The longest name that is kept, in characters.
@@ -155,13 +155,24 @@ impl Proof {
     /// # Errors
     /// A run that cannot be played, or does not belong to this task.
     pub fn judge(&self, lesson: &Lesson) -> Result<Judged, ProofError> {
+        self.judge_with(lesson, Session::trace_hash)
+    }
+
+    /// Returns whether [`judge`](Self::judge) finds the goal reached. It computes no trace hash, which keeps the hashing
+    /// code out of the lesson chunk.
+    pub fn reaches_goal(&self, lesson: &Lesson) -> bool {
+        let judged = self.judge_with(lesson, |_| 0);
+        judged.is_ok_and(|judged| judged.is_reached)
+    }
+
+    fn judge_with(&self, lesson: &Lesson, hash: fn(&Session) -> u64) -> Result<Judged, ProofError> {
         // A proof ends where its goal was reached, so that tells which of both puzzles it did.
         let fits = |judged: &Judged, ends: bool| (judged.is_reached, judged.is_reached && ends);
-        let today = self.judge_by(lesson);
+        let today = self.judge_by(lesson, hash);
         if matches!(&today, Ok((judged, ends)) if fits(judged, *ends) == (true, true)) {
             return today.map(|(judged, _)| judged);
         }
-        let then = earlier(&self.lesson).and_then(|lesson| self.judge_by(&lesson).ok());
+        let then = earlier(&self.lesson).and_then(|lesson| self.judge_by(&lesson, hash).ok());
         match (today, then) {
             (Ok((today, ends)), Some((then, then_ends)))
                 if fits(&today, ends) >= fits(&then, then_ends) =>
@@ -174,7 +185,11 @@ impl Proof {
     }
 
     /// Also returns whether the run ends where it is judged.
-    fn judge_by(&self, lesson: &Lesson) -> Result<(Judged, bool), ProofError> {
+    fn judge_by(
+        &self,
+        lesson: &Lesson,
+        hash: fn(&Session) -> u64,
+    ) -> Result<(Judged, bool), ProofError> {
         let task = { lesson.steps.get(self.step) }.and_then(|step| step.task.as_ref());
         let goals = &task.ok_or(ProofError::NoSuchTask(self.step + 1))?.goals;
         // A run of an earlier release follows the rules of that release.
@@ -207,7 +222,7 @@ impl Proof {
             actions: done
                 .filter(|step| (from.step + 1..=last).contains(step))
                 .count(),
-            fingerprint: session.trace_hash(),
+            fingerprint: hash(&session),
         };
         Ok((judged, session.position() == recording.end))
     }

@@ -23,7 +23,7 @@ fn a_link_proves_what_was_done() {
     let read_back = Proof::from_link(&link).unwrap();
     assert_eq!(read_back, proof);
     let judged = read_back.judge(&read(LESSON)).unwrap();
-    assert!(judged.is_reached);
+    assert!(judged.is_reached && read_back.reaches_goal(&read(LESSON)));
     assert_eq!(judged.actions, 2);
     let (same, _) = prove("somebody else");
     assert_eq!(
@@ -43,7 +43,7 @@ fn a_run_that_does_not_reach_the_goal_proves_nothing() {
     recording.end.time = last.time;
     proof.run = recording.into();
     let judged = proof.judge(&read(LESSON)).unwrap();
-    assert!(!judged.is_reached);
+    assert!(!judged.is_reached && !proof.reaches_goal(&read(LESSON)));
     assert_eq!(judged.actions, 1);
 }
 

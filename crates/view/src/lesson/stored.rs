@@ -82,10 +82,11 @@ pub fn spoken(page: &LessonPage, world: &World, since: Revision) -> Spoken {
     }
     let table = stored(world).keys.into_iter().map(|(key, _)| key);
     let all: Vec<String> = table.collect();
+    // ASCII case only: the Unicode case tables would add 4 kB to every lesson.
     let is_named = |row: &str| words.iter().any(|words| words.contains(row));
-    let revision = is_named(&say!("lesson.revision").to_lowercase());
+    let revision = is_named(&say!("lesson.revision").to_ascii_lowercase());
     let named: Vec<String> = { all.iter() }
-        .filter(|key| is_named(&key.to_lowercase()))
+        .filter(|key| is_named(&key.to_ascii_lowercase()))
         .cloned()
         .collect();
     if revision || !named.is_empty() {
@@ -116,7 +117,7 @@ fn words_for_keys(words: &Words) -> Vec<String> {
         Some(Link::Mark(place)) => words.halos.get(place) == Some(&Halo::Part(Part::Keys)),
         _ => false,
     });
-    links.map(|span| span.text.to_lowercase()).collect()
+    links.map(|span| span.text.to_ascii_lowercase()).collect()
 }
 
 #[cfg(test)]

@@ -56,10 +56,8 @@ pub(super) fn recalled(name: &str, assignment: &Assignment) -> Homework {
     let mut homework = stored.unwrap_or_default();
     let proofs = homework.clone();
     homework.runs.retain(|step, _| {
-        let judged = proofs
-            .proof(*step)
-            .and_then(|proof| proof.judge(&assignment.lesson));
-        judged.is_ok_and(|judged| judged.is_reached)
+        let proof = proofs.proof(*step);
+        proof.is_ok_and(|proof| proof.reaches_goal(&assignment.lesson))
     });
     name.clone_into(&mut homework.lesson);
     homework
@@ -206,7 +204,7 @@ pub fn proof(open: &Open, state: &State) -> Html {
                 <div class={around}>
                     <p class={(!is_over).then_some("small")}>
                         {open.so_far()}{" "}
-                        <button type="button" {class} id="my-proof" onclick={click(show(true))}>{say!("proofs.prove")}{" …"}</button>
+                        <button type="button" {class} id="my-proof" onclick={click(show(true))}>{say!("proofs.prove")}{"…"}</button>
                     </p>
                 </div>
             }
