@@ -31,6 +31,18 @@ pageTest('a term in a lesson shows its definition on hover and on focus', { addr
   await tooltip.waitFor({ state: 'hidden' });
 });
 
+pageTest('a tooltip closes when the text scrolls or the step changes', { address: '?lesson=split-network' }, async (page) => {
+  const tooltip = page.locator('.definition');
+  await term(page, 'split brain').click();
+  await tooltip.waitFor();
+  await page.locator('#app .lesson-text').dispatchEvent('wheel');
+  await tooltip.waitFor({ state: 'hidden' });
+  await term(page, 'network partition').hover();
+  await tooltip.waitFor();
+  await page.locator('.lesson-line .step').nth(3).dispatchEvent('click');
+  await tooltip.waitFor({ state: 'hidden' });
+});
+
 pageTest('a tap on a term shows its whole definition on a phone, in Portuguese', { address: '?lesson=split-network&lang=pt', ...PHONE }, async (page) => {
   const tooltip = page.locator('.definition');
   await term(page, 'partição de rede').tap();

@@ -5,6 +5,7 @@ use super::{CERTAINTY, Open, State, decision, requests, words};
 use crate::kv::Request;
 use crate::lessons::{Guide, GuideEvent, Phase};
 use crate::timeline::RecordedAction;
+use crate::ui::elements::close_definition;
 use crate::ui::run::{Effect, Navigation, Run, ViewId, Wait};
 use crate::view::lesson as view;
 use crate::words::say;
@@ -94,6 +95,8 @@ impl State {
             run.ask(Effect::Replaced(open.guide.take_left()));
         }
         let guide = &open.guide;
+        // A term that leaves the page gets no event to close its tooltip.
+        close_definition();
         self.pace.progress();
         self.proved = Proved::default();
         let decides = guide.phase() == Phase::Asking && guide.decision().is_some();

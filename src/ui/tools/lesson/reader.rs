@@ -12,7 +12,7 @@ use super::words::{plain, plain_span, spans, with_code, words};
 use super::{Message, Open, State};
 use crate::lessons::{Phase, Span};
 use crate::ui::browser::{can_fill_screen, fill_screen, home, site};
-use crate::ui::elements::{button, click, marks};
+use crate::ui::elements::{button, click, close_definition, marks};
 use crate::view::embed::Subject;
 use crate::view::lesson::{LessonPage, Words, glossary_url, visible_script};
 use crate::words::{say, tell};
@@ -60,7 +60,9 @@ fn step(page: &LessonPage, open: &Open, state: &State, tools: Html) -> Html {
     );
     let full = Subject::Lesson(open.address.clone(), number).address("", &[]);
     let text = html! {
-        <div class="lesson-text" data-asks={asks(page)}>
+        // A tooltip doesn't scroll with its term. Touch scrolling starts with `pointercancel`.
+        <div class="lesson-text" data-asks={asks(page)}
+            onwheel={|_| _ = close_definition()} onpointercancel={|_| _ = close_definition()}>
             <div class="lesson-at">
                 <span data-testid="lesson-step">{tell!("lesson.step", n = number, all = all)}</span>
                 if can_fill_screen() {
