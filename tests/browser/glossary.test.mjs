@@ -2,9 +2,10 @@
 
 import assert from 'node:assert/strict';
 
+import { frames } from './quorum.mjs';
 import { accessibleInBothThemes, pageTest } from './support.mjs';
 
-const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true };
+const PHONE = { width: 390, height: 664, hasTouch: true, isMobile: true };
 const term = (page, text) => page.locator('#app .inline-term').filter({ hasText: text }).first();
 
 pageTest('the home page links to the glossary, and an entry to the step that introduces it', { main: true, address: '' }, async (page) => {
@@ -41,6 +42,17 @@ pageTest('a tooltip closes when the text scrolls or the step changes', { address
   await tooltip.waitFor();
   await page.locator('.lesson-line .step').nth(3).dispatchEvent('click');
   await tooltip.waitFor({ state: 'hidden' });
+});
+
+pageTest('a term that appears under a resting pointer opens no tooltip', { address: '?lesson=split-network' }, async (page) => {
+  const open = (step) => page.locator('.lesson-line .step').nth(step).dispatchEvent('click');
+  await term(page, 'split brain').hover();
+  await open(2);
+  await page.getByRole('heading', { name: 'Six become five' }).waitFor();
+  await open(0);
+  await page.locator('#app .inline-term:hover').waitFor();
+  await frames(page, 5);
+  assert.ok(await page.locator('.definition').isHidden());
 });
 
 pageTest('a tap on a term shows its whole definition on a phone, in Portuguese', { address: '?lesson=split-network&lang=pt', ...PHONE }, async (page) => {

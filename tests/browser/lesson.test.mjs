@@ -392,3 +392,9 @@ pageTest('a lesson of one\'s own is saved as a file, which opens where it is dro
   await takes(other);
   await other.context().close();
 });
+
+pageTest("all of a member's actions are in view on a phone", { address: '?lesson=two-candidates&step=4&lang=pt', width: 390, height: 664, hasTouch: true, isMobile: true }, async (page) => {
+  await page.locator('#app .stage .member[data-role=follower]').first().tap();
+  const { x, width } = await page.getByRole('button', { name: 'Forçar timeout de eleição' }).boundingBox();
+  assert.ok(x + width <= 390, `${x + width}`);
+});

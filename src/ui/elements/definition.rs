@@ -50,36 +50,38 @@ pub fn define(word: Key, text: impl Into<AttrValue>) -> Html {
 
 /// Renders a term in running text. Unlike the button of [`define`], it can wrap and keeps the line's height.
 pub(crate) fn define_inline(definition: &'static str, text: &str) -> Html {
-    let open = move |event: MouseEvent| open(definition, event.target());
-    with_tooltip(
-        definition,
-        html! { <span class="inline-term" tabindex="0" onclick={open}>{text.to_owned()}</span> },
-    )
+    // Not `mouseover`, which also fires when new text appears under a resting pointer.
+    let point = Callback::from(move |event: MouseEvent| open(definition, event.target()));
+    let focus = move |event: FocusEvent| open(definition, event.target());
+    html! {
+        <span class="inline-term" tabindex="0" onclick={point.clone()} onmousemove={point} onmouseout={leave} onfocusin={focus} onfocusout={blur}>
+            {text.to_owned()}
+        </span>
+    }
 }
 
 /// Wraps an element, so that it shows a definition on hover and on focus.
 pub fn explained(word: Key, content: Html) -> Html {
-    with_tooltip(say(word), content)
+    let over = move |event: MouseEvent| open(say(word), event.target());
+    let focus = move |event: FocusEvent| open(say(word), event.target());
+    html! {
+        <span class="explained" onmouseover={over} onmouseout={leave} onfocusin={focus} onfocusout={blur}>{content}</span>
+    }
 }
 
-fn with_tooltip(word: &'static str, content: Html) -> Html {
-    let over = move |event: MouseEvent| open(word, event.target());
-    let focused = move |event: FocusEvent| open(word, event.target());
-    let out = |event: MouseEvent| {
-        let element = event
-            .target()
-            .and_then(|target| target.dyn_into::<Element>().ok());
-        let has_focus = element.is_some_and(|element| element.matches(":focus").unwrap_or(false));
-        if !has_focus {
-            show(None);
-        }
-    };
-    let blurred = |_: FocusEvent| {
+/// Closes the definition when the pointer leaves its element, unless that has the focus.
+fn leave(event: MouseEvent) {
+    let element = event
+        .target()
+        .and_then(|target| target.dyn_into::<Element>().ok());
+    let has_focus = element.is_some_and(|element| element.matches(":focus").unwrap_or(false));
+    if !has_focus {
         show(None);
-    };
-    html! {
-        <span class="explained" onmouseover={over} onmouseout={out} onfocusin={focused} onfocusout={blurred}>{content}</span>
     }
+}
+
+fn blur(_: FocusEvent) {
+    show(None);
 }
 
 /// Shows a definition below an element.

@@ -74,11 +74,11 @@ fn verdict(open: &Open) -> Option<(&'static str, Vec<Span>)> {
         None => {
             let chosen = guide.question()?.choices.get(guide.answered()?)?;
             let moral = moral.filter(|_| chosen.is_right && guide.phase() == Phase::Stopped)?;
-            let space = Span {
-                text: " ".to_owned(),
+            let line_break = Span {
+                text: "\n".to_owned(),
                 ..Span::default()
             };
-            let paragraph = [&moral.rule[..], &[space], &moral.promise].concat();
+            let paragraph = [&moral.rule[..], &[line_break], &moral.promise].concat();
             Some((say!("lesson.remember"), paragraph))
         }
     }
