@@ -19,7 +19,7 @@ const tools = {
       assert.ok(await planner.locator('p').last().isVisible());
     }
   },
-  'Export to etcd': async (page) => {
+  Export: async (page) => {
     const box = await page.locator('#real-text').boundingBox();
     assert.ok(box.width > 200 && box.height > 100, `${box.width} x ${box.height}`);
     await page.getByRole('button', { name: 'Download', exact: true }).click({ trial: true });

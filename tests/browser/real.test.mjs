@@ -13,7 +13,7 @@ leftOpen('left', 'inspector');
 const text = (page) => page.locator('#real-text').inputValue();
 
 pageTest('a file is copied and saved', { paused: true }, async (page) => {
-  await openTool(page, 'Export to etcd');
+  await openTool(page, 'Export');
   const shown = await text(page);
   await page.getByRole('button', { name: 'Copy', exact: true }).click();
   assert.equal(await page.locator('.real [role=status]').textContent(), 'Copied.');

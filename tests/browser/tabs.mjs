@@ -9,7 +9,7 @@ export async function openTab(page, name) {
   await tab.click();
 }
 
-/** Opens a tool on the left: 'Planner', 'Export to etcd', …. In a wide window the left side is open at first. */
+/** Opens a tool on the left: 'Planner', 'Export', …. In a wide window the left side is open at first. */
 export async function openTool(page, name) {
   if (!(await page.locator('#left').count())) await page.locator('#open-left:visible, #open-left-sheet:visible').click();
   await page.getByRole('tab', { name }).click();

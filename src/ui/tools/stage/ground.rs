@@ -40,7 +40,7 @@ impl Surroundings {
             Surroundings::Embed if size.0 < NARROW => (4.0, [(0.0, 0.0), (108.0, 44.0)]),
             Surroundings::Embed => (8.0, [(0.0, 0.0), (144.0, 50.0)]),
             Surroundings::Workbench if size.0 < NARROW => (4.0, [(92.0, 46.0), (132.0, 88.0)]),
-            Surroundings::Workbench => (8.0, [(160.0, 70.0), (240.0, 50.0)]),
+            Surroundings::Workbench => (8.0, [(160.0, 70.0), (272.0, 50.0)]),
         };
         let area = |start: f64, (width, height): (f64, f64)| Area {
             left: start,
