@@ -96,7 +96,7 @@ export async function look(stands) {
   // question that has been answered is about an earlier moment.
   const numbers = ['the leader sends the write', 'two', 'three', 'four', 'five'];
   const claim = [...document.querySelectorAll('.lesson-text p')].filter((one) => isDrawn(one) && !one.closest('.choice, [data-asks]:not([data-asks=open])'))
-    .map((one) => /(The leader sends the write)|([Tt]wo|[Tt]hree|[Ff]our|[Ff]ive)( of [\w ]+?)? have (now )?persisted/.exec(one.textContent)).find(Boolean);
+    .map((one) => /(The leader sends the write)|([Tt]wo|[Tt]hree|[Ff]our|[Ff]ive)( of \w+)? have persisted/.exec(one.textContent)).find(Boolean);
   const column = [...document.querySelectorAll('.logrow:not(.head)')].map((row) => row.querySelector('.cell.asked') ?? row.querySelector('.cell:last-child'));
   if (claim && column.length) {
     const said = numbers.indexOf((claim[1] ?? claim[2]).toLowerCase()) + 1;
