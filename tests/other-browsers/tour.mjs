@@ -7,7 +7,8 @@ async function until(browser, expression, what) {
     if (await browser.evaluate(`!!(${expression})`).catch(() => false)) return;
     await new Promise((done) => setTimeout(done, 100));
   }
-  throw new Error(`${what} never came: ${expression}`);
+  const shown = await browser.evaluate('document.body.innerText.slice(0, 500)').catch((error) => `(no response: ${error.message})`);
+  throw new Error(`${what} never came: ${expression}\nThe page shows: ${shown}`);
 }
 
 const one = (selector) => `document.querySelector(${JSON.stringify(selector)})`;
