@@ -1,4 +1,4 @@
-//! Why an action is refused. Some of these messages reach the trace: read `traced_reason.rs` before you reword one.
+//! Errors for invalid actions. Some of these messages reach the trace: read `traced_reason.rs` before you reword one.
 
 use super::action::{MAX_DELAY_US, MAX_JUMP_US};
 use super::address::Address;

@@ -221,7 +221,7 @@ pub enum Fact {
     Refused {
         /// The planned action.
         action: Box<Action>,
-        /// Why it was impossible, as a sentence. It is hashed, so its wording never changes.
+        /// The error message. It is part of the trace hash, so its wording never changes.
         reason: String,
     },
 }
