@@ -13,7 +13,7 @@ impl Behaviour {
 }
 
 /// `since EDITION { /// What it means. name, … }`: a method for each name, which returns whether the run behaves so.
-macro_rules! behaviours {
+macro_rules! behaviour_flags {
     ($(since $edition:literal { $($(#[$meaning:meta])* $name:ident,)* })*) => {
         impl Behaviour {
             $($(
@@ -26,82 +26,82 @@ macro_rules! behaviours {
     };
 }
 
-behaviours! {
+behaviour_flags! {
     since 1 {
         /// A leader keeps track of leases from its first commit on. A lease that it has begun to revoke can't be renewed
         /// any more.
-        leases_end_once,
+        revoking_lease_is_not_renewed,
         /// Clients repeat all calls that etcd's clients repeat, log in again for each stream, and try another endpoint
         /// when a learner refuses.
-        clients_repeat_as_etcds,
+        clients_retry_like_etcd,
         /// A transaction may put keys, and also delete all keys from one on.
-        txn_may_put_and_delete_the_rest,
+        txn_allows_put_with_open_ended_delete,
     }
     since 2 {
         /// A member whose disk is empty refuses to start, if the others know it.
-        empty_disk_refuses,
+        empty_disk_fails_startup,
         /// A process ends when it is told of commits beyond its log. Its disk has lost something.
         lost_log_ends_process,
         /// A disk with a damaged record is reported in the words of etcd 3.5.
-        damage_fails_discovery,
+        corrupt_wal_uses_etcd_error,
         /// A leader keeps its log while it sends a snapshot.
-        snapshot_keeps_log,
+        snapshot_send_defers_compaction,
         /// The first members are known by name before they announce themselves.
         first_members_are_named,
         /// The port of a process is closed until it serves clients.
-        refuses_until_serving,
+        port_closed_until_serving,
         /// A process shortens its first election timeout if it finds the others.
-        start_looks_for_others,
+        startup_fast_forwards_election,
         /// A connection between members is no older than either of its ends.
-        connections_have_two_ends,
+        peer_restart_resets_connection_age,
         /// Members forget a call when the client's time is up.
         expired_calls_are_forgotten,
         /// Clients are told the term of the last applied entry, not one in which nobody was elected.
-        applied_term_is_told,
+        responses_report_applied_term,
         /// A member without a leader says so when a lease should be kept alive.
         keep_alive_needs_leader,
         /// The first question to keep a lease alive has a time limit, and `lease keep-alive --once` takes the first answer.
-        keep_alive_gives_up,
+        first_keep_alive_has_timeout,
         /// Clients never repeat a transaction, even one that only reads.
         txns_are_sent_once,
         /// `member add` doesn't ask for the list of members as well.
-        member_add_asks_once,
+        member_add_skips_member_list,
         /// Endpoints can be written in every way that etcdctl understands. The port for members answers clients, too.
-        endpoints_as_etcdctl,
+        parses_endpoints_like_etcdctl,
         /// A client has no answer yet while its command runs, even before that has asked anything.
         running_commands_are_pending,
         /// The checkers look at whether a member that starts still has what it helped to commit.
-        starts_are_checked,
+        checks_durability_on_start,
     }
     since 3 {
         /// A removed leader goes on leading, and its process ends only when another member knows of the removal. So the
         /// others can always elect the next leader.
-        removed_leader_stays,
+        removed_leader_keeps_leading,
         /// After a snapshot, no message repeats what the snapshot said.
-        snapshot_tells_commit,
+        snapshot_counts_as_commit_update,
         /// A member that was started with another name announces it.
         new_names_are_announced,
         /// A message over a connection to a process that has ended doesn't reach the next process.
         connections_end_with_process,
         /// An endpoint means the member that listens at the usual port of its machine, if several could be meant.
-        usual_port_is_meant,
+        endpoint_prefers_default_port,
         /// The leader of the largest cluster is the one that counts, if several clusters run.
-        largest_cluster_counts,
+        prefers_largest_cluster_leader,
         /// `endpoint health` tells the time of its first question alone.
-        health_is_one_question,
+        health_times_first_rpc_only,
         /// `--cluster` shows the certificates to all members.
-        certificates_go_to_all,
+        cluster_flag_reuses_certificates,
         /// An added member starts with the name that `member add` was given.
         added_members_keep_names,
         /// A majority is one of the voters, not of all members that ever existed.
-        removed_members_do_not_count,
+        majority_excludes_removed_members,
         /// What clients miss after a snapshot was restored is reported as lost by that.
-        losses_have_a_cause,
+        attributes_data_loss_to_restore,
         /// Clusters that are founded beside the first one aren't compared with it.
-        other_clusters_are_apart,
+        checks_clusters_separately,
     }
     since 4 {
         /// With `as_etcd`, a removed member's process ends after a second, whoever knows of the removal.
-        removal_ends_as_etcds,
+        removed_member_exits_like_etcd,
     }
 }

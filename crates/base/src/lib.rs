@@ -6,18 +6,22 @@
 
 mod behaviour;
 pub mod calendar;
-pub mod code;
+pub mod codec;
+mod deprecated;
 pub mod pasted;
 mod phrase;
 mod quote;
+mod renamed;
 mod shared_vec;
 mod sort;
 mod text;
 pub mod varint;
 
 pub use behaviour::Behaviour;
-pub use phrase::{Phrase, Say, Value};
+pub use phrase::{Localize, Phrase, Value};
 pub use quote::quote;
 pub use shared_vec::SharedVec;
-pub use sort::{Gather, SharedSort};
-pub use text::{NotText, markup, text_of};
+pub use sort::{CollectByInsert, SharedSort};
+pub use text::{NotText, decode_text, escape_markup};
+
+pub use deprecated::*;

@@ -7,22 +7,25 @@ use std::borrow::Cow;
 /// other is changed as little as possible. Each line keeps its number.
 ///
 /// Returns the text that was read last, and what came of it.
-pub fn read<T, E>(text: &str, read: impl Fn(&str) -> Result<T, E>) -> (Cow<'_, str>, Result<T, E>) {
-    let mut result = read(text);
+pub fn parse_with_cleanup<T, E>(
+    text: &str,
+    parse: impl Fn(&str) -> Result<T, E>,
+) -> (Cow<'_, str>, Result<T, E>) {
+    let mut result = parse(text);
     let mut text = Cow::Borrowed(text);
     let mut may_have_fence = true;
-    for mend in [without_colours, with_plain_spaces, with_straight_quotes] {
+    for clean in [strip_ansi_colours, normalize_spaces, straighten_quotes] {
         if result.is_ok() {
             break;
         }
-        let mut mended = without_margin(&mend(&text));
+        let mut cleaned = strip_margin(&clean(&text));
         // Only one fence is around the text. Any others are part of it.
-        if may_have_fence && let Some(inside) = without_fence(&mended) {
-            (mended, may_have_fence) = (without_margin(&inside), false);
+        if may_have_fence && let Some(inside) = strip_code_fence(&cleaned) {
+            (cleaned, may_have_fence) = (strip_margin(&inside), false);
         }
-        if mended != text {
-            result = read(&mended);
-            text = Cow::Owned(mended);
+        if cleaned != text {
+            result = parse(&cleaned);
+            text = Cow::Owned(cleaned);
         }
     }
     (text, result)
@@ -40,21 +43,21 @@ fn is_invisible(c: char) -> bool {
 /// Whether a line opens or closes a block of code in Markdown.
 pub fn is_fence(line: &str) -> bool {
     let line = line.trim();
-    let is_of = |sign: char| {
-        let word = line.trim_start_matches(sign);
-        line.len() - word.len() >= 3 && !word.contains(sign)
+    let is_fence_of = |marker: char| {
+        let info_string = line.trim_start_matches(marker);
+        line.len() - info_string.len() >= 3 && !info_string.contains(marker)
     };
-    is_of('`') || is_of('~')
+    is_fence_of('`') || is_fence_of('~')
 }
 
 /// Empties the first line that is a fence, and the last. Below a line `---`, the top of a lesson, fences are part of the
 /// text.
-fn without_fence(text: &str) -> Option<String> {
+fn strip_code_fence(text: &str) -> Option<String> {
     let mut lines: Vec<&str> = text.split('\n').collect();
-    let begins = |line: &&str| is_fence(line) || line.trim() == "---";
+    let is_opening = |line: &&str| is_fence(line) || line.trim() == "---";
     let first = lines
         .iter()
-        .position(begins)
+        .position(is_opening)
         .filter(|first| is_fence(lines[*first]))?;
     let last = lines.iter().rposition(|line| is_fence(line))?;
     (lines[first], lines[last]) = ("", "");
@@ -62,11 +65,12 @@ fn without_fence(text: &str) -> Option<String> {
 }
 
 /// Removes what all lines begin with: indentation, and the `>` of a quotation.
-fn without_margin(text: &str) -> String {
-    const MARGIN: [char; 3] = [' ', '\t', '>'];
-    let has_words = |line: &&str| !line.trim_start_matches(MARGIN).is_empty();
-    let margins = text.lines().filter(has_words);
-    let margins = margins.map(|line| &line[..line.len() - line.trim_start_matches(MARGIN).len()]);
+fn strip_margin(text: &str) -> String {
+    const MARGIN_CHARS: [char; 3] = [' ', '\t', '>'];
+    let has_content = |line: &&str| !line.trim_start_matches(MARGIN_CHARS).is_empty();
+    let margins = text.lines().filter(has_content);
+    let margins =
+        margins.map(|line| &line[..line.len() - line.trim_start_matches(MARGIN_CHARS).len()]);
     let shared = margins.reduce(|one, other| {
         let same = one.bytes().zip(other.bytes()).take_while(|(a, b)| a == b);
         &one[..same.count()]
@@ -77,7 +81,7 @@ fn without_margin(text: &str) -> String {
 }
 
 /// Removes the codes with which a terminal colours text, such as `ESC[1;32m`.
-fn without_colours(text: &str) -> String {
+fn strip_ansi_colours(text: &str) -> String {
     let mut parts = text.split("\u{1b}[");
     let mut plain = parts.next().unwrap_or_default().to_owned();
     for part in parts {
@@ -90,17 +94,21 @@ fn without_colours(text: &str) -> String {
     plain
 }
 
-fn with_plain_spaces(text: &str) -> String {
+fn normalize_spaces(text: &str) -> String {
     text.replace(is_invisible, "").replace(is_odd_space, " ")
 }
 
 /// In a line that has straight quotes, curly ones are meant as they are.
-fn with_straight_quotes(text: &str) -> String {
+fn straighten_quotes(text: &str) -> String {
     let straight = |line: &str| match line.contains('"') {
         true => line.to_owned(),
         false => line.replace(['“', '”', '„'], "\""),
     };
     text.split_inclusive('\n').map(straight).collect()
+}
+
+crate::renamed! {
+    "parse_with_cleanup" => pub fn read<T, E>(text: &str, parse: impl Fn(&str) -> Result<T, E>) -> (Cow<'_, str>, Result<T, E>) { parse_with_cleanup(text, parse) }
 }
 
 #[cfg(test)]
@@ -110,7 +118,7 @@ mod tests {
     const TEXT: &str = "put a \"b c\"\n\n  get a\n";
 
     #[test]
-    fn what_copying_adds_is_taken_away() {
+    fn cleanup_removes_paste_artifacts() {
         for (pasted, line) in [
             ("```sh\nput a \"b c\"\n\n  get a\n```\n", 1),
             ("\n~~~~\nput a \"b c\"\n\n  get a\n~~~~", 2),
@@ -124,7 +132,7 @@ mod tests {
             ("\u{1b}[1;32mput\u{1b}[0m\u{1b}[K a \"b c\"\n\n  get a\n", 0),
             ("put a “b c”\n\n  get a\n", 0),
         ] {
-            let (_, found) = read(pasted, |text| match text.trim_matches('\n') {
+            let (_, found) = parse_with_cleanup(pasted, |text| match text.trim_matches('\n') {
                 inner if inner == TEXT.trim_end() => Ok(text.find('p')),
                 _ => Err(text.to_owned()),
             });
@@ -133,11 +141,11 @@ mod tests {
     }
 
     #[test]
-    fn no_more_is_changed_than_is_needed() {
+    fn cleanup_stops_once_text_parses() {
         let text = "```\n“a\u{a0}b”\n```";
-        let without = |sign: char| {
-            let refuses = |text: &str| text.find(sign).map_or(Ok(()), Err);
-            read(text, refuses).0
+        let without = |forbidden: char| {
+            let reject = |text: &str| text.find(forbidden).map_or(Ok(()), Err);
+            parse_with_cleanup(text, reject).0
         };
         assert_eq!(without('x'), text);
         assert_eq!(without('`'), "\n“a\u{a0}b”\n");
@@ -146,14 +154,14 @@ mod tests {
     }
 
     #[test]
-    fn a_text_with_a_mistake_keeps_its_own_fences_and_quotes() {
+    fn invalid_text_keeps_inner_fences_and_quotes() {
         for text in [
             "````md\n```quorum\na\n```\n````",
             "---\n---\n```quorum\na\n```\n",
             "````md\n---\n```quorum\n\"a “b”\" ü\u{1b}[\n```\n````",
         ] {
-            let (mended, _) = read(text, |_| Err::<(), ()>(()));
-            assert_eq!(mended, text.replace("````md", "").replace("````", ""));
+            let (cleaned, _) = parse_with_cleanup(text, |_| Err::<(), ()>(()));
+            assert_eq!(cleaned, text.replace("````md", "").replace("````", ""));
         }
     }
 }

@@ -38,7 +38,7 @@ impl From<Phrase> for Value {
 
 impl Phrase {
     /// A phrase without placeholders whose key is made of its English words.
-    pub fn words(english: &'static str) -> Phrase {
+    pub fn from_english(english: &'static str) -> Phrase {
         Phrase {
             key: "",
             english,
@@ -47,37 +47,41 @@ impl Phrase {
     }
 
     /// Text that is the same in every language, such as etcd's messages.
-    pub fn untranslated(words: impl Display) -> Phrase {
+    pub fn untranslated(text: impl Display) -> Phrase {
         Phrase {
             key: "",
             english: "{words}",
-            values: vec![("words", words.into())],
+            values: vec![("words", text.into())],
         }
     }
 
     /// Fills in the placeholders. `template` returns the template of a phrase: the English one or a translation.
-    pub fn say(&self, template: &dyn Fn(&Phrase) -> &'static str) -> String {
-        let (mut said, mut rest) = (String::new(), template(self));
-        while let Some((words, after)) = rest.split_once('{') {
+    pub fn render(&self, template: &dyn Fn(&Phrase) -> &'static str) -> String {
+        let (mut text, mut rest) = (String::new(), template(self));
+        while let Some((literal, after)) = rest.split_once('{') {
             let (name, after) = after.split_once('}').unwrap_or((after, ""));
-            said.push_str(words);
-            match self.values.iter().find(|(place, _)| *place == name) {
-                Some((_, Value::Word(word))) => said.push_str(word),
-                Some((_, Value::Phrase(phrase))) => said.push_str(&phrase.say(template)),
+            text.push_str(literal);
+            match self
+                .values
+                .iter()
+                .find(|(placeholder, _)| *placeholder == name)
+            {
+                Some((_, Value::Word(word))) => text.push_str(word),
+                Some((_, Value::Phrase(phrase))) => text.push_str(&phrase.render(template)),
                 None => {}
             }
             rest = after;
         }
-        said + rest
+        text + rest
     }
 }
 
 /// Errors and claims that can be translated. [`says!`](crate::says) implements `Display` for them, in English.
-pub trait Say {
+pub trait Localize {
     fn phrase(&self) -> Phrase;
 }
 
-impl Say for Phrase {
+impl Localize for Phrase {
     fn phrase(&self) -> Phrase {
         self.clone()
     }
@@ -97,13 +101,13 @@ macro_rules! phrase {
     }};
 }
 
-/// Implements `Display` for types that implement [`Say`], with the English sentence.
+/// Implements `Display` for types that implement [`Localize`], with the English sentence.
 #[macro_export]
-macro_rules! says {
+macro_rules! impl_localized_display {
     ($($type:ty),*) => {$(
         impl ::std::fmt::Display for $type {
             fn fmt(&self, f: &mut ::std::fmt::Formatter<'_>) -> ::std::fmt::Result {
-                f.write_str(&$crate::Say::phrase(self).say(&|phrase| phrase.english))
+                f.write_str(&$crate::Localize::phrase(self).render(&|phrase| phrase.english))
             }
         }
     )*};
@@ -114,7 +118,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_phrase_in_a_place_is_translated_too() {
+    fn nested_phrase_is_translated() {
         let inner = phrase!("name.client", "client {letter}", letter = 'A');
         let outer = phrase!(
             "error.gone",
@@ -122,11 +126,11 @@ mod tests {
             client = inner,
             time = 3
         );
-        assert_eq!(outer.say(&|phrase| phrase.english), "client A left at 3");
+        assert_eq!(outer.render(&|phrase| phrase.english), "client A left at 3");
         let translation = |phrase: &Phrase| match phrase.key {
             "name.client" => "cliente {letter}",
             _ => "às {time} saiu {client}",
         };
-        assert_eq!(outer.say(&translation), "às 3 saiu cliente A");
+        assert_eq!(outer.render(&translation), "às 3 saiu cliente A");
     }
 }

@@ -1,7 +1,7 @@
 //! A vector that is cheap to clone: it is kept in chunks that clones share.
 //!
 //! A checkpoint of a member clones the log of its node and the history of its store. A long list has many chunks, so
-//! these are kept in blocks, which are shared, too: a clone costs one counter per [`BLOCK`] items, and the first write
+//! these are kept in blocks, which are shared, too: a clone costs one counter per [`BLOCK_LEN`] items, and the first write
 //! after it copies one chunk, and the block that contains it.
 //!
 //! (`rpds::Vector` is such a list, too, but it cannot drop items at the front, as a log does when it is compacted.
@@ -13,29 +13,29 @@ use std::slice;
 use std::sync::Arc;
 
 /// How many items are in a chunk.
-const CHUNK: usize = 32;
+const CHUNK_LEN: usize = 32;
 
 /// How many items are in a block of chunks.
-const BLOCK: usize = 32 * CHUNK;
+const BLOCK_LEN: usize = 32 * CHUNK_LEN;
 
 /// A chunk first gets room for this many items, and then for twice as many as it has. Chunks are often cut short when a
 /// clone keeps them, so full ones would waste memory.
-const ROOM: usize = 8;
+const MIN_CHUNK_CAPACITY: usize = 8;
 
 type Chunk<T> = Arc<Vec<T>>;
 
 /// A queue of items, appended and truncated at the back, trimmed at the front.
 #[derive(Clone)]
 pub struct SharedVec<T> {
-    /// All chunks but the last, each with exactly [`CHUNK`] items. All blocks but the last hold exactly [`BLOCK`] items,
+    /// All chunks but the last, each with exactly [`CHUNK_LEN`] items. All blocks but the last hold exactly [`BLOCK_LEN`] items,
     /// the last at least one chunk.
     blocks: Vec<Arc<Vec<Chunk<T>>>>,
     /// The last chunk. It has at least one item, unless the list is empty. It is kept apart because most accesses are
     /// at the end of the list.
     last: Chunk<T>,
-    /// The number of items in the first block that are trimmed already, less than [`BLOCK`]. They stay until the block
+    /// The number of items in the first block that are trimmed already, less than [`BLOCK_LEN`]. They stay until the block
     /// is gone.
-    skip: usize,
+    front_offset: usize,
     len: usize,
 }
 
@@ -44,7 +44,7 @@ impl<T> Default for SharedVec<T> {
         SharedVec {
             blocks: Vec::new(),
             last: Chunk::default(),
-            skip: 0,
+            front_offset: 0,
             len: 0,
         }
     }
@@ -67,7 +67,7 @@ impl<T> SharedVec<T> {
         self.get(self.len.checked_sub(1)?)
     }
 
-    pub fn iter(&self) -> Items<'_, T> {
+    pub fn iter(&self) -> Iter<'_, T> {
         self.range(0, self.len)
     }
 
@@ -76,21 +76,21 @@ impl<T> SharedVec<T> {
         if position >= self.len {
             return None;
         }
-        let at = self.skip + position;
+        let at = self.front_offset + position;
         // Most accesses are at the end of the list.
-        match at.checked_sub(self.skip + self.len - self.last.len()) {
+        match at.checked_sub(self.front_offset + self.len - self.last.len()) {
             Some(at) => self.last.get(at),
-            None => self.chunk(at / CHUNK)?.get(at % CHUNK),
+            None => self.chunk(at / CHUNK_LEN)?.get(at % CHUNK_LEN),
         }
     }
 
     /// The number of items before the first one that is not `before`. All items that are must come first.
-    pub fn partition_point(&self, before: impl Fn(&T) -> bool) -> usize {
+    pub fn partition_point(&self, predicate: impl Fn(&T) -> bool) -> usize {
         let (mut low, mut high) = (0, self.len);
         while low < high {
             let middle = low.midpoint(high);
             match self.get(middle) {
-                Some(item) if before(item) => low = middle + 1,
+                Some(item) if predicate(item) => low = middle + 1,
                 _ => high = middle,
             }
         }
@@ -98,13 +98,13 @@ impl<T> SharedVec<T> {
     }
 
     /// The items from position `from` (included) to `to` (excluded); both are clamped.
-    pub fn range(&self, from: usize, to: usize) -> Items<'_, T> {
+    pub fn range(&self, from: usize, to: usize) -> Iter<'_, T> {
         let to = to.min(self.len);
-        Items {
+        Iter {
             list: self,
             chunk: [].iter(),
-            next: self.skip + from.min(to),
-            end: self.skip + to,
+            next_index: self.front_offset + from.min(to),
+            end: self.front_offset + to,
         }
     }
 
@@ -114,35 +114,37 @@ impl<T> SharedVec<T> {
             *self = SharedVec::default();
             return;
         }
-        self.skip += count;
+        self.front_offset += count;
         self.len -= count;
-        self.blocks.drain(..self.skip / BLOCK);
-        self.skip %= BLOCK;
+        self.blocks.drain(..self.front_offset / BLOCK_LEN);
+        self.front_offset %= BLOCK_LEN;
     }
 
     /// A chunk by its place. Chunks that are trimmed already count, too.
     #[inline]
-    fn chunk(&self, place: usize) -> Option<&Chunk<T>> {
-        if place + 1 == self.chunks().end {
+    fn chunk(&self, index: usize) -> Option<&Chunk<T>> {
+        if index + 1 == self.chunk_indices().end {
             return Some(&self.last);
         }
-        let at = place * CHUNK;
-        self.blocks.get(at / BLOCK)?.get(at % BLOCK / CHUNK)
+        let at = index * CHUNK_LEN;
+        self.blocks
+            .get(at / BLOCK_LEN)?
+            .get(at % BLOCK_LEN / CHUNK_LEN)
     }
 
     /// The places of the chunks that hold items.
-    fn chunks(&self) -> Range<usize> {
-        self.skip / CHUNK..(self.skip + self.len).div_ceil(CHUNK)
+    fn chunk_indices(&self) -> Range<usize> {
+        self.front_offset / CHUNK_LEN..(self.front_offset + self.len).div_ceil(CHUNK_LEN)
     }
 
     /// Like `chunk`, for a change that other clones do not see.
-    fn chunk_mut(&mut self, place: usize) -> Option<&mut Chunk<T>> {
-        if place + 1 == self.chunks().end {
+    fn chunk_mut(&mut self, index: usize) -> Option<&mut Chunk<T>> {
+        if index + 1 == self.chunk_indices().end {
             return Some(&mut self.last);
         }
-        let at = place * CHUNK;
-        let block = self.blocks.get_mut(at / BLOCK)?;
-        Arc::make_mut(block).get_mut(at % BLOCK / CHUNK)
+        let at = index * CHUNK_LEN;
+        let block = self.blocks.get_mut(at / BLOCK_LEN)?;
+        Arc::make_mut(block).get_mut(at % BLOCK_LEN / CHUNK_LEN)
     }
 }
 
@@ -152,25 +154,29 @@ impl<T: Clone> SharedVec<T> {
         if position >= self.len {
             return None;
         }
-        let at = self.skip + position;
-        Arc::make_mut(self.chunk_mut(at / CHUNK)?).get_mut(at % CHUNK)
+        let at = self.front_offset + position;
+        Arc::make_mut(self.chunk_mut(at / CHUNK_LEN)?).get_mut(at % CHUNK_LEN)
     }
 
     pub fn push(&mut self, item: T) {
-        if self.last.len() == CHUNK {
-            self.put_last_away();
+        if self.last.len() == CHUNK_LEN {
+            self.seal_last_chunk();
         }
         let last = Arc::make_mut(&mut self.last);
         if last.len() == last.capacity() {
-            last.reserve_exact(last.len().max(ROOM).min(CHUNK - last.len()));
+            last.reserve_exact(
+                last.len()
+                    .max(MIN_CHUNK_CAPACITY)
+                    .min(CHUNK_LEN - last.len()),
+            );
         }
         last.push(item);
         self.len += 1;
     }
 
     /// Moves the last chunk, which is full, to the others, and begins an empty one.
-    fn put_last_away(&mut self) {
-        if (self.skip + self.len - CHUNK).is_multiple_of(BLOCK) {
+    fn seal_last_chunk(&mut self) {
+        if (self.front_offset + self.len - CHUNK_LEN).is_multiple_of(BLOCK_LEN) {
             self.blocks.push(Arc::default());
         }
         let block = self.blocks.last_mut().expect("the last block has room");
@@ -186,16 +192,16 @@ impl<T: Clone> SharedVec<T> {
             *self = SharedVec::default();
             return;
         }
-        let end = self.skip + len;
+        let end = self.front_offset + len;
         // The number of items in the chunks before the last one.
-        let before = (end - 1) / CHUNK * CHUNK;
-        if before / CHUNK + 1 < self.chunks().end {
-            let last = self.chunk(before / CHUNK);
+        let before = (end - 1) / CHUNK_LEN * CHUNK_LEN;
+        if before / CHUNK_LEN + 1 < self.chunk_indices().end {
+            let last = self.chunk(before / CHUNK_LEN);
             self.last = last.expect("the list was longer").clone();
-            self.blocks.truncate(before.div_ceil(BLOCK));
-            if !before.is_multiple_of(BLOCK) {
+            self.blocks.truncate(before.div_ceil(BLOCK_LEN));
+            if !before.is_multiple_of(BLOCK_LEN) {
                 let block = self.blocks.last_mut().expect("some chunks are left");
-                Arc::make_mut(block).truncate(before % BLOCK / CHUNK);
+                Arc::make_mut(block).truncate(before % BLOCK_LEN / CHUNK_LEN);
             }
         }
         self.len = len;
@@ -207,41 +213,41 @@ impl<T: Clone> SharedVec<T> {
 
 /// Iterates over items of a [`SharedVec`].
 #[derive(Debug)]
-pub struct Items<'a, T> {
+pub struct Iter<'a, T> {
     list: &'a SharedVec<T>,
     /// The rest of the current chunk.
     chunk: slice::Iter<'a, T>,
     /// Where to go on after that, and where to end. Trimmed items count, too.
-    next: usize,
+    next_index: usize,
     end: usize,
 }
 
-impl<T> Clone for Items<'_, T> {
+impl<T> Clone for Iter<'_, T> {
     fn clone(&self) -> Self {
-        Items {
+        Iter {
             chunk: self.chunk.clone(),
             ..*self
         }
     }
 }
 
-impl<'a, T> Iterator for Items<'a, T> {
+impl<'a, T> Iterator for Iter<'a, T> {
     type Item = &'a T;
 
     #[inline]
     fn next(&mut self) -> Option<&'a T> {
-        if self.chunk.len() == 0 && self.next < self.end {
-            let base = self.next / CHUNK * CHUNK;
-            let chunk = self.list.chunk(base / CHUNK)?;
+        if self.chunk.len() == 0 && self.next_index < self.end {
+            let base = self.next_index / CHUNK_LEN * CHUNK_LEN;
+            let chunk = self.list.chunk(base / CHUNK_LEN)?;
             let end = chunk.len().min(self.end - base);
-            self.chunk = chunk[self.next - base..end].iter();
-            self.next = base + CHUNK;
+            self.chunk = chunk[self.next_index - base..end].iter();
+            self.next_index = base + CHUNK_LEN;
         }
         self.chunk.next()
     }
 
     fn size_hint(&self) -> (usize, Option<usize>) {
-        let left = self.chunk.len() + self.end.saturating_sub(self.next);
+        let left = self.chunk.len() + self.end.saturating_sub(self.next_index);
         (left, Some(left))
     }
 }
@@ -250,23 +256,23 @@ impl<T: PartialEq> SharedVec<T> {
     /// Shares the chunks of another list where both hold the same items, so that they take memory only once. The
     /// contents stay the same. The other list has `before` items in front of the first one of this list. Only the end
     /// is looked at, back to the first chunk that is shared already.
-    pub fn share_with(&mut self, other: &SharedVec<T>, before: usize) {
-        let begin = other.skip + before;
-        if begin % CHUNK != self.skip % CHUNK {
+    pub fn share_with(&mut self, other: &SharedVec<T>, offset: usize) {
+        let begin = other.front_offset + offset;
+        if begin % CHUNK_LEN != self.front_offset % CHUNK_LEN {
             return;
         }
-        for (number, place) in self.chunks().enumerate().rev() {
-            let theirs = other.chunk(begin / CHUNK + number);
-            let (Some(own), Some(theirs)) = (self.chunk(place), theirs) else {
+        for (number, index) in self.chunk_indices().enumerate().rev() {
+            let theirs = other.chunk(begin / CHUNK_LEN + number);
+            let (Some(ours), Some(theirs)) = (self.chunk(index), theirs) else {
                 continue;
             };
-            if Arc::ptr_eq(own, theirs) {
+            if Arc::ptr_eq(ours, theirs) {
                 return;
             }
-            if own == theirs
-                && let Some(own) = self.chunk_mut(place)
+            if ours == theirs
+                && let Some(ours) = self.chunk_mut(index)
             {
-                own.clone_from(theirs);
+                ours.clone_from(theirs);
             }
         }
     }
@@ -284,12 +290,17 @@ impl<T: Clone> FromIterator<T> for SharedVec<T> {
 
 impl<T: Clone + PartialEq> PartialEq for SharedVec<T> {
     fn eq(&self, other: &Self) -> bool {
-        if self.len == other.len && self.skip % CHUNK == other.skip % CHUNK {
+        if self.len == other.len && self.front_offset % CHUNK_LEN == other.front_offset % CHUNK_LEN
+        {
             // Shared chunks need not be compared.
-            let places = self.chunks().zip(other.chunks());
-            return places.enumerate().all(|(number, (own, theirs))| {
-                let skip = if number == 0 { self.skip % CHUNK } else { 0 };
-                match (self.chunk(own), other.chunk(theirs)) {
+            let indices = self.chunk_indices().zip(other.chunk_indices());
+            return indices.enumerate().all(|(number, (ours, theirs))| {
+                let skip = if number == 0 {
+                    self.front_offset % CHUNK_LEN
+                } else {
+                    0
+                };
+                match (self.chunk(ours), other.chunk(theirs)) {
                     (Some(a), Some(b)) => Arc::ptr_eq(a, b) || a[skip..] == b[skip..],
                     _ => false,
                 }

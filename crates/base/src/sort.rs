@@ -28,42 +28,44 @@ pub trait SharedSort<T> {
 impl<T> SharedSort<T> for [T] {
     fn shared_sort_by(&mut self, mut compare: impl FnMut(&T, &T) -> Ordering) {
         let mut compare = |one: usize, other: usize| compare(&self[one], &self[other]);
-        let swaps = swaps(self.len(), &mut compare);
-        for (place, other) in swaps.into_iter().enumerate() {
-            self.swap(place, other);
+        let swaps = compute_sort_swaps(self.len(), &mut compare);
+        for (index, other) in swaps.into_iter().enumerate() {
+            self.swap(index, other);
         }
     }
 }
 
 /// How to sort `len` items: for each place in turn, the place with which it swaps.
 #[inline(never)]
-fn swaps(len: usize, compare: &mut dyn FnMut(usize, usize) -> Ordering) -> Vec<usize> {
-    if (1..len).all(|place| compare(place - 1, place).is_le()) {
+fn compute_sort_swaps(len: usize, compare: &mut dyn FnMut(usize, usize) -> Ordering) -> Vec<usize> {
+    if (1..len).all(|index| compare(index - 1, index).is_le()) {
         return Vec::new();
     }
     let mut order: Vec<usize> = (0..len).collect();
     order.sort_by(|one, other| compare(*one, *other));
-    for place in 0..len {
+    for index in 0..len {
         // An item before this place has been swapped away, maybe more than once.
-        while order[place] < place {
-            order[place] = order[order[place]];
+        while order[index] < index {
+            order[index] = order[order[index]];
         }
     }
     order
 }
 
 /// Collects without a sort.
-pub trait Gather: Iterator + Sized {
+pub trait CollectByInsert: Iterator + Sized {
     /// Like [`Iterator::collect`], for a `BTreeMap` or a `BTreeSet`. `collect` sorts the items first, with a copy of the
     /// sort for their type. This inserts them one by one.
-    fn gather<C: Default + Extend<Self::Item> + IntoIterator<Item = Self::Item>>(self) -> C {
+    fn collect_by_insert<C: Default + Extend<Self::Item> + IntoIterator<Item = Self::Item>>(
+        self,
+    ) -> C {
         let mut all = C::default();
         all.extend(self);
         all
     }
 }
 
-impl<I: Iterator> Gather for I {}
+impl<I: Iterator> CollectByInsert for I {}
 
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests {
@@ -73,7 +75,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn it_gives_what_the_standard_library_gives(items in prop::collection::vec((0u8..8, any::<u8>()), 0..80)) {
+        fn matches_std_sort_and_collect(items in prop::collection::vec((0u8..8, any::<u8>()), 0..80)) {
             let (mut shared, mut standard) = (items.clone(), items.clone());
             shared.shared_sort_by_key(|(key, _)| *key);
             standard.sort_by_key(|(key, _)| *key);
@@ -81,7 +83,7 @@ mod tests {
             shared.shared_sort();
             standard.sort();
             prop_assert_eq!(shared, standard);
-            let gathered: BTreeMap<u8, u8> = items.iter().copied().gather();
+            let gathered: BTreeMap<u8, u8> = items.iter().copied().collect_by_insert();
             prop_assert_eq!(gathered, items.into_iter().collect());
         }
     }

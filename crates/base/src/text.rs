@@ -9,13 +9,13 @@ pub struct NotText(pub usize);
 ///
 /// # Errors
 /// The bytes have another encoding. (It cannot be told which.)
-pub fn text_of(bytes: Vec<u8>) -> Result<String, NotText> {
+pub fn decode_text(bytes: Vec<u8>) -> Result<String, NotText> {
     let text = match &bytes[..] {
-        [0xff, 0xfe, rest @ ..] => utf_16(rest, 2, u16::from_le_bytes)?,
-        [0xfe, 0xff, rest @ ..] => utf_16(rest, 2, u16::from_be_bytes)?,
+        [0xff, 0xfe, rest @ ..] => decode_utf16(rest, 2, u16::from_le_bytes)?,
+        [0xfe, 0xff, rest @ ..] => decode_utf16(rest, 2, u16::from_be_bytes)?,
         // A text usually begins with an ASCII character. In UTF-16, its other byte is 0.
-        [first, 0, ..] if *first > 0 => utf_16(&bytes, 0, u16::from_le_bytes)?,
-        [0, second, ..] if *second > 0 => utf_16(&bytes, 0, u16::from_be_bytes)?,
+        [first, 0, ..] if *first > 0 => decode_utf16(&bytes, 0, u16::from_le_bytes)?,
+        [0, second, ..] if *second > 0 => decode_utf16(&bytes, 0, u16::from_be_bytes)?,
         _ => String::from_utf8(bytes).map_err(|error| NotText(error.utf8_error().valid_up_to()))?,
     };
     let text = match text.strip_prefix('\u{feff}') {
@@ -29,24 +29,28 @@ pub fn text_of(bytes: Vec<u8>) -> Result<String, NotText> {
 }
 
 /// `before` is the number of bytes in front of these.
-fn utf_16(bytes: &[u8], before: usize, unit: fn([u8; 2]) -> u16) -> Result<String, NotText> {
+fn decode_utf16(
+    bytes: &[u8],
+    start_offset: usize,
+    unit: fn([u8; 2]) -> u16,
+) -> Result<String, NotText> {
     let (pairs, rest) = bytes.as_chunks::<2>();
     if !rest.is_empty() {
-        return Err(NotText(before + bytes.len() - 1));
+        return Err(NotText(start_offset + bytes.len() - 1));
     }
     let mut text = String::with_capacity(pairs.len());
-    let mut place = before;
-    for read in char::decode_utf16(pairs.iter().map(|pair| unit(*pair))) {
-        let read = read.map_err(|_| NotText(place))?;
-        text.push(read);
-        place += 2 * read.len_utf16();
+    let mut offset = start_offset;
+    for decoded in char::decode_utf16(pairs.iter().map(|pair| unit(*pair))) {
+        let decoded = decoded.map_err(|_| NotText(offset))?;
+        text.push(decoded);
+        offset += 2 * decoded.len_utf16();
     }
     Ok(text)
 }
 
 /// Escapes text for the elements and attributes of HTML, SVG and XML. Control characters, most of
 /// which XML does not allow, become `�`.
-pub fn markup(text: &str) -> String {
+pub fn escape_markup(text: &str) -> String {
     let mut markup = String::with_capacity(text.len());
     for c in text.chars() {
         match c {
@@ -66,13 +70,16 @@ mod tests {
     use super::*;
 
     #[test]
-    fn no_text_ends_its_element_or_attribute() {
+    fn markup_special_characters_are_escaped() {
         let text = "<b title=\"x\">&\0";
-        assert_eq!(markup(text), "&lt;b title=&quot;x&quot;&gt;&amp;\u{fffd}");
+        assert_eq!(
+            escape_markup(text),
+            "&lt;b title=&quot;x&quot;&gt;&amp;\u{fffd}"
+        );
     }
 
     #[test]
-    fn the_same_text_however_it_is_saved() {
+    fn decodes_all_encodings_and_line_endings() {
         let text = "start 3 members\nput name Grüße😀 via leader\n";
         let utf_16 = |text: &str, bytes: fn(u16) -> [u8; 2]| {
             text.encode_utf16().flat_map(bytes).collect::<Vec<u8>>()
@@ -89,19 +96,19 @@ mod tests {
             utf_16(&windows, u16::to_le_bytes),
             utf_16(&with_mark, u16::to_be_bytes),
         ] {
-            assert_eq!(text_of(bytes).as_deref(), Ok(text));
+            assert_eq!(decode_text(bytes).as_deref(), Ok(text));
         }
-        assert_eq!(text_of(Vec::new()).as_deref(), Ok(""));
+        assert_eq!(decode_text(Vec::new()).as_deref(), Ok(""));
     }
 
     #[test]
-    fn what_is_no_text_is_refused_with_its_place() {
-        for (bytes, place) in [
+    fn invalid_encoding_reports_byte_offset() {
+        for (bytes, offset) in [
             (&b"Gr\xfc\xdfe"[..], 2),
             (&[0xff, 0xfe, b'a', 0, 0, 0xdc], 4),
             (&[0xff, 0xfe, b'a'], 2),
         ] {
-            assert_eq!(text_of(bytes.to_vec()), Err(NotText(place)));
+            assert_eq!(decode_text(bytes.to_vec()), Err(NotText(offset)));
         }
     }
 }

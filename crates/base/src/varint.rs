@@ -18,11 +18,11 @@ pub fn read(from: &mut &[u8]) -> Option<u64> {
             *from = rest;
             Some(byte.into())
         }
-        _ => read_long(from),
+        _ => read_multibyte(from),
     }
 }
 
-fn read_long(from: &mut &[u8]) -> Option<u64> {
+fn read_multibyte(from: &mut &[u8]) -> Option<u64> {
     let (mut value, mut shift) = (0, 0);
     loop {
         let (byte, rest) = from.split_first()?;
@@ -40,13 +40,18 @@ fn read_long(from: &mut &[u8]) -> Option<u64> {
 }
 
 /// Maps numbers near zero, whatever their sign, to small ones: 0, -1, 1, -2, … (zigzag encoding).
-pub fn folded(value: i64) -> u64 {
+pub fn zigzag_encode(value: i64) -> u64 {
     ((value << 1) ^ (value >> 63)) as u64
 }
 
-/// The inverse of [`folded`].
-pub fn unfolded(folded: u64) -> i64 {
-    (folded >> 1) as i64 ^ -((folded & 1) as i64)
+/// The inverse of [`zigzag_encode`].
+pub fn zigzag_decode(encoded: u64) -> i64 {
+    (encoded >> 1) as i64 ^ -((encoded & 1) as i64)
+}
+
+crate::renamed! {
+    "zigzag_encode" => pub fn folded(value: i64) -> u64 { zigzag_encode(value) }
+    "zigzag_decode" => pub fn unfolded(encoded: u64) -> i64 { zigzag_decode(encoded) }
 }
 
 #[cfg(test)]
@@ -54,7 +59,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbers_are_read_back_and_leave_what_follows() {
+    fn round_trip_leaves_trailing_bytes() {
         for (value, length) in [(0, 1), (127, 1), (128, 2), (16_383, 2), (u64::MAX, 10)] {
             let mut bytes = Vec::new();
             write(value, &mut bytes);
@@ -67,7 +72,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_cut_off_or_too_large_is_no_number() {
+    fn truncated_or_overflowing_varint_is_rejected() {
         assert_eq!(read(&mut [].as_slice()), None);
         assert_eq!(read(&mut [0x80].as_slice()), None);
         let mut too_large = [0xff; 10];
@@ -79,10 +84,10 @@ mod tests {
     }
 
     #[test]
-    fn signed_numbers_near_zero_are_small() {
+    fn zigzag_maps_small_magnitudes_to_small_values() {
         for (value, small) in [(0, 0), (-1, 1), (1, 2), (-2, 3), (i64::MIN, u64::MAX)] {
-            assert_eq!(folded(value), small);
-            assert_eq!(unfolded(small), value);
+            assert_eq!(zigzag_encode(value), small);
+            assert_eq!(zigzag_decode(small), value);
         }
     }
 }

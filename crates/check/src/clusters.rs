@@ -35,7 +35,7 @@ impl Clusters {
         let cluster = member.owner().cluster;
         let is_first = |cluster| cluster == CLUSTER_ID || self.later.contains(&cluster);
         let is_known = is_first(cluster) || self.beside.contains(&cluster);
-        let is_apart = world.options().behaviour().other_clusters_are_apart();
+        let is_apart = world.options().behaviour().checks_clusters_separately();
         if !self.is_first() || is_known || !is_apart {
             return None;
         }

@@ -4,7 +4,7 @@
 use super::identity::MemberInfo;
 use bytes::Bytes;
 use quorum_base::Behaviour;
-use quorum_base::code::{choices, fields, serde_as_bytes};
+use quorum_base::codec::{impl_enum_codec, impl_struct_codec, serde_as_bytes};
 use quorum_kv::{
     AuthRequest, Caller, Event, LeaseId, Request, Response, Revision, V2Request, V2Response,
 };
@@ -123,7 +123,7 @@ pub struct V2Wait {
     pub index: Option<u64>,
 }
 
-choices! {
+impl_enum_codec! {
     Call {
         0 => Store(it), 1 => Watch(it), 2 => LeaseKeepAlive(it), 3 => LeaseTimeToLive(it),
         4 => LeaseList, 5 => MemberList(it), 6 => MemberAdd(it), 7 => MemberRemove(it),
@@ -133,7 +133,7 @@ choices! {
     }
 }
 
-fields! {
+impl_struct_codec! {
     WatchRequest { key, range_end, start_revision, prev_kv, progress_notify, no_put, no_delete }
     WatchCall { request, require_leader }
     TimeToLive { id, keys }
@@ -334,7 +334,7 @@ impl Call {
         };
         // A transaction is never repeated, even if it only reads.
         let never = matches!(self, Call::Store(Request::Txn(_))) && behaviour.txns_are_sent_once();
-        !never && (!self.is_write() || repeatable && behaviour.clients_repeat_as_etcds())
+        !never && (!self.is_write() || repeatable && behaviour.clients_retry_like_etcd())
     }
 }
 

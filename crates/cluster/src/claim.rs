@@ -4,7 +4,7 @@
 use super::client::OperationId;
 use super::sentences::{named, phrase, sentences};
 use bytes::Bytes;
-use quorum_base::{Phrase, Say};
+use quorum_base::{Localize, Phrase};
 use quorum_kv::Revision;
 use quorum_raft::{ConfState, Index, NodeId, Term};
 use quorum_sim::FlightId;

@@ -1,7 +1,7 @@
 //! Clients: actors outside the cluster that send requests and wait for answers.
 
 use super::call::{Answer, Call};
-use quorum_base::{Phrase, Say, phrase, says};
+use quorum_base::{Localize, Phrase, impl_localized_display, phrase};
 use quorum_kv::{KvError, Request};
 use quorum_raft::NodeId;
 use quorum_sim::SimTime;
@@ -17,7 +17,7 @@ impl ClientId {
     pub const COUNT: u8 = 26;
 }
 
-impl Say for ClientId {
+impl Localize for ClientId {
     fn phrase(&self) -> Phrase {
         if let Some(n) = self.worker_number() {
             return phrase!("name.worker", "worker{n}", n = n);
@@ -32,7 +32,7 @@ impl Say for ClientId {
     }
 }
 
-says!(ClientId);
+impl_localized_display!(ClientId);
 
 /// The id of an operation, unique in a run and counted from 1.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize)]

@@ -4,7 +4,9 @@
 use super::call::MemberUrls;
 use super::client::OperationId;
 use bytes::Bytes;
-use quorum_base::code::{Code, choices, decode, decode_shared, encode_owned, fields};
+use quorum_base::codec::{
+    Codec, decode, decode_shared, encode_owned, impl_enum_codec, impl_struct_codec,
+};
 use quorum_kv::{Caller, Request};
 use quorum_raft::{Envelope, Message, Payload};
 
@@ -56,17 +58,17 @@ pub(super) struct ChangeNote {
     pub peer_urls: Vec<String>,
 }
 
-impl Code for OperationId {
-    fn code(&mut self, coder: &mut quorum_base::code::Coder<'_>) {
+impl Codec for OperationId {
+    fn code(&mut self, coder: &mut quorum_base::codec::Coder<'_>) {
         self.0.code(coder);
     }
 }
 
-choices! {
+impl_enum_codec! {
     Order { 0 => Request(it), 1 => Publish(it), 2 => MoveMember(it), 3 => ClusterVersion }
 }
 
-fields! {
+impl_struct_codec! {
     Command { operation, caller, order }
     Publish { member, start, name, client_urls }
     ChangeNote { operation, peer_urls }

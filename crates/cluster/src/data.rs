@@ -2,7 +2,7 @@
 //! run.
 
 use bytes::Bytes;
-use quorum_base::code::{choices, fields};
+use quorum_base::codec::{impl_enum_codec, impl_struct_codec};
 use serde::Serialize;
 
 /// A change of data directories, which have names such as `infra1.etcd`.
@@ -72,11 +72,11 @@ impl Default for DataChange {
     }
 }
 
-choices! {
+impl_enum_codec! {
     DataChange { 0 => Copy(it), 1 => Remove(it), 2 => CutLog(it), 3 => Restore(it), 4 => Certificates(it) }
 }
 
-fields! {
+impl_struct_codec! {
     DataCopy { from, to }
     LogCut { directory, bytes }
     Certificates { machine, expired }

@@ -56,7 +56,7 @@ pub(super) fn listens_at(endpoint: &str, url: &str, behaviour: Behaviour) -> boo
         return false;
     }
     let listens = port_of(url);
-    if !behaviour.endpoints_as_etcdctl() {
+    if !behaviour.parses_endpoints_like_etcdctl() {
         return listens.is_some() && port_of(address) == listens;
     }
     // An endpoint without a scheme cannot have a path. An empty host means this machine.

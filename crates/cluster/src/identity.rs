@@ -4,7 +4,7 @@
 //! hashes. The first three members have the ids that etcd computes for the three of its `Procfile`,
 //! so that they look familiar.
 
-use quorum_base::code::fields;
+use quorum_base::codec::impl_struct_codec;
 use quorum_raft::NodeId;
 use serde::Serialize;
 
@@ -48,7 +48,7 @@ pub struct MemberInfo {
     pub is_learner: bool,
 }
 
-fields! { MemberInfo { id, name, peer_urls, client_urls, is_learner } }
+impl_struct_codec! { MemberInfo { id, name, peer_urls, client_urls, is_learner } }
 
 /// The id by which clients know a member. Ids sort like the numbers of the members.
 pub fn member_id(member: NodeId) -> u64 {

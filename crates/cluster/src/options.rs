@@ -100,7 +100,7 @@ sentences! {
             "a cluster must have between 1 and {most} members (got {n})", most = MAX_MEMBERS, n);
         /// A time is too long. `what` is the name of the option, in words.
         TooLong { what: &'static str, us: u64 } => phrase!("error.too-long",
-            "{what} cannot exceed one hour (got {n} microseconds)", what = Phrase::words(what), n = us);
+            "{what} cannot exceed one hour (got {n} microseconds)", what = Phrase::from_english(what), n = us);
         /// The options ask for an edition that this version of the program does not know.
         Edition(n: u64) => phrase!("error.edition",
             "edition {n} of the simulated etcd rules is not supported; this version of Quorum supports 0 to {most}", most = EDITION, n);

@@ -10,8 +10,8 @@ use super::call::{Answer, Call, Header, MemberUrls, NewMember, V2Wait, WatchRequ
 use super::client::ClientError;
 use super::sentences::{named, phrase, sentences};
 use bytes::Bytes;
-use quorum_base::code::{choices, decode, encode, fields, serde_as_bytes};
-use quorum_kv::{CodeError, LeaseId, Request};
+use quorum_base::codec::{decode, encode, impl_enum_codec, impl_struct_codec, serde_as_bytes};
+use quorum_kv::{DecodeError, LeaseId, Request};
 use serde::Serialize;
 
 /// The id of a run of a program, unique in a world and counted from 1.
@@ -168,7 +168,7 @@ pub enum Input {
     Exit,
 }
 
-choices! {
+impl_enum_codec! {
     Job {
         0 => Call(it), 1 => Patient(it), 2 => Each(it), 3 => EachMember(it), 4 => Health,
         5 => HealthOfMembers, 6 => Watch(it), 7 => KeepAlive(it), 8 => Lock(it), 9 => Elect(it),
@@ -182,7 +182,7 @@ choices! {
     Input { 0 => Watch(it), 1 => Progress, 2 => Exit }
 }
 
-fields! {
+impl_struct_codec! {
     Program { endpoints, user, command_timeout_us, job }
     Login { name, password }
     Lock { name, ttl, hold }
@@ -373,7 +373,7 @@ impl Program {
     ///
     /// # Errors
     /// The bytes were not made by [`Program::encode`].
-    pub fn decode(bytes: &[u8]) -> Result<Program, CodeError> {
+    pub fn decode(bytes: &[u8]) -> Result<Program, DecodeError> {
         decode(bytes)
     }
 }
@@ -388,7 +388,7 @@ impl Input {
     ///
     /// # Errors
     /// The bytes were not made by [`Input::encode`].
-    pub fn decode(bytes: &[u8]) -> Result<Input, CodeError> {
+    pub fn decode(bytes: &[u8]) -> Result<Input, DecodeError> {
         decode(bytes)
     }
 }

@@ -3,7 +3,7 @@
 use super::address::Address;
 use super::client::{ClientId, OperationId};
 use super::identity::usual_name;
-use quorum_base::{Say, Value};
+use quorum_base::{Localize, Value};
 use quorum_kv::Revision;
 use quorum_raft::{ConfState, Index, NodeId, Term};
 use quorum_sim::{FlightId, SimTime};
@@ -27,7 +27,7 @@ macro_rules! sentences {
                 $({$(#[allow(missing_docs, reason = "the sentence says what it is")] $field: $of),+})?,
         )+}
 
-        impl quorum_base::Say for $name {
+        impl quorum_base::Localize for $name {
             #[allow(unused_variables, reason = "a sentence need not tell everything")]
             fn phrase(&self) -> quorum_base::Phrase {
                 match self {
@@ -36,7 +36,7 @@ macro_rules! sentences {
             }
         }
 
-        quorum_base::says!($name);
+        quorum_base::impl_localized_display!($name);
     )+};
 }
 

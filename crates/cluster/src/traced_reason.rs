@@ -4,12 +4,12 @@
 //! release. Before you reword an [`ActionError`], add its current text here.
 
 use super::action_error::ActionError;
-use quorum_base::{Phrase, Say};
+use quorum_base::{Localize, Phrase};
 
 impl ActionError {
     /// Returns the message as the trace records it.
     pub(super) fn traced_reason(&self) -> String {
-        self.phrase().say(&released_template)
+        self.phrase().render(&released_template)
     }
 }
 

@@ -6,7 +6,7 @@
 //! and [`Claim`].
 
 use super::claim::Claim;
-use quorum_base::{Phrase, Say, Value, phrase};
+use quorum_base::{Localize, Phrase, Value, phrase};
 use quorum_sim::SimTime;
 use serde::Serialize;
 use std::fmt;
@@ -89,7 +89,7 @@ impl Property {
         phrase!(
             "claim.violated",
             "{property} is violated: {earlier}, but {later}",
-            property = Phrase::words(self.name()),
+            property = Phrase::from_english(self.name()),
             earlier = earlier,
             later = later
         )
@@ -114,7 +114,7 @@ pub struct Violation {
 }
 
 /// Leaves out the steps and times, which the page shows beside the sentence.
-impl Say for Violation {
+impl Localize for Violation {
     fn phrase(&self) -> Phrase {
         let [earlier, later] = [&self.earlier, &self.later].map(|seen| seen.claim.phrase());
         self.property.violated(earlier.into(), later.into())

@@ -1,7 +1,9 @@
 //! Workloads: requests that a client sends by itself, again and again.
 
 use super::sentences::{phrase, sentences};
-use quorum_base::code::{Code, CodeError, Coder, choices, decode, encode, serde_as_bytes};
+use quorum_base::codec::{
+    Codec, Coder, DecodeError, decode, encode, impl_enum_codec, serde_as_bytes,
+};
 use quorum_raft::NodeId;
 use thiserror::Error;
 
@@ -114,11 +116,11 @@ impl Workload {
     }
 }
 
-choices! { KeyChoice { 0 => Uniform, 1 => Zipf } }
+impl_enum_codec! { KeyChoice { 0 => Uniform, 1 => Zipf } }
 
 /// The last fields are written only if they are used: links of the first release do not have them,
 /// and must be written as they were read.
-impl Code for Workload {
+impl Codec for Workload {
     fn code(&mut self, coder: &mut Coder<'_>) {
         self.per_second.code(coder);
         self.keys.code(coder);
@@ -127,7 +129,7 @@ impl Code for Workload {
         self.swaps.code(coder);
         self.value_bytes.code(coder);
         self.members.code(coder);
-        let more = match coder.reads() {
+        let more = match coder.is_decoding() {
             true => !coder.is_at_end(),
             false => (self.stale, self.leased) != (0, 0),
         };
@@ -150,7 +152,7 @@ impl Workload {
     ///
     /// # Errors
     /// The bytes were not made by [`Workload::encode`].
-    pub fn decode(bytes: &[u8]) -> Result<Workload, CodeError> {
+    pub fn decode(bytes: &[u8]) -> Result<Workload, DecodeError> {
         decode(bytes)
     }
 }

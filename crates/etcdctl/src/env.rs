@@ -3,8 +3,8 @@
 use super::manifest::{self, manifest};
 use super::paths::{self, HOME, USUAL, absolute, is_within, split};
 use super::saved::SavedFile;
-use quorum_base::Gather;
-use quorum_base::calendar::{BEGINNING, Moment};
+use quorum_base::CollectByInsert;
+use quorum_base::calendar::{SIMULATION_START, Timestamp};
 use quorum_cluster::{Directory, Member, World, WorldOptions};
 use quorum_raft::NodeId;
 use std::collections::BTreeMap;
@@ -200,12 +200,12 @@ impl Env {
     }
 
     /// What the clock of this machine shows; `None` if that is not known.
-    pub(crate) fn time_of_day(&self) -> Option<Moment> {
+    pub(crate) fn time_of_day(&self) -> Option<Timestamp> {
         let passed = self.world.as_ref().map_or(0, |world| {
             let member = world.on_machine(self.machine());
             member.map_or(world.now().0, |member| member.clock().read(world.now()))
         });
-        (!self.is_stale).then(|| BEGINNING.saturating_add_unsigned(passed))
+        (!self.is_stale).then(|| SIMULATION_START.saturating_add_unsigned(passed))
     }
 
     /// Whether the certificates of a machine have expired.
@@ -314,7 +314,7 @@ impl Env {
         let data = self.data().into_iter().flat_map(|(name, ..)| {
             ["snap/db", "wal"].map(|file| (format!("{}/member/{file}", absolute(&name)), false))
         });
-        let mut tree: BTreeMap<String, bool> = usual.chain(written).gather();
+        let mut tree: BTreeMap<String, bool> = usual.chain(written).collect_by_insert();
         tree.extend(certificates.map(|path| (path, false)).chain(data));
         let manifest = self.manifest();
         tree.extend(manifest.map(|_| (manifest::PATH.to_owned(), false)));

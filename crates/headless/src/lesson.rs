@@ -118,7 +118,7 @@ fn languages(
         let name = name_of(path);
         let text = read_text(path, input, MAX_LESSON_BYTES);
         let read = text.and_then(|text| {
-            let (text, lesson) = pasted::read(&text, Lesson::parse);
+            let (text, lesson) = pasted::parse_with_cleanup(&text, Lesson::parse);
             let lesson = lesson.map_err(|errors| errors.render(&name))?;
             Ok((lesson, text.into_owned()))
         });

@@ -26,7 +26,7 @@ mod run;
 pub use etcdctl::transcript as run_etcdctl_session;
 
 use clap::{Parser, Subcommand, ValueEnum};
-use quorum_base::{NotText, text_of};
+use quorum_base::{NotText, decode_text};
 use std::error::Error;
 use std::io::{self, Read, Write};
 use std::path::{Path, PathBuf};
@@ -191,6 +191,6 @@ fn read_text(path: &PathBuf, input: &mut impl Read, limit: usize) -> Result<Stri
         let why = format!("{name} exceeds the limit of {limit} bytes; split it");
         return Err(why);
     }
-    text_of(bytes)
+    decode_text(bytes)
         .map_err(|NotText(at)| format!("{name} is not valid UTF-8 at byte {at}; save it as UTF-8"))
 }

@@ -68,7 +68,7 @@ fn pack(options: &PackageOptions) -> Result<usize, String> {
             }
         };
         let text = read_text(&path, &mut io::empty(), MAX_LESSON_BYTES)?;
-        let (text, lesson) = pasted::read(&text, Lesson::parse);
+        let (text, lesson) = pasted::parse_with_cleanup(&text, Lesson::parse);
         let lesson = lesson.map_err(|error| error.render(&path.display().to_string()))?;
         let name = match is_own {
             // The link holds the whole lesson: files from several folders may have the same name.

@@ -23,7 +23,7 @@ const EXAMPLE: &str = r#"{"process": 0, "type": "invoke", "op": "put", "key": "x
 /// # Errors
 /// The first line that cannot be read, and why.
 pub fn read(text: &str, format: Option<Format>) -> Result<History, Unreadable> {
-    let (text, history) = pasted::read(text, |text| match format {
+    let (text, history) = pasted::parse_with_cleanup(text, |text| match format {
         Some(format) => read_as(text, format),
         // A log of Jepsen has maps, too, but none of them is an operation.
         None => read_as(text, format_of(after_title(text).1)).or_else(|wrong| {

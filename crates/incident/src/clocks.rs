@@ -10,7 +10,7 @@
 use super::lives::{Life, lives};
 use super::members::Writer;
 use super::said::{Answer, Ballot, Role, Said, Trouble};
-use super::stamp::{self, Moment, SECOND};
+use super::stamp::{self, SECOND, Timestamp};
 use std::collections::HashMap;
 
 /// Means that there is no limit: larger than any real difference between clocks, in microseconds.
@@ -154,7 +154,7 @@ fn resolution(writer: &Writer) -> i64 {
 }
 
 /// A member, and when it sent or received something by its own clock.
-type Mention = (usize, Moment);
+type Mention = (usize, Timestamp);
 
 /// All lines that log that the same message was sent, and all that log that it arrived.
 #[derive(Default)]
@@ -262,10 +262,10 @@ fn starts(writers: &[Writer], words: &mut HashMap<Word, Exchange>) {
 }
 
 /// The times during which a member was connected to another one: the start, and the end if it lost the connection.
-fn presences(writer: &Writer, peer: u64) -> Vec<(Moment, Option<Moment>)> {
+fn presences(writer: &Writer, peer: u64) -> Vec<(Timestamp, Option<Timestamp>)> {
     // A member that receives a snapshot connects again at once. No process restarts that quickly.
     const SHORT: i64 = SECOND / 5;
-    let mut presences: Vec<(Moment, Option<Moment>)> = Vec::new();
+    let mut presences: Vec<(Timestamp, Option<Timestamp>)> = Vec::new();
     for record in &writer.records {
         match record.said {
             Said::Reaches { peer: reached } if reached == peer => match presences.last_mut() {

@@ -8,7 +8,7 @@ use super::quote::gist;
 use super::raft_words::voters;
 use super::reader::{File, Reader};
 use super::said::{Notes, Record, Said, Topic};
-use super::stamp::{Moment, SECOND};
+use super::stamp::{SECOND, Timestamp};
 use super::witness::{Testimony, agreed, heard, testimonies};
 use quorum_base::SharedSort;
 use std::collections::{BTreeMap, BTreeSet};
@@ -27,16 +27,16 @@ pub struct Evidence<'a> {
     /// For each topic in the order in which they begin.
     testimonies: BTreeMap<Topic, Vec<Testimony<'a>>>,
     /// The id of a member, and each time that another one heard from it.
-    heard: BTreeSet<(u64, Moment)>,
+    heard: BTreeSet<(u64, Timestamp)>,
     /// The ids of the voters, each time that a line tells them, in order.
-    voters: Vec<(Moment, Vec<u64>)>,
+    voters: Vec<(Timestamp, Vec<u64>)>,
     /// Who was leader, in order of time.
     pub leaderships: Vec<Leadership<'a>>,
     /// The election timeout, in microseconds: one second if no line names it.
     pub election: i64,
     /// The times of the first and the last line.
-    pub from: Moment,
-    pub to: Moment,
+    pub from: Timestamp,
+    pub to: Timestamp,
 }
 
 impl<'a> Evidence<'a> {
@@ -84,7 +84,12 @@ impl<'a> Evidence<'a> {
     }
 
     /// The lines of a member between two moments, both included.
-    pub fn lines(&self, member: usize, from: Moment, to: Moment) -> std::slice::Iter<'a, Record> {
+    pub fn lines(
+        &self,
+        member: usize,
+        from: Timestamp,
+        to: Timestamp,
+    ) -> std::slice::Iter<'a, Record> {
         self.writers[member].between(from, to).iter()
     }
 
@@ -113,7 +118,7 @@ impl<'a> Evidence<'a> {
     }
 
     /// Whether a member had no leader at any moment between these.
-    pub fn was_leaderless(&self, member: usize, from: Moment, to: Moment) -> bool {
+    pub fn was_leaderless(&self, member: usize, from: Timestamp, to: Timestamp) -> bool {
         let mut all = self.about(Topic::Leaderless);
         all.any(|one| one.by[0] == member && one.from <= to && one.sure_until() >= from)
     }
@@ -128,25 +133,30 @@ impl<'a> Evidence<'a> {
     }
 
     /// Whether others had heard from a member before this moment.
-    pub fn was_heard_before(&self, member: usize, at: Moment) -> bool {
-        let first = self.heard_after(member, Moment::MIN);
+    pub fn was_heard_before(&self, member: usize, at: Timestamp) -> bool {
+        let first = self.heard_after(member, Timestamp::MIN);
         first.is_some_and(|first| first < at)
     }
 
     /// When others first heard from a member after this moment.
-    pub fn heard_after(&self, member: usize, at: Moment) -> Option<Moment> {
+    pub fn heard_after(&self, member: usize, at: Timestamp) -> Option<Timestamp> {
         let id = self.writers[member].id;
-        Some(self.heard.range((id, at + 1)..(id, Moment::MAX)).next()?.1)
+        Some(
+            self.heard
+                .range((id, at + 1)..(id, Timestamp::MAX))
+                .next()?
+                .1,
+        )
     }
 
     /// The process of a member that wrote lines before and after this moment.
-    pub fn process_at(&self, member: usize, at: Moment) -> Option<&Life<'a>> {
+    pub fn process_at(&self, member: usize, at: Timestamp) -> Option<&Life<'a>> {
         let mut lives = self.lives[member].iter();
         lives.find(|life| (life.first().at..=life.last().at).contains(&at))
     }
 
     /// Who was elected last before this moment.
-    pub fn leader_at(&self, at: Moment) -> Option<usize> {
+    pub fn leader_at(&self, at: Timestamp) -> Option<usize> {
         let mut before = self.leaderships.iter().rev();
         before.find(|one| one.from <= at).map(|one| one.leader)
     }
@@ -158,7 +168,7 @@ impl<'a> Evidence<'a> {
     }
 
     /// Whether the voters are no majority without these members, at this moment. False if no line tells who votes.
-    pub fn lacks_majority(&self, without: &[usize], at: Moment) -> bool {
+    pub fn lacks_majority(&self, without: &[usize], at: Timestamp) -> bool {
         let known = self.voters.partition_point(|(since, _)| *since <= at);
         self.voters.get(known.max(1) - 1).is_some_and(|(_, ids)| {
             let is_out = |id: &&u64| self.place(**id).is_some_and(|one| without.contains(&one));
@@ -168,8 +178,8 @@ impl<'a> Evidence<'a> {
 }
 
 /// The voters according to a member: it lists them when they change, and a candidate asks them all at once.
-fn lists(writer: &Writer, notes: &Notes) -> Vec<(Moment, Vec<u64>)> {
-    let mut lists: Vec<(Moment, Vec<u64>)> = Vec::new();
+fn lists(writer: &Writer, notes: &Notes) -> Vec<(Timestamp, Vec<u64>)> {
+    let mut lists: Vec<(Timestamp, Vec<u64>)> = Vec::new();
     let rounds = writer
         .records
         .split(|line| matches!(line.said, Said::Campaigns { .. }));

@@ -61,7 +61,7 @@ mod tests {
         assert_eq!(entry.message, Some((5, "a = b".to_owned())));
         assert_eq!(entry.host.as_deref(), Some("infra1"));
         assert_eq!(entry.program, "etcd");
-        let time = entry.stamp.map(|stamp| stamp::time(stamp.at, 1));
+        let time = entry.stamp.map(|stamp| stamp::format_time(stamp.at, 1));
         assert_eq!(time.as_deref(), Some("10:00:00.5"));
     }
 }

@@ -1,7 +1,7 @@
 //! A finding: one thing that happened, to which members, when, and the lines that show it.
 
 use super::said::{Record, Trouble};
-use super::stamp::{Moment, SECOND};
+use super::stamp::{SECOND, Timestamp};
 use super::witness::Testimony;
 use quorum_base::SharedSort;
 use serde::{Deserialize, Serialize};
@@ -200,7 +200,7 @@ pub struct Change {
     /// The new leader; `None` if nobody was elected before the logs end.
     pub next: Option<usize>,
     /// When it was elected, or when the logs end.
-    pub at: Moment,
+    pub at: Timestamp,
     /// How long there was no leader before that, in microseconds, or [`Change::UNKNOWN`].
     pub without: i64,
     /// Whether the previous leader handed over.
@@ -229,14 +229,14 @@ pub struct Finding {
     /// The members that it happened to, as indices into `Incident::members`.
     pub members: Vec<usize>,
     /// When it began. If that is not known exactly, the earliest possible time.
-    pub from: Moment,
+    pub from: Timestamp,
     /// The latest time at which it can have begun. Mostly the same as `from`.
-    pub from_latest: Moment,
+    pub from_latest: Timestamp,
     /// When it was over; `None` if it still went on when the logs end.
-    pub until: Option<Moment>,
+    pub until: Option<Timestamp>,
     /// The earliest time at which it can have been over, if that is not known exactly. Then it may also last until the logs
     /// end, if `until` is their end.
-    pub until_earliest: Option<Moment>,
+    pub until_earliest: Option<Timestamp>,
     /// The change of leader that it caused.
     pub change: Option<Change>,
     /// The snapshot that the member needed afterwards.
@@ -246,7 +246,7 @@ pub struct Finding {
 }
 
 impl Finding {
-    pub fn new(what: What, members: Vec<usize>, from: Moment) -> Finding {
+    pub fn new(what: What, members: Vec<usize>, from: Timestamp) -> Finding {
         Finding {
             what,
             members,
@@ -268,7 +268,7 @@ impl Finding {
         finding.because(lines).because(told.end)
     }
 
-    pub(crate) fn ends(mut self, until: Option<Moment>, earliest: Option<Moment>) -> Finding {
+    pub(crate) fn ends(mut self, until: Option<Timestamp>, earliest: Option<Timestamp>) -> Finding {
         (self.until, self.until_earliest) = (until, earliest);
         self
     }
@@ -281,7 +281,7 @@ impl Finding {
     }
 
     /// Until when it lasted for certain; `None` if it still went on when the logs end.
-    pub(crate) fn sure_until(&self) -> Option<Moment> {
+    pub(crate) fn sure_until(&self) -> Option<Timestamp> {
         self.until_earliest.or(self.until)
     }
 
@@ -298,11 +298,11 @@ impl Finding {
     }
 
     /// Whether it happened to this member, at any moment between these.
-    pub(crate) fn hits(&self, member: usize, from: Moment, until: Moment) -> bool {
+    pub(crate) fn hits(&self, member: usize, from: Timestamp, until: Timestamp) -> bool {
         self.overlaps(from, until) && self.members.contains(&member)
     }
 
-    pub fn until(self, until: impl Into<Option<Moment>>) -> Finding {
+    pub fn until(self, until: impl Into<Option<Timestamp>>) -> Finding {
         Finding {
             until: until.into(),
             ..self
@@ -321,12 +321,12 @@ impl Finding {
     }
 
     /// Whether it lasted at any moment between these.
-    pub fn overlaps(&self, from: Moment, until: Moment) -> bool {
-        self.from <= until && self.until.unwrap_or(Moment::MAX) >= from
+    pub fn overlaps(&self, from: Timestamp, until: Timestamp) -> bool {
+        self.from <= until && self.until.unwrap_or(Timestamp::MAX) >= from
     }
 
     /// The sort key of reports: the worst first, then the longest time without a leader, then by time.
-    pub fn rank(&self) -> (std::cmp::Reverse<(u8, i64)>, Moment) {
+    pub fn rank(&self) -> (std::cmp::Reverse<(u8, i64)>, Timestamp) {
         let unplanned = self.change.filter(|change| !change.in_order);
         let weight = self.what.kind().1 + u8::from(unplanned.is_some());
         let without = unplanned.map_or(0, |change| change.without);

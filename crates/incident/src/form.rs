@@ -186,7 +186,7 @@ mod tests {
     fn check(line: &str, level: Level, words: &str, time: Option<&str>) {
         let read = read(line, false).unwrap_or_else(|| panic!("{line}"));
         assert_eq!((read.level, &*read.words), (level, words), "{line}");
-        let stamp = read.stamp.map(|stamp| stamp::time(stamp.at, 3));
+        let stamp = read.stamp.map(|stamp| stamp::format_time(stamp.at, 3));
         assert_eq!(stamp.as_deref(), time, "{line}");
     }
 

@@ -2,7 +2,7 @@
 
 use super::members::Writer;
 use super::said::{Answer, Record, Role, Said, Slow, Topic};
-use super::stamp::{Moment, SECOND};
+use super::stamp::{SECOND, Timestamp};
 use quorum_base::SharedSort;
 use std::collections::HashMap;
 
@@ -13,7 +13,7 @@ pub struct Leadership<'a> {
     pub leader: usize,
     pub term: u64,
     /// Since when it is known to be leader.
-    pub from: Moment,
+    pub from: Timestamp,
     /// Whether it was elected then. Otherwise it may have been leader for long: no line of its own tells when it was elected,
     /// nor one of its voters.
     pub elected: bool,
@@ -25,13 +25,13 @@ pub struct Leadership<'a> {
     pub missed: Option<&'a Record>,
     /// The latest time at which the followers can have heard from it: when it gave up, or one election timeout before it
     /// was missed.
-    pub heard_until: Option<Moment>,
+    pub heard_until: Option<Timestamp>,
     /// When the next leader was elected.
-    pub until: Option<Moment>,
+    pub until: Option<Timestamp>,
 }
 
 /// All leaders, in order of time. `begin`: the time of the first line.
-pub fn leaderships(writers: &[Writer], election: i64, begin: Moment) -> Vec<Leadership<'_>> {
+pub fn leaderships(writers: &[Writer], election: i64, begin: Timestamp) -> Vec<Leadership<'_>> {
     let (mut all, before) = named(writers);
     // The best sources are the leader's own line and those of its voters, otherwise that of the first member that
     // learned of it.
@@ -40,7 +40,7 @@ pub fn leaderships(writers: &[Writer], election: i64, begin: Moment) -> Vec<Lead
     all.shared_sort_by_key(|one| one.from);
     let (begun, term) = all
         .first()
-        .map_or((Moment::MAX, u64::MAX), |one| (one.from, one.term));
+        .map_or((Timestamp::MAX, u64::MAX), |one| (one.from, one.term));
     let first = before.into_iter().min_by_key(|one| one.from);
     if let Some(mut first) = first.filter(|first| first.from <= begun) {
         let is_same = |next: &Leadership<'_>| next.leader == first.leader && !next.elected;
@@ -64,7 +64,7 @@ fn named(writers: &[Writer]) -> (Vec<Leadership<'_>>, Vec<Leadership<'_>>) {
     let place = |id: u64| writers.iter().position(|writer| writer.id == id);
     for (by, writer) in writers.iter().enumerate() {
         // When it answered a candidate of each term.
-        let mut voted: HashMap<u64, Moment> = HashMap::new();
+        let mut voted: HashMap<u64, Timestamp> = HashMap::new();
         for line in &writer.records {
             let leads = |leader, term, elected| Leadership {
                 leader,
@@ -104,7 +104,10 @@ fn named(writers: &[Writer]) -> (Vec<Leadership<'_>>, Vec<Leadership<'_>>) {
 
 impl<'a> Leadership<'a> {
     fn find_end(&mut self, writers: &'a [Writer], election: i64) {
-        let (id, until) = (writers[self.leader].id, self.until.unwrap_or(Moment::MAX));
+        let (id, until) = (
+            writers[self.leader].id,
+            self.until.unwrap_or(Timestamp::MAX),
+        );
         let mut lives = writers[self.leader]
             .between(self.from, until)
             .split(is_restart);

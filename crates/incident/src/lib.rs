@@ -69,7 +69,7 @@ pub use writes::Outages;
 use quorum_base::SharedSort;
 use said::Topic;
 use serde::{Deserialize, Serialize};
-use stamp::Moment;
+use stamp::Timestamp;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The time during which a member is leader in a term.
@@ -80,7 +80,7 @@ pub struct Reign {
     /// 0 if no line names the term.
     pub term: u64,
     /// When it became leader, or the time of the first line if that was earlier.
-    pub from: Moment,
+    pub from: Timestamp,
     /// False if it was already leader when the logs begin.
     pub elected: bool,
 }
@@ -99,7 +99,7 @@ pub struct Incident {
     /// The votes of all elections, in the order in which they were sent.
     pub votes: Vec<Vote>,
     /// The times of the first and the last line.
-    pub span: (Moment, Moment),
+    pub span: (Timestamp, Timestamp),
     /// The election timeout, in microseconds, and whether a line names it. Otherwise it is a guess.
     pub election: (i64, bool),
     /// The time between two heartbeats, in microseconds.

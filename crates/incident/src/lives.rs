@@ -1,7 +1,7 @@
 //! The processes of a member, one after the other.
 
 use super::said::{Phase, Record, Said};
-use super::stamp::{Moment, SECOND};
+use super::stamp::{SECOND, Timestamp};
 
 /// One process.
 #[derive(Clone, Copy, Debug)]
@@ -32,7 +32,7 @@ impl<'a> Life<'a> {
     }
 
     /// When it was ready to serve clients, if it ever was.
-    pub fn ready(&self) -> Option<Moment> {
+    pub fn ready(&self) -> Option<Timestamp> {
         self.find(|said| matches!(said, Said::Ready | Said::Named { .. }))
             .map(|ready| ready.at)
     }

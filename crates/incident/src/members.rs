@@ -6,9 +6,9 @@ use super::owners::{self, Part};
 use super::raft_words::voters;
 use super::reader::{File, Reader, Stream};
 use super::said::{Founders, Notes, Record, Said};
-use super::stamp::{self, Moment, SECOND};
+use super::stamp::{self, SECOND, Timestamp};
 use quorum_base::calendar::DAY;
-use quorum_base::{Gather, SharedSort};
+use quorum_base::{CollectByInsert, SharedSort};
 use serde::{Deserialize, Serialize};
 use sha1::{Digest, Sha1};
 use std::collections::{BTreeMap, BTreeSet};
@@ -157,8 +157,8 @@ fn labels<'a>(files: &'a [File], part: &'a Part) -> Vec<&'a str> {
 
 /// Completes the times of lines. Those of syslog have no year: they get that of another line, if there is one, or else the
 /// latest possible one. The first lines may have no time at all, and get that of the next line.
-fn complete_times(streams: &mut [Stream], now: Option<Moment>) {
-    let has_year = |at: &Moment| stamp::year(*at) > stamp::NO_YEAR;
+fn complete_times(streams: &mut [Stream], now: Option<Timestamp>) {
+    let has_year = |at: &Timestamp| stamp::year(*at) > stamp::NO_YEAR;
     let records = streams.iter().flat_map(|stream| &stream.records);
     let known = records.map(|record| record.at).find(has_year);
     // The clock of the log may be in another time zone.
@@ -167,7 +167,7 @@ fn complete_times(streams: &mut [Stream], now: Option<Moment>) {
         if stream.is_reversed() {
             stream.records.reverse();
         }
-        let mut next: Option<Moment> = None;
+        let mut next: Option<Timestamp> = None;
         for record in stream.records.iter_mut().rev() {
             // Lines may be somewhat out of order.
             let limit = next.map(|next| next + 90 * DAY).or(latest);
@@ -195,7 +195,7 @@ impl Writer {
     }
 
     /// Its lines between two moments, both included.
-    pub fn between(&self, from: Moment, to: Moment) -> &[Record] {
+    pub fn between(&self, from: Timestamp, to: Timestamp) -> &[Record] {
         let first = self.records.partition_point(|record| record.at < from);
         let after = self.records.partition_point(|record| record.at <= to);
         &self.records[first..after.max(first)]
@@ -204,8 +204,9 @@ impl Writer {
     /// Adds lines from another file. Those that are there already are copies, and are ignored. A file may be out of order.
     fn add(&mut self, mut records: Vec<Record>) {
         let first = records.iter().map(|line| line.at).min().unwrap_or(0);
-        let known = self.between(first, Moment::MAX).iter();
-        let known: BTreeSet<(Moment, u32)> = known.map(|line| (line.at, line.print)).gather();
+        let known = self.between(first, Timestamp::MAX).iter();
+        let known: BTreeSet<(Timestamp, u32)> =
+            known.map(|line| (line.at, line.print)).collect_by_insert();
         records.retain(|line| !known.contains(&(line.at, line.print)));
         self.records.extend(records);
         self.records.sort_by_key(|line| line.at);

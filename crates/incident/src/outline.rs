@@ -4,7 +4,7 @@
 use super::evidence::Evidence;
 use super::finding::{Finding, What};
 use super::said::{Answer, Ballot, Role, Said};
-use super::stamp::{Moment, SECOND};
+use super::stamp::{SECOND, Timestamp};
 use quorum_base::SharedSort;
 use serde::{Deserialize, Serialize};
 use std::collections::HashMap;
@@ -27,7 +27,7 @@ pub enum Standing {
 /// The state of a member, until the next stretch begins.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Stretch {
-    pub from: Moment,
+    pub from: Timestamp,
     /// 0 if the term is not known.
     pub term: u64,
     pub standing: Standing,
@@ -50,10 +50,10 @@ impl Stretch {
 /// The states of a member in a window: from, to, and which.
 pub fn stretches(
     lane: &[Stretch],
-    (from, to): (Moment, Moment),
-) -> Vec<(Moment, Moment, Standing)> {
+    (from, to): (Timestamp, Timestamp),
+) -> Vec<(Timestamp, Timestamp, Standing)> {
     let ends = lane.iter().skip(1).map(|next| next.from);
-    let all = lane.iter().zip(ends.chain([Moment::MAX]));
+    let all = lane.iter().zip(ends.chain([Timestamp::MAX]));
     let all = all.map(|(one, end)| (one.from.max(from), end.min(to), one.standing));
     all.filter(|(from, to, _)| from < to).collect()
 }
@@ -71,9 +71,9 @@ pub struct Vote {
     /// Whether the vote was granted; `None` for a request.
     pub answer: Option<bool>,
     /// When it was sent, as far as it is known.
-    pub sent: Moment,
+    pub sent: Timestamp,
     /// When it arrived; `None` if it was lost, or nobody logged it.
-    pub arrived: Option<Moment>,
+    pub arrived: Option<Timestamp>,
 }
 
 /// The states of each member over time, in the order of the members.
@@ -165,7 +165,13 @@ fn of_others(evidence: &Evidence<'_>, member: usize) -> Vec<Stretch> {
     lane
 }
 
-fn add(lane: &mut Vec<Stretch>, from: Moment, term: u64, standing: Standing, is_concluded: bool) {
+fn add(
+    lane: &mut Vec<Stretch>,
+    from: Timestamp,
+    term: u64,
+    standing: Standing,
+    is_concluded: bool,
+) {
     let term = term.max(lane.last().map_or(0, |last| last.term));
     if lane.last().is_some_and(|last| last.from == from) {
         lane.pop();
@@ -184,8 +190,8 @@ fn add(lane: &mut Vec<Stretch>, from: Moment, term: u64, standing: Standing, is_
 }
 
 /// Overwrites a part of a lane with another state, in the term that the member has then.
-fn put(lane: &mut Vec<Stretch>, now: Stretch, until: Option<Moment>) {
-    let until_then = |then: Moment| lane.partition_point(|stretch| stretch.from <= then);
+fn put(lane: &mut Vec<Stretch>, now: Stretch, until: Option<Timestamp>) {
+    let until_then = |then: Timestamp| lane.partition_point(|stretch| stretch.from <= then);
     let before = lane[..until_then(now.from)].last();
     let term = before.map_or(0, |before| before.term);
     let first = lane.partition_point(|stretch| stretch.from < now.from);
@@ -209,8 +215,8 @@ pub fn votes(evidence: &Evidence<'_>) -> Vec<Vote> {
             .map(move |line| (by, line))
     };
     let records = evidence.members().flat_map(lines);
-    let mut answers: HashMap<Question, Vec<(Moment, Answer)>> = HashMap::new();
-    let mut results: HashMap<Question, Vec<(Moment, bool)>> = HashMap::new();
+    let mut answers: HashMap<Question, Vec<(Timestamp, Answer)>> = HashMap::new();
+    let mut results: HashMap<Question, Vec<(Timestamp, bool)>> = HashMap::new();
     for (place, record) in records.clone() {
         match record.said {
             Said::Answers(ballot, answer) => {
@@ -274,7 +280,7 @@ pub fn votes(evidence: &Evidence<'_>) -> Vec<Vote> {
 }
 
 /// Removes and returns the first of these that is not before a moment. Clocks are only aligned to some milliseconds.
-fn take<T: Copy>(all: Option<&mut Vec<(Moment, T)>>, from: Moment) -> Option<(Moment, T)> {
+fn take<T: Copy>(all: Option<&mut Vec<(Timestamp, T)>>, from: Timestamp) -> Option<(Timestamp, T)> {
     let all = all?;
     let place = all.iter().position(|(at, _)| *at >= from - SECOND / 100)?;
     let (at, found) = all.remove(place);

@@ -4,7 +4,7 @@
 use super::reader::Stream;
 use super::said::{Notes, Phase, Record, Said, Slow, Topic};
 use super::stamp::SECOND;
-use quorum_base::Gather;
+use quorum_base::CollectByInsert;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Lines of one member, in order.
@@ -44,7 +44,7 @@ pub fn parts(stream: Stream, notes: &Notes) -> Vec<Part> {
         }
     }
     let label = stream.label;
-    let distinct: BTreeSet<u64> = starts.iter().map(|(_, owner)| *owner).gather();
+    let distinct: BTreeSet<u64> = starts.iter().map(|(_, owner)| *owner).collect_by_insert();
     if starts.len() > 4 * distinct.len() {
         return merged(records, notes, label.as_deref());
     }

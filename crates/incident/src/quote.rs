@@ -1,12 +1,12 @@
 //! A quoted line as people read it: when, how bad, and what. The rest is there for those who look for it.
 
 use super::form::{self, Level};
-use super::stamp::{self, Moment};
+use super::stamp::{self, Timestamp};
 
 /// The parts of a line that say what happened.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Gist {
-    pub at: Option<Moment>,
+    pub at: Option<Timestamp>,
     pub is_warning: bool,
     pub words: String,
 }
@@ -26,7 +26,8 @@ pub fn gist(line: &str) -> Option<Gist> {
 impl Gist {
     /// The time of day, if the line has one.
     pub fn time(&self) -> String {
-        self.at.map_or_else(String::new, |at| stamp::time(at, 3))
+        self.at
+            .map_or_else(String::new, |at| stamp::format_time(at, 3))
     }
 }
 

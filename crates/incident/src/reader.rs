@@ -6,7 +6,7 @@ use super::fields::Fields;
 use super::form::{self, Level, Message};
 use super::lines::Lines;
 use super::said::{Notes, Record, Said};
-use super::stamp::{self, Moment, SECOND, Stamp};
+use super::stamp::{self, SECOND, Stamp, Timestamp};
 use super::wrapper::{self, Unwrapped};
 use super::{raft_words, words};
 use quorum_base::calendar::DAY;
@@ -48,7 +48,7 @@ pub struct Stream {
     /// Whether a line shows that etcd has written this, and not another program that writes similar lines.
     pub is_etcd: bool,
     /// The time of the last line.
-    last: Moment,
+    last: Timestamp,
     /// How often the time went back, and how often forward.
     steps: (u32, u32),
     /// The beginning of a line that goes on in the next one.
@@ -83,7 +83,7 @@ pub struct Reader {
     /// Texts and settings that the lines refer to.
     pub(crate) notes: Notes,
     /// The present moment. Syslog writes no year, so its times are the latest ones before it.
-    pub now: Option<Moment>,
+    pub now: Option<Timestamp>,
     bytes: u64,
     lines: Lines,
     /// The file name in the last header of `tail`, which writes one in front of each file.

@@ -2,7 +2,7 @@
 
 use super::finding::{Change, Finding, Line, What};
 use super::sentences;
-use super::stamp::{Moment, rfc_3339};
+use super::stamp::{Timestamp, rfc_3339};
 use super::{Incident, Standing};
 use serde_json::{Value, json};
 
@@ -36,9 +36,8 @@ pub fn report(incident: &Incident) -> Value {
         json!({ "member": name(member), "stretches": stretches.collect::<Vec<_>>() })
     });
     let (outages, answer) = (incident.outages(), sentences::answer(incident));
-    let times = |all: &[(Moment, Moment)]| -> Vec<Value> {
-        let one =
-            |(from, to): &(Moment, Moment)| json!({ "from": rfc_3339(*from), "to": rfc_3339(*to) });
+    let times = |all: &[(Timestamp, Timestamp)]| -> Vec<Value> {
+        let one = |(from, to): &(Timestamp, Timestamp)| json!({ "from": rfc_3339(*from), "to": rfc_3339(*to) });
         all.iter().map(one).collect()
     };
     let unknown = incident.unknown().into_iter().map(|(line, times)| {
@@ -89,7 +88,7 @@ fn standing(standing: Standing) -> &'static str {
 }
 
 /// From when on it is certain.
-fn certain(finding: &Finding) -> Moment {
+fn certain(finding: &Finding) -> Timestamp {
     match finding.what {
         // It was there already when the lines begin.
         What::CutOff { .. } => finding.from,

@@ -1,7 +1,7 @@
 //! What a line means for the cluster. The code that uses it needs to know neither the versions of etcd nor the wording.
 
 use super::form::Level;
-use super::stamp::Moment;
+use super::stamp::Timestamp;
 use serde::{Deserialize, Serialize};
 use std::collections::HashMap;
 
@@ -317,12 +317,12 @@ pub struct Notes {
     /// The same for the election timeout.
     pub election: i64,
     /// When the Raft log was shortest and longest, and how many entries it had then.
-    pub lengths: Option<[(Moment, u64); 2]>,
+    pub lengths: Option<[(Timestamp, u64); 2]>,
 }
 
 impl Notes {
     /// Notes how many entries the log of a member has.
-    pub fn see_length(&mut self, at: Moment, entries: u64) {
+    pub fn see_length(&mut self, at: Timestamp, entries: u64) {
         let [shortest, longest] = self.lengths.get_or_insert([(at, entries); 2]);
         if entries < shortest.1 {
             *shortest = (at, entries);
@@ -346,7 +346,7 @@ pub struct Founders {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Record {
     /// When it was written: by the clock of the member, until `clocks::align` corrects it.
-    pub at: Moment,
+    pub at: Timestamp,
     /// Its number in its file, from 1.
     pub line: u32,
     /// The index of its file in `Reader::files`.

@@ -9,7 +9,7 @@ pub use answer::{Answer, answer};
 
 use super::finding::{Change, Finding, What};
 use super::said::Trouble;
-use super::stamp::{self, Moment, SECOND};
+use super::stamp::{self, SECOND, Timestamp};
 use super::{Incident, Member};
 use choice::trouble;
 use quorum_words::{Key, key, say, tell};
@@ -220,7 +220,7 @@ impl<'a> Teller<'a> {
         Teller {
             incident,
             names: incident.members.iter().map(called).collect(),
-            has_days: stamp::day(from) != stamp::day(to),
+            has_days: stamp::format_date(from) != stamp::format_date(to),
         }
     }
 
@@ -238,13 +238,13 @@ impl<'a> Teller<'a> {
         }
     }
 
-    fn time(&self, at: Moment) -> String {
+    fn time(&self, at: Timestamp) -> String {
         if at == 0 {
             return say!("incident.no-time").to_owned();
         }
-        let time = stamp::time(at, 1);
+        let time = stamp::format_time(at, 1);
         match self.has_days {
-            true => format!("{} {time}", stamp::day(at)),
+            true => format!("{} {time}", stamp::format_date(at)),
             false => time,
         }
     }

@@ -2,14 +2,19 @@
 //!
 //! Times are whole microseconds since 1970: an election takes only a few milliseconds, and a float would lose them.
 
-use quorum_base::calendar::{DAY, days};
-pub use quorum_base::calendar::{Moment, SECOND, day, in_year, rfc_3339, time, year};
+use quorum_base::calendar::{DAY, days_since_epoch};
+#[doc(hidden)]
+#[expect(deprecated, reason = "released names, for programs that use them")]
+pub use quorum_base::calendar::{Moment, day, time};
+pub use quorum_base::calendar::{
+    SECOND, Timestamp, format_date, format_time, in_year, rfc_3339, year,
+};
 
 /// The year of times that are written without one. It has a 29th of February.
 pub(crate) const NO_YEAR: i64 = 1972;
 
 /// The latest moment up to `limit` that has this day and time.
-pub(crate) fn before(at: Moment, limit: Moment) -> Moment {
+pub(crate) fn before(at: Timestamp, limit: Timestamp) -> Timestamp {
     let is_late = in_year(at, year(limit)) > limit;
     in_year(at, year(limit) - i64::from(is_late))
 }
@@ -24,7 +29,7 @@ pub(crate) fn zone(us: i64) -> i64 {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Stamp {
     /// The time, read as UTC if it has no time zone.
-    pub at: Moment,
+    pub at: Timestamp,
     pub has_zone: bool,
     pub has_year: bool,
 }
@@ -88,7 +93,7 @@ pub fn full(text: &str) -> Option<(Stamp, usize)> {
     if !(1..=12).contains(&month) || !(1..=31).contains(&day) {
         return None;
     }
-    let mut at = days(year, month, day) * DAY + time;
+    let mut at = days_since_epoch(year, month, day) * DAY + time;
     let sign = match digits.0 {
         [b'+' | b'-', b'0'..=b'9', b'0'..=b'9', ..] => digits.any(b"+-"),
         _ => None,
@@ -144,7 +149,7 @@ pub fn syslog(text: &str) -> Option<(Stamp, usize)> {
     let mut digits = Digits(rest.as_bytes());
     let time = digits.time()?;
     let stamp = Stamp {
-        at: days(NO_YEAR, month, day) * DAY + time,
+        at: days_since_epoch(NO_YEAR, month, day) * DAY + time,
         has_zone: false,
         has_year: false,
     };
@@ -241,7 +246,7 @@ mod tests {
             rfc_3339(in_year(stamp.at, 2024)),
             "2024-02-29T16:20:39.500000Z"
         );
-        let day = |text| day(in_year(syslog(text).unwrap().0.at, 2023));
+        let day = |text| format_date(in_year(syslog(text).unwrap().0.at, 2023));
         assert_eq!(day("Nov  8 16:20:39 node"), "2023-11-08");
         assert_eq!(day("апр 19 14:06:45 node"), "2023-04-19");
         assert_eq!(day("3月 14 16:05:20 node"), "2023-03-14");

@@ -3,7 +3,7 @@
 
 use super::outline::{Standing, stretches};
 use super::sentences::{self, Told};
-use super::stamp::{self, Moment};
+use super::stamp::{self, Timestamp};
 use super::{Incident, Line};
 use quorum_words::{say, tell};
 use std::fmt::Write;
@@ -59,7 +59,7 @@ pub fn html(incident: &Incident) -> String {
 const STYLE: &str = "body{font:16px/1.5 system-ui,sans-serif;max-width:960px;margin:32px auto;padding:0 16px;color:#1a202c;background:#fff}pre{overflow:auto;font-size:13px;padding:8px;background:#f1f5f9}li{margin:16px 0}svg{width:100%;height:auto}";
 
 fn title(incident: &Incident) -> String {
-    let day = stamp::day(incident.span.0);
+    let day = stamp::format_date(incident.span.0);
     tell!("ticket.title", day = day)
 }
 
@@ -121,7 +121,7 @@ fn escaped(text: &str) -> String {
 }
 
 /// What the timeline shows: the time around the findings, or everything if there are none.
-fn window(incident: &Incident) -> (Moment, Moment) {
+fn window(incident: &Incident) -> (Timestamp, Timestamp) {
     let (first, last) = incident.span;
     let shown = incident
         .findings
@@ -163,7 +163,7 @@ fn drawn(incident: &Incident) -> String {
         .iter()
         .map(|member| member.name.chars().count());
     let names = longest.max().unwrap_or(0);
-    let (begins, ends) = (stamp::time(from, 1), stamp::time(to, 1));
+    let (begins, ends) = (stamp::format_time(from, 1), stamp::format_time(to, 1));
     let gap = (WIDTH as usize).saturating_sub(begins.len() + ends.len());
     let mut text = format!("{:names$}  {begins}{}{ends}\n", "", " ".repeat(gap));
     for (member, lane) in incident.members.iter().zip(&incident.lanes) {
@@ -196,7 +196,7 @@ fn picture(incident: &Incident) -> String {
     const RIGHT: i64 = 940;
     const ROW: i64 = 28;
     let (from, to) = window(incident);
-    let x = |at: Moment| {
+    let x = |at: Timestamp| {
         LEFT + ((RIGHT - LEFT) as f64 * (at - from) as f64 / (to - from).max(1) as f64) as i64
     };
     let height = ROW * (incident.members.len() as i64 + 3);
@@ -205,8 +205,8 @@ fn picture(incident: &Incident) -> String {
     let _ = writeln!(
         text,
         "<text x=\"{LEFT}\" y=\"16\">{}</text><text x=\"{RIGHT}\" y=\"16\" text-anchor=\"end\">{}</text>",
-        stamp::time(from, 1),
-        stamp::time(to, 1)
+        stamp::format_time(from, 1),
+        stamp::format_time(to, 1)
     );
     for ((member, lane), row) in incident.members.iter().zip(&incident.lanes).zip(1..) {
         let y = row * ROW;

@@ -4,7 +4,7 @@
 use super::lives::Life;
 use super::members::Writer;
 use super::said::{Answer, Record, Role, Said, Slow, Topic, Trouble};
-use super::stamp::{Moment, SECOND};
+use super::stamp::{SECOND, Timestamp};
 use quorum_base::SharedSort;
 use std::collections::HashMap;
 
@@ -24,12 +24,12 @@ pub struct Testimony<'a> {
     /// The lines that say it, in order. There is at least one.
     pub lines: Vec<&'a Record>,
     /// The time of the first line, and until when it lasted for certain by these lines.
-    pub from: Moment,
-    pub last: Moment,
+    pub from: Timestamp,
+    pub last: Timestamp,
     /// The line that says that it is over.
     pub end: Option<&'a Record>,
     /// Until when a witness would have said more.
-    pub watched: Moment,
+    pub watched: Timestamp,
     /// Whether a witness logs more than warnings. Otherwise a missing line proves nothing.
     pub has_all_lines: bool,
     /// Whether the process of the witness, or the cluster, had only just started. Then it has to find the others first.
@@ -94,7 +94,7 @@ fn apart(topic: Topic, election: i64) -> i64 {
 }
 
 /// When it began what a line tells of. Etcd logs a slow operation when it ends.
-pub fn began(record: &Record) -> Moment {
+pub fn began(record: &Record) -> Timestamp {
     match record.said {
         Said::Slow(_, us) => record.at - us,
         _ => record.at,
@@ -115,7 +115,7 @@ impl<'a> Testimony<'a> {
     }
 
     /// When the witness asked for votes.
-    pub fn tries(&self) -> impl Iterator<Item = Moment> {
+    pub fn tries(&self) -> impl Iterator<Item = Timestamp> {
         let is_try = |line: &&&Record| matches!(line.said, Said::Campaigns { .. });
         self.lines.iter().filter(is_try).map(|line| line.at)
     }
@@ -134,7 +134,7 @@ impl<'a> Testimony<'a> {
 
     /// When it was over; `None` if it lasts as long as it is watched. If no line tells when: the latest possible time,
     /// and the earliest one.
-    pub fn until(&self) -> (Option<Moment>, Option<Moment>) {
+    pub fn until(&self) -> (Option<Timestamp>, Option<Timestamp>) {
         let last = self.last;
         // A new connection would be logged, but not that an old one works again.
         let would_tell = self.has_all_lines && self.why() <= Trouble::Refused;
@@ -147,7 +147,7 @@ impl<'a> Testimony<'a> {
     }
 
     /// Until when it lasted for certain.
-    pub fn sure_until(&self) -> Moment {
+    pub fn sure_until(&self) -> Timestamp {
         let (until, earliest) = self.until();
         earliest.or(until).unwrap_or(self.watched)
     }
@@ -193,9 +193,9 @@ pub fn testimonies<'a>(
     let mut all: Vec<Testimony<'a>> = Vec::new();
     // The latest testimony about each topic and member, and when it last heard from each member.
     let mut latest: HashMap<(Topic, u64), usize> = HashMap::new();
-    let mut contacts: HashMap<u64, Moment> = HashMap::new();
+    let mut contacts: HashMap<u64, Timestamp> = HashMap::new();
     let lines = lives.iter().flat_map(|life| life.records);
-    let last_contacts: HashMap<u64, Moment> = lines
+    let last_contacts: HashMap<u64, Timestamp> = lines
         .filter_map(|line| Some((heard(line.said)?, line.at)))
         .collect();
     for life in lives {

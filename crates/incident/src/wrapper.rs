@@ -319,7 +319,7 @@ mod tests {
         let found = unwrap(line);
         assert_eq!(found.core, core, "{line}");
         assert_eq!(found.label.as_deref(), label, "{line}");
-        let stamp = found.stamp.map(|stamp| stamp::time(stamp.at, 3));
+        let stamp = found.stamp.map(|stamp| stamp::format_time(stamp.at, 3));
         assert_eq!(stamp.as_deref(), time, "{line}");
     }
 

@@ -2,16 +2,16 @@
 
 use super::Incident;
 use super::finding::{Finding, What};
-use super::stamp::{Moment, SECOND};
+use super::stamp::{SECOND, Timestamp};
 use quorum_base::SharedSort;
 
 /// The times in which nobody could write, from when to when, in order.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Outages {
     /// The lines leave no doubt about these.
-    pub certain: Vec<(Moment, Moment)>,
+    pub certain: Vec<(Timestamp, Timestamp)>,
     /// As far as the lines tell of trouble, the outages lay within these times. They contain the certain ones.
-    pub possible: Vec<(Moment, Moment)>,
+    pub possible: Vec<(Timestamp, Timestamp)>,
     /// Whether there may have been more than the lines tell.
     pub is_open: bool,
     /// Whether the last certain one still lasts when the logs end.
@@ -56,7 +56,7 @@ impl Incident {
     }
 
     /// Who was elected last before this moment.
-    pub fn leader_at(&self, at: Moment) -> Option<usize> {
+    pub fn leader_at(&self, at: Timestamp) -> Option<usize> {
         let mut before = self.reigns.iter().rev();
         before.find(|one| one.from <= at).map(|one| one.leader)
     }

@@ -5,27 +5,27 @@
 mod support;
 
 use quorum_incident::{Finding, Incident, What, stamp};
-use stamp::{Moment, SECOND};
+use stamp::{SECOND, Timestamp};
 use support::{Deed, truth};
 
 /// A time in which something was done to a member, or to all if it is `None`.
 struct Stretch {
     member: Option<usize>,
-    from: Moment,
-    to: Option<Moment>,
+    from: Timestamp,
+    to: Option<Timestamp>,
 }
 
 /// What was done, as stretches of time. Members are numbered from 0, as their names are from 1.
 #[derive(Default)]
 struct Truth {
-    began: Moment,
+    began: Timestamp,
     down: Vec<Stretch>,
     paused: Vec<Stretch>,
     slow: Vec<Stretch>,
     /// Each with the links that were cut.
     cuts: Vec<(Stretch, Vec<(usize, usize)>)>,
-    moved: Vec<Moment>,
-    full: Option<Moment>,
+    moved: Vec<Timestamp>,
+    full: Option<Timestamp>,
     added: Vec<usize>,
     removed: Vec<usize>,
 }
@@ -70,13 +70,13 @@ impl Truth {
         truth
     }
 
-    fn was(&self, stretches: &[Stretch], member: usize, from: Moment, to: Moment) -> bool {
+    fn was(&self, stretches: &[Stretch], member: usize, from: Timestamp, to: Timestamp) -> bool {
         stretches
             .iter()
             .any(|stretch| stretch.member == Some(member) && stretch.meets(from, to, SLACK))
     }
 
-    fn is_cut(&self, member: usize, from: Moment, to: Moment) -> bool {
+    fn is_cut(&self, member: usize, from: Timestamp, to: Timestamp) -> bool {
         let mut cuts = self.cuts.iter();
         cuts.any(|(stretch, links)| {
             let has = |(one, other): &(usize, usize)| [*one, *other].contains(&member);
@@ -84,7 +84,7 @@ impl Truth {
         })
     }
 
-    fn is_in_trouble(&self, member: usize, from: Moment, to: Moment) -> bool {
+    fn is_in_trouble(&self, member: usize, from: Timestamp, to: Timestamp) -> bool {
         let lists = [&self.down, &self.paused, &self.slow];
         lists.iter().any(|list| self.was(list, member, from, to))
             || self.is_cut(member, from, to)
@@ -93,7 +93,7 @@ impl Truth {
     }
 
     /// Whether some members reached each other at this moment and were a majority of all.
-    fn had_majority(&self, members: usize, at: Moment) -> bool {
+    fn had_majority(&self, members: usize, at: Timestamp) -> bool {
         let is = |list: &[Stretch], member| {
             let mut list = list.iter().filter(|stretch| stretch.member == Some(member));
             list.any(|stretch| stretch.meets(at, at, 0))
@@ -117,8 +117,8 @@ impl Truth {
 }
 
 impl Stretch {
-    fn meets(&self, from: Moment, to: Moment, slack: i64) -> bool {
-        self.from - slack <= to && from <= self.to.unwrap_or(Moment::MAX - slack) + slack
+    fn meets(&self, from: Timestamp, to: Timestamp, slack: i64) -> bool {
+        self.from - slack <= to && from <= self.to.unwrap_or(Timestamp::MAX - slack) + slack
     }
 }
 
@@ -128,9 +128,9 @@ fn is_true(
     finding: &Finding,
     truth: &Truth,
     members: &[usize],
-    elections: &[Moment],
+    elections: &[Timestamp],
     voters: usize,
-    last: Moment,
+    last: Timestamp,
 ) -> bool {
     let (at, until) = (finding.from, finding.until.unwrap_or(finding.from));
     let of: Vec<usize> = finding
@@ -199,7 +199,7 @@ fn is_true(
 /// The lines of some members, by name.
 type Logs = Vec<(String, Vec<String>)>;
 
-fn time(line: &str) -> Option<Moment> {
+fn time(line: &str) -> Option<Timestamp> {
     let rest = line
         .split_once("\"ts\":\"")
         .map_or(line.trim_start_matches("WARNING: "), |(_, rest)| rest);
@@ -269,7 +269,7 @@ fn read(logs: &Logs) -> Incident {
 }
 
 /// The members with a line that misses or loses another one, or a leader, in this time: writer, and whom it misses.
-fn missed(logs: &Logs, ids: &[(String, usize)], from: Moment, to: Moment) -> Vec<usize> {
+fn missed(logs: &Logs, ids: &[(String, usize)], from: Timestamp, to: Timestamp) -> Vec<usize> {
     let mut missed = Vec::new();
     for line in logs.iter().flat_map(|(_, lines)| lines) {
         let is_trouble = [
@@ -306,7 +306,7 @@ fn with_fewer_lines_nothing_false_is_said_and_what_they_show_is() {
             })
             .collect();
         let complete = read(&logs);
-        let elections: Vec<Moment> = complete.reigns.iter().map(|reign| reign.from).collect();
+        let elections: Vec<Timestamp> = complete.reigns.iter().map(|reign| reign.from).collect();
         let number = |name: &str| name.trim_start_matches("infra").parse::<usize>().unwrap() - 1;
         let ids: Vec<(String, usize)> = complete
             .members

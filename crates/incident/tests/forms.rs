@@ -13,11 +13,11 @@ fn facts(incident: &Incident) -> Vec<String> {
     let name = |member: &usize| &incident.members[*member].name[..];
     let findings = incident.findings.iter().map(|finding| {
         let members: Vec<&str> = finding.members.iter().map(name).collect();
-        let until = finding.until.map(|until| stamp::time(until, 0));
+        let until = finding.until.map(|until| stamp::format_time(until, 0));
         format!(
             "{:?} {members:?} {} {until:?} {:?} {:?}",
             finding.what,
-            stamp::time(finding.from, 0),
+            stamp::format_time(finding.from, 0),
             finding.change,
             finding.caught_up
         )
@@ -426,8 +426,8 @@ Jan  1 00:00:01 node-a etcd[1]: 8e9e05c52164694d became follower at term 3
     reader.feed(log.as_bytes()).unwrap();
     reader.end().unwrap();
     let (from, to) = reader.finish().span;
-    assert_eq!(stamp::day(from), "2026-12-31");
-    assert_eq!(stamp::day(to), "2027-01-01");
+    assert_eq!(stamp::format_date(from), "2026-12-31");
+    assert_eq!(stamp::format_date(to), "2027-01-01");
 }
 
 #[test]
@@ -452,6 +452,6 @@ fn a_process_that_fails_again_and_again_is_away_until_it_stays() {
     let incident = support::read(&[("a.log".to_owned(), log)], 1 << 12);
     let failed = |finding: &&Finding| matches!(finding.what, What::Failed { times: 3, .. });
     let finding = incident.findings.iter().find(failed).unwrap();
-    let until = finding.until.map(|until| stamp::time(until, 0));
+    let until = finding.until.map(|until| stamp::format_time(until, 0));
     assert_eq!(until.as_deref(), Some("20:13:30"));
 }

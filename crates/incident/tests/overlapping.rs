@@ -3,7 +3,7 @@
 
 mod support;
 
-use quorum_incident::stamp::{self, Moment, SECOND};
+use quorum_incident::stamp::{self, SECOND, Timestamp};
 use quorum_incident::{Incident, What, sentences};
 use support::Deed;
 
@@ -18,9 +18,10 @@ fn wrong(incident: &Incident, deeds: &[Deed]) -> Vec<String> {
             .0
             .at
     };
-    let real: Vec<(Moment, Moment)> = of("no write").map(|deed| (deed.at, until(deed))).collect();
+    let real: Vec<(Timestamp, Timestamp)> =
+        of("no write").map(|deed| (deed.at, until(deed))).collect();
     let outages = incident.outages();
-    let is_real = |(from, to): &(Moment, Moment)| {
+    let is_real = |(from, to): &(Timestamp, Timestamp)| {
         real.iter()
             .any(|real| real.0 - SLACK <= *from && *to <= real.1 + SLACK)
     };

@@ -4,10 +4,10 @@ mod support;
 
 use proptest::prelude::*;
 use quorum_incident::{Incident, Reader, sentences, stamp};
-use stamp::{Moment, SECOND};
+use stamp::{SECOND, Timestamp};
 
 /// What happened to which members, and when. The times are by a clock that is ahead by `ahead`, which is subtracted.
-fn facts(incident: &Incident, ahead: i64) -> Vec<(&'static str, Vec<usize>, Moment)> {
+fn facts(incident: &Incident, ahead: i64) -> Vec<(&'static str, Vec<usize>, Timestamp)> {
     let findings = incident.findings.iter();
     let mut facts: Vec<_> = findings
         .map(|finding| {
@@ -25,9 +25,10 @@ fn facts(incident: &Incident, ahead: i64) -> Vec<(&'static str, Vec<usize>, Mome
 /// Checks that the findings are the same, and no time differs by more than a second.
 fn tell_the_same(found: &Incident, ahead: i64, expected: &Incident) -> Result<(), String> {
     let (found, expected) = (facts(found, ahead), facts(expected, 0));
-    let same = |((what, who, at), (other, others, then)): (&(_, _, Moment), &(_, _, Moment))| {
-        what == other && who == others && (at - then).abs() <= SECOND
-    };
+    let same =
+        |((what, who, at), (other, others, then)): (&(_, _, Timestamp), &(_, _, Timestamp))| {
+            what == other && who == others && (at - then).abs() <= SECOND
+        };
     match found.len() == expected.len() && found.iter().zip(&expected).all(same) {
         true => Ok(()),
         false => Err(format!("{found:#?} instead of {expected:#?}")),

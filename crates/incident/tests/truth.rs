@@ -4,7 +4,7 @@
 mod support;
 
 use quorum_incident::{Finding, Incident, What, sentences, stamp};
-use stamp::{Moment, SECOND};
+use stamp::{SECOND, Timestamp};
 use support::{Deed, truth};
 
 /// Whether the finding reports that this was done.
@@ -70,7 +70,7 @@ fn is_told_by(deed: &Deed, finding: &Finding) -> bool {
 }
 
 /// Who was leader at a moment, according to the logs.
-fn leader(incident: &Incident, at: Moment) -> Option<usize> {
+fn leader(incident: &Incident, at: Timestamp) -> Option<usize> {
     let before = incident.reigns.iter().rev().find(|reign| reign.from <= at);
     before.map(|reign| reign.leader)
 }
@@ -92,7 +92,7 @@ fn what_was_done_is_found_out_and_nothing_else() {
                 is_told || ["looked", "started new", "end"].contains(&&deed.did[..]),
                 "{} at {}\n{text}",
                 deed.did,
-                stamp::time(deed.at, 3)
+                stamp::format_time(deed.at, 3)
             );
             if let Some(expected) = deed.value["leader"].as_u64() {
                 assert_eq!(

@@ -1,7 +1,7 @@
 //! Leases: their keys are deleted unless somebody keeps renewing them. The store knows which leases
 //! there are. The members keep track of the time that is left, since they have clocks.
 
-use quorum_base::code::fields;
+use quorum_base::codec::impl_struct_codec;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
@@ -35,10 +35,10 @@ pub struct Lease {
     pub ttl: i64,
 }
 
-impl quorum_base::code::Code for LeaseId {
-    fn code(&mut self, coder: &mut quorum_base::code::Coder<'_>) {
+impl quorum_base::codec::Codec for LeaseId {
+    fn code(&mut self, coder: &mut quorum_base::codec::Coder<'_>) {
         self.0.code(coder);
     }
 }
 
-fields! { Lease { id, ttl } }
+impl_struct_codec! { Lease { id, ttl } }

@@ -23,7 +23,7 @@ pub use auth::{
 };
 pub use error::KvError;
 pub use lease::{Lease, LeaseId};
-pub use quorum_base::code::CodeError;
+pub use quorum_base::codec::DecodeError;
 pub use range::{KeyRange, prefix_end};
 pub use request::{
     AlarmAction, AlarmRequest, AlarmType, CompactionRequest, Compare, CompareResult, CompareTarget,
@@ -37,3 +37,7 @@ pub use response::{
 pub use store::{HashKv, Store};
 pub use v2::{V2Action, V2Error, V2Event, V2Method, V2Node, V2Request, V2Response, V2Store};
 pub use watch::{WatchBatch, WatchFilter};
+
+quorum_base::renamed! {
+    "DecodeError" => pub use quorum_base::codec::DecodeError as CodeError;
+}

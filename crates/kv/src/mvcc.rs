@@ -6,7 +6,7 @@ use super::range::KeyRange;
 use super::response::{KeyValue, Revision};
 use bytes::Bytes;
 use quorum_base::SharedVec;
-use quorum_base::code::{Code, Coder, encode};
+use quorum_base::codec::{Codec, Coder, encode};
 use rpds::RedBlackTreeMapSync;
 use std::sync::Arc;
 use xxhash_rust::xxh3::xxh3_64_with_seed;
@@ -247,13 +247,13 @@ fn visible(versions: &SharedVec<Version>, revision: u64) -> Option<&Version> {
 }
 
 /// Only the log is written: everything else follows from it.
-impl Code for Mvcc {
+impl Codec for Mvcc {
     fn code(&mut self, coder: &mut Coder<'_>) {
         self.revision.code(coder);
         self.compacted.code(coder);
         let length = coder.length(self.log.len());
-        if !coder.reads() {
-            coder.expect(self.bytes);
+        if !coder.is_decoding() {
+            coder.reserve(self.bytes);
             for version in self.log.iter() {
                 // A copy shares the key and the value.
                 KeyValue::clone(version).code(coder);

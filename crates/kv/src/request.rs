@@ -4,7 +4,9 @@ use super::auth::AuthRequest;
 use super::lease::LeaseId;
 use super::v2::V2Request;
 use bytes::Bytes;
-use quorum_base::code::{CodeError, choices, decode, encode, fields, serde_as_bytes};
+use quorum_base::codec::{
+    DecodeError, decode, encode, impl_enum_codec, impl_struct_codec, serde_as_bytes,
+};
 
 /// The largest request that a member takes, in bytes (etcd's `--max-request-bytes`, 1.5 MiB).
 pub const MAX_REQUEST_BYTES: usize = 1_572_864;
@@ -269,7 +271,7 @@ impl Request {
     ///
     /// # Errors
     /// The bytes were not made by [`Request::encode`].
-    pub fn decode(bytes: &[u8]) -> Result<Request, CodeError> {
+    pub fn decode(bytes: &[u8]) -> Result<Request, DecodeError> {
         decode(bytes)
     }
 
@@ -312,7 +314,7 @@ impl Default for RequestOp {
     }
 }
 
-choices! {
+impl_enum_codec! {
     Request {
         0 => Range(it), 1 => Put(it), 2 => DeleteRange(it), 3 => Txn(it), 4 => Compaction(it),
         5 => LeaseGrant(it), 6 => LeaseRevoke(it), 7 => Alarm(it), 8 => Auth(it), 9 => V2(it),
@@ -326,7 +328,7 @@ choices! {
     AlarmType { 0 => None, 1 => NoSpace, 2 => Corrupt }
 }
 
-fields! {
+impl_struct_codec! {
     RangeRequest {
         key, range_end, limit, revision, sort_order, sort_target, serializable, keys_only,
         count_only, min_mod_revision, max_mod_revision, min_create_revision, max_create_revision,

@@ -5,7 +5,7 @@ use super::lease::{Lease, LeaseId};
 use super::request::AlarmType;
 use super::v2::V2Response;
 use bytes::Bytes;
-use quorum_base::code::{Code, Coder, choices, fields, serde_as_bytes};
+use quorum_base::codec::{Codec, Coder, impl_enum_codec, impl_struct_codec, serde_as_bytes};
 use serde::{Deserialize, Serialize};
 
 /// The number of a change of the store. A new store is at revision 1, and every request that
@@ -109,13 +109,13 @@ pub enum EventType {
     Delete,
 }
 
-impl Code for Revision {
+impl Codec for Revision {
     fn code(&mut self, coder: &mut Coder<'_>) {
         self.0.code(coder);
     }
 }
 
-choices! {
+impl_enum_codec! {
     ResponseBody {
         0 => Range(it), 1 => Put(it), 2 => DeleteRange(it), 3 => Txn(it), 4 => Compaction,
         5 => LeaseGrant(it), 6 => LeaseRevoke, 7 => Alarm(it), 8 => Auth(it), 9 => V2(it),
@@ -123,7 +123,7 @@ choices! {
     EventType { 0 => Put, 1 => Delete }
 }
 
-fields! {
+impl_struct_codec! {
     KeyValue { key, value, create_revision, mod_revision, version, lease }
     Response { revision, body }
     RangeResponse { kvs, more, count }

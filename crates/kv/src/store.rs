@@ -11,7 +11,7 @@ use super::request::{
 use super::response::{AlarmMember, KeyValue, Response, ResponseBody, Revision};
 use super::v2::V2Store;
 use bytes::Bytes;
-use quorum_base::code::{CodeError, decode, encode, fields};
+use quorum_base::codec::{DecodeError, decode, encode, impl_struct_codec};
 use std::sync::Arc;
 
 /// The size of an empty database in bytes, as in etcd.
@@ -33,7 +33,7 @@ pub struct Store {
     v2: V2Store,
 }
 
-fields! { Store { mvcc, leases, alarms, auth, v2 } }
+impl_struct_codec! { Store { mvcc, leases, alarms, auth, v2 } }
 
 /// A hash of the keys with their versions (etcd's `HashKV`).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -54,7 +54,7 @@ impl Store {
     ///
     /// # Errors
     /// The bytes were not made by [`Store::save`].
-    pub fn restore(data: &[u8]) -> Result<Store, CodeError> {
+    pub fn restore(data: &[u8]) -> Result<Store, DecodeError> {
         if data.is_empty() {
             return Ok(Store::default());
         }

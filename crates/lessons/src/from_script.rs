@@ -11,7 +11,7 @@ pub fn is_script(text: &str) -> bool {
 
 /// The script without what pasting has added; `None` if the text is none.
 fn script_in(text: &str) -> Option<Cow<'_, str>> {
-    let (script, read) = pasted::read(text, |text| {
+    let (script, read) = pasted::parse_with_cleanup(text, |text| {
         let starts = first(text).is_some_and(|statement| statement.starts_with("start "));
         let is_script = starts && !text.lines().any(pasted::is_fence);
         is_script.then_some(()).ok_or(())

@@ -1,6 +1,6 @@
 //! Links that hold a whole lesson: `#l=…`. They need no file on a server. `docs/lessons.md` describes the format.
 
-use quorum_base::{Phrase, Say, phrase, says};
+use quorum_base::{Localize, Phrase, impl_localized_display, phrase};
 use quorum_timeline::{MAX_LINK, OpenError, letters};
 use thiserror::Error;
 use xxhash_rust::xxh3::xxh3_64;
@@ -29,7 +29,7 @@ pub enum HandoutError {
     TooLong(usize),
 }
 
-impl Say for HandoutError {
+impl Localize for HandoutError {
     fn phrase(&self) -> Phrase {
         match self {
             HandoutError::Damaged => phrase!(
@@ -50,7 +50,7 @@ impl Say for HandoutError {
     }
 }
 
-says!(HandoutError);
+impl_localized_display!(HandoutError);
 
 impl Handout {
     /// A lesson in one language, whichever that is.

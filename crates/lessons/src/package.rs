@@ -4,7 +4,7 @@
 //! the learner is (`embed/scorm.js`).
 
 use miniz_oxide::deflate::compress_to_vec;
-use quorum_base::markup;
+use quorum_base::escape_markup;
 use rawzip::{CompressionMethod, Error, ZipArchiveWriter};
 use std::io::{Write, sink};
 
@@ -68,7 +68,10 @@ fn page_name(place: usize) -> String {
 
 /// The page that the platform opens for a lesson.
 fn page(lesson: &Packed) -> String {
-    let (name, title) = (markup(inside(&lesson.name)), markup(&lesson.title));
+    let (name, title) = (
+        escape_markup(inside(&lesson.name)),
+        escape_markup(&lesson.title),
+    );
     format!(
         "<!doctype html>\n<html>\n<head><meta charset=\"utf-8\" /><title>{title}</title></head>\n\
          <body data-lesson=\"{name}\"><script src=\"scorm.js\"></script></body>\n</html>\n"
@@ -77,12 +80,12 @@ fn page(lesson: &Packed) -> String {
 
 /// The table of contents, as SCORM wants it.
 fn manifest(title: &str, lessons: &[Packed], files: &[(&str, &[u8])]) -> String {
-    let title = markup(title);
+    let title = escape_markup(title);
     let places = lessons.iter().enumerate();
     let items: String = places
         .clone()
         .map(|(place, lesson)| {
-            let (n, title) = (place + 1, markup(&lesson.title));
+            let (n, title) = (place + 1, escape_markup(&lesson.title));
             format!("      <item identifier=\"item-{n}\" identifierref=\"lesson-{n}\" isvisible=\"true\"><title>{title}</title></item>\n")
         })
         .collect();
@@ -97,7 +100,7 @@ fn manifest(title: &str, lessons: &[Packed], files: &[(&str, &[u8])]) -> String 
         .collect();
     let files: String = files
         .iter()
-        .map(|(name, _)| format!("<file href=\"{}\" />", markup(inside(name))))
+        .map(|(name, _)| format!("<file href=\"{}\" />", escape_markup(inside(name))))
         .collect();
     format!(
         r#"<?xml version="1.0" encoding="UTF-8"?>

@@ -9,7 +9,7 @@ use super::lesson::Lesson;
 use super::play::{PlayedStep, play_for};
 use super::watch::Watch;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
-use quorum_base::{Phrase, Say, phrase, says};
+use quorum_base::{Localize, Phrase, impl_localized_display, phrase};
 use quorum_timeline::{OpenError, Recording, ReplayError, Saved, Session};
 use thiserror::Error;
 
@@ -64,7 +64,7 @@ pub enum ProofError {
     Replay(#[from] ReplayError),
 }
 
-impl Say for ProofError {
+impl Localize for ProofError {
     fn phrase(&self) -> Phrase {
         match self {
             ProofError::Unreadable(error) => phrase!(
@@ -104,7 +104,7 @@ impl Say for ProofError {
     }
 }
 
-says!(ProofError);
+impl_localized_display!(ProofError);
 
 impl Proof {
     /// A proof with the run of [`Guide::done`](super::Guide::done).

@@ -13,7 +13,7 @@
 //! - A member that only the old configuration has still receives the log until then.
 
 use super::types::{ConfChange, ConfChangeStep, ConfState, NodeId, Transition};
-use quorum_base::{Phrase, Say, phrase, says};
+use quorum_base::{Localize, Phrase, impl_localized_display, phrase};
 use serde::Serialize;
 use thiserror::Error;
 
@@ -30,7 +30,7 @@ pub enum ConfError {
     NoId,
 }
 
-impl Say for ConfError {
+impl Localize for ConfError {
     fn phrase(&self) -> Phrase {
         match self {
             ConfError::StillJoint => phrase!(
@@ -52,7 +52,7 @@ impl Say for ConfError {
     }
 }
 
-says!(ConfError);
+impl_localized_display!(ConfError);
 
 impl ConfChange {
     /// A change of one member, without a joint configuration.

@@ -295,7 +295,7 @@ impl Node {
     /// Returns whether the others are told that the leader has removed itself: see `conf.rs`. Runs
     /// of older editions do without.
     fn has_farewells(&self) -> bool {
-        self.behaviour.removed_leader_stays()
+        self.behaviour.removed_leader_keeps_leading()
     }
 
     /// Returns whether the node leads although it is no longer a voter. Such a leader takes no

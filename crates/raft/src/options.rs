@@ -1,7 +1,7 @@
 //! The options of a node, and the check that they fit together.
 
 use super::rules::{Rule, Rules};
-use quorum_base::{Phrase, Say, phrase, says};
+use quorum_base::{Localize, Phrase, impl_localized_display, phrase};
 use thiserror::Error;
 
 /// How a node behaves. All members of a cluster should have the same options.
@@ -179,7 +179,7 @@ pub enum OptionsError {
     Stored(&'static str),
 }
 
-impl Say for OptionsError {
+impl Localize for OptionsError {
     fn phrase(&self) -> Phrase {
         match self {
             OptionsError::NoHeartbeat => phrase!(
@@ -225,10 +225,10 @@ impl Say for OptionsError {
             OptionsError::Stored(why) => phrase!(
                 "error.stored",
                 "the data on disk is not a valid Raft state: {why}",
-                why = Phrase::words(why)
+                why = Phrase::from_english(why)
             ),
         }
     }
 }
 
-says!(OptionsError);
+impl_localized_display!(OptionsError);

@@ -3,7 +3,7 @@
 use super::membership::ConfError;
 use super::message::{Envelope, ReadContext, VoteRefusal};
 use super::types::{Entry, HardState, Index, NodeId, Snapshot, Stored, Term};
-use quorum_base::{Phrase, Say, SharedVec, phrase, says};
+use quorum_base::{Localize, Phrase, SharedVec, impl_localized_display, phrase};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 use thiserror::Error;
@@ -422,7 +422,7 @@ pub enum ConfChangeRefusal {
     Invalid(ConfError),
 }
 
-impl Say for ConfChangeRefusal {
+impl Localize for ConfChangeRefusal {
     fn phrase(&self) -> Phrase {
         match self {
             ConfChangeRefusal::Dropped(reason) => phrase!(
@@ -444,7 +444,7 @@ impl Say for ConfChangeRefusal {
     }
 }
 
-impl Say for DropReason {
+impl Localize for DropReason {
     fn phrase(&self) -> Phrase {
         match self {
             DropReason::NoLeader => {
@@ -469,7 +469,7 @@ impl Say for DropReason {
     }
 }
 
-says!(ConfChangeRefusal, DropReason);
+impl_localized_display!(ConfChangeRefusal, DropReason);
 
 /// Why a message is invalid, so that no honest member sends it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]

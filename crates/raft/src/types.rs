@@ -3,7 +3,7 @@
 use super::image::Image;
 use bytes::Bytes;
 use quorum_base::SharedVec;
-use quorum_base::code::fields;
+use quorum_base::codec::impl_struct_codec;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::sync::Arc;
@@ -14,7 +14,7 @@ use std::sync::Arc;
 )]
 pub struct NodeId(pub u64);
 
-fields! { NodeId { 0 } }
+impl_struct_codec! { NodeId { 0 } }
 
 /// A term: Raft's logical clock (paper §5.1). Term 0 is the time before the first election.
 #[derive(

@@ -183,7 +183,7 @@ impl Judge<'_> {
         let conf = leader.server().map(|server| server.node().conf());
         let conf = conf.filter(|_| {
             let behaviour = self.resolver.world.options().behaviour();
-            behaviour.removed_members_do_not_count()
+            behaviour.majority_excludes_removed_members()
         });
         let belongs = |id| conf.is_none_or(|conf| conf.voters.contains(&id));
         let quorum = conf.map_or(self.resolver.quorum(), |conf| majority(conf.voters.len()));

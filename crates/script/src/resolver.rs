@@ -47,7 +47,7 @@ impl MemberResolver<'_> {
             .world
             .options()
             .behaviour()
-            .removed_members_do_not_count()
+            .majority_excludes_removed_members()
         {
             return (ids.clone(), ids);
         }

@@ -1,6 +1,6 @@
 //! What the members of a scene are called.
 
-use quorum_base::Gather;
+use quorum_base::CollectByInsert;
 use quorum_cluster::{World, usual_name};
 use quorum_raft::NodeId;
 use std::collections::BTreeSet;
@@ -69,7 +69,8 @@ fn fits(name: &str, room: usize) -> bool {
 fn shortened(names: &[&str], room: usize) -> Vec<String> {
     let words = names.iter().map(|name| name.split(['-', '.', '_']));
     let words: Vec<Vec<&str>> = words.map(Iterator::collect).collect();
-    let differ = |names: &[&str]| names.iter().gather::<BTreeSet<_>>().len() == names.len();
+    let differ =
+        |names: &[&str]| names.iter().collect_by_insert::<BTreeSet<_>>().len() == names.len();
     let shared = |word: &dyn Fn(&[&str], usize) -> usize, most: usize| {
         let is_shared = |place: &usize| {
             let mut all = words.iter().map(|words| words[word(words, *place)]);

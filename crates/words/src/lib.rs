@@ -29,7 +29,7 @@ mod languages;
 pub use deprecated::{is_known, knows_all, learn, learn_more, learn_tools, other, translate};
 pub use languages::Language;
 
-use quorum_base::Gather;
+use quorum_base::CollectByInsert;
 use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::fmt::{Display, Write};
@@ -48,7 +48,7 @@ static TEXTS: [OnceLock<Texts>; Language::ALL.len()] =
 
 impl Texts {
     fn of(file: &'static str) -> Texts {
-        let by_key: BTreeMap<_, _> = lines(file).gather();
+        let by_key: BTreeMap<_, _> = lines(file).collect_by_insert();
         let by_place = keys::NAMES.lines().map(|key| by_key.get(key).copied());
         Texts {
             by_place: by_place.collect(),

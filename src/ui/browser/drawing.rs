@@ -4,7 +4,7 @@
 
 use super::files::save_blob;
 use super::{document, save_file, window};
-use crate::base::markup;
+use crate::base::escape_markup;
 use crate::view::picture::{Area, Drawing};
 use crate::view::stage::geometry::tenths;
 use wasm_bindgen::{JsCast, JsValue};
@@ -111,14 +111,14 @@ impl Style {
 }
 
 fn attribute(name: &str, value: &str) -> String {
-    format!(r#" {name}="{}""#, markup(value))
+    format!(r#" {name}="{}""#, escape_markup(value))
 }
 
 /// Returns the markup of a text's content. A `<tspan>` keeps its font and colour, and a `<title>`, which is a tooltip, is left out.
 fn text_markup(text: &Node) -> String {
     let children = std::iter::successors(text.first_child(), Node::next_sibling);
     let parts = children.map(|child| match child.dyn_ref::<Element>() {
-        None => Some(markup(&child.text_content()?)),
+        None => Some(escape_markup(&child.text_content()?)),
         Some(span) if span.local_name() == "title" => None,
         Some(span) => {
             let style = Style::of(span)?;

@@ -1,7 +1,7 @@
 //! Saving files, and reading files that somebody chooses or drops on the page.
 
 use super::{Listener, document, window};
-use crate::base::text_of;
+use crate::base::decode_text;
 use crate::words::say;
 use std::rc::Rc;
 use wasm_bindgen::{JsCast, JsValue};
@@ -65,7 +65,9 @@ pub fn read_file(file: &File, most: usize, too_long: &str, tell: Callback<Result
     }
     let file = file.clone();
     spawn_local(async move {
-        let text = bytes_of(&file).await.and_then(|bytes| text_of(bytes).ok());
+        let text = bytes_of(&file)
+            .await
+            .and_then(|bytes| decode_text(bytes).ok());
         tell.emit(text.ok_or_else(|| say!("recording.unreadable").to_owned()));
     });
 }

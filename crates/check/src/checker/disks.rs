@@ -30,7 +30,7 @@ impl Checker {
         seen.prefix = (applied, self.applied.prefix_at(applied));
         // The disk may have been wiped, or replaced by an older one.
         let is_first = member.owner().cluster == CLUSTER_ID;
-        if is_first && world.options().behaviour().starts_are_checked() {
+        if is_first && world.options().behaviour().checks_durability_on_start() {
             self.expect_committed_is_needed(world);
         }
     }

@@ -258,7 +258,10 @@ impl Checker {
             Fact::Ran { run, event, .. } => self.ran(*run, event),
             Fact::Acted(action) => {
                 if let Some(loss) = loss_by(action) {
-                    let is_named = world.options().behaviour().losses_have_a_cause();
+                    let is_named = world
+                        .options()
+                        .behaviour()
+                        .attributes_data_loss_to_restore();
                     self.report.begin_anew(is_named.then_some(loss));
                 }
             }

@@ -9,7 +9,7 @@ pub use urls::check_url;
 
 use super::identity::{machine_at, usual_client_url, usual_name, usual_peer_url};
 use super::options::WorldOptions;
-use quorum_base::code::fields;
+use quorum_base::codec::impl_struct_codec;
 use quorum_raft::NodeId;
 use serde::Serialize;
 
@@ -56,7 +56,7 @@ pub struct LaunchSettings {
     pub no_pre_vote: bool,
 }
 
-fields! {
+impl_struct_codec! {
     Launch {
         name, data_dir, listen_client_urls, client_urls, peer_urls, initial_cluster, token, existing, force_new_cluster, settings,
     }

@@ -35,7 +35,7 @@ impl Member {
                 if self.disk.repair() {
                     out.note(|| Fact::Repaired { member });
                 }
-                if options.as_etcd && options.behaviour().start_looks_for_others() {
+                if options.as_etcd && options.behaviour().startup_fast_forwards_election() {
                     let look = Alarm::Advance(server::ADVANCES);
                     out.alarm(out.now.after(server::ADVANCE_US), look);
                 }
@@ -71,7 +71,7 @@ impl Member {
             return Err(REMOVED.to_owned());
         }
         self.stored = self.read_disk().map_err(|damage| {
-            match options.behaviour().damage_fails_discovery() {
+            match options.behaviour().corrupt_wal_uses_etcd_error() {
                 false => {
                     format!("failed to read WAL, cannot be repaired: walpb: crc mismatch: {damage}")
                 }

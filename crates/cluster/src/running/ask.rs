@@ -192,7 +192,7 @@ impl ClientProgram {
             return false;
         }
         let again = matches!(ask.step, Step::LogIn { again: true });
-        let again = again && behaviour.clients_repeat_as_etcds();
+        let again = again && behaviour.clients_retry_like_etcd();
         let repeatable = again || ask.call.may_be_repeated(behaviour);
         let keeps_once = matches!(
             (&ask.step, &ask.call),
@@ -204,12 +204,12 @@ impl ClientProgram {
                 is_safe(error, repeatable)
             }
             // `lease keep-alive --once` takes the first answer of a member, whatever it is.
-            _ if keeps_once && behaviour.keep_alive_gives_up() => false,
+            _ if keeps_once && behaviour.first_keep_alive_has_timeout() => false,
             // The member waited for a leader until its own time limit: nothing was proposed.
             ClientError::DeadlineExceeded => true,
             ClientError::NoLeader if matches!(ask.step, Step::Watch(_)) => false,
             // Another endpoint may be no learner.
-            ClientError::NotSupportedForLearner if behaviour.clients_repeat_as_etcds() => {
+            ClientError::NotSupportedForLearner if behaviour.clients_retry_like_etcd() => {
                 ask.to == To::Any && self.program.endpoints.len() > 1
             }
             error => is_safe(error, repeatable),
@@ -220,7 +220,7 @@ impl ClientProgram {
         self.resume(place);
         // The client asks for a new token whenever it opens a stream.
         let opens = matches!(self.asks[place].call, Call::Watch(_))
-            && out.behaviour.clients_repeat_as_etcds();
+            && out.behaviour.clients_retry_like_etcd();
         if error.is_old_token() || opens && self.program.user.is_some() {
             self.asks[place].resting = true;
             return self.log_in(out, true);

@@ -400,7 +400,7 @@ impl World {
     /// another one.
     pub(super) fn without_own_data(&self, id: NodeId) -> Option<(NodeId, Launch)> {
         let member = self.members.get(id)?;
-        let is_empty = !member.has_data() && self.options.behaviour().empty_disk_refuses();
+        let is_empty = !member.has_data() && self.options.behaviour().empty_disk_fails_startup();
         if !is_empty && self.shelf.get(&member.data_dir()).is_none() {
             return None;
         }

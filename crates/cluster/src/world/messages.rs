@@ -147,7 +147,11 @@ impl World {
             // A connection is no older than either of its ends.
             let own = self.members.get(id).and_then(Member::running_since);
             let own = own
-                .filter(|_| self.options.behaviour().connections_have_two_ends())
+                .filter(|_| {
+                    self.options
+                        .behaviour()
+                        .peer_restart_resets_connection_age()
+                })
                 .unwrap_or(running);
             Some((other.id(), running.max(own).max(self.mended_at)))
         };

@@ -183,7 +183,7 @@ impl World {
             };
             self.members.iter().filter(of_cluster).count()
         };
-        let compares_sizes = self.options.behaviour().largest_cluster_counts();
+        let compares_sizes = self.options.behaviour().prefers_largest_cluster_leader();
         let nodes = self
             .members
             .iter()

@@ -148,7 +148,8 @@ fn listener(
     // that is meant.
     let is_meant = |member: &Member| {
         let usual = usual_client_url(member.machine());
-        !behaviour.usual_port_is_meant() || port_of(member.client_url()) == port_of(&usual)
+        !behaviour.endpoint_prefers_default_port()
+            || port_of(member.client_url()) == port_of(&usual)
     };
     let rank = |member: &&Member| (member.server().is_some(), is_meant(member), member.id());
     members.iter().filter(at).max_by_key(rank).map(Member::id)

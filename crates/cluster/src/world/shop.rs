@@ -8,7 +8,7 @@ use crate::program::Program;
 use crate::require::require;
 use crate::running::{ControllerManager, Kubelet, Resident, Role};
 use crate::shop::{API_SERVER, MAX_PODS, MAX_WORKERS, Objects, Pod, Shop, Times, Worker};
-use quorum_base::Gather;
+use quorum_base::CollectByInsert;
 use quorum_raft::NodeId;
 use quorum_sim::{FaultId, SmallMap};
 use std::collections::BTreeSet;
@@ -74,7 +74,7 @@ impl World {
         let believed = known.pods_of(number);
         let believed = believed.filter(|pod| running.is_none() || has_address(pod));
         let own = running.into_iter().flat_map(|running| running.keys());
-        let all: BTreeSet<u64> = own.copied().chain(believed).gather();
+        let all: BTreeSet<u64> = own.copied().chain(believed).collect_by_insert();
         let new_us = Times::of(&self.options).gives_up_us;
         let pod = |number: u64| {
             let since = running.and_then(|running| running.get(&number));

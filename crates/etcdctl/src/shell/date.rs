@@ -1,7 +1,7 @@
 //! `date`, as that of GNU prints it on a machine whose time zone is UTC.
 
 use super::options::KnownOptions;
-use quorum_base::calendar::{self, DAY, Moment, SECOND};
+use quorum_base::calendar::{self, DAY, SECOND, Timestamp};
 
 const KNOWN: KnownOptions = KnownOptions {
     flags: "uR",
@@ -42,7 +42,7 @@ const WEEKDAYS: [&str; 7] = [
 ];
 
 /// The line that `date` prints at the moment `now`. `zone` is the variable `TZ`.
-pub(super) fn date(args: &[String], now: Moment, zone: Option<&str>) -> Result<String, String> {
+pub(super) fn date(args: &[String], now: Timestamp, zone: Option<&str>) -> Result<String, String> {
     let mut formats = Vec::new();
     let mut others = Vec::new();
     for arg in args {
@@ -107,7 +107,7 @@ fn rfc_3339(precision: &str) -> Result<&'static str, String> {
 }
 
 /// The moment that the value of `-d` means, if it is in the years 1000 to 9999.
-fn moment(text: &str, now: Moment) -> Option<Moment> {
+fn moment(text: &str, now: Timestamp) -> Option<Timestamp> {
     let span = |number: &str, unit: &str| {
         let unit = match unit.strip_suffix('s').unwrap_or(unit) {
             "sec" | "second" => SECOND,
@@ -132,7 +132,7 @@ fn moment(text: &str, now: Moment) -> Option<Moment> {
 }
 
 /// Replaces each `%…` of a format.
-fn formatted(format: &str, at: Moment) -> Result<String, String> {
+fn formatted(format: &str, at: Timestamp) -> Result<String, String> {
     let mut text = String::new();
     let mut rest = format;
     while let Some((before, after)) = rest.split_once('%') {
@@ -150,7 +150,7 @@ fn formatted(format: &str, at: Moment) -> Result<String, String> {
 }
 
 /// What `%` stands for with these flags and this letter.
-fn field(flags: &str, letter: char, at: Moment) -> Option<String> {
+fn field(flags: &str, letter: char, at: Timestamp) -> Option<String> {
     let (year, month, day) = calendar::date(at);
     let seconds = at.rem_euclid(DAY) / SECOND;
     let hour = seconds / 3_600;
@@ -173,7 +173,11 @@ fn field(flags: &str, letter: char, at: Moment) -> Option<String> {
         'm' => number(month, 2, "0"),
         'd' => number(day, 2, "0"),
         'e' => number(day, 2, "_"),
-        'j' => number(at.div_euclid(DAY) - calendar::days(year, 1, 0), 3, "0"),
+        'j' => number(
+            at.div_euclid(DAY) - calendar::days_since_epoch(year, 1, 0),
+            3,
+            "0",
+        ),
         'H' => number(hour, 2, "0"),
         'k' => number(hour, 2, "_"),
         'I' => number((hour + 11) % 12 + 1, 2, "0"),
@@ -189,7 +193,11 @@ fn field(flags: &str, letter: char, at: Moment) -> Option<String> {
             let year = calendar::year(thursday * DAY);
             match letter {
                 'G' => number(year, 4, "0"),
-                _ => number((thursday - calendar::days(year, 1, 1)) / 7 + 1, 2, "0"),
+                _ => number(
+                    (thursday - calendar::days_since_epoch(year, 1, 1)) / 7 + 1,
+                    2,
+                    "0",
+                ),
             }
         }
         'N' => {

@@ -29,7 +29,7 @@ pub(super) struct Typed {
 /// # Errors
 /// A sentence that says what is wrong in which line.
 pub(super) fn parse(text: &str) -> Result<Vec<Item>, String> {
-    let (_, mended) = pasted::read(text, |text| {
+    let (_, mended) = pasted::parse_with_cleanup(text, |text| {
         let items = items(text).ok();
         items.filter(|items| !items.iter().any(is_pasted)).ok_or(())
     });

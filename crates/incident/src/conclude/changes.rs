@@ -6,7 +6,7 @@ use crate::evidence::Evidence;
 use crate::finding::{Change, Finding, What};
 use crate::leaders::Leadership;
 use crate::said::{Record, Said, Topic};
-use crate::stamp::{Moment, SECOND};
+use crate::stamp::{SECOND, Timestamp};
 
 /// Adds each change of leader to the finding that explains it. If there is none, adds a new finding.
 pub fn explain(evidence: &Evidence<'_>, found: &mut Vec<Finding>) {
@@ -31,27 +31,27 @@ struct Lost<'a> {
     old: &'a Leadership<'a>,
     next: Option<&'a Leadership<'a>>,
     /// When the next leader was elected, or when the logs end.
-    end: Moment,
+    end: Timestamp,
 }
 
 impl Lost<'_> {
     /// Whether nobody led from then on. The witnesses may have been cut off while others had a leader. That cannot be if a
     /// majority needs them. Nor can it be if the old leader was out, and no term lies between or it wins again: it would
     /// lack the entries of the other one.
-    fn is_certain(&self, since: Moment, is_out: bool) -> bool {
+    fn is_certain(&self, since: Timestamp, is_out: bool) -> bool {
         let (old, election) = (self.old, self.evidence.election);
         let follows = |next: &Leadership<'_>| {
             self.end - since <= 3 * election
                 || is_out && (next.term == old.term + 1 || next.leader == old.leader)
         };
-        let is_blocked = |at: Moment| self.absences.block(self.end.min(at + election));
+        let is_blocked = |at: Timestamp| self.absences.block(self.end.min(at + election));
         self.next.is_none_or(|next| next.elected)
             && (self.next.is_some_and(follows)
                 || is_blocked(since + election) && is_blocked(since.midpoint(self.end)))
     }
 
     /// Adds the change to its cause, with the lines of the election. `since`: when the old leader was lost, if that is known.
-    fn caused_by(&self, mut cause: Finding, since: Option<Moment>) -> Finding {
+    fn caused_by(&self, mut cause: Finding, since: Option<Timestamp>) -> Finding {
         let is_out = cause.what.takes_out() || self.old.gave_up.is_some();
         let since = since.filter(|since| self.is_certain(*since, is_out));
         cause.change = Some(Change {
@@ -198,7 +198,7 @@ impl Lost<'_> {
 
     /// The first line of a leader whose process stood still while the others lost it, if that is what happened: the same
     /// process went on, and a leader that runs, but hears from no majority for so long, steps down and logs that.
-    fn woke(&self, heard: Moment) -> Option<&Record> {
+    fn woke(&self, heard: Timestamp) -> Option<&Record> {
         let (evidence, old, since) = (self.evidence, self.old, heard + SECOND / 5);
         let life = evidence.process_at(old.leader, heard)?;
         let woke = evidence.lines(old.leader, since, life.last().at).next()?;

@@ -4,7 +4,7 @@
 use crate::evidence::Evidence;
 use crate::finding::{Finding, What};
 use crate::said::{Record, Said, Topic, Trouble};
-use crate::stamp::{Moment, SECOND};
+use crate::stamp::{SECOND, Timestamp};
 use crate::witness::{REPEATED, Testimony, heard, trouble};
 
 /// Members that were cut off at the same time become one finding. `ended`: the processes that ended.
@@ -46,7 +46,7 @@ fn is_led_without(evidence: &Evidence<'_>, alone: &Testimony<'_>, ended: &[Findi
     // process stands still.
     all.any(|one| {
         let (first, lost) = (one.from.max(from), one.heard_until.or(one.until));
-        let is_long = |last: Moment| (last.min(until) - first) * 2 > until - from;
+        let is_long = |last: Timestamp| (last.min(until) - first) * 2 > until - from;
         let last = lost.unwrap_or(until).min(until);
         let mut ends = ended
             .iter()
@@ -85,7 +85,7 @@ fn cut(evidence: &Evidence<'_>, group: &[&Testimony<'_>], ended: &[Finding]) -> 
         }
         contacts.extend(firsts.into_iter().flatten());
         // A follower ignores a candidate without an answer, so only its own log tells whether it was reached.
-        let mut lines = evidence.lines(other, Moment::MIN, noticed + SECOND);
+        let mut lines = evidence.lines(other, Timestamp::MIN, noticed + SECOND);
         let is_watched = evidence.has_all_lines(other) && lines.next().is_some();
         let is_missed = !attempts(evidence, [&members, &[other]], from, last).is_empty();
         if is_watched || is_missed || has_led || led.contains(&Some(other)) {
@@ -126,7 +126,7 @@ fn answers<'a>(
     alone: &Testimony<'_>,
     other: usize,
 ) -> (bool, Option<&'a Record>) {
-    let lines = |by: usize, of: usize, until: Moment| {
+    let lines = |by: usize, of: usize, until: Timestamp| {
         let (id, lines) = (
             evidence.writers[of].id,
             evidence.lines(by, alone.from, until),
@@ -154,8 +154,8 @@ fn answers<'a>(
 fn attempts<'a>(
     evidence: &Evidence<'a>,
     [one, other]: [&[usize]; 2],
-    from: Moment,
-    to: Moment,
+    from: Timestamp,
+    to: Timestamp,
 ) -> Vec<Vec<&'a Record>> {
     let mut all: Vec<Vec<&'a Record>> = Vec::new();
     for away in evidence.about(Topic::Unreached) {

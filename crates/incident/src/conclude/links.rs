@@ -4,7 +4,7 @@
 use crate::evidence::Evidence;
 use crate::finding::{Finding, What};
 use crate::said::{Topic, Trouble};
-use crate::stamp::{Moment, SECOND};
+use crate::stamp::{SECOND, Timestamp};
 use crate::witness::{REPEATED, Testimony};
 
 /// Lines that come up to this much later than a known cause, in microseconds, are still explained by it: they log the
@@ -32,7 +32,7 @@ pub fn find(evidence: &Evidence<'_>, found: &[Finding], trifles: bool) -> Vec<Fi
         let one =
             paused(evidence, member, &away).unwrap_or_else(|| finding(evidence, member, &away));
         // If the same members could not reach several others at the same time, that is one finding.
-        let end = |one: &Finding| one.until.unwrap_or(Moment::MAX / 2);
+        let end = |one: &Finding| one.until.unwrap_or(Timestamp::MAX / 2);
         let same = all.iter_mut().find(|known| {
             matches!(known.what, What::Unreachable { .. })
                 && (known.what == one.what && !known.members.contains(&member))

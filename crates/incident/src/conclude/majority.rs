@@ -4,13 +4,13 @@
 use crate::evidence::Evidence;
 use crate::finding::{Finding, Line, What};
 use crate::said::{Said, Topic, Trouble};
-use crate::stamp::{Moment, SECOND};
+use crate::stamp::{SECOND, Timestamp};
 use crate::witness::Testimony;
 use quorum_base::SharedSort;
 use std::ops::Range;
 
 /// The times in which members certainly confirmed no write, each with a line that shows it.
-pub struct Absences<'a>(&'a Evidence<'a>, Vec<(usize, Range<Moment>, Line)>);
+pub struct Absences<'a>(&'a Evidence<'a>, Vec<(usize, Range<Timestamp>, Line)>);
 
 impl<'a> Absences<'a> {
     /// `least`: how long a member must have had no leader for that to count, in microseconds.
@@ -20,7 +20,7 @@ impl<'a> Absences<'a> {
             // If nobody listens at its port, its process does not run.
             let is_down =
                 matches!(one.what, What::Unreachable { why, .. } if why == Trouble::Refused);
-            let time = one.from_latest..one.sure_until().unwrap_or(Moment::MAX);
+            let time = one.from_latest..one.sure_until().unwrap_or(Timestamp::MAX);
             let members = one
                 .members
                 .iter()
@@ -32,20 +32,20 @@ impl<'a> Absences<'a> {
             // The logs of the members end at slightly different times.
             let lasts = one.until().0.is_none() && evidence.to - until < 2 * evidence.election;
             if until - one.from > least || lasts && one.tries().count() > 2 {
-                let until = if lasts { Moment::MAX } else { until };
+                let until = if lasts { Timestamp::MAX } else { until };
                 all.push((member, one.from..until, one.lines[0].into()));
             }
         }
         Absences(evidence, all)
     }
 
-    fn at(&self, at: Moment) -> (Vec<usize>, Vec<Line>) {
+    fn at(&self, at: Timestamp) -> (Vec<usize>, Vec<Line>) {
         let now = self.1.iter().filter(|(_, time, _)| time.contains(&at));
         now.map(|(member, _, line)| (*member, *line)).unzip()
     }
 
     /// Whether so many members were absent at this moment that nobody could write.
-    pub fn block(&self, at: Moment) -> bool {
+    pub fn block(&self, at: Timestamp) -> bool {
         self.0.lacks_majority(&self.at(at).0, at)
     }
 }
@@ -54,9 +54,9 @@ pub fn find(evidence: &Evidence<'_>, found: &[Finding]) -> Vec<Finding> {
     // A majority may need several tries to elect a leader.
     let absences = Absences::new(evidence, found, 8 * evidence.election);
     let times = absences.1.iter().map(|(_, time, _)| [time.start, time.end]);
-    let mut moments: Vec<Moment> = times.flatten().filter(|at| *at <= evidence.to).collect();
+    let mut moments: Vec<Timestamp> = times.flatten().filter(|at| *at <= evidence.to).collect();
     moments.shared_sort();
-    let (mut all, mut over) = (Vec::new(), Moment::MIN);
+    let (mut all, mut over) = (Vec::new(), Timestamp::MIN);
     for (place, from) in moments.iter().copied().enumerate() {
         if from < over || !absences.block(from) || evidence.most_voters() < 2 {
             continue;
@@ -64,12 +64,12 @@ pub fn find(evidence: &Evidence<'_>, found: &[Finding]) -> Vec<Finding> {
         // An election shows a majority. That may be there again as soon as some are back, but it needs a moment.
         let back = moments[place..].iter().find(|at| !absences.block(**at));
         let mut elections = evidence.leaderships.iter().map(|one| one.from);
-        let is_soon = |at: &Moment| back.is_none_or(|back| at - back < 2 * evidence.election);
+        let is_soon = |at: &Timestamp| back.is_none_or(|back| at - back < 2 * evidence.election);
         let until = elections
             .find(|at| *at > from)
             .filter(is_soon)
             .or(back.copied());
-        over = until.unwrap_or(Moment::MAX);
+        over = until.unwrap_or(Timestamp::MAX);
         let middle = from.midpoint(over.min(evidence.to));
         let missing = |is_meant: fn(&What) -> bool| -> Vec<usize> {
             let is = |member: usize, one: &Finding| {

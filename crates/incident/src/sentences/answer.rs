@@ -4,7 +4,7 @@ use super::{Teller, duration, may_be_twice};
 use crate::Incident;
 use crate::finding::{Finding, What};
 use crate::stamp::{self, SECOND};
-use quorum_base::Gather;
+use quorum_base::CollectByInsert;
 use quorum_words::{key, say, tell};
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -60,11 +60,11 @@ impl Teller<'_> {
             (0, _) => key!("incident.seen-least"),
             _ => key!("incident.seen"),
         };
-        let day = |at| format!("{} {}", stamp::day(at), stamp::time(at, 0));
+        let day = |at| format!("{} {}", stamp::format_date(at), stamp::format_time(at, 0));
         let end = if self.has_days {
             day(*to)
         } else {
-            stamp::time(*to, 0)
+            stamp::format_time(*to, 0)
         };
         let span = match to {
             0 => say!("incident.seen-no-times").to_owned(),
@@ -143,7 +143,7 @@ impl Teller<'_> {
     }
 
     fn sorted_names(&self, members: impl Iterator<Item = usize>) -> String {
-        let members: std::collections::BTreeSet<usize> = members.gather();
+        let members: std::collections::BTreeSet<usize> = members.collect_by_insert();
         self.names(&Vec::from_iter(members))
     }
 }

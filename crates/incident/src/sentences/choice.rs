@@ -3,7 +3,7 @@
 use crate::finding::{Finding, What};
 use crate::last_words::meaning;
 use crate::said::Trouble;
-use crate::stamp::{Moment, SECOND};
+use crate::stamp::{SECOND, Timestamp};
 use quorum_words::{Key, key, say};
 
 /// Why a connection with TLS did not come about.
@@ -23,7 +23,7 @@ pub(super) fn refusal(why: &str) -> Refusal {
 }
 
 /// When it began. `begin`: the time of the first line.
-pub(super) fn when(finding: &Finding, begin: Moment) -> Key {
+pub(super) fn when(finding: &Finding, begin: Timestamp) -> Key {
     match finding.what {
         What::CutOff { .. } if finding.is_unsure() || finding.from <= begin => {
             key!("incident.when-by")

@@ -1,7 +1,7 @@
 //! Checks what an answer claims and denies against the raw lines and against what was done, without the reader's help.
 
 use super::Deed;
-use quorum_incident::stamp::{self, Moment, SECOND};
+use quorum_incident::stamp::{self, SECOND, Timestamp};
 use quorum_incident::{Incident, sentences};
 
 /// Words of a sentence that denies something, and words of lines that would say it. For a finding only the lines count
@@ -52,7 +52,7 @@ const HARMLESS: [&str; 5] = [
     "failed to find remote peer",
 ];
 
-fn time(line: &str) -> Option<Moment> {
+fn time(line: &str) -> Option<Timestamp> {
     let stamp = line.split_once("\"ts\":\"").map_or(line, |(_, rest)| rest);
     stamp::full(stamp).map(|(stamp, _)| stamp.at)
 }
@@ -70,7 +70,7 @@ pub fn denials(incident: &Incident, lines: &[&str]) -> Vec<String> {
         // While the members start, they have no leader and do not reach each other yet.
         let began = incident.findings.iter().find_map(|began| began.change);
         let counts =
-            began.map_or(Moment::MIN, |began| began.at + SECOND)..incident.span.1 - 3 * SECOND;
+            began.map_or(Timestamp::MIN, |began| began.at + SECOND)..incident.span.1 - 3 * SECOND;
         deny(&answer.quiet, &|line| {
             has(line, DENIALS[0].1) && time(line).is_none_or(|at| at >= counts.start)
         });
@@ -116,8 +116,8 @@ pub fn denials(incident: &Incident, lines: &[&str]) -> Vec<String> {
 
 /// From when to when nobody could write: from a fault that was followed by an election until that election, and while the
 /// store was full. `elections`: when leaders were elected.
-pub fn outages(deeds: &[Deed], elections: &[Moment]) -> Vec<(Moment, Moment)> {
-    let mut all: Vec<(Moment, Moment)> = Vec::new();
+pub fn outages(deeds: &[Deed], elections: &[Timestamp]) -> Vec<(Timestamp, Timestamp)> {
+    let mut all: Vec<(Timestamp, Timestamp)> = Vec::new();
     for elected in elections.iter().skip(1) {
         let is_cause = |deed: &&Deed| {
             let ends = ["restarted", "resumed", "looked"].contains(&&deed.did[..]);
@@ -133,16 +133,16 @@ pub fn outages(deeds: &[Deed], elections: &[Moment]) -> Vec<(Moment, Moment)> {
         }
     }
     let full = deeds.iter().filter(|deed| deed.did == "full");
-    all.extend(full.map(|full| (full.at - SECOND, Moment::MAX / 2)));
+    all.extend(full.map(|full| (full.at - SECOND, Timestamp::MAX / 2)));
     all
 }
 
 /// What the answer says about writes that is not so. `real`: see [`outages`].
-pub fn wrong_outages(incident: &Incident, real: &[(Moment, Moment)]) -> Vec<String> {
+pub fn wrong_outages(incident: &Incident, real: &[(Timestamp, Timestamp)]) -> Vec<String> {
     // Old versions log whole seconds.
     const SLACK: i64 = SECOND;
     let (outages, said) = (incident.outages(), sentences::answer(incident).writes);
-    let within = |(from, to): (Moment, Moment), (first, last): (Moment, Moment)| {
+    let within = |(from, to): (Timestamp, Timestamp), (first, last): (Timestamp, Timestamp)| {
         first - SLACK <= from && to <= last + SLACK
     };
     let mut wrong: Vec<&str> = Vec::new();
@@ -164,7 +164,7 @@ pub fn wrong_outages(incident: &Incident, real: &[(Moment, Moment)]) -> Vec<Stri
     {
         wrong.push("for a while nobody could write");
     }
-    let is_longer = |real: (Moment, Moment)| {
+    let is_longer = |real: (Timestamp, Timestamp)| {
         let mut near = outages
             .possible
             .iter()

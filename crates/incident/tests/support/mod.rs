@@ -77,7 +77,7 @@ pub fn read<T: AsRef<[u8]>>(files: &[(String, T)], step: usize) -> Incident {
 /// Something that was done to the cluster: a line of `truth.jsonl`.
 #[allow(dead_code, reason = "not every program of this folder needs it")]
 pub struct Deed {
-    pub at: stamp::Moment,
+    pub at: stamp::Timestamp,
     pub did: String,
     pub value: Value,
 }

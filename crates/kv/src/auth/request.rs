@@ -1,7 +1,7 @@
 //! Requests about users, roles and permissions, and the answers.
 
 use bytes::Bytes;
-use quorum_base::code::{choices, fields, serde_as_bytes};
+use quorum_base::codec::{impl_enum_codec, impl_struct_codec, serde_as_bytes};
 use xxhash_rust::xxh3::xxh3_64;
 
 pub type UserName = String;
@@ -125,7 +125,7 @@ pub fn password_digest(password: &str) -> u64 {
     xxh3_64(password.as_bytes())
 }
 
-choices! {
+impl_enum_codec! {
     AuthRequest {
         0 => Enable, 1 => Disable, 2 => Status, 3 => Authenticate(it), 4 => UserAdd(it),
         5 => UserGet(it), 6 => UserList, 7 => UserDelete(it), 8 => UserChangePassword(it),
@@ -137,7 +137,7 @@ choices! {
     AuthResponse { 0 => Done, 1 => Status(it), 2 => Names(it), 3 => Permissions(it) }
 }
 
-fields! {
+impl_struct_codec! {
     Caller { user, revision }
     Credentials { name, password }
     UserAddRequest { name, password }

@@ -6,7 +6,7 @@ use super::request::{
 };
 use crate::error::{KvError, require};
 use bytes::Bytes;
-use quorum_base::code::fields;
+use quorum_base::codec::impl_struct_codec;
 
 /// The user that must exist before authentication can be enabled, and the role that may do
 /// everything.
@@ -37,7 +37,7 @@ pub(super) struct Role {
     pub permissions: Vec<Permission>,
 }
 
-fields! {
+impl_struct_codec! {
     Auth { status, users, roles }
     User { name, password, roles }
     Role { name, permissions }

@@ -1,7 +1,7 @@
 //! The recent changes, for watches.
 
 use super::request::{V2Action, V2Error, V2Event};
-use quorum_base::code::fields;
+use quorum_base::codec::impl_struct_codec;
 use std::sync::Arc;
 
 /// The number of changes that are kept.
@@ -19,7 +19,7 @@ pub(super) struct Past {
     removed: Vec<String>,
 }
 
-fields! {
+impl_struct_codec! {
     History { past }
     Past { event, removed }
 }

@@ -1,6 +1,6 @@
 //! The requests to the version 2 store, and the answers.
 
-use quorum_base::code::{choices, fields, serde_as_bytes};
+use quorum_base::codec::{impl_enum_codec, impl_struct_codec, serde_as_bytes};
 use thiserror::Error;
 
 /// A request of the version 2 API (etcd's `RequestV2`). Paths are as clients write them, below `/`.
@@ -170,7 +170,7 @@ impl V2Error {
     }
 }
 
-choices! {
+impl_enum_codec! {
     V2Method { 0 => Get, 1 => Put, 2 => Post, 3 => Delete, 4 => Sync }
     V2Response { 0 => Event(it), 1 => Error(it), 2 => Synced }
     V2Action {
@@ -179,7 +179,7 @@ choices! {
     }
 }
 
-fields! {
+impl_struct_codec! {
     V2Request {
         method, path, value, dir, prev_value, prev_index, prev_exist, recursive, sorted, refresh,
         expiration, time,

@@ -3,7 +3,7 @@
 use super::history::History;
 use super::request::{V2Action, V2Error, V2Event, V2Method, V2Node, V2Request, V2Response};
 use super::tree::{File, Tree, parent};
-use quorum_base::code::fields;
+use quorum_base::codec::impl_struct_codec;
 use std::sync::Arc;
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -13,7 +13,7 @@ pub struct V2Store {
     history: History,
 }
 
-fields! { V2Store { index, tree, history } }
+impl_struct_codec! { V2Store { index, tree, history } }
 
 type Done = Result<V2Event, V2Error>;
 

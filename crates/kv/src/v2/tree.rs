@@ -4,7 +4,7 @@
 //! it is changed while a clone shares it, which is fast enough for the few files of this old API.
 
 use super::request::V2Node;
-use quorum_base::code::fields;
+use quorum_base::codec::impl_struct_codec;
 use std::sync::Arc;
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -28,7 +28,7 @@ pub(super) struct Tree {
     files: Arc<Vec<Arc<File>>>,
 }
 
-fields! {
+impl_struct_codec! {
     File { path, value, dir, expiration, created, modified }
     Tree { files }
 }

@@ -337,7 +337,7 @@ impl Sender<'_> {
         }
         let snapshot = self.log.snapshot().clone();
         progress.become_snapshot(snapshot.index);
-        if self.behaviour.snapshot_tells_commit() {
+        if self.behaviour.snapshot_counts_as_commit_update() {
             // A follower that restores the snapshot knows that all of it is committed.
             progress.sent_commit = snapshot.index;
         }

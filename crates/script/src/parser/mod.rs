@@ -105,7 +105,7 @@ impl Script {
     /// # Errors
     /// Everything that is wrong with it.
     pub fn parse(text: &str) -> Result<Script, ScriptErrors> {
-        let (_, script) = pasted::read(text, read);
+        let (_, script) = pasted::parse_with_cleanup(text, read);
         script.map_err(|errors| match is_recording(text) {
             true => ScriptErrors::whole(
                 "this is a saved run, not a script; open it in the Quorum web app".to_owned(),

@@ -4,7 +4,7 @@ use super::coder::Coder;
 use super::error::OpenError;
 use super::links::{client, links};
 use bytes::Bytes;
-use quorum_base::code::{Code, decode, encode};
+use quorum_base::codec::{Codec, decode, encode};
 use quorum_cluster::{
     Action, ClientId, Fault, Input, LinkFault, MAX_MEMBERS, MemberFault, RunId, Signal,
 };
@@ -225,7 +225,7 @@ fn fields(coder: &mut Coder<'_>, number: u32, shown: &mut Action) {
 }
 
 /// Reads or writes a value that has an encoding of its own.
-fn inside<T: Code + Clone + Default>(coder: &mut Coder<'_>, value: &mut T) {
+fn inside<T: Codec + Clone + Default>(coder: &mut Coder<'_>, value: &mut T) {
     let mut bytes = match coder.reads() {
         true => Bytes::new(),
         false => encode(value).into(),

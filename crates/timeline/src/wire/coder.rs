@@ -182,9 +182,9 @@ impl<'a> Coder<'a> {
     /// A signed number that is left out if it is 0. Numbers near 0 take few bytes, whatever their
     /// sign is (ZigZag).
     pub fn signed(&mut self, field: u32, value: &mut i64) {
-        let mut folded = varint::folded(*value);
+        let mut folded = varint::zigzag_encode(*value);
         self.number(field, &mut folded);
-        *value = varint::unfolded(folded);
+        *value = varint::zigzag_decode(folded);
     }
 
     /// Bytes that are left out if there are none.

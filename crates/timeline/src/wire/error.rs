@@ -30,7 +30,7 @@ sentences! {
             "this recording uses a feature that this version of Quorum does not support; open it in a newer version");
         /// A value in the recording is out of range.
         Value(what: &'static str) => phrase!("error.open-value",
-            "this recording has an invalid value: {what}", what = Phrase::words(what));
+            "this recording has an invalid value: {what}", what = Phrase::from_english(what));
         /// The session is too long for a link.
         TooLongForALink(n: usize) => phrase!("error.open-link-too-long",
             "this session is too long for a link ({n} characters; the limit is {most}); save it as a file instead",

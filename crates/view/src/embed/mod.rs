@@ -6,7 +6,7 @@ pub use poster::{letters, picture};
 
 use crate::wording::Wording;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
-use quorum_base::markup;
+use quorum_base::escape_markup;
 use quorum_lessons::HandoutError;
 use quorum_timeline::MAX_LINK;
 use std::fmt::Write;
@@ -128,8 +128,8 @@ impl Embedding {
 
     /// The text to write into the other page.
     pub fn write(&self, form: Form, home: &str) -> String {
-        let address = markup(&self.address(home));
-        let title = markup(&self.title);
+        let address = escape_markup(&self.address(home));
+        let title = escape_markup(&self.title);
         let (width, height) = (self.width, self.height);
         match form {
             Form::Frame => {
@@ -146,18 +146,18 @@ impl Embedding {
                 let (folder, file) = home.split_at(home.rfind('/').map_or(0, |slash| slash + 1));
                 let mut text = format!(
                     "<script type=\"module\" src=\"{}quorum-cluster.js\"></script>\n<quorum-cluster title=\"{title}\"",
-                    markup(folder)
+                    escape_markup(folder)
                 );
                 // The host may have no page for a folder.
                 if !file.is_empty() {
-                    let _ = write!(text, " home=\"{}\"", markup(home));
+                    let _ = write!(text, " home=\"{}\"", escape_markup(home));
                 }
                 for (name, value) in self.subject.parameters().iter().chain(&self.parameters) {
                     // Writing to a string cannot fail.
-                    let _ = write!(text, " {name}=\"{}\"", markup(value));
+                    let _ = write!(text, " {name}=\"{}\"", escape_markup(value));
                 }
                 if let Subject::Run(link) = &self.subject {
-                    let _ = write!(text, " recording=\"{}\"", markup(link));
+                    let _ = write!(text, " recording=\"{}\"", escape_markup(link));
                 }
                 let width = match width {
                     0 => String::new(),

@@ -2,7 +2,7 @@
 
 use super::DrawnIncident;
 use crate::timeline::{self, Window, decimals};
-use quorum_incident::stamp::{self, Moment};
+use quorum_incident::stamp::{self, Timestamp};
 use quorum_sim::SimTime;
 
 /// The possible distances between two labels: parts of a second in microseconds, and whole seconds.
@@ -41,13 +41,13 @@ pub(super) fn labels(drawn: &DrawnIncident, window: Window, width: u32) -> Vec<(
     let labels = moments.map(|time| {
         (
             window.place(time, width),
-            stamp::time(drawn.moment(time), digits),
+            stamp::format_time(drawn.moment(time), digits),
         )
     });
     labels.collect()
 }
 
 /// The date and time, with milliseconds.
-pub fn clock(at: Moment) -> String {
-    format!("{} {}", stamp::day(at), stamp::time(at, 3))
+pub fn clock(at: Timestamp) -> String {
+    format!("{} {}", stamp::format_date(at), stamp::format_time(at, 3))
 }

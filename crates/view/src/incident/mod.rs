@@ -23,7 +23,7 @@ pub use sequence::sequence;
 use crate::member_names::Names;
 use crate::timeline::{TimelineView, Window, outage_names, picture};
 use quorum_base::SharedSort;
-use quorum_incident::stamp::{Moment, SECOND};
+use quorum_incident::stamp::{SECOND, Timestamp};
 use quorum_incident::{Incident, Standing, What};
 use quorum_raft::{NodeId, Term};
 use quorum_sim::SimTime;
@@ -34,7 +34,7 @@ use quorum_timeline::{Absence, Chronicle, Cut, Happening, Lane, Mark, Outage, Po
 pub struct DrawnIncident {
     pub incident: Incident,
     pub chronicle: Chronicle,
-    midnight: Moment,
+    midnight: Timestamp,
 }
 
 /// The released name of [`DrawnIncident`].
@@ -59,12 +59,12 @@ impl DrawnIncident {
     }
 
     /// Converts a time of the logs to one of the drawing.
-    pub fn time(&self, at: Moment) -> SimTime {
+    pub fn time(&self, at: Timestamp) -> SimTime {
         SimTime(u64::try_from(at - self.midnight).unwrap_or(0))
     }
 
     /// Converts a time of the drawing to one of the logs.
-    pub fn moment(&self, time: SimTime) -> Moment {
+    pub fn moment(&self, time: SimTime) -> Timestamp {
         self.midnight + time.0 as i64
     }
 
@@ -102,7 +102,7 @@ impl DrawnIncident {
     /// The parts of the lanes that no line of the member itself supports: the member, and from where to where, in
     /// pixels.
     fn concluded(&self, window: Window, width: u32) -> Vec<(NodeId, u32, u32)> {
-        let place = |at: Moment| window.place(self.time(at), width);
+        let place = |at: Timestamp| window.place(self.time(at), width);
         let mut concluded = Vec::new();
         for (lane, stretches) in self.incident.lanes.iter().enumerate() {
             for (number, stretch) in stretches.iter().enumerate() {
@@ -118,7 +118,7 @@ impl DrawnIncident {
         concluded
     }
 
-    fn position(&self, at: Moment) -> Position {
+    fn position(&self, at: Timestamp) -> Position {
         position(self.time(at))
     }
 

@@ -10,7 +10,7 @@ use crate::frame::{
 };
 use quorum_base::SharedSort;
 use quorum_cluster::Address;
-use quorum_incident::stamp::{self, Moment};
+use quorum_incident::stamp::{self, Timestamp};
 use quorum_incident::{Standing, Stretch, What, sentences};
 use quorum_raft::{Index, NodeId, Term};
 use quorum_sim::{FlightId, SimTime};
@@ -78,13 +78,13 @@ pub fn frame(drawn: &DrawnIncident, now: SimTime) -> Frame {
     }
 }
 
-fn stretch(drawn: &DrawnIncident, place: usize, at: Moment) -> Option<&Stretch> {
+fn stretch(drawn: &DrawnIncident, place: usize, at: Timestamp) -> Option<&Stretch> {
     let stretches = &drawn.incident.lanes[place];
     let after = stretches.partition_point(|stretch| stretch.from <= at);
     stretches[..after].last()
 }
 
-fn member_view(drawn: &DrawnIncident, place: usize, name: String, at: Moment) -> MemberView {
+fn member_view(drawn: &DrawnIncident, place: usize, name: String, at: Timestamp) -> MemberView {
     let stretch = stretch(drawn, place, at).copied();
     let standing = match stretch {
         // A log may begin in the middle of a term. Until a line names it, nobody knows whether the member follows.
@@ -131,7 +131,7 @@ fn member_view(drawn: &DrawnIncident, place: usize, name: String, at: Moment) ->
 }
 
 /// What each member has answered in the latest election of a candidate.
-fn ballots(drawn: &DrawnIncident, candidate: usize, at: Moment) -> Vec<(NodeId, BallotView)> {
+fn ballots(drawn: &DrawnIncident, candidate: usize, at: Timestamp) -> Vec<(NodeId, BallotView)> {
     let places = 0..drawn.incident.members.len();
     let ballot = |voter: usize| {
         if voter == candidate {
@@ -158,7 +158,7 @@ fn ballots(drawn: &DrawnIncident, candidate: usize, at: Moment) -> Vec<(NodeId, 
 }
 
 /// The links that are cut, in both directions.
-fn cut(drawn: &DrawnIncident, at: Moment) -> BTreeSet<(NodeId, NodeId)> {
+fn cut(drawn: &DrawnIncident, at: Timestamp) -> BTreeSet<(NodeId, NodeId)> {
     let findings = drawn.incident.findings.iter();
     let cuts = findings.filter(|finding| matches!(finding.what, What::CutOff { .. }));
     let mut links = BTreeSet::new();
@@ -207,7 +207,7 @@ fn links(cut: &BTreeSet<(NodeId, NodeId)>) -> Vec<LinkView> {
 }
 
 /// The votes that are in flight, and those that were lost just now.
-fn flights(drawn: &DrawnIncident, at: Moment) -> (Vec<FlightView>, Vec<LossView>) {
+fn flights(drawn: &DrawnIncident, at: Timestamp) -> (Vec<FlightView>, Vec<LossView>) {
     let (mut flights, mut losses) = (Vec::new(), Vec::new());
     for (number, vote) in sent_between(drawn, at - LONGEST, at) {
         let arrives = vote.arrived.unwrap_or(vote.sent + SEEN);
@@ -234,10 +234,11 @@ fn flights(drawn: &DrawnIncident, at: Moment) -> (Vec<FlightView>, Vec<LossView>
 }
 
 /// Says what happened last.
-fn sentence(drawn: &DrawnIncident, at: Moment) -> String {
+fn sentence(drawn: &DrawnIncident, at: Timestamp) -> String {
     let incident = &drawn.incident;
     let name = |place: usize| &incident.members[place].name;
-    let told_at = |from: Moment, what: String| (from, format!("{}: {what}", stamp::time(from, 3)));
+    let told_at =
+        |from: Timestamp, what: String| (from, format!("{}: {what}", stamp::format_time(from, 3)));
     let elected = incident
         .reigns
         .iter()

@@ -2,7 +2,7 @@
 //! So the speed changes, and each event is shown long enough to be seen.
 
 use super::DrawnIncident;
-use quorum_base::Gather;
+use quorum_base::CollectByInsert;
 use quorum_sim::SimTime;
 use std::collections::BTreeSet;
 
@@ -32,7 +32,9 @@ impl Pace {
         moments.extend(stretches.map(|stretch| stretch.from));
         let (from, to) = drawn.span();
         let moments = moments.into_iter().map(|at| drawn.time(at));
-        let moments: BTreeSet<SimTime> = moments.filter(|at| (from..=to).contains(at)).gather();
+        let moments: BTreeSet<SimTime> = moments
+            .filter(|at| (from..=to).contains(at))
+            .collect_by_insert();
         Pace {
             moments: moments.into_iter().collect(),
         }

@@ -6,7 +6,7 @@ use crate::member_names::Names;
 use crate::scene::Scene;
 use crate::sequence::{Picture, View, Wanted};
 use crate::timeline::{TimelineView, Window};
-use quorum_incident::stamp::Moment;
+use quorum_incident::stamp::Timestamp;
 use quorum_sim::SimTime;
 use quorum_timeline::{Chronicle, Happening, Landmark, Position};
 use quorum_words::tell;
@@ -131,7 +131,7 @@ impl Scene for IncidentScene {
     /// The finding at the playhead, with what its change of leader took.
     fn first_view(&self) -> Option<View> {
         /// Before it and after it, in microseconds.
-        const MARGIN: Moment = 500_000;
+        const MARGIN: Timestamp = 500_000;
         let now = self.drawn.moment(self.now);
         let findings = self.drawn.incident.findings.iter();
         let finding = findings.min_by_key(|finding| (finding.from - now).abs())?;

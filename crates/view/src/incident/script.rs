@@ -6,7 +6,7 @@ use super::{DrawnIncident, member};
 use crate::wording::names;
 use quorum_base::SharedSort;
 use quorum_cluster::{Action, ClientId, Workload};
-use quorum_incident::stamp::{Moment, SECOND};
+use quorum_incident::stamp::{SECOND, Timestamp};
 use quorum_incident::{Finding, Incident, What, sentences::duration};
 use quorum_script::{Runner, Script};
 use quorum_timeline::{Happening, Position, Session};
@@ -108,7 +108,7 @@ fn deed(finding: &Finding, members: usize) -> Option<String> {
         names.join(" ")
     };
     let who = all(&finding.members);
-    let lasted = |until: Moment| (until - finding.from).clamp(1_000, LONGEST) / 1_000;
+    let lasted = |until: Timestamp| (until - finding.from).clamp(1_000, LONGEST) / 1_000;
     let lasts = finding
         .until
         .map_or_else(String::new, |until| format!(" for {}ms", lasted(until)));

@@ -9,7 +9,7 @@ use crate::sequence::messages::{End, Journey};
 use crate::sequence::{LETTERS, LaneView, Look, Picture, Plot, View};
 use crate::wording::labels::MessageLabel;
 use quorum_cluster::Address;
-use quorum_incident::stamp::Moment;
+use quorum_incident::stamp::Timestamp;
 use quorum_incident::{Vote, stamp};
 use quorum_raft::{NodeId, Term};
 use quorum_sim::{FlightId, SimTime};
@@ -65,15 +65,15 @@ fn lanes(drawn: &DrawnIncident, plot: &Plot, selected: Option<NodeId>) -> Vec<La
 /// The moments of the axis, with the times of the logs.
 fn axis(drawn: &DrawnIncident, plot: &Plot) -> Vec<(f64, String)> {
     let (moments, digits) = moments(plot.view.start(), plot.view.to(), plot.width as u64);
-    let label = |time| (plot.x(time), stamp::time(drawn.moment(time), digits));
+    let label = |time| (plot.x(time), stamp::format_time(drawn.moment(time), digits));
     moments.map(label).collect()
 }
 
 /// The votes that were sent between two moments, with their indices in `Incident::votes`.
 pub(super) fn sent_between(
     drawn: &DrawnIncident,
-    from: Moment,
-    to: Moment,
+    from: Timestamp,
+    to: Timestamp,
 ) -> impl Iterator<Item = (usize, &Vote)> {
     let all = &drawn.incident.votes;
     let first = all.partition_point(|vote| vote.sent < from);

@@ -21,7 +21,7 @@ use crate::member_names::Names;
 use crate::members::last_index;
 use crate::wording::names::{self, duration};
 use mailbox::MEMORY_US;
-use quorum_base::Gather;
+use quorum_base::CollectByInsert;
 use quorum_cluster::{Member, Server, TICK_US, TraceEvent};
 use quorum_raft::{Index, Node, NodeId, Role, Term};
 use quorum_timeline::Session;
@@ -157,7 +157,7 @@ fn ring(session: &Session, member: &Member, mailbox: &Mailbox, names: &Names) ->
         .chain(&conf.learners)
         .chain(senders)
         .copied()
-        .gather();
+        .collect_by_insert();
     ids.insert(member.id());
     let called: Vec<String> = ids.iter().map(|id| names.member(*id)).collect();
     let signs = names::signs(&called.iter().map(String::as_str).collect::<Vec<&str>>());

@@ -1,7 +1,7 @@
 //! Puts drawings into SVG files: one alone, or four with a sentence each.
 
 use crate::stage::geometry::tenths;
-use quorum_base::markup;
+use quorum_base::escape_markup;
 
 /// The room around a drawing, in pixels.
 const MARGIN: f64 = 24.0;
@@ -100,14 +100,17 @@ fn panel(
         .enumerate()
         .map(|(place, line)| {
             let y = height + LINE * (place + 2) as f64 + 4.0;
-            format!(r#"<text x="{inset}" y="{y}">{}</text>"#, markup(&line))
+            format!(
+                r#"<text x="{inset}" y="{y}">{}</text>"#,
+                escape_markup(&line)
+            )
         });
     format!(
         r#"{}<path d="M0 {height}H{width}M0 0H{width}V{whole}H0Z" fill="none" stroke="{ink}" stroke-opacity="0.25"/><g fill="{ink}" font-family="{}" font-size="{LETTERS}"><text x="{inset}" y="{head}" font-weight="700">{number}</text><text x="{}" y="{head}" font-size="13" text-anchor="end" opacity="0.7">{}</text>{}</g>"#,
         drawing.content,
-        markup(&drawing.face),
+        escape_markup(&drawing.face),
         width - inset,
-        markup(time),
+        escape_markup(time),
         lines.collect::<String>()
     )
 }
@@ -139,7 +142,7 @@ fn moved(x: f64, y: f64, content: &str) -> String {
 
 fn file(size: (f64, f64), like: &Drawing, title: &str, content: &str) -> String {
     let (width, height) = (size.0.ceil(), size.1.ceil());
-    let title = markup(&title.replace(char::is_control, " "));
+    let title = escape_markup(&title.replace(char::is_control, " "));
     format!(
         r#"<svg xmlns="http://www.w3.org/2000/svg" width="{width}" height="{height}" viewBox="0 0 {width} {height}" role="img"><title>{title}</title><rect width="{width}" height="{height}" fill="{}"/>{content}</svg>"#,
         like.ground

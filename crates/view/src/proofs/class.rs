@@ -2,7 +2,7 @@
 
 use super::assignment::Assignment;
 use super::sent::{Sent, sent};
-use quorum_base::{Gather, pasted};
+use quorum_base::{CollectByInsert, pasted};
 use quorum_lessons::{Handout, Homework, Judged, Lesson, ProofError};
 use quorum_sim::SimTime;
 use quorum_words::language;
@@ -133,7 +133,7 @@ impl Class {
 
     /// Adds the lesson in a text to the assignments, and returns its place.
     fn add(&mut self, text: &str) -> Result<usize, String> {
-        let (text, lesson) = pasted::read(text, Lesson::parse);
+        let (text, lesson) = pasted::parse_with_cleanup(text, Lesson::parse);
         let lesson = lesson.map_err(|errors| errors.render("lesson"))?;
         self.assignments.push(Assignment::new(lesson, &text));
         Ok(self.assignments.len() - 1)
@@ -215,7 +215,7 @@ impl Class {
             let steps = columns.iter().map(|column| column.step);
             let done = steps.filter(|step| homework.runs.contains_key(step));
             let verdicts = done.map(|step| (step, Verdict::of(homework, step, lesson)));
-            (place, verdicts.gather::<BTreeMap<_, _>>())
+            (place, verdicts.collect_by_insert::<BTreeMap<_, _>>())
         };
         let found = match self.named.get(&homework.lesson) {
             Some(Named::Here(place)) => Some(by(*place)),

@@ -7,7 +7,7 @@ use crate::member_names::Names;
 use crate::members::term_of;
 use crate::stage::geometry::{Point, tenths};
 use crate::wording::labels::{call_line, client_name};
-use quorum_base::Gather;
+use quorum_base::CollectByInsert;
 use quorum_cluster::{Address, ClientId, Outcome};
 use quorum_raft::{NodeId, Term};
 use quorum_sim::SimTime;
@@ -70,7 +70,11 @@ fn vertical(x: f64, top: f64, bottom: f64) -> Form {
 /// Clients above members, each in the order of their ids.
 fn lanes(session: &Session, wanted: &Wanted, plot: &Plot) -> Vec<LaneView> {
     let world = session.world();
-    let clients: BTreeSet<ClientId> = session.operations().iter().map(|it| it.client).gather();
+    let clients: BTreeSet<ClientId> = session
+        .operations()
+        .iter()
+        .map(|it| it.client)
+        .collect_by_insert();
     let members: Vec<NodeId> = world.present().map(|member| member.id()).collect();
     let names = Names::of(world).short(&members, LETTERS);
     let clients = clients

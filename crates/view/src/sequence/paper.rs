@@ -3,7 +3,7 @@
 
 use super::{Form, GUTTER, Look, Picture, Shape};
 use crate::stage::geometry::{Point, tenths};
-use quorum_base::markup;
+use quorum_base::escape_markup;
 use quorum_raft::Term;
 use quorum_words::{key, say, tell};
 
@@ -42,8 +42,8 @@ pub fn svg(picture: &Picture, size: (f64, f64), name: &str) -> String {
         tenths(width),
         tenths(height)
     ));
-    file.line(&format!("<title>{}</title>", markup(title)));
-    file.line(&format!("<desc>{}</desc>", markup(name)));
+    file.line(&format!("<title>{}</title>", escape_markup(title)));
+    file.line(&format!("<desc>{}</desc>", escape_markup(name)));
     file.line(&format!(
         "<rect width=\"100%\" height=\"100%\" fill=\"{PAPER}\"/>"
     ));
@@ -84,7 +84,7 @@ impl Writer {
             "<text x=\"{}\" y=\"{}\" fill=\"{fill}\" text-anchor=\"{anchor}\" font-size=\"{size}\">{}</text>",
             tenths(at.x),
             tenths(at.y),
-            markup(words)
+            escape_markup(words)
         ));
     }
 
@@ -103,7 +103,7 @@ impl Writer {
                 "<text x=\"{}\" y=\"{}\" text-anchor=\"middle\" font-size=\"10\" {style}>{}</text>",
                 tenths(at.x),
                 tenths(at.y),
-                markup(words)
+                escape_markup(words)
             )),
         }
     }

@@ -2,7 +2,7 @@
 
 use super::names::known;
 use crate::member_names::Names;
-use quorum_base::{Phrase, Say, Value};
+use quorum_base::{Localize, Phrase, Value};
 use quorum_raft::NodeId;
 use quorum_words::{slug, translation};
 
@@ -12,7 +12,7 @@ pub trait Wording {
     fn wording(&self) -> String;
 }
 
-impl<T: Say + ?Sized> Wording for T {
+impl<T: Localize + ?Sized> Wording for T {
     fn wording(&self) -> String {
         known().wording(self)
     }
@@ -20,10 +20,10 @@ impl<T: Say + ?Sized> Wording for T {
 
 impl Names {
     /// The sentence for a value, such as an error, in the language of the page.
-    pub fn wording(&self, what: &(impl Say + ?Sized)) -> String {
+    pub fn wording(&self, what: &(impl Localize + ?Sized)) -> String {
         let mut phrase = what.phrase();
         name_members(&mut phrase, self);
-        phrase.say(&template)
+        phrase.render(&template)
     }
 }
 
@@ -65,7 +65,7 @@ mod tests {
     use quorum_words::{Language, speak};
 
     /// The sentence by `Display`, in English and in Portuguese.
-    fn said(what: &(impl Say + ToString)) -> [String; 3] {
+    fn said(what: &(impl Localize + ToString)) -> [String; 3] {
         let english = what.wording();
         speak(Language::Portuguese);
         let portuguese = what.wording();

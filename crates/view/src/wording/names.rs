@@ -7,7 +7,7 @@ pub use deprecated::{call, member, names};
 pub(crate) use deprecated::{known, named, remember};
 
 use crate::frame::{OutcomeView, RoleView};
-use quorum_base::Gather;
+use quorum_base::CollectByInsert;
 use quorum_raft::{Index, NodeId, Term};
 use quorum_sim::SimTime;
 use quorum_words::{key, tell};
@@ -39,7 +39,7 @@ pub fn signs(names: &[&str]) -> Vec<String> {
         numbers.iter().map(|all| all.get(place).cloned()).collect()
     };
     let differ = |one: &Vec<String>| {
-        names.len() > 1 && one.iter().gather::<BTreeSet<_>>().len() == names.len()
+        names.len() > 1 && one.iter().collect_by_insert::<BTreeSet<_>>().len() == names.len()
     };
     let places = 0..numbers.first().map_or(0, Vec::len);
     let telling = places.filter_map(column).rfind(differ);

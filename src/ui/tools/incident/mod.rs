@@ -215,7 +215,7 @@ impl State {
     }
 
     fn file_name(&self, ending: &str) -> String {
-        let day = crate::incident::stamp::day(self.found.span.0);
+        let day = crate::incident::stamp::format_date(self.found.span.0);
         format!("incident-{day}.{ending}")
     }
 

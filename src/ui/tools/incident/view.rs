@@ -167,7 +167,7 @@ impl Page {
         let mut places = group.findings.clone();
         places.shared_sort_by_key(|place| self.drawn.incident.findings[*place].from);
         let times = places.into_iter().take(MOST).map(|place| {
-            let at = stamp::time(self.drawn.incident.findings[place].from, 1);
+            let at = stamp::format_time(self.drawn.incident.findings[place].from, 1);
             button("btn to-line mono", at, Message::Go(place))
         });
         html! { <p class="row times">{say!("incident.times")}{for times}</p> }

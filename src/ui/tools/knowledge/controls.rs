@@ -1,7 +1,7 @@
 //! What leads to another member, and through the time of this one.
 
 use super::{Message, State};
-use crate::base::Gather;
+use crate::base::CollectByInsert;
 use crate::raft::NodeId;
 use crate::sim::SimTime;
 use crate::timeline::{Standing, Stretch};
@@ -57,7 +57,7 @@ pub fn transport(run: &Run, play: Html) -> Html {
     let places = stretches
         .iter()
         .map(|it| (1_000 * it.from.time.0 / end, it));
-    let places: BTreeMap<u64, &Stretch> = places.gather();
+    let places: BTreeMap<u64, &Stretch> = places.collect_by_insert();
     let bars = places.into_iter().map(|(thousandths, stretch)| {
         let left = thousandths as f64 / 10.0;
         let standing = match stretch.standing {

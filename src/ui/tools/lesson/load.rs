@@ -114,7 +114,7 @@ impl State {
 
     /// Reads a lesson and opens it, or says what is wrong with it.
     fn read(&mut self, name: String, address: String, from: &str, text: String, run: &mut Run) {
-        let (text, lesson) = pasted::read(&text, Lesson::parse);
+        let (text, lesson) = pasted::parse_with_cleanup(&text, Lesson::parse);
         let (text, lesson) = (
             text.into_owned(),
             lesson.map_err(|errors| errors.render(from)),

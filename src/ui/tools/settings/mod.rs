@@ -7,7 +7,7 @@ mod places;
 #[cfg(test)]
 mod tests;
 
-use crate::base::Gather;
+use crate::base::CollectByInsert;
 use crate::cluster::WorldOptions;
 use crate::raft::rules::{Rule, Rules};
 use crate::sim::LinkOptions;
@@ -373,7 +373,7 @@ impl State {
 fn written(options: &WorldOptions) -> BTreeMap<Field, String> {
     let fields = Field::ALL.iter();
     let written = fields.map(|field| (*field, field.written(options)));
-    written.gather()
+    written.collect_by_insert()
 }
 
 fn switched(rules: Rules, rule: Rule) -> Rules {

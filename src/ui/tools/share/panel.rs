@@ -1,7 +1,7 @@
 //! The panel with the link and the files, and the button that opens it.
 
 use super::{Message, State, read};
-use crate::base::markup;
+use crate::base::escape_markup;
 use crate::ui::browser::{home, is_here_only, load_text, save_file, site};
 use crate::ui::elements::{
     self, LinkField, click, close_button, copied_words, file_button, segment,
@@ -81,7 +81,7 @@ fn save_page(title: &str, address: &str) {
     const HEAD: &str = "<meta charset=\"utf-8\" />";
     let opens = format!(
         "{HEAD}<meta name=\"opens\" content=\"{}\" />",
-        markup(address)
+        escape_markup(address)
     );
     let name = format!("{}.html", title.replace(['/', '\\', ':'], " "));
     let save = move |page: Result<String, String>| match page {

@@ -92,7 +92,10 @@ impl Server {
             // Without that rule the term may have no entry for a long time.
             let has_noop = self.node.options().rules.on(Rule::NoopAtStart);
             let is_new = || self.node.term_at(self.node.applied_index()) != Some(self.node.term());
-            leads && has_noop && self.options.behaviour().leases_end_once() && is_new()
+            leads
+                && has_noop
+                && self.options.behaviour().revoking_lease_is_not_renewed()
+                && is_new()
         };
         if leads == self.lessor.leads || must_wait() {
             return;
@@ -164,7 +167,7 @@ impl Server {
             self.propose_own(Order::Request(Request::LeaseRevoke(id)));
             if let Some(ends) = self.lessor.ends.get_mut(&id) {
                 ends.ask_at = now + ASK_AGAIN_TICKS;
-                if !self.options.behaviour().leases_end_once() {
+                if !self.options.behaviour().revoking_lease_is_not_renewed() {
                     ends.at = ends.ask_at;
                 }
             }
@@ -220,12 +223,12 @@ impl Server {
     fn must_wait(&self, call: &Call) -> bool {
         let is_over = |id| matches!(self.lessor.ends.get(id), Some(ends) if ends.at <= self.ticked);
         let is_over = matches!(call, Call::LeaseKeepAlive(id) if is_over(id));
-        self.options.behaviour().leases_end_once() && (is_over || !self.lessor.leads)
+        self.options.behaviour().revoking_lease_is_not_renewed() && (is_over || !self.lessor.leads)
     }
 
     /// Called when a lease is gone: answers the keep-alives that have waited for that.
     pub(super) fn tell_of_end(&mut self, id: LeaseId, out: &mut Effects) {
-        if !self.lessor.leads || !self.options.behaviour().leases_end_once() {
+        if !self.lessor.leads || !self.options.behaviour().revoking_lease_is_not_renewed() {
             return;
         }
         let ended = Call::LeaseKeepAlive(id);

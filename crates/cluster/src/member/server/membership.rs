@@ -233,8 +233,8 @@ impl Server {
     /// the cluster never has a leader again.
     pub(in crate::member) fn take_leave(&mut self, out: &mut Effects) {
         let behaviour = self.options.behaviour();
-        let ends_by_itself = self.options.as_etcd && behaviour.removal_ends_as_etcds();
-        if ends_by_itself || !behaviour.removed_leader_stays() {
+        let ends_by_itself = self.options.as_etcd && behaviour.removed_member_exits_like_etcd();
+        if ends_by_itself || !behaviour.removed_leader_keeps_leading() {
             return out.end(Effect::Leave);
         }
         for (other, _) in self.roster.members() {
@@ -256,7 +256,7 @@ impl Server {
     /// the removal is on this member's disk, or a crash could leave nobody who knows of it. And only a voter may say
     /// it: the others never ask a learner for its vote, so they would not hear of the removal from one.
     pub(in crate::member) fn send_away(&mut self, from: Address, out: &mut Effects) {
-        let has_farewells = self.options.behaviour().removed_leader_stays();
+        let has_farewells = self.options.behaviour().removed_leader_keeps_leading();
         let votes = self.roster.get(self.id).is_some_and(|own| !own.is_learner);
         if has_farewells && !votes {
             return;

@@ -220,7 +220,7 @@ impl Server {
 
     /// The time of day, in microseconds since 1970.
     fn unix_us(&self) -> u64 {
-        (quorum_base::calendar::BEGINNING as u64).saturating_add(self.reading)
+        (quorum_base::calendar::SIMULATION_START as u64).saturating_add(self.reading)
     }
 
     /// Gives the node the ticks that have passed until the machine's clock shows `reading`.
@@ -254,7 +254,7 @@ impl Server {
     /// elected.
     fn known_term(&self) -> u64 {
         let applied = self.node.term_at(self.node.applied_index());
-        let applied = applied.filter(|_| self.options.behaviour().applied_term_is_told());
+        let applied = applied.filter(|_| self.options.behaviour().responses_report_applied_term());
         applied.unwrap_or(self.node.term()).0
     }
 

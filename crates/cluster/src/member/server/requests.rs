@@ -30,7 +30,7 @@ impl Server {
         out: &mut Effects,
     ) {
         if !self.serving {
-            if self.options.behaviour().refuses_until_serving() {
+            if self.options.behaviour().port_closed_until_serving() {
                 // The port of the process is not open yet.
                 let result = Err(ClientError::ConnectionRefused);
                 out.send(from, Packet::response(operation, result));
@@ -98,9 +98,12 @@ impl Server {
         let Pending { call, caller, .. } = &**self.pending.get(&operation)?;
         Some(match &**call {
             Call::Store(request) => {
-                if let Err(error) = request
-                    .validate_and(!self.options.behaviour().txn_may_put_and_delete_the_rest())
-                {
+                if let Err(error) = request.validate_and(
+                    !self
+                        .options
+                        .behaviour()
+                        .txn_allows_put_with_open_ended_delete(),
+                ) {
                     return Some(Err(error.into()));
                 }
                 if request.is_serializable() {

@@ -6,7 +6,7 @@ use crate::command::Publish;
 use crate::identity::{MemberInfo, member_id, usual_client_url, usual_name, usual_peer_url};
 use crate::require::require;
 use quorum_base::SharedSort;
-use quorum_base::code::{Code, Coder};
+use quorum_base::codec::{Codec, Coder};
 use quorum_raft::{ConfChange, ConfChangeStep, NodeId};
 
 /// The members of the cluster, and those that were removed.
@@ -17,13 +17,13 @@ pub struct Roster {
     pub(super) has_version: bool,
 }
 
-impl Code for Roster {
+impl Codec for Roster {
     fn code(&mut self, coder: &mut Coder<'_>) {
         let (mut ids, mut infos): (Vec<NodeId>, Vec<MemberInfo>) =
             self.members.iter().cloned().unzip();
         ids.code(coder);
         infos.code(coder);
-        if coder.reads() {
+        if coder.is_decoding() {
             self.members = ids.into_iter().zip(infos).collect();
         }
         self.removed.code(coder);

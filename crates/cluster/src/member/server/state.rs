@@ -5,7 +5,7 @@ use super::Server;
 use super::roster::Roster;
 use crate::options::WorldOptions;
 use bytes::Bytes;
-use quorum_base::code::{decode, encode_owned, fields};
+use quorum_base::codec::{decode, encode_owned, impl_struct_codec};
 use quorum_kv::Store;
 use quorum_raft::rules::Rules;
 use quorum_raft::{Envelope, Frozen, Image, Message, Snapshot};
@@ -63,7 +63,7 @@ struct Saved {
     roster: Roster,
 }
 
-fields! { Saved { store, roster } }
+impl_struct_codec! { Saved { store, roster } }
 
 /// The store and the roster of a snapshot, or those of a new cluster if the snapshot is empty.
 ///
@@ -131,7 +131,8 @@ impl Server {
     /// (`--snapshot-count`).
     pub(super) fn save_if_due(&mut self) {
         let applied = self.node.applied_index();
-        let waits = self.options.behaviour().snapshot_keeps_log() && self.node.sends_snapshot();
+        let waits = self.options.behaviour().snapshot_send_defers_compaction()
+            && self.node.sends_snapshot();
         if self.node.snapshot_due() && applied <= self.node.stored_index() && !waits {
             let state = StateCopy::new(self.store.clone(), self.roster.clone());
             // If the log cannot be compacted now, it can be after the next entry.

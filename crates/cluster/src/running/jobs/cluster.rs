@@ -46,7 +46,7 @@ impl ClientProgram {
     }
 
     pub(super) fn member_added(&mut self, out: &mut Outside, answer: Answer) {
-        if out.behaviour.member_add_asks_once() {
+        if out.behaviour.member_add_skips_member_list() {
             return self.last(out, answer);
         }
         out.answered(answer);

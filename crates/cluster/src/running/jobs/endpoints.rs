@@ -20,7 +20,7 @@ impl ClientProgram {
         let first = self.connections.len();
         if let AnswerBody::Members { members, .. } = answer.body {
             let asked = self.program.endpoints.first().cloned();
-            let like = asked.filter(|_| out.behaviour.certificates_go_to_all());
+            let like = asked.filter(|_| out.behaviour.cluster_flag_reuses_certificates());
             let like = like.unwrap_or_default();
             let urls = members.into_iter().flat_map(|member| member.client_urls);
             self.add_connections(urls.map(|url| secured_like(&like, url)));
@@ -102,7 +102,7 @@ impl ClientProgram {
             }
             (None, Err(error)) => Some(error.to_string()),
             (Some(read_us), result) => {
-                if out.behaviour.health_is_one_question() {
+                if out.behaviour.health_times_first_rpc_only() {
                     took_us = read_us;
                 }
                 alarms_of(result)

@@ -57,7 +57,7 @@ impl ClientProgram {
         let Some(lease) = self.lease else {
             return;
         };
-        let gives_up = out.behaviour.keep_alive_gives_up();
+        let gives_up = out.behaviour.first_keep_alive_has_timeout();
         let first = gives_up.then(|| out.now.after(FIRST_KEEP_ALIVE_US));
         let (call, limit) = (Call::LeaseKeepAlive(lease.id), lease.ends.or(first));
         self.ask_until(out, Step::KeepAlive, call, To::Any, limit);

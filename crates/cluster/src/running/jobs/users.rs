@@ -22,7 +22,7 @@ impl ClientProgram {
             name: login.name.clone(),
             password: quorum_kv::password_digest(&login.password),
         }));
-        let for_stream = again && out.behaviour.clients_repeat_as_etcds();
+        let for_stream = again && out.behaviour.clients_retry_like_etcd();
         let is_under_way = |step: &Step| matches!(step, Step::LogIn { again: true });
         if for_stream && self.asks.iter().any(|ask| is_under_way(&ask.step)) {
             return;

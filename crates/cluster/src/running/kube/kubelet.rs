@@ -1,7 +1,7 @@
 //! A kubelet runs the pods that name its worker. It never stops one because etcd is silent, and keeps nothing on a disk.
 
 use crate::shop::Objects;
-use quorum_base::Gather;
+use quorum_base::CollectByInsert;
 use quorum_sim::SimTime;
 use std::collections::BTreeMap;
 
@@ -28,7 +28,7 @@ impl Kubelet {
         let before = std::mem::take(&mut self.running);
         let added = std::mem::replace(&mut self.has_looked, true).then_some(now);
         let since = |number: u64| (number, before.get(&number).copied().unwrap_or(added));
-        self.running = objects.pods_of(self.worker).map(since).gather();
+        self.running = objects.pods_of(self.worker).map(since).collect_by_insert();
         self.running
             .keys()
             .any(|number| !before.contains_key(number))
