@@ -2,7 +2,9 @@
 //! time.
 
 use bytes::Bytes;
-use quorum_raft::{ConfState, Envelope, Node, NodeId, Options, Payload, Ready, Role, Stored};
+use quorum_raft::{
+    ConfState, Envelope, Node, NodeId, Options, Payload, PersistentState, Ready, Role,
+};
 use quorum_sim::stream;
 use std::collections::VecDeque;
 
@@ -29,9 +31,12 @@ impl CoreLoad {
     /// # Panics
     /// There is no member.
     pub fn new(members: u64, under_way: u64) -> CoreLoad {
-        let conf = ConfState::voters((1..=members).map(NodeId));
+        let conf = ConfState::from_voters((1..=members).map(NodeId));
         let node = |id| {
-            let (stored, rng) = (Stored::new(conf.clone()), stream(1, "load", [id, 0]));
+            let (stored, rng) = (
+                PersistentState::new(conf.clone()),
+                stream(1, "load", [id, 0]),
+            );
             Node::new(NodeId(id), Options::default(), stored, rng).expect("an empty disk is valid")
         };
         let mut load = CoreLoad {
@@ -90,10 +95,10 @@ impl CoreLoad {
             self.queue.extend(ready.messages.drain(..));
             if let Some(write) = ready.write.take() {
                 self.queue.extend(write.after_sync);
-                node.stored(write.done);
+                node.report_persisted(write.done);
             }
             if let Some(last) = ready.committed.last() {
-                node.applied(last.index);
+                node.report_applied(last.index);
             }
             if place == LEADER {
                 let commands = (ready.committed)

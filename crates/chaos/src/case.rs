@@ -83,7 +83,7 @@ fn vary_raft(options: Options, rng: &mut Pcg32) -> Options {
 /// Chooses options under which a rule that is switched off makes a difference.
 fn make_rules_matter(options: &mut Options) {
     let rules = options.rules;
-    let off = |some: &[Rule]| some.iter().any(|rule| !rules.on(*rule));
+    let off = |some: &[Rule]| some.iter().any(|rule| !rules.is_on(*rule));
     if off(&[
         Rule::BoundedLease,
         Rule::LeaseEndsOnTransfer,

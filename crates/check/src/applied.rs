@@ -8,7 +8,7 @@ use super::by_index::ByIndex;
 use super::report::{Moment, Report};
 use quorum_cluster::{Claim, Property, StateCopy};
 use quorum_kv::{KeyValue, Revision, Store};
-use quorum_raft::{Frozen, Image, Index, NodeId, Snapshot, Term};
+use quorum_raft::{Index, NodeId, Snapshot, SnapshotData, SnapshotSource, Term};
 use quorum_sim::SmallMap;
 use xxhash_rust::xxh3::{xxh3_64, xxh3_64_with_seed};
 
@@ -95,7 +95,7 @@ impl Applied {
 
     /// The fingerprint of a member's snapshot. Only the keys that are new since its last snapshot are read: to read all
     /// of them each time would make long runs slow.
-    fn digest(&mut self, member: NodeId, image: &Image, seed: u64) -> u64 {
+    fn digest(&mut self, member: NodeId, image: &SnapshotData, seed: u64) -> u64 {
         let Some(state) = StateCopy::of(image) else {
             return xxh3_64_with_seed(&image.bytes(), seed);
         };
@@ -206,14 +206,14 @@ mod tests {
     }
 
     /// Checks snapshots of these members, at these indexes.
-    fn verdict(snapshots: impl IntoIterator<Item = (u64, u64, Image)>) -> Vec<Property> {
+    fn verdict(snapshots: impl IntoIterator<Item = (u64, u64, SnapshotData)>) -> Vec<Property> {
         let mut applied = Applied::default();
         let mut report = Report::default();
         for (member, index, data) in snapshots {
             let snapshot = Snapshot {
                 index: Index(index),
                 term: Term(2),
-                conf: ConfState::voters([NodeId(1)]),
+                conf: ConfState::from_voters([NodeId(1)]),
                 data,
             };
             applied.has_snapshot(report.at(member), NodeId(member), &snapshot);
@@ -235,7 +235,8 @@ mod tests {
             let request = Request::put(vec![number % 7], vec![number]);
             store.apply(&request).expect("there is room");
         };
-        let image = |store: &Store| Image::of(StateCopy::new(store.clone(), Arc::default()));
+        let image =
+            |store: &Store| SnapshotData::new(StateCopy::new(store.clone(), Arc::default()));
         let (mut right, mut wrong) = (Store::default(), Store::default());
         for number in 0..100 {
             put(&mut right, number);
@@ -245,7 +246,7 @@ mod tests {
         (100..110).for_each(|number| put(&mut right, number));
         (100..110).for_each(|number| put(&mut wrong, number));
         let (late, other_late) = (image(&right), image(&wrong));
-        let after = |member, data: &Image| {
+        let after = |member, data: &SnapshotData| {
             vec![
                 (1, 4, early.clone()),
                 (1, 8, late.clone()),

@@ -86,7 +86,7 @@ mod tests {
     use super::*;
 
     fn conf(voters: &[u64]) -> ConfState {
-        ConfState::voters(voters.iter().copied().map(NodeId))
+        ConfState::from_voters(voters.iter().copied().map(NodeId))
     }
 
     fn check(confs: &[ConfState], decides: &ConfState) -> Vec<Property> {

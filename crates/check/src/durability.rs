@@ -4,10 +4,10 @@
 use super::quorum::is_quorum;
 use super::report::Report;
 use quorum_cluster::{Claim, Evidence, Property};
-use quorum_raft::{ConfState, Entry, Index, NodeId, Stored, Term};
+use quorum_raft::{ConfState, Entry, Index, NodeId, PersistentState, Term};
 
 /// The entry that a disk holds at the index.
-pub(super) fn entry_on(disk: &Stored, index: Index) -> Option<&Entry> {
+pub(super) fn entry_on(disk: &PersistentState, index: Index) -> Option<&Entry> {
     // Counted from the end, which is usually near.
     let behind = disk.entries.last()?.index.0.checked_sub(index.0)?;
     let place = (disk.entries.len() - 1).checked_sub(usize::try_from(behind).ok()?)?;
@@ -16,7 +16,7 @@ pub(super) fn entry_on(disk: &Stored, index: Index) -> Option<&Entry> {
 
 /// The term of the entry that a disk holds at the index. It is also known for the entry before the
 /// first one.
-pub(super) fn term_on(disk: &Stored, index: Index) -> Option<Term> {
+pub(super) fn term_on(disk: &PersistentState, index: Index) -> Option<Term> {
     if let Some(entry) = entry_on(disk, index) {
         return Some(entry.term);
     }
@@ -27,7 +27,7 @@ pub(super) fn term_on(disk: &Stored, index: Index) -> Option<Term> {
 }
 
 /// Returns whether a disk has the entry of this term, in its log or covered by its snapshot.
-pub(super) fn has(disk: &Stored, index: Index, term: Term) -> bool {
+pub(super) fn has(disk: &PersistentState, index: Index, term: Term) -> bool {
     disk.snapshot.index >= index || term_on(disk, index) == Some(term)
 }
 
@@ -55,7 +55,7 @@ pub(super) fn expect_on_disk(
     claim: Claim,
     member: NodeId,
     (index, term): (Index, Term),
-    disk: &Stored,
+    disk: &PersistentState,
 ) {
     let now = report.now();
     report.expect(property, has(disk, index, term), || {
@@ -104,7 +104,7 @@ pub(super) fn expect_match(
     (leader, term): (NodeId, Term),
     member: NodeId,
     (index, entry_term): (Index, Term),
-    disk: &Stored,
+    disk: &PersistentState,
 ) {
     if disk.hard_state.term <= term {
         let claim = Claim::Matches {
@@ -124,8 +124,8 @@ mod tests {
     use super::*;
     use quorum_raft::Payload;
 
-    fn disk(term: u64, entries: &[u64]) -> Stored {
-        let mut disk = Stored::new(ConfState::default());
+    fn disk(term: u64, entries: &[u64]) -> PersistentState {
+        let mut disk = PersistentState::new(ConfState::default());
         disk.hard_state.term = Term(term);
         disk.entries = (1..)
             .zip(entries)
@@ -139,7 +139,7 @@ mod tests {
     }
 
     fn voters(count: u64) -> ConfState {
-        ConfState::voters((1..=count).map(NodeId))
+        ConfState::from_voters((1..=count).map(NodeId))
     }
 
     fn committed() -> Evidence {
@@ -180,7 +180,7 @@ mod tests {
 
     #[test]
     fn a_match_is_judged_by_the_disk() {
-        let verdict = |index, disk: &Stored| {
+        let verdict = |index, disk: &PersistentState| {
             let mut report = Report::default();
             let leader = (NodeId(1), Term(3));
             let matched = (Index(index), Term(2));

@@ -35,7 +35,7 @@ mod tests {
     fn conf(voters: &[u64], outgoing: &[u64]) -> ConfState {
         ConfState {
             voters_outgoing: outgoing.iter().copied().map(NodeId).collect(),
-            ..ConfState::voters(voters.iter().copied().map(NodeId))
+            ..ConfState::from_voters(voters.iter().copied().map(NodeId))
         }
     }
 

@@ -45,7 +45,7 @@ fn hides(halo: &Halo, world: &World) -> Option<String> {
 /// The page marks an entry where it is on the disk.
 fn entry(index: Index, world: &World) -> Option<String> {
     let is_saved = |member: &Member| match member.server().map(Server::node) {
-        Some(node) => node.entry(index).map(|_| index <= node.stored_index()),
+        Some(node) => node.entry(index).map(|_| index <= node.persisted_index()),
         None => member.stored().entry(index).map(|_| true),
     };
     match world.members().filter_map(is_saved).max() {

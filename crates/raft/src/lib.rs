@@ -32,7 +32,7 @@
 //!    at the same time, [`Message::AppendRequest`]s to the followers: the disks work in parallel.
 //! 3. A follower checks that the entry attaches to its log, truncates what conflicts, and appends
 //!    it. Its answer, [`Message::AppendAccepted`], is sent when the write is durable.
-//! 4. The leader counts copies: its own when its disk is done ([`Node::stored`]), a follower's when
+//! 4. The leader counts copies: its own when its disk is done ([`Node::report_persisted`]), a follower's when
 //!    it accepts. Once a majority has an entry of the leader's own term, the entry is committed.
 //! 5. The leader hands it out in [`Ready::committed`]; the application applies it and answers the
 //!    client. The next message tells the followers that it is committed, and they apply it, too.
@@ -103,7 +103,7 @@
 //! /// A member: the node, its disk, and what its state machine has applied.
 //! struct Member {
 //!     node: Node,
-//!     disk: Stored,
+//!     disk: PersistentState,
 //!     applied: Vec<Bytes>,
 //! }
 //!
@@ -115,15 +115,15 @@
 //!         messages.extend(ready.messages);
 //!         if let Some(write) = ready.write {
 //!             // This disk is quick: the write is durable at once, and what waits for it can go.
-//!             member.disk.write(&write);
+//!             member.disk.apply_write(&write);
 //!             messages.extend(write.after_sync);
-//!             member.node.stored(write.done);
+//!             member.node.report_persisted(write.done);
 //!         }
 //!         for entry in ready.committed {
 //!             if let Payload::Command(command) = entry.payload {
 //!                 member.applied.push(command);
 //!             }
-//!             member.node.applied(entry.index);
+//!             member.node.report_applied(entry.index);
 //!         }
 //!     }
 //!     messages
@@ -143,10 +143,10 @@
 //!     }
 //! }
 //!
-//! let conf = ConfState::voters((1..=3).map(NodeId));
+//! let conf = ConfState::from_voters((1..=3).map(NodeId));
 //! let mut members = Vec::new();
 //! for id in 1..=3 {
-//!     let disk = Stored::new(conf.clone());
+//!     let disk = PersistentState::new(conf.clone());
 //!     let rng = Pcg32::new(id, 0);
 //!     let node = Node::new(NodeId(id), Options::default(), disk.clone(), rng)?;
 //!     members.push(Member { node, disk, applied: Vec::new() });
@@ -167,24 +167,27 @@
 
 #![warn(missing_docs)]
 
-pub mod electorate;
 pub mod message;
 pub mod progress;
+pub mod quorum;
 pub mod ready;
 pub mod rules;
 
-mod image;
+mod deprecated;
 mod log;
 mod membership;
 mod node;
 mod options;
+mod snapshot_data;
 mod types;
 
-pub use image::{Frozen, Image};
 pub use membership::*;
 pub use message::*;
 pub use node::*;
 pub use options::*;
 pub use progress::*;
 pub use ready::*;
+pub use snapshot_data::{SnapshotData, SnapshotSource};
 pub use types::*;
+
+pub use deprecated::*;

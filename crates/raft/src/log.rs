@@ -12,7 +12,7 @@
 
 use super::ready::{Compaction, WriteDone};
 use super::rules::{LogPosition, Rules};
-use super::types::{Entry, HardState, Index, Payload, Snapshot, Stored, Term};
+use super::types::{Entry, HardState, Index, Payload, PersistentState, Snapshot, Term};
 use quorum_base::SharedVec;
 use std::collections::VecDeque;
 use std::ops::{Bound, RangeBounds};
@@ -27,7 +27,7 @@ use std::sync::Arc;
 pub(super) struct Log {
     entries: SharedVec<Entry>,
     /// The index of the first entry that is not compacted.
-    first: Index,
+    first_index: Index,
     /// The term of the entry before `first`.
     prev_term: Term,
     snapshot: Arc<Snapshot>,
@@ -35,30 +35,30 @@ pub(super) struct Log {
     /// Entries up to here were given to the driver to be applied.
     applying: Index,
     applied: Index,
-    stored: Index,
-    writing: Index,
+    persisted: Index,
+    persisting: Index,
     /// `snapshot` came from the leader and is not written yet.
-    new_snapshot: bool,
+    unwritten_snapshot: bool,
     /// A snapshot that this member took itself and that is not written yet.
-    new_compaction: Option<Compaction>,
-    in_flight: VecDeque<InFlight>,
-    writes: u64,
+    unwritten_compaction: Option<Compaction>,
+    in_flight_writes: VecDeque<InFlightWrite>,
+    write_count: u64,
     /// The number of the last write that contained a snapshot from the leader; 0 before the first.
-    snapshot_write: u64,
+    snapshot_write_number: u64,
     /// Entries of this log that a message holds, too. If they are exactly the ones that the disk
     /// lacks, the next write shares them instead of copying.
-    at_hand: Option<Arc<[Entry]>>,
+    cached_batch: Option<Arc<[Entry]>>,
 }
 
 /// A write that the disk has not confirmed yet.
 #[derive(Clone, Copy, Debug)]
-struct InFlight {
+struct InFlightWrite {
     number: u64,
     /// The last index that this write makes durable, *in the form that the log has now*. If a
     /// suffix is replaced meanwhile, this index is lowered, and the write with the replacement
     /// covers the suffix. So the ABA case (an entry is replaced, and put back by a third leader)
     /// needs no comparison of terms.
-    last: Index,
+    last_index: Index,
 }
 
 impl Log {
@@ -66,15 +66,15 @@ impl Log {
     ///
     /// # Errors
     /// What is wrong with the stored state.
-    pub fn new(stored: Stored) -> Result<Log, &'static str> {
-        check(&stored)?;
-        let Stored {
+    pub fn new(state: PersistentState) -> Result<Log, &'static str> {
+        validate_persistent_state(&state)?;
+        let PersistentState {
             hard_state,
             snapshot,
             entries,
             prev_term,
             applied,
-        } = stored;
+        } = state;
         let first = entries.first().map_or(snapshot.index.next(), |e| e.index);
         let prev_term = if entries.is_empty() {
             snapshot.term
@@ -83,23 +83,23 @@ impl Log {
         };
         let mut log = Log {
             entries,
-            first,
+            first_index: first,
             prev_term,
             committed: snapshot.index,
             applying: applied.max(snapshot.index),
             applied: applied.max(snapshot.index),
-            stored: Index(0),
-            writing: Index(0),
-            new_snapshot: false,
-            new_compaction: None,
-            in_flight: VecDeque::new(),
-            writes: 0,
-            snapshot_write: 0,
-            at_hand: None,
+            persisted: Index(0),
+            persisting: Index(0),
+            unwritten_snapshot: false,
+            unwritten_compaction: None,
+            in_flight_writes: VecDeque::new(),
+            write_count: 0,
+            snapshot_write_number: 0,
+            cached_batch: None,
             snapshot,
         };
-        log.stored = log.last_index();
-        log.writing = log.last_index();
+        log.persisted = log.last_index();
+        log.persisting = log.last_index();
         // A broken disk may have lost the end of the log. The missing entries do not count as
         // committed here, whatever the hard state says.
         log.committed = hard_state
@@ -113,18 +113,18 @@ impl Log {
     }
 
     pub fn first_index(&self) -> Index {
-        self.first
+        self.first_index
     }
 
-    /// See [`Stored::share_log`].
-    pub fn share_with(&mut self, other: &Stored) {
-        if let Some(before) = other.place_of(self.first) {
-            self.entries.share_with(&other.entries, before);
+    /// See [`PersistentState::share_log`].
+    pub fn share_entries_with(&mut self, other: &PersistentState) {
+        if let Some(offset) = other.position_of(self.first_index) {
+            self.entries.share_with(&other.entries, offset);
         }
     }
 
     pub fn last_index(&self) -> Index {
-        Index(self.first.0 + self.entries.len() as u64 - 1)
+        Index(self.first_index.0 + self.entries.len() as u64 - 1)
     }
 
     pub fn last_term(&self) -> Term {
@@ -133,7 +133,7 @@ impl Log {
     }
 
     /// The position of the last entry, as elections compare it (paper §5.4.1).
-    pub fn end(&self) -> LogPosition {
+    pub fn last_position(&self) -> LogPosition {
         LogPosition {
             term: self.last_term(),
             index: self.last_index(),
@@ -148,8 +148,8 @@ impl Log {
         self.applied
     }
 
-    pub fn stored(&self) -> Index {
-        self.stored
+    pub fn persisted(&self) -> Index {
+        self.persisted
     }
 
     pub fn snapshot(&self) -> &Arc<Snapshot> {
@@ -159,14 +159,14 @@ impl Log {
     /// `None` if the entry is compacted or not there yet.
     #[inline]
     pub fn entry(&self, index: Index) -> Option<&Entry> {
-        let position = index.0.checked_sub(self.first.0)?;
+        let position = index.0.checked_sub(self.first_index.0)?;
         self.entries.get(usize::try_from(position).ok()?)
     }
 
     /// Also known for the entry before the first one. `None` if it is compacted or not there yet.
     #[inline]
     pub fn term_at(&self, index: Index) -> Option<Term> {
-        if index.next() == self.first {
+        if index.next() == self.first_index {
             return Some(self.prev_term);
         }
         self.entry(index).map(|entry| entry.term)
@@ -185,7 +185,7 @@ impl Log {
             Bound::Unbounded => u64::MAX,
         };
         let position = |index: u64| {
-            let position = index.saturating_sub(self.first.0);
+            let position = index.saturating_sub(self.first_index.0);
             usize::try_from(position).unwrap_or(usize::MAX)
         };
         self.entries.range(position(from), position(to))
@@ -194,11 +194,11 @@ impl Log {
     /// Searches backwards from `index` for the last entry whose term is at most `term`, and stops
     /// at the first one whose term is not known any more, or at index 0. Two logs may agree there:
     /// every entry that was skipped has a higher term than the other log can have at its place.
-    pub fn last_with_term_up_to(&self, index: Index, term: Term) -> (Index, Term) {
+    pub fn find_conflict_by_term(&self, index: Index, term: Term) -> (Index, Term) {
         let mut at = index.min(self.last_index());
         loop {
             match self.term_at(at) {
-                Some(own) if own <= term => return (at, own),
+                Some(local_term) if local_term <= term => return (at, local_term),
                 // Index 0 is its own predecessor, and a disk may claim any term for it.
                 Some(_) if at > Index(0) => at = at.prev(),
                 _ => return (at, Term(0)),
@@ -216,25 +216,26 @@ impl Log {
     }
 
     /// Appends the entries of a message that the log lacks, which begin at `new`.
-    pub fn push_from(&mut self, entries: &Arc<[Entry]>, new: usize) {
-        for entry in &entries[new..] {
+    pub fn append_suffix(&mut self, entries: &Arc<[Entry]>, start: usize) {
+        for entry in &entries[start..] {
             self.push(entry.clone());
         }
-        if new == 0 {
-            self.has_at_hand(entries.clone());
+        if start == 0 {
+            self.cache_batch(entries.clone());
         }
     }
 
     /// Remembers entries of this log that a message holds, too: see the field `at_hand`.
-    pub fn has_at_hand(&mut self, entries: Arc<[Entry]>) {
-        self.at_hand = Some(entries);
+    pub fn cache_batch(&mut self, entries: Arc<[Entry]>) {
+        self.cached_batch = Some(entries);
     }
 
     pub fn truncate_from(&mut self, from: Index) {
         assert!(from > self.committed, "committed entries are never cut off");
-        self.at_hand = None;
-        self.entries.truncate((from.0 - self.first.0) as usize);
-        self.forget_stored_after(from.prev());
+        self.cached_batch = None;
+        self.entries
+            .truncate((from.0 - self.first_index.0) as usize);
+        self.rewind_persisted_to(from.prev());
     }
 
     /// Moves the commit index and returns whether it moved. [`Rules::may_move_commit`] decides.
@@ -254,16 +255,16 @@ impl Log {
     /// Replaces the whole log by a snapshot from the leader.
     pub fn restore(&mut self, snapshot: Arc<Snapshot>) {
         // The snapshot has the same committed entries, so those on the disk still count as durable.
-        self.forget_stored_after(self.committed.min(snapshot.index));
-        self.at_hand = None;
+        self.rewind_persisted_to(self.committed.min(snapshot.index));
+        self.cached_batch = None;
         self.entries = SharedVec::default();
-        self.first = snapshot.index.next();
+        self.first_index = snapshot.index.next();
         self.prev_term = snapshot.term;
         self.committed = snapshot.index;
         self.applying = snapshot.index;
-        self.writing = snapshot.index;
-        self.new_compaction = None;
-        self.new_snapshot = true;
+        self.persisting = snapshot.index;
+        self.unwritten_compaction = None;
+        self.unwritten_snapshot = true;
         self.snapshot = snapshot;
     }
 
@@ -271,17 +272,17 @@ impl Log {
     /// `tail`.
     pub fn compact(&mut self, snapshot: Arc<Snapshot>, tail: u64) {
         let keep_from = Index(snapshot.index.0.saturating_sub(tail)).next();
-        if keep_from > self.first {
+        if keep_from > self.first_index {
             self.prev_term = self
                 .term_at(keep_from.prev())
                 .expect("the entry is still there");
             self.entries
-                .trim_front((keep_from.0 - self.first.0) as usize);
-            self.first = keep_from;
+                .trim_front((keep_from.0 - self.first_index.0) as usize);
+            self.first_index = keep_from;
         }
-        self.new_compaction = Some(Compaction {
+        self.unwritten_compaction = Some(Compaction {
             snapshot: snapshot.clone(),
-            prev_index: self.first.prev(),
+            prev_index: self.first_index.prev(),
             prev_term: self.prev_term,
         });
         self.snapshot = snapshot;
@@ -289,15 +290,15 @@ impl Log {
 
     /// Appends the next entries to apply to `list`, and marks them as being applied.
     pub fn take_committed(&mut self, rules: Rules, list: &mut Vec<Entry>) {
-        if let Some(until) = self.to_apply(rules) {
+        if let Some(until) = self.max_appliable_index(rules) {
             list.extend(self.range(self.applying.next()..=until).cloned());
             self.applying = until;
         }
     }
 
     /// The last index that can be applied now; `None` if there is nothing new to apply.
-    pub fn to_apply(&self, rules: Rules) -> Option<Index> {
-        let until = rules.may_apply_up_to(self.committed, self.stored);
+    pub fn max_appliable_index(&self, rules: Rules) -> Option<Index> {
+        let until = rules.may_apply_up_to(self.committed, self.persisted);
         (until > self.applying).then_some(until)
     }
 
@@ -308,7 +309,7 @@ impl Log {
     }
 
     /// Returns whether a committed membership change is not applied yet.
-    pub fn has_unapplied_change(&self) -> bool {
+    pub fn has_unapplied_conf_change(&self) -> bool {
         self.range(self.applied.next()..=self.committed)
             .any(|entry| matches!(entry.payload, Payload::ConfChange(_)))
     }
@@ -317,7 +318,7 @@ impl Log {
     pub fn assert_invariants(&self) {
         let last = self.last_index();
         assert!(
-            self.first <= self.snapshot.index.next(),
+            self.first_index <= self.snapshot.index.next(),
             "nothing is missing between the snapshot and the log"
         );
         assert!(
@@ -326,16 +327,16 @@ impl Log {
         );
         assert!(self.committed <= last, "committed entries are in the log");
         assert!(
-            self.stored <= self.writing && self.writing <= last,
+            self.persisted <= self.persisting && self.persisting <= last,
             "the disk has only what it was given"
         );
     }
 
-    fn forget_stored_after(&mut self, index: Index) {
-        self.stored = self.stored.min(index);
-        self.writing = self.writing.min(index);
-        for write in &mut self.in_flight {
-            write.last = write.last.min(index);
+    fn rewind_persisted_to(&mut self, index: Index) {
+        self.persisted = self.persisted.min(index);
+        self.persisting = self.persisting.min(index);
+        for write in &mut self.in_flight_writes {
+            write.last_index = write.last_index.min(index);
         }
     }
 }
@@ -345,24 +346,27 @@ impl Log {
 impl Log {
     /// Returns whether the next write has entries or a snapshot to store.
     pub fn has_unwritten(&self) -> bool {
-        self.writing < self.last_index() || self.new_snapshot || self.new_compaction.is_some()
+        self.persisting < self.last_index()
+            || self.unwritten_snapshot
+            || self.unwritten_compaction.is_some()
     }
 
     /// The number of the newest write that is not durable yet.
-    pub fn last_in_flight(&self) -> Option<u64> {
-        self.in_flight.back().map(|write| write.number)
+    pub fn last_in_flight_write(&self) -> Option<u64> {
+        self.in_flight_writes.back().map(|write| write.number)
     }
 
     /// Returns whether a snapshot from the leader is not durable yet.
     pub fn has_pending_snapshot(&self) -> bool {
-        let oldest = self.in_flight.front();
-        self.new_snapshot || oldest.is_some_and(|write| write.number <= self.snapshot_write)
+        let oldest = self.in_flight_writes.front();
+        self.unwritten_snapshot
+            || oldest.is_some_and(|write| write.number <= self.snapshot_write_number)
     }
 
     /// Takes the snapshot from the leader that the disk and the state machine still lack. It counts
     /// as applied only from now on, since it may have waited here for the disk.
     pub fn take_snapshot(&mut self) -> Option<Arc<Snapshot>> {
-        if !std::mem::take(&mut self.new_snapshot) {
+        if !std::mem::take(&mut self.unwritten_snapshot) {
             return None;
         }
         self.applied = self.snapshot.index;
@@ -371,7 +375,7 @@ impl Log {
 
     /// Takes this member's own snapshot, if the disk still lacks it.
     pub fn take_compaction(&mut self) -> Option<Compaction> {
-        self.new_compaction.take()
+        self.unwritten_compaction.take()
     }
 
     /// Returns the entries that the disk lacks, with the receipt of the write that stores them.
@@ -381,19 +385,19 @@ impl Log {
         hard_state: HardState,
         snapshot: Option<Index>,
     ) -> (Arc<[Entry]>, WriteDone) {
-        let entries = self.unwritten();
+        let entries = self.unwritten_entries();
         let last = entries.last().map(|entry| (entry.index, entry.term));
-        self.writes += 1;
-        self.writing = self.last_index();
-        self.in_flight.push_back(InFlight {
-            number: self.writes,
-            last: self.writing,
+        self.write_count += 1;
+        self.persisting = self.last_index();
+        self.in_flight_writes.push_back(InFlightWrite {
+            number: self.write_count,
+            last_index: self.persisting,
         });
         if snapshot.is_some() {
-            self.snapshot_write = self.writes;
+            self.snapshot_write_number = self.write_count;
         }
         let done = WriteDone {
-            number: self.writes,
+            number: self.write_count,
             last,
             snapshot,
             term: hard_state.term,
@@ -401,13 +405,13 @@ impl Log {
         (entries, done)
     }
 
-    fn unwritten(&mut self) -> Arc<[Entry]> {
-        let (first, last) = (self.writing.next(), self.last_index());
+    fn unwritten_entries(&mut self) -> Arc<[Entry]> {
+        let (first, last) = (self.persisting.next(), self.last_index());
         if first > last {
             return Arc::default();
         }
         let ends = |entries: &[Entry]| Some((entries.first()?.index, entries.last()?.index));
-        match self.at_hand.take() {
+        match self.cached_batch.take() {
             Some(entries) if ends(&entries) == Some((first, last)) => entries,
             _ => self.range(first..).cloned().collect(),
         }
@@ -415,22 +419,22 @@ impl Log {
 
     /// Marks this write and all earlier ones as durable. Returns whether `stored` moved.
     pub fn finish_write(&mut self, number: u64) -> bool {
-        let before = self.stored;
-        while let Some(write) = self.in_flight.front().copied() {
+        let before = self.persisted;
+        while let Some(write) = self.in_flight_writes.front().copied() {
             if write.number > number {
                 break;
             }
-            self.in_flight.pop_front();
-            self.stored = self.stored.max(write.last);
+            self.in_flight_writes.pop_front();
+            self.persisted = self.persisted.max(write.last_index);
         }
-        self.stored != before
+        self.persisted != before
     }
 }
 
-fn check(stored: &Stored) -> Result<(), &'static str> {
+fn validate_persistent_state(state: &PersistentState) -> Result<(), &'static str> {
     let mut last: Option<(Index, Term)> = None;
-    for entry in stored.entries.iter() {
-        let (index, term) = last.unwrap_or((entry.index.prev(), stored.prev_term));
+    for entry in state.entries.iter() {
+        let (index, term) = last.unwrap_or((entry.index.prev(), state.prev_term));
         if entry.index.0 == 0 || entry.index != index.next() {
             return Err("the entries are not contiguous");
         }
@@ -439,19 +443,19 @@ fn check(stored: &Stored) -> Result<(), &'static str> {
         }
         last = Some((entry.index, entry.term));
     }
-    match (stored.entries.first(), last) {
+    match (state.entries.first(), last) {
         (Some(first), Some((last, term))) => {
-            if first.index > stored.snapshot.index.next() {
+            if first.index > state.snapshot.index.next() {
                 return Err("entries between the snapshot and the log are missing");
             }
-            if last < stored.snapshot.index {
+            if last < state.snapshot.index {
                 return Err("the log ends before the snapshot");
             }
-            if term > stored.hard_state.term {
+            if term > state.hard_state.term {
                 return Err("the last entry has a higher term than the member");
             }
         }
-        _ if stored.snapshot.term > stored.hard_state.term => {
+        _ if state.snapshot.term > state.hard_state.term => {
             return Err("the snapshot has a higher term than the member");
         }
         _ => {}

@@ -89,8 +89,8 @@ impl ConfState {
     /// Returns whether the node votes, in the new or the old configuration.
     pub fn is_voter(&self, id: NodeId) -> bool {
         // Fast path: ids usually count from 1, and every step asks for this.
-        let place = id.0.wrapping_sub(1) as usize;
-        self.voters.get(place) == Some(&id)
+        let position = id.0.wrapping_sub(1) as usize;
+        self.voters.get(position) == Some(&id)
             || self.voters.contains(&id)
             || self.voters_outgoing.contains(&id)
     }
@@ -113,9 +113,9 @@ impl ConfState {
     ///
     /// # Errors
     /// The change is not possible in this configuration.
-    pub fn changed(&self, change: &ConfChange) -> Result<ConfState, ConfError> {
+    pub fn with_change(&self, change: &ConfChange) -> Result<ConfState, ConfError> {
         if change.is_leave() {
-            return self.left();
+            return self.leave_joint();
         }
         if self.is_joint() {
             return Err(ConfError::StillJoint);
@@ -129,7 +129,7 @@ impl ConfState {
             next.auto_leave = change.transition != Transition::JointExplicit;
         }
         for step in &change.changes {
-            next.take_step(*step)?;
+            next.apply_step(*step)?;
         }
         if next.voters.is_empty() {
             return Err(ConfError::NoVoters);
@@ -138,47 +138,47 @@ impl ConfState {
     }
 
     /// The configuration that follows when the joint one is left.
-    fn left(&self) -> Result<ConfState, ConfError> {
+    fn leave_joint(&self) -> Result<ConfState, ConfError> {
         if !self.is_joint() {
             return Err(ConfError::NotJoint);
         }
         let mut next = self.clone();
         for id in std::mem::take(&mut next.learners_next) {
-            insert(&mut next.learners, id);
+            insert_sorted(&mut next.learners, id);
         }
         next.voters_outgoing.clear();
         next.auto_leave = false;
         Ok(next)
     }
 
-    fn take_step(&mut self, step: ConfChangeStep) -> Result<(), ConfError> {
+    fn apply_step(&mut self, step: ConfChangeStep) -> Result<(), ConfError> {
         let (ConfChangeStep::AddVoter(id)
         | ConfChangeStep::AddLearner(id)
         | ConfChangeStep::Remove(id)) = step;
         if id == NodeId(0) {
             return Err(ConfError::NoId);
         }
-        remove(&mut self.voters, id);
-        remove(&mut self.learners, id);
-        remove(&mut self.learners_next, id);
+        remove_id(&mut self.voters, id);
+        remove_id(&mut self.learners, id);
+        remove_id(&mut self.learners_next, id);
         match step {
-            ConfChangeStep::AddVoter(_) => insert(&mut self.voters, id),
+            ConfChangeStep::AddVoter(_) => insert_sorted(&mut self.voters, id),
             ConfChangeStep::AddLearner(_) if self.voters_outgoing.contains(&id) => {
-                insert(&mut self.learners_next, id);
+                insert_sorted(&mut self.learners_next, id);
             }
-            ConfChangeStep::AddLearner(_) => insert(&mut self.learners, id),
+            ConfChangeStep::AddLearner(_) => insert_sorted(&mut self.learners, id),
             ConfChangeStep::Remove(_) => {}
         }
         Ok(())
     }
 }
 
-fn insert(list: &mut Vec<NodeId>, id: NodeId) {
-    if let Err(place) = list.binary_search(&id) {
-        list.insert(place, id);
+fn insert_sorted(list: &mut Vec<NodeId>, id: NodeId) {
+    if let Err(position) = list.binary_search(&id) {
+        list.insert(position, id);
     }
 }
 
-fn remove(list: &mut Vec<NodeId>, id: NodeId) {
+fn remove_id(list: &mut Vec<NodeId>, id: NodeId) {
     list.retain(|other| *other != id);
 }

@@ -15,14 +15,14 @@ mod transfer;
 pub use output::CompactError;
 pub use timer::Timer;
 
-use super::electorate::Electorate;
 use super::log::Log;
 use super::message::VoteVerdict;
 use super::options::{Options, OptionsError};
 use super::progress::Progress;
+use super::quorum::JointConfig;
 use super::ready::{Event, Role, RoleReason, SoftState};
 use super::rules::Rules;
-use super::types::{ConfState, Entry, HardState, Index, NodeId, Snapshot, Stored, Term};
+use super::types::{ConfState, Entry, HardState, Index, NodeId, PersistentState, Snapshot, Term};
 use leader::Leader;
 use output::Outbox;
 use quorum_base::Behaviour;
@@ -51,23 +51,23 @@ pub struct Node {
     /// The node has run before: its disk knows a term.
     restarted: bool,
     /// A membership change was applied, and the disk does not know yet that it is committed.
-    unsaved_change: bool,
+    has_unpersisted_conf_change: bool,
     behaviour: Behaviour,
     timers: timer::Timers,
-    out: Outbox,
+    outbox: Outbox,
 }
 
 /// The role, with the state that only this role has.
 #[derive(Clone, Debug)]
 enum RoleState {
     Follower,
-    PreCandidate(Answers),
-    Candidate(Answers),
+    PreCandidate(Votes),
+    Candidate(Votes),
     Leader(Box<Leader>),
 }
 
 /// The answers that a (pre-)candidate has counted: the first one of each voter.
-type Answers = Vec<(NodeId, VoteVerdict)>;
+type Votes = Vec<(NodeId, VoteVerdict)>;
 
 /// A voter's answer to a (pre-)candidate, without the reason.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -87,15 +87,15 @@ impl Node {
     pub fn new(
         id: NodeId,
         options: Options,
-        stored: Stored,
+        state: PersistentState,
         rng: Pcg32,
     ) -> Result<Node, OptionsError> {
         options.validate()?;
         if id == NodeId(0) {
             return Err(OptionsError::NoId);
         }
-        let hard_state = stored.hard_state;
-        let log = Log::new(stored).map_err(OptionsError::Stored)?;
+        let hard_state = state.hard_state;
+        let log = Log::new(state).map_err(OptionsError::Stored)?;
         let mut node = Node {
             id,
             rng,
@@ -105,16 +105,16 @@ impl Node {
             role: RoleState::Follower,
             leader: None,
             restarted: hard_state.term > Term(0),
-            unsaved_change: false,
+            has_unpersisted_conf_change: false,
             behaviour: Behaviour::of_edition(u64::MAX),
             timers: timer::Timers::default(),
-            out: Outbox::new(hard_state),
+            outbox: Outbox::new(hard_state),
             options,
             log,
         };
         node.conf = node.conf_at(node.log.applied()).into();
-        node.draw_timeout();
-        node.out.event(Event::RoleChanged {
+        node.reset_election_timer();
+        node.outbox.emit(Event::RoleChanged {
             role: Role::Follower,
             term: node.term,
             leader: None,
@@ -194,8 +194,8 @@ impl Node {
     }
 
     /// The index of the last entry that is durable on this member's disk.
-    pub fn stored_index(&self) -> Index {
-        self.log.stored()
+    pub fn persisted_index(&self) -> Index {
+        self.log.persisted()
     }
 
     /// The index of the first entry that is not compacted.
@@ -256,7 +256,7 @@ impl Node {
     /// The member that is to take over from this leader; `None` if no transfer is under way.
     pub fn transfer_target(&self) -> Option<NodeId> {
         match &self.role {
-            RoleState::Leader(leader) => leader.transfer,
+            RoleState::Leader(leader) => leader.transfer_target,
             _ => None,
         }
     }
@@ -264,17 +264,17 @@ impl Node {
     /// The answer of each voter to this (pre-)candidate, `None` where it is missing. Empty in other
     /// roles.
     pub fn ballots(&self) -> Vec<(NodeId, Option<Ballot>)> {
-        let (RoleState::PreCandidate(answers) | RoleState::Candidate(answers)) = &self.role else {
+        let (RoleState::PreCandidate(votes) | RoleState::Candidate(votes)) = &self.role else {
             return Vec::new();
         };
         let ballot = |voter| {
-            let (_, verdict) = answers.iter().find(|(id, _)| *id == voter)?;
+            let (_, verdict) = votes.iter().find(|(id, _)| *id == voter)?;
             Some(match verdict {
                 VoteVerdict::Granted => Ballot::Granted,
                 VoteVerdict::Refused(_) => Ballot::Refused,
             })
         };
-        let voters = self.electorate().voters();
+        let voters = self.joint_config().voters();
         voters.into_iter().map(|id| (id, ballot(id))).collect()
     }
 
@@ -282,25 +282,25 @@ impl Node {
         self.options.rules
     }
 
-    fn electorate(&self) -> Electorate<'_> {
-        self.options.rules.electorate(&self.conf)
+    fn joint_config(&self) -> JointConfig<'_> {
+        self.options.rules.joint_config(&self.conf)
     }
 
     /// Returns whether an entry of the current term is committed. Before that, a leader does not
     /// know what its predecessors committed.
-    fn own_term_committed(&self) -> bool {
+    fn has_committed_in_term(&self) -> bool {
         self.log.term_at(self.log.committed()) == Some(self.term)
     }
 
     /// Returns whether the others are told that the leader has removed itself: see `conf.rs`. Runs
     /// of older editions do without.
-    fn has_farewells(&self) -> bool {
+    fn announces_leader_removal(&self) -> bool {
         self.behaviour.removed_leader_keeps_leading()
     }
 
     /// Returns whether the node leads although it is no longer a voter. Such a leader takes no
     /// proposals.
-    pub fn is_leaving(&self) -> bool {
+    pub fn is_removed_leader(&self) -> bool {
         matches!(self.role, RoleState::Leader(_)) && !self.conf.is_voter(self.id)
     }
 

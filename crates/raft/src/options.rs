@@ -140,8 +140,8 @@ impl Options {
     }
 
     /// Returns whether a node runs a pre-vote first: the option is set, and the rule is in force.
-    pub(super) fn asks_first(&self) -> bool {
-        self.pre_vote && self.rules.on(Rule::PreVote)
+    pub(super) fn is_pre_vote_enabled(&self) -> bool {
+        self.pre_vote && self.rules.is_on(Rule::PreVote)
     }
 }
 

@@ -39,11 +39,11 @@ pub struct Progress {
     /// `None` before the first. Leases start from it.
     pub confirmed_at: Option<u64>,
     /// The leader's clock, in ticks, when it sent its latest snapshot.
-    pub(super) snapshot_sent: u64,
+    pub(super) snapshot_sent_at: u64,
     /// An empty message is due even without news, to find out whether messages were lost.
-    pub(super) nudge: bool,
+    pub(super) needs_empty_append: bool,
     /// The follower is new, and needs a snapshot of the state before the first entry.
-    pub(super) is_blank: bool,
+    pub(super) needs_initial_snapshot: bool,
 }
 
 /// How the leader sends entries to a follower.
@@ -75,9 +75,9 @@ impl Progress {
             recent_active: false,
             sent_commit: Index(0),
             confirmed_at: None,
-            snapshot_sent: 0,
-            nudge: false,
-            is_blank: false,
+            snapshot_sent_at: 0,
+            needs_empty_append: false,
+            needs_initial_snapshot: false,
         }
     }
 
@@ -103,7 +103,7 @@ impl Progress {
     pub fn become_snapshot(&mut self, index: Index) {
         self.next_index = index.next();
         self.state = ProgressState::Snapshot { index };
-        self.is_blank = false;
+        self.needs_initial_snapshot = false;
     }
 
     /// Called when a snapshot got lost: the follower still lacks what the snapshot contained.
@@ -114,26 +114,26 @@ impl Progress {
 
     /// Notes that the follower acknowledged everything up to `index`, and returns whether that is
     /// news. With `may_go_back` (an experiment), a lower index than the known one is news, too.
-    pub fn matched(&mut self, index: Index, may_go_back: bool) -> bool {
-        let news = index > self.match_index || (may_go_back && index < self.match_index);
-        if news {
+    pub fn update_match_index(&mut self, index: Index, allow_decrease: bool) -> bool {
+        let updated = index > self.match_index || (allow_decrease && index < self.match_index);
+        if updated {
             self.match_index = index;
             self.next_index = self.next_index.max(index.next());
         }
         if let ProgressState::Replicate(inflight) = &mut self.state {
             inflight.free_up_to(index);
         }
-        news
+        updated
     }
 
     /// Notes that the follower refused entries after `prev`; the logs may agree at `hint`. Returns
     /// whether that is news. A refusal that answers an old message is not, and changes nothing.
-    pub fn refused(&mut self, prev: Index, hint: Index) -> bool {
+    pub fn handle_rejection(&mut self, prev: Index, hint: Index) -> bool {
         match &mut self.state {
             ProgressState::Probe { waiting } if prev == Index(0) => {
-                self.is_blank = self.match_index == Index(0);
+                self.needs_initial_snapshot = self.match_index == Index(0);
                 *waiting = false;
-                self.is_blank
+                self.needs_initial_snapshot
             }
             ProgressState::Replicate(_) => {
                 if prev <= self.match_index {
@@ -158,7 +158,7 @@ impl Progress {
 
     /// Notes that a message was sent, with `bytes` of payload in entries up to `last`, and with
     /// this commit index. If it has no entries, `last` is the index before `next_index`.
-    pub fn sent(&mut self, last: Index, bytes: u64, commit: Index) {
+    pub fn record_sent(&mut self, last: Index, bytes: u64, commit: Index) {
         let has_entries = last >= self.next_index;
         match &mut self.state {
             ProgressState::Probe { waiting } => *waiting = true,
@@ -169,21 +169,21 @@ impl Progress {
             _ => {}
         }
         self.sent_commit = self.sent_commit.max(commit.min(last));
-        self.nudge = false;
+        self.needs_empty_append = false;
     }
 
     /// Called for every answer of the follower. Returns whether it had been silent since the last
     /// CheckQuorum.
-    pub fn heard(&mut self) -> bool {
+    pub fn mark_active(&mut self) -> bool {
         !std::mem::replace(&mut self.recent_active, true)
     }
 
     /// Called when the follower answers a heartbeat. It is reachable, so what was held back for
     /// lack of an answer is tried again. `behind` tells whether the follower lacks entries.
-    pub fn heard_heartbeat(&mut self, behind: bool) {
+    pub fn handle_heartbeat_response(&mut self, behind: bool) {
         match &mut self.state {
             ProgressState::Probe { waiting } => *waiting = false,
-            ProgressState::Replicate(_) => self.nudge |= behind,
+            ProgressState::Replicate(_) => self.needs_empty_append |= behind,
             ProgressState::Snapshot { .. } => {}
         }
     }

@@ -2,7 +2,7 @@
 
 use super::membership::ConfError;
 use super::message::{Envelope, ReadContext, VoteRefusal};
-use super::types::{Entry, HardState, Index, NodeId, Snapshot, Stored, Term};
+use super::types::{Entry, HardState, Index, NodeId, PersistentState, Snapshot, Term};
 use quorum_base::{Localize, Phrase, SharedVec, impl_localized_display, phrase};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
@@ -14,9 +14,9 @@ use thiserror::Error;
 ///
 /// 1. Send `messages` at once.
 /// 2. Hand `write` to the disk. Writes complete in the order in which they were handed over.
-///    When one is durable, send its `after_sync` messages and call `Node::stored` with its `done`.
+///    When one is durable, send its `after_sync` messages and call `Node::report_persisted` with its `done`.
 ///    Until then nothing but `events` comes, unless `Options::async_storage_writes` is set.
-/// 3. Apply `committed` in order to the state machine and call `Node::applied`. Entries are
+/// 3. Apply `committed` in order to the state machine and call `Node::report_applied`. Entries are
 ///    handed out only when this member itself has them on its disk: after a crash its state
 ///    machine is then never ahead of its log. (etcd with asynchronous storage writes does the
 ///    same. An entry that is durable on a majority elsewhere could be applied earlier, and a
@@ -62,7 +62,7 @@ pub struct Write {
     pub compaction: Option<Compaction>,
     /// Messages to send when this write is durable: answers that promise what it contains.
     pub after_sync: Vec<Envelope>,
-    /// The receipt to pass to `Node::stored` when this write is durable.
+    /// The receipt to pass to `Node::report_persisted` when this write is durable.
     pub done: WriteDone,
 }
 
@@ -74,7 +74,7 @@ pub struct Compaction {
     /// The index of the last entry to drop.
     pub prev_index: Index,
     /// The term of that entry, to be kept as
-    /// [`Stored::prev_term`](super::types::Stored::prev_term).
+    /// [`PersistentState::prev_term`](super::types::PersistentState::prev_term).
     pub prev_term: Term,
 }
 
@@ -292,7 +292,7 @@ pub enum Event {
         /// The sender of the message.
         from: NodeId,
         /// What is wrong with it.
-        reason: Nonsense,
+        reason: InvalidMessage,
     },
     /// A command or a read was dropped.
     Dropped {
@@ -354,11 +354,11 @@ pub enum DropReason {
     NotAVoter,
 }
 
-impl Stored {
+impl PersistentState {
     /// Applies a write to this copy of the disk, in the order in which [`Write`] lists its parts. A
     /// driver that keeps its members' disks in memory needs nothing else.
-    pub fn write(&mut self, write: &Write) {
-        self.write_parts(
+    pub fn apply_write(&mut self, write: &Write) {
+        self.apply_write_parts(
             write.hard_state,
             write.snapshot.as_ref(),
             &write.entries,
@@ -366,8 +366,8 @@ impl Stored {
         );
     }
 
-    /// Like [`Stored::write`], for a driver that keeps only the parts of a write that are stored.
-    pub fn write_parts(
+    /// Like [`PersistentState::apply_write`], for a driver that keeps only the parts of a write that are stored.
+    pub fn apply_write_parts(
         &mut self,
         hard_state: Option<HardState>,
         snapshot: Option<&Arc<Snapshot>>,
@@ -384,14 +384,15 @@ impl Stored {
             self.applied = snapshot.index;
         }
         if let Some(first) = entries.first() {
-            self.entries.truncate(self.entries_before(first.index));
+            self.entries
+                .truncate(self.count_entries_before(first.index));
             for entry in entries {
                 self.entries.push(entry.clone());
             }
         }
         if let Some(compaction) = compaction {
-            let gone = self.entries_before(compaction.prev_index.next());
-            self.entries.trim_front(gone);
+            let compacted = self.count_entries_before(compaction.prev_index.next());
+            self.entries.trim_front(compacted);
             self.snapshot = compaction.snapshot.clone();
             self.prev_term = compaction.prev_term;
             self.applied = compaction.snapshot.index;
@@ -399,7 +400,7 @@ impl Stored {
     }
 
     /// The number of entries with a lower index.
-    fn entries_before(&self, index: Index) -> usize {
+    fn count_entries_before(&self, index: Index) -> usize {
         let first = self.first_index().unwrap_or(index);
         let before = index.0.saturating_sub(first.0);
         usize::try_from(before).map_or(self.entries.len(), |n| n.min(self.entries.len()))
@@ -473,7 +474,7 @@ impl_localized_display!(ConfChangeRefusal, DropReason);
 
 /// Why a message is invalid, so that no honest member sends it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-pub enum Nonsense {
+pub enum InvalidMessage {
     /// The message is addressed to another node, or comes from the node itself or from `NodeId(0)`.
     WrongAddress,
     /// The message has no term, although it is not a request for the leader of any term.
@@ -501,4 +502,8 @@ pub enum CampaignRefusal {
     Promised,
     /// The term is the highest possible number.
     TermsExhausted,
+}
+
+quorum_base::renamed! {
+    "InvalidMessage" => pub use self::InvalidMessage as Nonsense;
 }

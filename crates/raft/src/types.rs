@@ -1,6 +1,6 @@
 //! The basic types of the protocol: ids, terms, entries, and what a member keeps on its disk.
 
-use super::image::Image;
+use super::snapshot_data::SnapshotData;
 use bytes::Bytes;
 use quorum_base::SharedVec;
 use quorum_base::codec::impl_struct_codec;
@@ -140,7 +140,7 @@ pub struct ConfState {
 
 impl ConfState {
     /// The configuration with these voters and nothing else.
-    pub fn voters(ids: impl IntoIterator<Item = NodeId>) -> ConfState {
+    pub fn from_voters(ids: impl IntoIterator<Item = NodeId>) -> ConfState {
         let mut voters: Vec<NodeId> = ids.into_iter().collect();
         voters.sort();
         voters.dedup();
@@ -173,7 +173,7 @@ pub struct Snapshot {
     /// The configuration at that index.
     pub conf: ConfState,
     /// The state machine, opaque to Raft.
-    pub data: Image,
+    pub data: SnapshotData,
 }
 
 /// Everything that a member finds on its disk when it starts.
@@ -181,7 +181,7 @@ pub struct Snapshot {
 /// A member of a new cluster starts from a snapshot at index 0 whose `conf` is the initial
 /// configuration; one that joins later starts with an empty configuration.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Stored {
+pub struct PersistentState {
     /// Term, vote and commit index.
     pub hard_state: HardState,
     /// The latest snapshot; at index 0 if none was ever taken.
@@ -196,16 +196,16 @@ pub struct Stored {
     pub applied: Index,
 }
 
-impl Stored {
+impl PersistentState {
     /// The empty disk of a member of a new cluster with this configuration.
-    pub fn new(conf: ConfState) -> Stored {
-        Stored {
+    pub fn new(conf: ConfState) -> PersistentState {
+        PersistentState {
             hard_state: HardState::default(),
             snapshot: Arc::new(Snapshot {
                 index: Index(0),
                 term: Term(0),
                 conf,
-                data: Image::default(),
+                data: SnapshotData::default(),
             }),
             entries: SharedVec::default(),
             prev_term: Term(0),
@@ -215,9 +215,12 @@ impl Stored {
 
     /// Shares the memory of entries that both logs have, as far as they are easily found. The
     /// contents stay the same.
-    pub fn share_log(&mut self, other: &Stored) {
-        if let Some(before) = self.first_index().and_then(|first| other.place_of(first)) {
-            self.entries.share_with(&other.entries, before);
+    pub fn share_log(&mut self, other: &PersistentState) {
+        if let Some(offset) = self
+            .first_index()
+            .and_then(|first| other.position_of(first))
+        {
+            self.entries.share_with(&other.entries, offset);
         }
     }
 
@@ -229,21 +232,21 @@ impl Stored {
     }
 
     /// The position of an index in `entries`; `None` if it is before the first one.
-    pub(super) fn place_of(&self, index: Index) -> Option<usize> {
+    pub(super) fn position_of(&self, index: Index) -> Option<usize> {
         let first = self.first_index()?;
         usize::try_from(index.0.checked_sub(first.0)?).ok()
     }
 
     /// The entry at an index; `None` if the log does not have it.
     pub fn entry(&self, index: Index) -> Option<&Entry> {
-        self.entries.get(self.place_of(index)?)
+        self.entries.get(self.position_of(index)?)
     }
 }
 
 impl Payload {
     /// The size of the content in a message, in bytes: that of a command; for a membership change
     /// that of its context and 9 for each step; 0 for a no-op.
-    pub fn bytes(&self) -> u64 {
+    pub fn byte_len(&self) -> u64 {
         match self {
             Payload::Noop => 0,
             Payload::Command(data) => data.len() as u64,

@@ -13,102 +13,102 @@ use rand_pcg::Pcg32;
 use std::collections::BTreeMap;
 
 /// A leader must exist this many of the longest election timeouts after the last fault.
-const ELECTIONS: u64 = 30;
+const RECOVERY_ELECTION_TIMEOUTS: u64 = 30;
 
 /// A cluster, a source of random faults, and what was observed so far.
-pub struct Chaos {
+pub struct ChaosRun {
     pub cluster: Cluster,
     rng: Pcg32,
-    kinds: Kinds,
+    faults: FaultOptions,
     /// The leader of each term.
-    leaders: BTreeMap<Term, NodeId>,
+    leader_by_term: BTreeMap<Term, NodeId>,
     /// Every committed entry, and the term in which it was first seen to be committed.
     committed: Vec<(Entry, Term)>,
     /// For each read under way: the highest index that was applied anywhere when it began.
-    reads: BTreeMap<(NodeId, u64), Index>,
-    next_number: u64,
+    read_lower_bounds: BTreeMap<(NodeId, u64), Index>,
+    last_request_id: u64,
     steps: u64,
     /// The number of answered reads: a run that does nothing proves nothing.
-    pub answered: usize,
+    pub completed_reads: usize,
 }
 
 /// The kinds of random events in a run.
 #[derive(Clone, Copy)]
-pub struct Kinds {
+pub struct FaultOptions {
     pub crashes: bool,
-    pub losses: bool,
-    pub membership: bool,
+    pub message_loss: bool,
+    pub membership_changes: bool,
     pub compaction: bool,
     /// All clocks run at the same speed, as leases need.
-    pub even_clocks: bool,
+    pub synchronized_clocks: bool,
 }
 
-pub const EVERYTHING: Kinds = Kinds {
+pub const ALL_FAULTS: FaultOptions = FaultOptions {
     crashes: true,
-    losses: true,
-    membership: true,
+    message_loss: true,
+    membership_changes: true,
     compaction: true,
-    even_clocks: false,
+    synchronized_clocks: false,
 };
 
-impl Chaos {
-    pub fn new(seed: u64, voters: u64, options: Options, kinds: Kinds) -> Chaos {
+impl ChaosRun {
+    pub fn new(seed: u64, voters: u64, options: Options, faults: FaultOptions) -> ChaosRun {
         let mut cluster = Cluster::new(voters, options.clone());
         cluster.auto_sync = false;
-        if kinds.membership {
+        if faults.membership_changes {
             for number in voters + 1..=voters + 2 {
                 cluster.add(
                     id(number),
                     options.clone(),
-                    Stored::new(ConfState::default()),
+                    PersistentState::new(ConfState::default()),
                 );
             }
         }
-        Chaos {
+        ChaosRun {
             cluster,
             rng: Pcg32::new(seed, 1),
-            kinds,
-            leaders: BTreeMap::new(),
+            faults,
+            leader_by_term: BTreeMap::new(),
             committed: Vec::new(),
-            reads: BTreeMap::new(),
-            next_number: 0,
+            read_lower_bounds: BTreeMap::new(),
+            last_request_id: 0,
             steps: 0,
-            answered: 0,
+            completed_reads: 0,
         }
     }
 
-    fn chance(&mut self, percent: u32) -> bool {
+    fn sample_percent(&mut self, percent: u32) -> bool {
         self.rng.random_range(0..100) < percent
     }
 
-    fn some_id(&mut self) -> NodeId {
+    fn random_node_id(&mut self) -> NodeId {
         id(self.rng.random_range(1..=self.cluster.members.len() as u64))
     }
 
     /// Does one random thing, then checks the properties. An error names the one that is violated.
     pub fn step(&mut self) -> Result<(), String> {
-        let who = self.some_id();
+        let node_id = self.random_node_id();
         match self.rng.random_range(0..1000) {
             0..400 => {
                 self.deliver();
                 self.deliver();
             }
             400..650 => {
-                self.cluster.process_ready(who);
+                self.cluster.process_ready(node_id);
             }
             650..800 => {
-                self.cluster.sync_one(who);
+                self.cluster.sync_one(node_id);
             }
-            800..920 => self.tick(who),
-            920..960 => self.propose(who),
-            960..985 => self.read(who),
-            985..988 => self.accident(who),
+            800..920 => self.tick(node_id),
+            920..960 => self.propose(node_id),
+            960..985 => self.read(node_id),
+            985..988 => self.crash_or_restart(node_id),
             988..990 => self.partition(),
-            990..994 => self.change(who),
-            994..997 => self.operate(who),
-            _ => self.compact(who),
+            990..994 => self.transfer_or_change_conf(node_id),
+            994..997 => self.call_random_driver_method(node_id),
+            _ => self.compact(node_id),
         }
-        self.check()
+        self.check_safety()
     }
 
     fn deliver(&mut self) {
@@ -116,82 +116,83 @@ impl Chaos {
         if len == 0 {
             return;
         }
-        let place = if self.chance(70) {
+        let position = if self.sample_percent(70) {
             0
         } else {
             self.rng.random_range(0..len)
         };
-        let envelope = self.cluster.network.remove(place).expect("in range");
-        if self.kinds.losses && self.chance(3) {
+        let envelope = self.cluster.network.remove(position).expect("in range");
+        if self.faults.message_loss && self.sample_percent(3) {
             return;
         }
-        if self.kinds.losses && self.chance(3) {
+        if self.faults.message_loss && self.sample_percent(3) {
             self.cluster.network.push_back(envelope.clone());
         }
         self.cluster.deliver(envelope);
     }
 
-    fn tick(&mut self, who: NodeId) {
+    fn tick(&mut self, node_id: NodeId) {
         let ticks = self.rng.random_range(1..4);
-        let even = self.kinds.even_clocks;
+        let even = self.faults.synchronized_clocks;
         for (id, member) in &mut self.cluster.members {
             if let Some(node) = &mut member.node
-                && (even || *id == who)
+                && (even || *id == node_id)
             {
                 node.tick(ticks);
             }
         }
     }
 
-    fn propose(&mut self, who: NodeId) {
-        self.next_number += 1;
-        let data = Bytes::from(format!("{}", self.next_number));
-        if let Some(node) = &mut self.cluster.member(who.0).node {
+    fn propose(&mut self, node_id: NodeId) {
+        self.last_request_id += 1;
+        let data = Bytes::from(format!("{}", self.last_request_id));
+        if let Some(node) = &mut self.cluster.member(node_id.0).node {
             let _ = node.propose(data);
         }
     }
 
-    fn read(&mut self, who: NodeId) {
-        self.next_number += 1;
-        let number = self.next_number;
+    fn read(&mut self, node_id: NodeId) {
+        self.last_request_id += 1;
+        let number = self.last_request_id;
         let applied = |member: &Member| member.node.as_ref().map(Node::applied_index);
-        let seen = self.cluster.members.values().filter_map(applied).max();
-        if let Some(node) = &mut self.cluster.member(who.0).node
+        let lower_bound = self.cluster.members.values().filter_map(applied).max();
+        if let Some(node) = &mut self.cluster.member(node_id.0).node
             && node.read_index(number).is_ok()
         {
-            self.reads.insert((who, number), seen.unwrap_or_default());
+            self.read_lower_bounds
+                .insert((node_id, number), lower_bound.unwrap_or_default());
         }
     }
 
-    fn accident(&mut self, who: NodeId) {
-        let crashed = self.cluster.member(who.0).node.is_none();
-        if crashed || (self.kinds.crashes && self.chance(60)) {
-            self.cluster.restart(who.0);
-        } else if self.kinds.crashes {
-            self.cluster.crash(who.0);
+    fn crash_or_restart(&mut self, node_id: NodeId) {
+        let crashed = self.cluster.member(node_id.0).node.is_none();
+        if crashed || (self.faults.crashes && self.sample_percent(60)) {
+            self.cluster.restart(node_id.0);
+        } else if self.faults.crashes {
+            self.cluster.crash(node_id.0);
         }
     }
 
     fn partition(&mut self) {
         self.cluster.heal();
-        if self.kinds.losses && self.chance(60) {
-            let who = self.some_id().0;
-            let other = self.some_id().0;
-            self.cluster.isolate(&[who, other]);
+        if self.faults.message_loss && self.sample_percent(60) {
+            let node_id = self.random_node_id().0;
+            let other = self.random_node_id().0;
+            self.cluster.isolate(&[node_id, other]);
         }
     }
 
-    fn change(&mut self, who: NodeId) {
+    fn transfer_or_change_conf(&mut self, node_id: NodeId) {
         let kind = self.rng.random_range(0..6);
-        let target = self.some_id();
-        let other = self.some_id();
-        let Some(node) = &mut self.cluster.member(who.0).node else {
+        let target = self.random_node_id();
+        let other = self.random_node_id();
+        let Some(node) = &mut self.cluster.member(node_id.0).node else {
             return;
         };
         if kind == 0 {
             return node.transfer_leader(target);
         }
-        if !self.kinds.membership {
+        if !self.faults.membership_changes {
             return;
         }
         let step = |id: NodeId, kind| match kind {
@@ -207,52 +208,56 @@ impl Chaos {
     }
 
     /// What else a driver may ask of a node.
-    fn operate(&mut self, who: NodeId) {
-        let (kind, other) = (self.rng.random_range(0..4), self.some_id());
-        let ticks = self.rng.random_range(1..=small().election_timeout_max);
-        let Some(node) = &mut self.cluster.member(who.0).node else {
+    fn call_random_driver_method(&mut self, node_id: NodeId) {
+        let (kind, other) = (self.rng.random_range(0..4), self.random_node_id());
+        let ticks = self
+            .rng
+            .random_range(1..=small_options().election_timeout_max);
+        let Some(node) = &mut self.cluster.member(node_id.0).node else {
             return;
         };
         match kind {
             0 => node.campaign(),
-            1 => node.advance_election(ticks),
+            1 => node.advance_election_timer(ticks),
             2 => node.report_unreachable(other),
             _ => node.report_snapshot(other, ticks % 2 == 0),
         }
     }
 
-    fn compact(&mut self, who: NodeId) {
-        if self.kinds.compaction
-            && let Some(node) = &mut self.cluster.member(who.0).node
+    fn compact(&mut self, node_id: NodeId) {
+        if self.faults.compaction
+            && let Some(node) = &mut self.cluster.member(node_id.0).node
         {
-            let _ = node.compact(node.applied_index(), Image::default());
+            let _ = node.compact(node.applied_index(), SnapshotData::default());
         }
     }
 
     /// Checks the properties of Figure 3, and that reads are linearizable.
-    fn check(&mut self) -> Result<(), String> {
+    fn check_safety(&mut self) -> Result<(), String> {
         for (id, member) in &mut self.cluster.members {
             let Some(node) = &member.node else { continue };
-            check_commits(&mut self.committed, node)?;
+            check_state_machine_safety(&mut self.committed, node)?;
             if node.role() == Role::Leader {
-                let leader = *self.leaders.entry(node.term()).or_insert(*id);
+                let leader = *self.leader_by_term.entry(node.term()).or_insert(*id);
                 if leader != *id {
                     return Err(format!(
                         "Election Safety: {leader} and {id} lead {}",
                         node.term()
                     ));
                 }
-                check_leader(&self.committed, node)?;
+                check_leader_completeness(&self.committed, node)?;
             }
             for state in std::mem::take(&mut member.reads) {
-                let seen = self.reads.get(&(*id, state.read.id));
-                self.answered += 1;
-                if seen.is_some_and(|seen| state.index < *seen) {
-                    return Err(format!("Linearizable Reads: {state:?} misses {seen:?}"));
+                let lower_bound = self.read_lower_bounds.get(&(*id, state.read.id));
+                self.completed_reads += 1;
+                if lower_bound.is_some_and(|lower_bound| state.index < *lower_bound) {
+                    return Err(format!(
+                        "Linearizable Reads: {state:?} misses {lower_bound:?}"
+                    ));
                 }
             }
             if let Some(Event::Nonsense { from, reason }) =
-                member.events.drain(..).find(is_nonsense)
+                member.events.drain(..).find(is_invalid_message)
             {
                 return Err(format!("{id} got nonsense from {from}: {reason:?}"));
             }
@@ -296,7 +301,7 @@ impl Chaos {
         Ok(())
     }
 
-    pub fn commits(&self) -> usize {
+    pub fn committed_count(&self) -> usize {
         self.committed.len()
     }
 
@@ -311,10 +316,10 @@ impl Chaos {
                 self.cluster.restart(number);
             }
         }
-        let longest = small().election_timeout_max;
-        for _ in 0..ELECTIONS * longest {
+        let longest = small_options().election_timeout_max;
+        for _ in 0..RECOVERY_ELECTION_TIMEOUTS * longest {
             self.cluster.tick(1);
-            if self.somebody_leads() {
+            if self.has_established_leader() {
                 return Ok(());
             }
         }
@@ -323,35 +328,39 @@ impl Chaos {
             .members
             .values()
             .filter_map(|m| m.node.as_ref());
-        let said =
+        let states =
             nodes.map(|node| format!("{}, {}", print::state(node), print::conf(node.conf())));
         Err(format!(
             "Progress: nobody leads\n{}",
-            said.collect::<Vec<_>>().join("\n")
+            states.collect::<Vec<_>>().join("\n")
         ))
     }
 
-    fn somebody_leads(&self) -> bool {
+    fn has_established_leader(&self) -> bool {
         let leader = self
             .cluster
             .leader()
             .and_then(|id| self.cluster.members[&id].node.as_ref());
         leader.is_some_and(|leader| {
-            !leader.is_leaving() && leader.term_at(leader.commit_index()) == Some(leader.term())
+            !leader.is_removed_leader()
+                && leader.term_at(leader.commit_index()) == Some(leader.term())
         })
     }
 }
 
-fn is_nonsense(event: &Event) -> bool {
+fn is_invalid_message(event: &Event) -> bool {
     matches!(event, Event::Nonsense { .. })
 }
 
 /// Checks that what this node believes to be committed is what all others believe.
-fn check_commits(committed: &mut Vec<(Entry, Term)>, node: &Node) -> Result<(), String> {
+fn check_state_machine_safety(
+    committed: &mut Vec<(Entry, Term)>,
+    node: &Node,
+) -> Result<(), String> {
     let from = Index(node.commit_index().0.saturating_sub(30)).max(node.first_index());
     for entry in node.entries(from..=node.commit_index()) {
-        let place = entry.index.0 as usize - 1;
-        match committed.get(place) {
+        let position = entry.index.0 as usize - 1;
+        match committed.get(position) {
             Some((known, _)) if known == entry => {}
             Some((known, _)) => {
                 return Err(format!(
@@ -359,7 +368,7 @@ fn check_commits(committed: &mut Vec<(Entry, Term)>, node: &Node) -> Result<(), 
                     node.id()
                 ));
             }
-            None if place == committed.len() => committed.push((entry.clone(), node.term())),
+            None if position == committed.len() => committed.push((entry.clone(), node.term())),
             None => {}
         }
     }
@@ -367,7 +376,7 @@ fn check_commits(committed: &mut Vec<(Entry, Term)>, node: &Node) -> Result<(), 
 }
 
 /// A leader holds everything that was committed in earlier terms.
-fn check_leader(committed: &[(Entry, Term)], node: &Node) -> Result<(), String> {
+fn check_leader_completeness(committed: &[(Entry, Term)], node: &Node) -> Result<(), String> {
     for (entry, term) in committed.iter().rev().take(30) {
         let compacted = entry.index < node.first_index();
         if *term < node.term() && !compacted && node.entry(entry.index) != Some(entry) {
@@ -385,10 +394,10 @@ pub fn run(
     seed: u64,
     voters: u64,
     options: Options,
-    kinds: Kinds,
+    faults: FaultOptions,
     steps: u32,
-) -> Result<Chaos, String> {
-    let mut chaos = Chaos::new(seed, voters, options, kinds);
+) -> Result<ChaosRun, String> {
+    let mut chaos = ChaosRun::new(seed, voters, options, faults);
     for number in 0..steps {
         chaos
             .step()
@@ -397,7 +406,7 @@ pub fn run(
     Ok(chaos)
 }
 
-fn small() -> Options {
+fn small_options() -> Options {
     Options {
         max_inflight_messages: 4,
         max_bytes_per_message: 8,
@@ -405,17 +414,22 @@ fn small() -> Options {
         election_timeout: 20,
         election_timeout_max: 40,
         heartbeat_interval: 3,
-        ..options()
+        ..test_options()
     }
 }
 
-fn must_hold(seeds: std::ops::Range<u64>, voters: u64, options: &Options, kinds: Kinds) {
-    let (mut commits, mut answered) = (0, 0);
+fn assert_properties_hold(
+    seeds: std::ops::Range<u64>,
+    voters: u64,
+    options: &Options,
+    faults: FaultOptions,
+) {
+    let (mut commits, mut completed_reads) = (0, 0);
     // For a longer search: CHAOS_FACTOR=100 cargo test -p quorum-raft chaos
     let factor = std::env::var("CHAOS_FACTOR").map_or(1, |f| f.parse().expect("a number"));
     let seeds = seeds.start..seeds.start + (seeds.end - seeds.start) * factor;
     for seed in seeds {
-        let run = run(seed, voters, options.clone(), kinds, 5_000);
+        let run = run(seed, voters, options.clone(), faults, 5_000);
         let recovered = run.and_then(|mut chaos| {
             let end = chaos
                 .recover()
@@ -424,33 +438,33 @@ fn must_hold(seeds: std::ops::Range<u64>, voters: u64, options: &Options, kinds:
         });
         match recovered {
             Ok(chaos) => {
-                commits += chaos.commits();
-                answered += chaos.answered;
+                commits += chaos.committed_count();
+                completed_reads += chaos.completed_reads;
             }
             Err(error) => panic!("{error}"),
         }
     }
     assert!(commits > 100, "only {commits} commits");
-    assert!(answered > 20, "only {answered} reads");
+    assert!(completed_reads > 20, "only {completed_reads} reads");
 }
 
 #[test]
-fn properties_hold_in_random_runs_of_three() {
-    must_hold(0..10, 3, &small(), EVERYTHING);
+fn properties_hold_with_three_voters() {
+    assert_properties_hold(0..10, 3, &small_options(), ALL_FAULTS);
 }
 
 #[test]
-fn properties_hold_in_random_runs_of_five() {
-    must_hold(100..105, 5, &small(), EVERYTHING);
+fn properties_hold_with_five_voters() {
+    assert_properties_hold(100..105, 5, &small_options(), ALL_FAULTS);
 }
 
 #[test]
-fn properties_hold_while_writes_overlap() {
+fn properties_hold_with_async_storage_writes() {
     let options = Options {
         async_storage_writes: true,
-        ..small()
+        ..small_options()
     };
-    must_hold(150..158, 3, &options, EVERYTHING);
+    assert_properties_hold(150..158, 3, &options, ALL_FAULTS);
 }
 
 #[test]
@@ -458,36 +472,36 @@ fn properties_hold_without_pre_vote_and_check_quorum() {
     let options = Options {
         pre_vote: false,
         check_quorum: false,
-        ..small()
+        ..small_options()
     };
-    must_hold(200..208, 3, &options, EVERYTHING);
+    assert_properties_hold(200..208, 3, &options, ALL_FAULTS);
 }
 
 #[test]
-fn properties_hold_with_leases_while_the_clocks_are_even() {
+fn properties_hold_with_leases_and_synchronized_clocks() {
     let options = Options {
         read_mode: ReadMode::LeaseBased,
         election_timeout: 60,
         election_timeout_max: 120,
         heartbeat_interval: 8,
-        ..small()
+        ..small_options()
     };
-    let kinds = Kinds {
-        even_clocks: true,
-        ..EVERYTHING
+    let faults = FaultOptions {
+        synchronized_clocks: true,
+        ..ALL_FAULTS
     };
-    must_hold(300..308, 3, &options, kinds);
+    assert_properties_hold(300..308, 3, &options, faults);
 }
 
 /// The checks do find violations, if a rule is switched off.
 #[test]
-fn the_checks_notice_when_a_rule_is_off() {
+fn checks_detect_violation_with_rule_disabled() {
     for rule in [Rule::MajorityQuorum, Rule::UpToDateLog, Rule::DurableAck] {
         let options = Options {
             rules: Rules::all().without(rule),
-            ..small()
+            ..small_options()
         };
-        let broken = (0..80).find_map(|s| run(s, 3, options.clone(), EVERYTHING, 5_000).err());
+        let broken = (0..80).find_map(|s| run(s, 3, options.clone(), ALL_FAULTS, 5_000).err());
         assert!(broken.is_some(), "{rule:?} off breaks nothing");
     }
 }

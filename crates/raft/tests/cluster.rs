@@ -11,9 +11,9 @@ pub struct Member {
     /// `None` while the member is down.
     pub node: Option<Node>,
     pub options: Options,
-    pub disk: Stored,
+    pub disk: PersistentState,
     /// Writes that the disk has got and not synced yet.
-    pub writes: VecDeque<Write>,
+    pub pending_writes: VecDeque<Write>,
     /// Entries that were applied since the start, or since the last snapshot from a leader.
     pub applied: Vec<Entry>,
     pub reads: Vec<ReadState>,
@@ -27,7 +27,7 @@ pub struct Cluster {
     /// Messages on their way, in the order in which they were sent.
     pub network: VecDeque<Envelope>,
     /// Links, from one member to another, that lose every message.
-    pub cut: BTreeSet<(NodeId, NodeId)>,
+    pub cut_links: BTreeSet<(NodeId, NodeId)>,
     /// Whether [`Cluster::stabilize`] also makes all writes durable.
     pub auto_sync: bool,
 }
@@ -37,7 +37,7 @@ pub fn id(number: u64) -> NodeId {
 }
 
 /// Options with etcd's example numbers: an election timeout of 10 ticks, a heartbeat each tick.
-pub fn options() -> Options {
+pub fn test_options() -> Options {
     Options {
         election_timeout: 10,
         election_timeout_max: 20,
@@ -48,21 +48,21 @@ pub fn options() -> Options {
 }
 
 /// The same without pre-vote and CheckQuorum, which are not in the paper.
-pub fn plain() -> Options {
+pub fn paper_options() -> Options {
     Options {
         pre_vote: false,
         check_quorum: false,
-        ..options()
+        ..test_options()
     }
 }
 
 impl Member {
-    pub fn new(id: NodeId, options: Options, disk: Stored) -> Member {
+    pub fn new(id: NodeId, options: Options, disk: PersistentState) -> Member {
         let mut member = Member {
             node: None,
             options,
             disk,
-            writes: VecDeque::new(),
+            pending_writes: VecDeque::new(),
             applied: Vec::new(),
             reads: Vec::new(),
             events: Vec::new(),
@@ -86,7 +86,7 @@ impl Cluster {
         let mut cluster = Cluster::empty();
         let ids = (1..=voters).map(NodeId);
         for id in ids.clone() {
-            let disk = Stored::new(ConfState::voters(ids.clone()));
+            let disk = PersistentState::new(ConfState::from_voters(ids.clone()));
             cluster.add(id, options.clone(), disk);
         }
         cluster
@@ -96,12 +96,12 @@ impl Cluster {
         Cluster {
             members: BTreeMap::new(),
             network: VecDeque::new(),
-            cut: BTreeSet::new(),
+            cut_links: BTreeSet::new(),
             auto_sync: true,
         }
     }
 
-    pub fn add(&mut self, id: NodeId, options: Options, disk: Stored) {
+    pub fn add(&mut self, id: NodeId, options: Options, disk: PersistentState) {
         self.members.insert(id, Member::new(id, options, disk));
     }
 
@@ -126,7 +126,7 @@ impl Cluster {
             return None;
         }
         self.network.extend(ready.messages.iter().cloned());
-        member.writes.extend(ready.write.clone());
+        member.pending_writes.extend(ready.write.clone());
         if ready.snapshot.is_some() {
             member.applied.clear();
         }
@@ -134,7 +134,7 @@ impl Cluster {
         member.reads.extend(&ready.reads);
         member.events.extend(ready.events.iter().cloned());
         if let Some(last) = ready.committed.last() {
-            node.applied(last.index);
+            node.report_applied(last.index);
         }
         Some(ready)
     }
@@ -144,13 +144,13 @@ impl Cluster {
         let Some(member) = self.members.get_mut(&id) else {
             return false;
         };
-        let Some(write) = member.writes.pop_front() else {
+        let Some(write) = member.pending_writes.pop_front() else {
             return false;
         };
-        member.disk.write(&write);
+        member.disk.apply_write(&write);
         self.network.extend(write.after_sync);
         if let Some(node) = &mut member.node {
-            node.stored(write.done);
+            node.report_persisted(write.done);
         }
         true
     }
@@ -166,7 +166,7 @@ impl Cluster {
 
     /// Delivers this message, or loses it on a cut link.
     pub fn deliver(&mut self, envelope: Envelope) {
-        if self.cut.contains(&(envelope.from, envelope.to)) {
+        if self.cut_links.contains(&(envelope.from, envelope.to)) {
             return;
         }
         if let Some(member) = self.members.get_mut(&envelope.to)
@@ -227,7 +227,7 @@ impl Cluster {
     pub fn crash(&mut self, number: u64) {
         let member = self.member(number);
         member.node = None;
-        member.writes.clear();
+        member.pending_writes.clear();
     }
 
     pub fn restart(&mut self, number: u64) {
@@ -241,14 +241,14 @@ impl Cluster {
         for one in &ids {
             for other in &ids {
                 if numbers.contains(&one.0) != numbers.contains(&other.0) {
-                    self.cut.insert((*one, *other));
+                    self.cut_links.insert((*one, *other));
                 }
             }
         }
     }
 
     pub fn heal(&mut self) {
-        self.cut.clear();
+        self.cut_links.clear();
     }
 
     /// The commands that the member has applied.
@@ -257,7 +257,7 @@ impl Cluster {
     }
 
     /// The terms of the member's log.
-    pub fn terms(&mut self, number: u64) -> Vec<u64> {
+    pub fn log_terms(&mut self, number: u64) -> Vec<u64> {
         self.node(number).entries(..).map(|e| e.term.0).collect()
     }
 

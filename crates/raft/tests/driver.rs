@@ -1,84 +1,84 @@
 //! What the driver of a node relies on: how time passes, and what it is told.
 
 use crate::cluster::*;
-use crate::solo::*;
+use crate::single_node::*;
 use quorum_raft::*;
 
 #[test]
-fn a_sleeper_wakes_up_late_and_once() {
+fn timers_fire_once_after_long_pause() {
     // A follower that slept campaigns once.
-    let mut solo = member(&[]);
+    let mut solo = test_node(&[]);
     solo.tick(1_000_000);
     assert_eq!(solo.node.term(), Term(1));
     // A leader that slept sends one round of heartbeats, and checks its quorum once.
-    let mut solo = member(&[]);
-    solo.lead();
+    let mut solo = test_node(&[]);
+    solo.win_election();
     assert_eq!(solo.tick(1_000_000).len(), 2);
     solo.tick(0);
     assert_eq!(solo.node.ticks_until_timer(), Some(1));
 }
 
 #[test]
-fn many_ticks_at_once_are_single_ticks_up_to_the_next_timer() {
+fn batched_ticks_equal_single_ticks_until_next_timer() {
     for seed in 0..20 {
         let rng = rand_pcg::Pcg32::new(seed, 1);
-        let disk = disk(&[], ConfState::voters((1..=3).map(NodeId)));
-        let mut one = Node::new(id(1), options(), disk, rng).expect("valid");
-        let mut other = one.clone();
+        let disk = disk_with_log(&[], ConfState::from_voters((1..=3).map(NodeId)));
+        let mut batched = Node::new(id(1), test_options(), disk, rng).expect("valid");
+        let mut stepped = batched.clone();
         for _ in 0..5 {
-            let ticks = one.ticks_until_timer().expect("running");
-            one.tick(ticks);
+            let ticks = batched.ticks_until_timer().expect("running");
+            batched.tick(ticks);
             for _ in 0..ticks {
-                assert_ne!(other.ticks_until_timer(), None);
-                other.tick(1);
+                assert_ne!(stepped.ticks_until_timer(), None);
+                stepped.tick(1);
             }
-            assert_eq!(one.ready(), other.ready());
-            assert_eq!(one.election_timer(), other.election_timer());
+            assert_eq!(batched.ready(), stepped.ready());
+            assert_eq!(batched.election_timer(), stepped.election_timer());
         }
     }
 }
 
 #[test]
-fn a_leader_has_timers_for_heartbeats_and_checks_only() {
-    let far = |check_quorum| Options {
+fn leader_runs_only_heartbeat_and_check_quorum_timers() {
+    let slow_heartbeat_options = |check_quorum| Options {
         heartbeat_interval: 9,
         check_quorum,
         pre_vote: false,
-        ..options()
+        ..test_options()
     };
-    let mut solo = member_with(&[], far(false));
-    solo.lead();
+    let mut solo = test_node_with_options(&[], slow_heartbeat_options(false));
+    solo.win_election();
     assert_eq!(solo.node.election_timer(), None);
     assert_eq!(solo.node.ticks_until_timer(), Some(9));
     solo.tick(9);
     assert_eq!(solo.node.ticks_until_timer(), Some(9));
-    let mut solo = member_with(&[], far(true));
-    solo.lead();
+    let mut solo = test_node_with_options(&[], slow_heartbeat_options(true));
+    solo.win_election();
     solo.tick(9);
     assert_eq!(solo.node.ticks_until_timer(), Some(1));
 }
 
 #[test]
-fn has_ready_tells_whether_ready_brings_something() {
-    let mut solo = member(&[]);
+fn has_ready_reports_pending_output() {
+    let mut solo = test_node(&[]);
     assert!(solo.node.has_ready(), "the start is an event");
     assert_eq!(solo.node.ready().events.len(), 1);
     assert!(!solo.node.has_ready());
     assert_eq!(solo.node.ready(), Ready::default());
-    solo.lead();
+    solo.win_election();
     assert!(!solo.node.has_ready());
     solo.propose("x");
     solo.node.read_index(1).expect("a leader");
     solo.flush();
-    solo.hear(2, 1, accepted(2));
+    solo.step_and_flush(2, 1, append_accepted(2));
     assert!(!solo.node.has_ready());
     solo.node.read_index(1).expect("a leader");
     assert!(solo.node.has_ready(), "a round is due");
 }
 
 #[test]
-fn the_driver_is_told_role_and_leader_when_they_change() {
-    let mut solo = member(&[]);
+fn ready_includes_soft_state_only_on_change() {
+    let mut solo = test_node(&[]);
     solo.node.ready();
     solo.step(2, Some(1), heartbeat(0));
     let leader = Some(id(2));

@@ -1,7 +1,7 @@
 //! Random and malformed messages: none of them makes a node panic or break a promise.
 
 use crate::cluster::*;
-use crate::solo::*;
+use crate::single_node::*;
 use bytes::Bytes;
 use proptest::prelude::*;
 use quorum_raft::rules::{Rule, Rules};
@@ -10,11 +10,11 @@ use std::sync::{Arc, mpsc};
 use std::thread;
 use std::time::Duration;
 
-fn small() -> impl Strategy<Value = u64> {
+fn arb_small_or_max() -> impl Strategy<Value = u64> {
     prop_oneof![8 => 0u64..8, 1 => Just(u64::MAX), 1 => Just(u64::MAX - 1)]
 }
 
-fn payload() -> impl Strategy<Value = Payload> {
+fn arb_payload() -> impl Strategy<Value = Payload> {
     let step = (0u8..3, 0u64..6).prop_map(|(kind, id)| match kind {
         0 => ConfChangeStep::AddVoter(NodeId(id)),
         1 => ConfChangeStep::AddLearner(NodeId(id)),
@@ -32,10 +32,10 @@ fn payload() -> impl Strategy<Value = Payload> {
 }
 
 /// Entries that are mostly, but not always, contiguous.
-fn some_entries() -> impl Strategy<Value = Arc<[Entry]>> {
+fn arb_entries() -> impl Strategy<Value = Arc<[Entry]>> {
     let gaps = prop_oneof![9 => Just(1u64), 1 => 0u64..4];
-    let list = prop::collection::vec((gaps, 0u64..2, payload()), 0..4);
-    (small(), small(), list).prop_map(|(index, term, list)| {
+    let list = prop::collection::vec((gaps, 0u64..2, arb_payload()), 0..4);
+    (arb_small_or_max(), arb_small_or_max(), list).prop_map(|(index, term, list)| {
         let (mut index, mut term) = (Index(index), Term(term));
         let entry = |(gap, more, payload)| {
             index = Index(index.0.saturating_add(gap));
@@ -50,25 +50,25 @@ fn some_entries() -> impl Strategy<Value = Arc<[Entry]>> {
     })
 }
 
-fn round() -> impl Strategy<Value = ReadRound> {
+fn arb_read_round() -> impl Strategy<Value = ReadRound> {
     (0u64..4).prop_map(ReadRound)
 }
 
-fn read() -> impl Strategy<Value = ReadContext> {
+fn arb_read_context() -> impl Strategy<Value = ReadContext> {
     (0u64..4, 0u64..3).prop_map(|(node, id)| ReadContext {
         node: NodeId(node),
         id,
     })
 }
 
-fn verdict() -> impl Strategy<Value = VoteVerdict> {
+fn arb_vote_verdict() -> impl Strategy<Value = VoteVerdict> {
     let refused = VoteVerdict::Refused(VoteRefusal::MayHavePromised);
     prop_oneof![Just(VoteVerdict::Granted), Just(refused)]
 }
 
-fn message() -> impl Strategy<Value = Message> {
+fn arb_message() -> impl Strategy<Value = Message> {
     let logs = prop_oneof![
-        4 => (small(), small(), some_entries(), small()).prop_map(|(index, term, entries, commit)| {
+        4 => (arb_small_or_max(), arb_small_or_max(), arb_entries(), arb_small_or_max()).prop_map(|(index, term, entries, commit)| {
             // Usually the entries attach, so that something happens.
             let first = entries.first().map_or(index, |e| e.index.0.wrapping_sub(1));
             Message::AppendRequest {
@@ -78,35 +78,38 @@ fn message() -> impl Strategy<Value = Message> {
                 commit: Index(commit),
             }
         }),
-        2 => small().prop_map(|index| Message::AppendAccepted { match_index: Index(index) }),
-        2 => (small(), small(), small()).prop_map(|(prev, index, term)| Message::AppendRejected {
+        2 => arb_small_or_max().prop_map(|index| Message::AppendAccepted { match_index: Index(index) }),
+        2 => (arb_small_or_max(), arb_small_or_max(), arb_small_or_max()).prop_map(|(prev, index, term)| Message::AppendRejected {
             prev_index: Index(prev),
             hint_index: Index(index),
             hint_term: Term(term),
         }),
-        1 => (small(), small()).prop_map(|(index, term)| Message::SnapshotRequest {
+        1 => (arb_small_or_max(), arb_small_or_max()).prop_map(|(index, term)| Message::SnapshotRequest {
             snapshot: Arc::new(Snapshot {
                 index: Index(index),
                 term: Term(term),
-                conf: ConfState::voters([NodeId(1), NodeId(2)]),
+                conf: ConfState::from_voters([NodeId(1), NodeId(2)]),
                 data: Bytes::new().into(),
             }),
         }),
-        1 => some_entries().prop_map(|entries| Message::Propose { entries }),
+        1 => arb_entries().prop_map(|entries| Message::Propose { entries }),
     ];
     let votes = prop_oneof![
-        (small(), small(), any::<bool>()).prop_map(|(index, term, transfer)| {
-            Message::VoteRequest {
-                last_index: Index(index),
-                last_term: Term(term),
-                transfer,
+        (arb_small_or_max(), arb_small_or_max(), any::<bool>()).prop_map(
+            |(index, term, transfer)| {
+                Message::VoteRequest {
+                    last_index: Index(index),
+                    last_term: Term(term),
+                    transfer,
+                }
             }
-        }),
-        (small(), small()).prop_map(|(index, term)| pre_vote_request(index, term)),
-        verdict().prop_map(|verdict| Message::VoteResponse { verdict }),
-        verdict().prop_map(|verdict| Message::PreVoteResponse { verdict }),
+        ),
+        (arb_small_or_max(), arb_small_or_max())
+            .prop_map(|(index, term)| pre_vote_request(index, term)),
+        arb_vote_verdict().prop_map(|verdict| Message::VoteResponse { verdict }),
+        arb_vote_verdict().prop_map(|verdict| Message::PreVoteResponse { verdict }),
         Just(Message::TimeoutNow),
-        (small(), small()).prop_map(|(index, term)| Message::Committed {
+        (arb_small_or_max(), arb_small_or_max()).prop_map(|(index, term)| Message::Committed {
             index: Index(index),
             term: Term(term),
         }),
@@ -115,18 +118,23 @@ fn message() -> impl Strategy<Value = Message> {
         }),
     ];
     let reads = prop_oneof![
-        (small(), prop::option::of(round()), small()).prop_map(|(commit, round, sent_at)| {
-            let commit = Index(commit);
-            Message::Heartbeat {
-                commit,
-                round,
-                sent_at,
-            }
-        }),
-        (prop::option::of(round()), small())
+        (
+            arb_small_or_max(),
+            prop::option::of(arb_read_round()),
+            arb_small_or_max()
+        )
+            .prop_map(|(commit, round, sent_at)| {
+                let commit = Index(commit);
+                Message::Heartbeat {
+                    commit,
+                    round,
+                    sent_at,
+                }
+            }),
+        (prop::option::of(arb_read_round()), arb_small_or_max())
             .prop_map(|(round, sent_at)| Message::HeartbeatResponse { round, sent_at }),
-        read().prop_map(|read| Message::ReadIndexRequest { read }),
-        (read(), small()).prop_map(|(read, index)| {
+        arb_read_context().prop_map(|read| Message::ReadIndexRequest { read }),
+        (arb_read_context(), arb_small_or_max()).prop_map(|(read, index)| {
             let index = Index(index);
             Message::ReadIndexResponse { read, index }
         }),
@@ -136,50 +144,53 @@ fn message() -> impl Strategy<Value = Message> {
 
 #[derive(Clone, Debug)]
 enum Input {
-    Hear(Envelope),
+    Receive(Envelope),
     Tick(u64),
     Campaign,
-    Change(u64),
+    AddVoter(u64),
     Compact(u64),
-    Report(u64, bool),
+    ReportSendStatus(u64, bool),
     Read(u64),
 }
 
-fn input() -> impl Strategy<Value = Input> {
-    let hear = (0u64..5, prop::option::weighted(0.9, small()), message()).prop_map(
-        |(from, term, message)| {
-            Input::Hear(Envelope {
+fn arb_input() -> impl Strategy<Value = Input> {
+    let receive = (
+        0u64..5,
+        prop::option::weighted(0.9, arb_small_or_max()),
+        arb_message(),
+    )
+        .prop_map(|(from, term, message)| {
+            Input::Receive(Envelope {
                 from: NodeId(from),
                 to: NodeId(1),
                 term: term.map(Term),
                 message,
             })
-        },
-    );
+        });
     prop_oneof![
-        12 => hear,
+        12 => receive,
         2 => prop_oneof![0u64..30, Just(u64::MAX)].prop_map(Input::Tick),
         1 => Just(Input::Campaign),
-        1 => (0u64..6).prop_map(Input::Change),
-        1 => small().prop_map(Input::Compact),
-        1 => (0u64..5, any::<bool>()).prop_map(|(id, ok)| Input::Report(id, ok)),
+        1 => (0u64..6).prop_map(Input::AddVoter),
+        1 => arb_small_or_max().prop_map(Input::Compact),
+        1 => (0u64..5, any::<bool>()).prop_map(|(id, ok)| Input::ReportSendStatus(id, ok)),
         1 => (0u64..5).prop_map(Input::Read),
     ]
 }
 
-fn take(solo: &mut Solo, input: Input) {
+fn apply_input(solo: &mut TestNode, input: Input) {
     match input {
-        Input::Hear(envelope) => solo.node.step(envelope),
+        Input::Receive(envelope) => solo.node.step(envelope),
         Input::Tick(ticks) => solo.node.tick(ticks),
         Input::Campaign => solo.node.campaign(),
-        Input::Change(number) => {
+        Input::AddVoter(number) => {
             let change = ConfChange::single(ConfChangeStep::AddVoter(id(number)));
             let _ = solo.node.propose_conf_change(change);
         }
         Input::Compact(index) => {
-            let _ = solo.node.compact(Index(index), Image::default());
+            let _ = solo.node.compact(Index(index), SnapshotData::default());
         }
-        Input::Report(number, ok) => {
+        Input::ReportSendStatus(number, ok) => {
             solo.node.report_snapshot(id(number), ok);
             solo.node.report_unreachable(id(number));
         }
@@ -192,11 +203,11 @@ fn take(solo: &mut Solo, input: Input) {
 /// Checks after each input what must never change: terms and commit indexes only grow, committed
 /// entries stay, and the disk always holds a valid state. If a rule is off (`strict` is false),
 /// only panics count.
-fn live_through(inputs: Vec<Input>, options: Options, strict: bool) {
-    let mut solo = member_with(&[1, 1], options);
+fn run_and_check_invariants(inputs: Vec<Input>, options: Options, strict: bool) {
+    let mut solo = test_node_with_options(&[1, 1], options);
     for input in inputs {
         let before = solo.node.clone();
-        take(&mut solo, input);
+        apply_input(&mut solo, input);
         solo.flush();
         let node = &solo.node;
         if strict {
@@ -220,30 +231,30 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(150))]
 
     #[test]
-    fn nothing_makes_a_node_panic(inputs in prop::collection::vec(input(), 1..40)) {
-        live_through(inputs.clone(), plain(), true);
-        live_through(inputs.clone(), options(), true);
+    fn random_inputs_keep_invariants(inputs in prop::collection::vec(arb_input(), 1..40)) {
+        run_and_check_invariants(inputs.clone(), paper_options(), true);
+        run_and_check_invariants(inputs.clone(), test_options(), true);
         let read_mode = ReadMode::LeaseBased;
-        live_through(inputs, Options { read_mode, ..options() }, true);
+        run_and_check_invariants(inputs, Options { read_mode, ..test_options() }, true);
     }
 
     #[test]
-    fn nothing_makes_a_node_panic_with_a_rule_switched_off(
-        inputs in prop::collection::vec(input(), 1..40), place in 0..Rule::ALL.len(),
+    fn random_inputs_do_not_panic_with_rule_disabled(
+        inputs in prop::collection::vec(arb_input(), 1..40), place in 0..Rule::ALL.len(),
     ) {
         let rules = Rules::all().without(Rule::ALL[place]);
-        live_through(inputs, Options { rules, ..plain() }, false);
+        run_and_check_invariants(inputs, Options { rules, ..paper_options() }, false);
     }
 }
 
-fn nonsense(solo: &Solo, from: u64, reason: Nonsense) -> bool {
+fn has_invalid_message_event(solo: &TestNode, from: u64, reason: InvalidMessage) -> bool {
     let from = id(from);
     solo.events.contains(&Event::Nonsense { from, reason })
 }
 
 #[test]
 fn wrongly_addressed_messages_are_ignored() {
-    let mut solo = member(&[]);
+    let mut solo = test_node(&[]);
     solo.node.step(Envelope {
         from: id(2),
         to: id(3),
@@ -255,28 +266,38 @@ fn wrongly_addressed_messages_are_ignored() {
     assert!(solo.flush().is_empty());
     assert_eq!(solo.node.term(), Term(0));
     for from in 0..3 {
-        assert!(nonsense(&solo, from, Nonsense::WrongAddress), "from {from}");
+        assert!(
+            has_invalid_message_event(&solo, from, InvalidMessage::WrongAddress),
+            "from {from}"
+        );
     }
 }
 
 #[test]
-fn only_requests_for_the_leader_come_without_a_term() {
-    let mut solo = member(&[]);
+fn heartbeat_without_term_is_ignored() {
+    let mut solo = test_node(&[]);
     solo.step(2, None, heartbeat(0));
     assert!(solo.flush().is_empty());
-    assert!(nonsense(&solo, 2, Nonsense::NoTerm));
+    assert!(has_invalid_message_event(&solo, 2, InvalidMessage::NoTerm));
 }
 
 #[test]
-fn a_second_leader_of_the_term_is_ignored() {
-    let mut solo = member(&[]);
-    solo.lead();
-    assert!(solo.hear(2, 1, append((0, 0), &[1, 1], 2)).is_empty());
+fn second_leader_in_same_term_is_ignored() {
+    let mut solo = test_node(&[]);
+    solo.win_election();
+    assert!(
+        solo.step_and_flush(2, 1, append_request((0, 0), &[1, 1], 2))
+            .is_empty()
+    );
     assert_eq!(
         (solo.node.role(), solo.node.last_index()),
         (Role::Leader, Index(1))
     );
-    assert!(nonsense(&solo, 2, Nonsense::SecondLeader));
+    assert!(has_invalid_message_event(
+        &solo,
+        2,
+        InvalidMessage::SecondLeader
+    ));
 }
 
 #[test]
@@ -296,135 +317,173 @@ fn malformed_entries_are_ignored() {
     let falling = with(|list| list[1].term = Term(0));
     let future = with(|list| list[1].term = Term(3));
     for message in [gap, early, falling, future] {
-        let mut solo = member(&[1]);
-        assert!(solo.hear(2, 2, message).is_empty());
-        assert_eq!(solo.terms(), [1]);
-        assert!(nonsense(&solo, 2, Nonsense::Malformed));
+        let mut solo = test_node(&[1]);
+        assert!(solo.step_and_flush(2, 2, message).is_empty());
+        assert_eq!(solo.log_terms(), [1]);
+        assert!(has_invalid_message_event(
+            &solo,
+            2,
+            InvalidMessage::Malformed
+        ));
     }
-    let mut solo = member(&[1]);
-    assert_eq!(solo.hear(2, 2, with(|_| ())).len(), 1);
+    let mut solo = test_node(&[1]);
+    assert_eq!(solo.step_and_flush(2, 2, with(|_| ())).len(), 1);
 }
 
-fn snapshot_of(index: u64, term: u64) -> Message {
+fn snapshot_request(index: u64, term: u64) -> Message {
     Message::SnapshotRequest {
         snapshot: Arc::new(Snapshot {
             index: Index(index),
             term: Term(term),
-            conf: ConfState::voters([id(1)]),
+            conf: ConfState::from_voters([id(1)]),
             data: Bytes::new().into(),
         }),
     }
 }
 
 #[test]
-fn a_snapshot_from_the_future_is_ignored() {
-    let mut solo = member(&[1]);
-    assert!(solo.hear(2, 2, snapshot_of(9, 3)).is_empty());
-    assert!(nonsense(&solo, 2, Nonsense::Malformed));
+fn snapshot_with_future_term_is_ignored() {
+    let mut solo = test_node(&[1]);
+    assert!(solo.step_and_flush(2, 2, snapshot_request(9, 3)).is_empty());
+    assert!(has_invalid_message_event(
+        &solo,
+        2,
+        InvalidMessage::Malformed
+    ));
 }
 
 #[test]
-fn a_snapshot_that_leaves_no_room_for_a_log_is_ignored() {
+fn snapshot_with_huge_index_is_ignored() {
     for (index, taken) in [
         (u64::MAX / 2, true),
         (u64::MAX / 2 + 1, false),
         (u64::MAX, false),
     ] {
-        let mut solo = member(&[]);
-        solo.hear(2, 1, snapshot_of(index, 1));
-        assert_eq!(nonsense(&solo, 2, Nonsense::Malformed), !taken, "{index}");
+        let mut solo = test_node(&[]);
+        solo.step_and_flush(2, 1, snapshot_request(index, 1));
+        assert_eq!(
+            has_invalid_message_event(&solo, 2, InvalidMessage::Malformed),
+            !taken,
+            "{index}"
+        );
         assert_eq!(solo.node.last_index() == Index(index), taken, "{index}");
     }
 }
 
 #[test]
-fn a_snapshot_with_a_term_before_the_log_is_ignored() {
+fn snapshot_at_index_zero_with_nonzero_term_is_ignored() {
     // Only these two take a snapshot at index 0: a new member, and one that takes any snapshot.
-    let blank = || started(disk(&[], ConfState::default()), plain());
+    let blank = || start_node(disk_with_log(&[], ConfState::default()), paper_options());
     let rules = Rules::all().without(Rule::SnapshotOnlyNewer);
-    let careless = || member_with(&[], Options { rules, ..plain() });
+    let without_rule = || {
+        test_node_with_options(
+            &[],
+            Options {
+                rules,
+                ..paper_options()
+            },
+        )
+    };
     for (term, taken) in [(0, true), (1, false)] {
-        for mut solo in [blank(), careless()] {
-            solo.hear(2, 1, snapshot_of(0, term));
+        for mut solo in [blank(), without_rule()] {
+            solo.step_and_flush(2, 1, snapshot_request(0, term));
             assert_eq!(solo.node.term_at(Index(0)), Some(Term(0)));
-            assert_eq!(nonsense(&solo, 2, Nonsense::Malformed), !taken, "{term}");
+            assert_eq!(
+                has_invalid_message_event(&solo, 2, InvalidMessage::Malformed),
+                !taken,
+                "{term}"
+            );
             assert_eq!(solo.node.conf().voters == [id(1)], taken, "{term}");
         }
     }
 }
 
 #[test]
-fn the_search_for_agreement_ends_at_the_beginning_of_the_log() {
-    let (done, answer) = mpsc::channel();
+fn conflict_search_terminates_at_index_zero() {
+    let (done, receiver) = mpsc::channel();
     // In a thread, so that an endless search fails the test instead of hanging it.
     thread::spawn(move || {
-        let mut disk = disk(&[2], ConfState::voters((1..=3).map(NodeId)));
+        let mut disk = disk_with_log(&[2], ConfState::from_voters((1..=3).map(NodeId)));
         // Not even index 0 has a term as low as the one that is searched for.
         disk.prev_term = Term(2);
-        let mut solo = started(disk, plain());
-        solo.hear(2, 2, rejected(1, (1, 1)));
-        done.send(solo.hear(2, 2, append((1, 1), &[], 0)))
+        let mut solo = start_node(disk, paper_options());
+        solo.step_and_flush(2, 2, append_rejected(1, (1, 1)));
+        done.send(solo.step_and_flush(2, 2, append_request((1, 1), &[], 0)))
     });
-    let sent = answer.recv_timeout(Duration::from_secs(10));
-    assert_eq!(only(&sent.expect("an answer")), rejected(1, (0, 0)));
+    let sent = receiver.recv_timeout(Duration::from_secs(10));
+    assert_eq!(
+        only_message(&sent.expect("an answer")),
+        append_rejected(1, (0, 0))
+    );
 }
 
 #[test]
 fn committed_entries_are_not_replaced() {
-    let mut solo = member(&[1, 1, 1]);
-    solo.hear(2, 1, append((3, 1), &[], 2));
-    assert!(solo.hear(2, 2, append((2, 1), &[2], 0)).len() == 1);
-    assert_eq!(solo.terms(), [1, 1, 2]);
-    solo.hear(2, 2, append((3, 2), &[], 3));
+    let mut solo = test_node(&[1, 1, 1]);
+    solo.step_and_flush(2, 1, append_request((3, 1), &[], 2));
+    assert!(
+        solo.step_and_flush(2, 2, append_request((2, 1), &[2], 0))
+            .len()
+            == 1
+    );
+    assert_eq!(solo.log_terms(), [1, 1, 2]);
+    solo.step_and_flush(2, 2, append_request((3, 2), &[], 3));
     // The entries up to index 3 are committed: the follower does not look at what a later leader
     // sends for them.
-    let sent = solo.hear(3, 3, append((1, 1), &[3, 3, 3], 4));
-    assert_eq!(only(&sent), accepted(3));
-    assert_eq!(solo.terms(), [1, 1, 2]);
+    let sent = solo.step_and_flush(3, 3, append_request((1, 1), &[3, 3, 3], 4));
+    assert_eq!(only_message(&sent), append_accepted(3));
+    assert_eq!(solo.log_terms(), [1, 1, 2]);
 }
 
 #[test]
-fn a_vote_counts_once_and_only_of_a_voter() {
-    let mut solo = member(&[]);
+fn votes_from_non_voters_are_not_counted() {
+    let mut solo = test_node(&[]);
     solo.node.campaign();
     solo.flush();
-    let counted = |solo: &Solo, from: u64| {
-        let of_it = |event: &&Event| matches!(event, Event::VoteCounted { voter, .. } if *voter == id(from));
-        solo.events.iter().filter(of_it).count()
+    let counted = |solo: &TestNode, from: u64| {
+        let is_from_voter = |event: &&Event| matches!(event, Event::VoteCounted { voter, .. } if *voter == id(from));
+        solo.events.iter().filter(is_from_voter).count()
     };
     for _ in 0..2 {
-        solo.hear(9, 1, granted());
+        solo.step_and_flush(9, 1, vote_granted());
     }
     assert_eq!(counted(&solo, 9), 0, "a stranger has no vote");
     assert_eq!(counted(&solo, 1), 1, "its own vote");
 }
 
 #[test]
-fn acknowledgements_of_what_does_not_exist_are_ignored() {
-    let mut solo = member(&[]);
-    solo.lead();
-    solo.hear(2, 1, accepted(2));
+fn ack_beyond_last_index_is_ignored() {
+    let mut solo = test_node(&[]);
+    solo.win_election();
+    solo.step_and_flush(2, 1, append_accepted(2));
     assert_eq!(
         solo.node.progress(id(2)).expect("a member").match_index,
         Index(0)
     );
-    assert!(nonsense(&solo, 2, Nonsense::BeyondLog));
+    assert!(has_invalid_message_event(
+        &solo,
+        2,
+        InvalidMessage::BeyondLog
+    ));
 }
 
 #[test]
-fn strangers_have_no_progress() {
-    let mut solo = member(&[]);
-    solo.lead();
-    assert!(solo.hear(9, 1, accepted(1)).is_empty());
-    assert!(solo.hear(9, 1, rejected(0, (0, 0))).is_empty());
+fn responses_from_non_members_are_ignored() {
+    let mut solo = test_node(&[]);
+    solo.win_election();
+    assert!(solo.step_and_flush(9, 1, append_accepted(1)).is_empty());
+    assert!(
+        solo.step_and_flush(9, 1, append_rejected(0, (0, 0)))
+            .is_empty()
+    );
     assert!(solo.node.progress(id(9)).is_none());
     assert_eq!(solo.node.commit_index(), Index(0));
 }
 
 #[test]
-fn terms_run_out_before_a_node_does() {
-    let mut solo = member(&[]);
-    solo.hear(2, u64::MAX, heartbeat(0));
+fn campaign_is_rejected_at_max_term() {
+    let mut solo = test_node(&[]);
+    solo.step_and_flush(2, u64::MAX, heartbeat(0));
     solo.node.campaign();
     solo.flush();
     assert_eq!(solo.node.role(), Role::Follower);
@@ -433,56 +492,78 @@ fn terms_run_out_before_a_node_does() {
 }
 
 /// The state in which a leader of three members replicates to member 2.
-fn sending(solo: &Solo) -> &ProgressState {
+fn follower_progress_state(solo: &TestNode) -> &ProgressState {
     &solo.node.progress(id(2)).expect("a member").state
 }
 
 #[test]
-fn only_the_newest_answer_ends_probing() {
-    let mut solo = member(&[]);
-    solo.lead();
+fn stale_ack_does_not_end_probing() {
+    let mut solo = test_node(&[]);
+    solo.win_election();
     solo.propose("x");
     solo.propose("y");
-    solo.hear(2, 1, accepted(2));
-    assert!(matches!(sending(&solo), ProgressState::Replicate(_)));
+    solo.step_and_flush(2, 1, append_accepted(2));
+    assert!(matches!(
+        follower_progress_state(&solo),
+        ProgressState::Replicate(_)
+    ));
     solo.node.report_unreachable(id(2));
     solo.flush();
     // A late answer to an older message says nothing about the present.
-    solo.hear(2, 1, accepted(1));
-    assert!(matches!(sending(&solo), ProgressState::Probe { .. }));
-    solo.hear(2, 1, accepted(2));
-    assert!(matches!(sending(&solo), ProgressState::Replicate(_)));
+    solo.step_and_flush(2, 1, append_accepted(1));
+    assert!(matches!(
+        follower_progress_state(&solo),
+        ProgressState::Probe { .. }
+    ));
+    solo.step_and_flush(2, 1, append_accepted(2));
+    assert!(matches!(
+        follower_progress_state(&solo),
+        ProgressState::Replicate(_)
+    ));
 }
 
 #[test]
-fn a_follower_that_needs_the_snapshot_gets_it_whatever_it_said_before() {
+fn stale_ack_does_not_end_snapshot_state() {
     let options = Options {
         compaction_tail: 0,
-        ..plain()
+        ..paper_options()
     };
-    let mut solo = member_with(&[], options);
-    solo.lead();
+    let mut solo = test_node_with_options(&[], options);
+    solo.win_election();
     for _ in 0..4 {
         solo.propose("x");
     }
-    solo.hear(3, 1, accepted(5));
+    solo.step_and_flush(3, 1, append_accepted(5));
     solo.node
-        .compact(Index(4), Image::default())
+        .compact(Index(4), SnapshotData::default())
         .expect("applied");
     solo.flush();
     let response = Message::HeartbeatResponse {
         round: None,
         sent_at: 0,
     };
-    solo.hear(2, 1, response);
+    solo.step_and_flush(2, 1, response);
     assert!(
-        matches!(sending(&solo), ProgressState::Snapshot { .. }),
+        matches!(
+            follower_progress_state(&solo),
+            ProgressState::Snapshot { .. }
+        ),
         "{:?}",
-        sending(&solo)
+        follower_progress_state(&solo)
     );
-    assert_eq!(solo.hear(2, 1, accepted(1)), [], "it is not sent again");
-    assert!(matches!(sending(&solo), ProgressState::Snapshot { .. }));
+    assert_eq!(
+        solo.step_and_flush(2, 1, append_accepted(1)),
+        [],
+        "it is not sent again"
+    );
+    assert!(matches!(
+        follower_progress_state(&solo),
+        ProgressState::Snapshot { .. }
+    ));
     // With these entries it needs no snapshot.
-    solo.hear(2, 1, accepted(4));
-    assert!(matches!(sending(&solo), ProgressState::Replicate(_)));
+    solo.step_and_flush(2, 1, append_accepted(4));
+    assert!(matches!(
+        follower_progress_state(&solo),
+        ProgressState::Replicate(_)
+    ));
 }

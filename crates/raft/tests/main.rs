@@ -3,6 +3,7 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 mod arithmetic;
+mod basics;
 mod chaos;
 mod cluster;
 mod dissertation;
@@ -10,9 +11,8 @@ mod driver;
 mod hostile;
 mod names;
 mod paper;
-mod plain;
 mod print;
 mod rules;
+mod single_node;
 mod smoke;
-mod solo;
 mod stories;

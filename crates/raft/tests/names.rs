@@ -3,18 +3,18 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-fn files(folder: &Path) -> Vec<PathBuf> {
+fn list_files(folder: &Path) -> Vec<PathBuf> {
     let entries = fs::read_dir(folder).expect("a folder");
     let paths = entries.map(|entry| entry.expect("readable").path());
     let all = paths.flat_map(|path| match path.is_dir() {
-        true => files(&path),
+        true => list_files(&path),
         false => vec![path],
     });
     all.collect()
 }
 
 /// Whether a file is this story, has this function, or has a test whose name begins so.
-fn has(file: &Path, name: &str) -> bool {
+fn file_defines(file: &Path, name: &str) -> bool {
     let text = fs::read_to_string(file).expect(name);
     let is_story = file == Path::new("tests/stories").join(name).with_extension("txt");
     let has_test = || file.starts_with("tests") && text.contains(&format!("fn {name}_"));
@@ -22,7 +22,7 @@ fn has(file: &Path, name: &str) -> bool {
 }
 
 #[test]
-fn all_that_the_page_about_the_paper_names_exists() {
+fn names_in_raft_paper_doc_exist() {
     let page = fs::read_to_string("../../docs/raft-paper.md").expect("the page");
     let links: Vec<&str> = page.split("[`").skip(1).collect();
     assert!(links.len() > 100, "only {} names", links.len());
@@ -31,19 +31,22 @@ fn all_that_the_page_about_the_paper_names_exists() {
         let file = Path::new(rest.split(')').next().expect(link));
         let (module, function) = name.split_once("::").unwrap_or(("", name));
         let is_there = module.is_empty() || file.file_stem().is_some_and(|stem| stem == module);
-        assert!(is_there && has(file, function), "{name} in {file:?}");
+        assert!(
+            is_there && file_defines(file, function),
+            "{name} in {file:?}"
+        );
     }
 }
 
 #[test]
-fn all_tests_that_comments_name_exist() {
-    let tests = files(Path::new("tests"));
-    for file in files(Path::new("src")) {
+fn tests_named_in_comments_exist() {
+    let tests = list_files(Path::new("tests"));
+    for file in list_files(Path::new("src")) {
         let text = fs::read_to_string(&file).expect("text");
         let comments = text.lines().filter_map(|line| line.split_once("// Test: "));
         for name in comments.flat_map(|(_, names)| names.split(", ")) {
             assert!(
-                tests.iter().any(|test| has(test, name)),
+                tests.iter().any(|test| file_defines(test, name)),
                 "{name} in {file:?}"
             );
         }

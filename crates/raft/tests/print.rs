@@ -58,7 +58,7 @@ pub fn conf(conf: &ConfState) -> String {
     text
 }
 
-pub fn refusal(reason: &VoteRefusal) -> String {
+pub fn vote_rejection(reason: &VoteRefusal) -> String {
     match reason {
         VoteRefusal::StaleTerm { current } => format!("its term is over, now is {current}"),
         VoteRefusal::AlreadyVoted { vote } => format!("the vote went to {vote}"),
@@ -75,7 +75,7 @@ pub fn refusal(reason: &VoteRefusal) -> String {
 fn verdict(verdict: &VoteVerdict) -> String {
     match verdict {
         VoteVerdict::Granted => "granted".into(),
-        VoteVerdict::Refused(reason) => format!("refused: {}", refusal(reason)),
+        VoteVerdict::Refused(reason) => format!("refused: {}", vote_rejection(reason)),
     }
 }
 
@@ -154,7 +154,7 @@ fn message(message: &Message) -> String {
     }
 }
 
-fn pre(pre: bool) -> &'static str {
+fn vote_kind(pre: bool) -> &'static str {
     if pre { "pre-vote" } else { "vote" }
 }
 
@@ -173,7 +173,7 @@ pub fn event(event: &Event) -> String {
             candidate,
             term,
             pre: p,
-        } => format!("gives its {} in term {term} to {candidate}", pre(*p)),
+        } => format!("gives its {} in term {term} to {candidate}", vote_kind(*p)),
         Event::VoteRefused {
             candidate,
             term,
@@ -181,14 +181,14 @@ pub fn event(event: &Event) -> String {
             reason,
         } => format!(
             "refuses its {} in term {term} to {candidate}: {}",
-            pre(*p),
-            refusal(reason)
+            vote_kind(*p),
+            vote_rejection(reason)
         ),
         Event::VoteCounted {
             voter,
             verdict: v,
             pre: p,
-        } => format!("counts the {} of {voter}: {}", pre(*p), verdict(v)),
+        } => format!("counts the {} of {voter}: {}", vote_kind(*p), verdict(v)),
         Event::Appended { first, last } => format!("appends {first} to {last}"),
         Event::Accepted { last, .. } => format!("takes entries up to {last}"),
         Event::Truncated { from, to } => format!("cuts off {from} to {to}"),
@@ -262,7 +262,7 @@ pub fn state(node: &Node) -> String {
         node.term(),
         node.first_index(),
         node.last_index(),
-        node.stored_index(),
+        node.persisted_index(),
         node.commit_index(),
         node.applied_index(),
     )

@@ -4,8 +4,8 @@ use crate::cluster::*;
 use quorum_raft::*;
 
 #[test]
-fn three_members_elect_a_leader_by_time_alone() {
-    let mut cluster = Cluster::new(3, options());
+fn three_members_elect_leader_after_timeout() {
+    let mut cluster = Cluster::new(3, test_options());
     cluster.tick(25);
     let leader = cluster.leader().expect("somebody leads");
     for number in 1..=3 {
@@ -15,21 +15,21 @@ fn three_members_elect_a_leader_by_time_alone() {
 }
 
 #[test]
-fn three_members_replicate_what_a_client_writes() {
-    let mut cluster = Cluster::new(3, options());
+fn three_members_replicate_proposals() {
+    let mut cluster = Cluster::new(3, test_options());
     cluster.elect(1);
     cluster.propose(1, "a");
     cluster.propose(2, "b");
     cluster.stabilize();
     for number in 1..=3 {
         assert_eq!(cluster.commands(number), ["a", "b"]);
-        assert_eq!(cluster.node(number).stored_index(), Index(3));
+        assert_eq!(cluster.node(number).persisted_index(), Index(3));
     }
 }
 
 #[test]
-fn another_member_takes_over_when_the_leader_crashes_and_nothing_is_lost() {
-    let mut cluster = Cluster::new(3, options());
+fn leader_crash_fails_over_without_data_loss() {
+    let mut cluster = Cluster::new(3, test_options());
     cluster.elect(1);
     cluster.propose(1, "a");
     cluster.stabilize();
@@ -47,8 +47,8 @@ fn another_member_takes_over_when_the_leader_crashes_and_nothing_is_lost() {
 }
 
 #[test]
-fn reads_are_answered_at_the_leader_and_through_a_follower() {
-    let mut cluster = Cluster::new(3, options());
+fn read_index_works_on_leader_and_follower() {
+    let mut cluster = Cluster::new(3, test_options());
     cluster.elect(1);
     cluster.propose(1, "a");
     cluster.stabilize();
@@ -64,8 +64,8 @@ fn reads_are_answered_at_the_leader_and_through_a_follower() {
 }
 
 #[test]
-fn a_single_member_leads_itself() {
-    let mut cluster = Cluster::new(1, options());
+fn single_member_elects_itself() {
+    let mut cluster = Cluster::new(1, test_options());
     cluster.tick(20);
     assert_eq!(cluster.leader(), Some(id(1)));
     cluster.propose(1, "a");

@@ -8,7 +8,7 @@ use super::state::{MemberState, entry_words, request_words, word};
 use super::syntax::{Answer, Condition, EntryState, Equality, RoleWord, Test, Trait};
 use quorum_cluster::{self as cluster, ClientId, Command, Member, Operation, Outcome};
 use quorum_kv::{KeyRange, Request, ResponseBody, Revision};
-use quorum_raft::electorate::majority;
+use quorum_raft::quorum::majority;
 use quorum_raft::{Entry, Index, Node, NodeId, Payload, Role, Term};
 use quorum_timeline::Moment;
 

@@ -3,7 +3,7 @@
 use super::error::list;
 use super::members::{Group, Members, MembersItem, Quantifier, Target, Who};
 use quorum_cluster::{Action, Member, MemberFault, World};
-use quorum_raft::electorate::majority;
+use quorum_raft::quorum::majority;
 use quorum_raft::{NodeId, Role};
 use std::collections::BTreeMap;
 

@@ -44,7 +44,7 @@ impl<'a> MemberState<'a> {
     /// The last index that is durable.
     pub(super) fn synced(self) -> Index {
         match self.node() {
-            Some(node) => node.stored_index(),
+            Some(node) => node.persisted_index(),
             None => {
                 let stored = self.member.stored();
                 let last = stored.entries.last().map(|entry| entry.index);

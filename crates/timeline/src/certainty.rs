@@ -6,7 +6,7 @@
 //! have not are too few to elect anybody.
 
 use quorum_cluster::{Fact, Member, TraceEvent, World};
-use quorum_raft::electorate::majority;
+use quorum_raft::quorum::majority;
 use quorum_raft::{ConfState, Event, Index, NodeId, Payload, Role, Term};
 use std::ops::RangeInclusive;
 

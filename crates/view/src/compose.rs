@@ -13,7 +13,7 @@ use super::quorums::{best_placed, can_lose};
 use super::stage::{machine, sides::sides};
 use super::wording::names::remember;
 use quorum_cluster::{Member, Server, World};
-use quorum_raft::electorate::majority;
+use quorum_raft::quorum::majority;
 use quorum_raft::{Index, Role};
 use quorum_timeline::Session;
 use quorum_words::say;

@@ -97,7 +97,7 @@ pub(super) fn entry(member: &Member, index: Index) -> Option<&Entry> {
 /// The last index that is durable on a member's disk.
 pub(super) fn stored_index(member: &Member) -> Index {
     let server = member.server();
-    server.map_or_else(|| last_index(member), |it| it.node().stored_index())
+    server.map_or_else(|| last_index(member), |it| it.node().persisted_index())
 }
 
 /// The voters, even those that do not run or have never been started.

@@ -10,7 +10,7 @@ use super::shop;
 use super::wording::describe::Fill::{Member as Name, Word};
 use super::wording::describe::{NEWS_US, Words};
 use quorum_cluster::{Address, ClientId, Fact, Member, OperationId, Packet, TraceEvent, World};
-use quorum_raft::electorate::majority;
+use quorum_raft::quorum::majority;
 use quorum_raft::{Ballot, Event, Index, Message, Node, NodeId, Role};
 use quorum_sim::Flight;
 use quorum_timeline::{Fate, Session};

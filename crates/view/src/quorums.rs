@@ -3,7 +3,7 @@
 use super::members::is_awake;
 use quorum_cluster::World;
 use quorum_raft::NodeId;
-use quorum_raft::electorate::majority;
+use quorum_raft::quorum::majority;
 
 /// Some of the voters: a bit for each, by its place among them.
 type Set = u64;

@@ -2,7 +2,7 @@
 
 use crate::members::is_awake;
 use quorum_cluster::World;
-use quorum_raft::electorate::majority;
+use quorum_raft::quorum::majority;
 use quorum_raft::{ConfState, Node, NodeId, Role};
 
 /// Returns the sets of voters that each need a majority: two in a joint configuration, otherwise one.

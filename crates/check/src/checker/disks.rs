@@ -5,7 +5,7 @@ use super::super::durability::{entry_on, expect_still_needed, has, term_on};
 use super::super::logs::LogEnd;
 use super::Checker;
 use quorum_cluster::{CLUSTER_ID, Counter, Member, World};
-use quorum_raft::{Index, NodeId, Stored, Term};
+use quorum_raft::{Index, NodeId, PersistentState, Term};
 
 impl Checker {
     /// Called when a process has started from what its disk holds.
@@ -104,7 +104,7 @@ pub(super) fn is_gone(clusters: &Clusters, member: &Member) -> bool {
 }
 
 /// The index of the last entry on a disk, or that of the snapshot if there is none.
-pub(super) fn end_of(disk: &Stored) -> Index {
+pub(super) fn end_of(disk: &PersistentState) -> Index {
     let last = disk.entries.last().map(|entry| entry.index);
     last.unwrap_or(disk.snapshot.index)
 }

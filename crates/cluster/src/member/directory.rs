@@ -7,7 +7,7 @@ use crate::identity::Owner;
 use crate::launch::{Launch, usual_data_dir};
 use crate::options::WorldOptions;
 use quorum_kv::Store;
-use quorum_raft::{ConfState, Entry, Index, NodeId, Payload, Stored};
+use quorum_raft::{ConfState, Entry, Index, NodeId, Payload, PersistentState};
 use quorum_sim::{SimTime, Wal};
 use std::sync::Arc;
 
@@ -17,7 +17,7 @@ pub struct Directory {
     /// The member that it belongs to.
     pub owner: Owner,
     /// The state that an empty log stands for: how the cluster began, or a restored snapshot.
-    pub(crate) start: Stored,
+    pub(crate) start: PersistentState,
     pub(crate) log: Wal<Record>,
     pub(crate) db_size: u64,
     /// The last index that was known to be committed.
@@ -26,7 +26,7 @@ pub struct Directory {
 
 impl Directory {
     /// A directory whose log is empty.
-    pub(crate) fn new(owner: Owner, start: Stored) -> Directory {
+    pub(crate) fn new(owner: Owner, start: PersistentState) -> Directory {
         Directory {
             owner,
             start,
@@ -56,7 +56,7 @@ impl Directory {
     }
 
     /// The Raft state that the log adds up to, as far as it can be read.
-    pub fn stored(&self) -> Stored {
+    pub fn stored(&self) -> PersistentState {
         let mut stored = self.start.clone();
         // Records after a damaged one do not count.
         let _ = self.log.read(|record| record.write_to(&mut stored));
@@ -66,12 +66,12 @@ impl Directory {
 
 /// The configuration on a disk where the entries up to an index are committed: that of its snapshot, with the changes after
 /// it.
-pub(crate) fn conf_at(stored: &Stored, commit: Index) -> ConfState {
+pub(crate) fn conf_at(stored: &PersistentState, commit: Index) -> ConfState {
     let mut conf = stored.snapshot.conf.clone();
     let is_new = |entry: &&Entry| stored.snapshot.index < entry.index && entry.index <= commit;
     for entry in stored.entries.iter().filter(is_new) {
         if let Payload::ConfChange(change) = &entry.payload {
-            conf = conf.changed(change).unwrap_or(conf);
+            conf = conf.with_change(change).unwrap_or(conf);
         }
     }
     conf

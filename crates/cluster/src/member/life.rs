@@ -6,7 +6,9 @@ use crate::command::ChangeNote;
 use crate::environment::{Alarm, Effect, Effects};
 use crate::options::WorldOptions;
 use crate::trace::Fact;
-use quorum_raft::{ConfChange, ConfChangeStep, Entry, HardState, Index, Node, Payload, Stored};
+use quorum_raft::{
+    ConfChange, ConfChangeStep, Entry, HardState, Index, Node, Payload, PersistentState,
+};
 use quorum_sim::{Damage, SimTime, stream};
 use std::sync::Arc;
 
@@ -199,7 +201,7 @@ impl Member {
     ///
     /// # Errors
     /// The first damaged record.
-    pub fn read_disk(&self) -> Result<Stored, Damage> {
+    pub fn read_disk(&self) -> Result<PersistentState, Damage> {
         let mut stored = self.empty.clone();
         self.disk.read(|record| record.write_to(&mut stored))?;
         Ok(stored)

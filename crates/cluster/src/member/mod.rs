@@ -26,7 +26,7 @@ use super::launch::Launch;
 use super::options::{TICK_US, WorldOptions};
 use super::trace::{Fact, Packet, SharedPacket, WaitReason};
 use inbox::Item;
-use quorum_raft::{Entry, Envelope, Index, Message, NodeId, Ready, Stored};
+use quorum_raft::{Entry, Envelope, Index, Message, NodeId, PersistentState, Ready};
 use quorum_sim::{Clock, Disk, Flight, FlightId, Layered, SimTime, Wal, stream};
 use std::sync::Arc;
 
@@ -48,11 +48,11 @@ pub struct Member {
     settings: Layered<MemberSettings, MemberFault>,
     clock: Clock,
     /// The state that an empty disk stands for: the first configuration, and nothing else.
-    empty: Stored,
+    empty: PersistentState,
     /// Whether the disk was replaced by an empty one since the process last ran.
     replaced: bool,
     /// The state that the durable records on the disk add up to.
-    stored: Stored,
+    stored: PersistentState,
     failure: Option<Arc<str>>,
     /// The exit code that belongs to `failure`.
     exit_code: u8,
@@ -72,8 +72,8 @@ pub struct Member {
 impl Member {
     /// A member that was never started, with the usual addresses of the member `like`.
     pub(super) fn idle(id: NodeId, like: NodeId, options: &WorldOptions, seed: u64) -> Member {
-        let conf = quorum_raft::ConfState::voters(options.member_ids());
-        let empty = Stored::new(conf);
+        let conf = quorum_raft::ConfState::from_voters(options.member_ids());
+        let empty = PersistentState::new(conf);
         Member {
             id,
             machine: like,
@@ -136,7 +136,7 @@ impl Member {
     }
 
     /// The state that the durable records on its disk add up to, damaged or not.
-    pub fn stored(&self) -> &Stored {
+    pub fn stored(&self) -> &PersistentState {
         &self.stored
     }
 
@@ -184,7 +184,7 @@ impl Member {
     /// disk, and the store if it is equal.
     pub(super) fn share_with(
         &mut self,
-        (log, disk): (&Stored, &Wal<Record>),
+        (log, disk): (&PersistentState, &Wal<Record>),
         store: Option<&quorum_kv::Store>,
     ) {
         self.stored.share_log(log);
@@ -341,7 +341,7 @@ impl Member {
     fn acknowledge(&mut self, receipt: Receipt, out: &mut Effects) {
         send_all(receipt.after_sync.into_iter(), out);
         self.with_server(out, |server, out| {
-            server.node.stored(receipt.done);
+            server.node.report_persisted(receipt.done);
             server.send_unwanted_away(out);
         });
     }

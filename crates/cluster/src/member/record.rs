@@ -1,7 +1,9 @@
 //! The records on a member's disk: one for each write of its node.
 
 use quorum_raft::WriteDone;
-use quorum_raft::{Compaction, Entry, Envelope, HardState, Index, Snapshot, Stored, Write};
+use quorum_raft::{
+    Compaction, Entry, Envelope, HardState, Index, PersistentState, Snapshot, Write,
+};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
@@ -48,8 +50,8 @@ impl Record {
     }
 
     /// Applies the record to the state that the records before it add up to.
-    pub(super) fn write_to(&self, stored: &mut Stored) {
-        stored.write_parts(
+    pub(super) fn write_to(&self, stored: &mut PersistentState) {
+        stored.apply_write_parts(
             self.hard_state,
             self.snapshot.as_ref(),
             &self.entries,
@@ -115,7 +117,7 @@ mod tests {
         Arc::new(Snapshot {
             index: Index(index),
             term: Term(1),
-            conf: ConfState::voters([NodeId(1), NodeId(2)]),
+            conf: ConfState::from_voters([NodeId(1), NodeId(2)]),
             data: vec![7; 3].into(),
         })
     }
@@ -149,12 +151,12 @@ mod tests {
             ..write(Vec::new())
         };
         for (last, kept) in [(compacting(90, 5), 3..40), (restored, 1..35)] {
-            let empty = Stored::new(ConfState::voters([NodeId(1)]));
+            let empty = PersistentState::new(ConfState::from_voters([NodeId(1)]));
             let (mut expected, mut node) = (empty.clone(), HardState::default());
             let mut disk = Disk::new(DiskOptions::default(), stream(1, "disk", [1, 0]));
             for write in writes(last) {
                 node = write.hard_state.unwrap_or(node);
-                expected.write(&write);
+                expected.apply_write(&write);
                 let (record, receipt) = Record::of(write, node);
                 disk.write(SimTime(0), record, receipt);
                 let superseded = disk.sync(SimTime(0)).unwrap().0.supersedes();

@@ -8,7 +8,9 @@ use crate::launch::{CLUSTER_TOKEN, InitialCluster, Launch, same};
 use crate::member::{Directory, Member, Roster, StateCopy};
 use quorum_base::SharedSort;
 use quorum_kv::Store;
-use quorum_raft::{ConfState, HardState, Image, Index, NodeId, Snapshot, Stored, Term};
+use quorum_raft::{
+    ConfState, HardState, Index, NodeId, PersistentState, Snapshot, SnapshotData, Term,
+};
 use std::sync::Arc;
 
 /// Founders of a cluster get numbers from here on if their machine has none of the usual addresses, or if a member on
@@ -224,7 +226,7 @@ impl World {
                 return Err(format!("member {member:x} has already been bootstrapped"));
             }
         }
-        let mut start = Stored::new(ConfState::voters(founders.ids()));
+        let mut start = PersistentState::new(ConfState::from_voters(founders.ids()));
         if founders.cluster != CLUSTER_ID {
             start.snapshot = founders.snapshot(Index(0), Term(0), Store::default());
         }
@@ -279,7 +281,7 @@ impl World {
         let begun = asked.directory().start;
         let start = match begun.snapshot.index {
             Index(0) => begun,
-            _ => Stored::new(ConfState::default()),
+            _ => PersistentState::new(ConfState::default()),
         };
         Ok(Directory::new(owner, start))
     }
@@ -368,7 +370,7 @@ impl World {
         let store = store.restored(restore.bump_revision);
         // As in etcd, it looks as if the first entries of the log had added the members.
         let (index, term) = (Index(1), self.first_term(founders.cluster));
-        let mut start = Stored::new(ConfState::voters(founders.ids()));
+        let mut start = PersistentState::new(ConfState::from_voters(founders.ids()));
         start.snapshot = founders.snapshot(index, term, store);
         start.hard_state = HardState {
             term,
@@ -463,8 +465,8 @@ impl Founders {
         Arc::new(Snapshot {
             index,
             term,
-            conf: ConfState::voters(self.ids()),
-            data: Image::of(StateCopy::new(store, Arc::new(roster))),
+            conf: ConfState::from_voters(self.ids()),
+            data: SnapshotData::new(StateCopy::new(store, Arc::new(roster))),
         })
     }
 }

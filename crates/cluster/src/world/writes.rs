@@ -4,7 +4,7 @@ use super::World;
 use crate::address::Address;
 use crate::client::{ClientId, OperationId};
 use crate::member::Member;
-use quorum_raft::electorate::majority;
+use quorum_raft::quorum::majority;
 use quorum_raft::{Node, NodeId, Role};
 use quorum_sim::PPM;
 

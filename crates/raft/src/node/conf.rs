@@ -34,39 +34,41 @@ use crate::types::{ConfChange, ConfState, Entry, Index, Payload};
 
 impl Node {
     /// Checks that a leader may propose this change now.
-    pub(super) fn check_change(&self, change: &ConfChange) -> Result<(), ConfChangeRefusal> {
+    pub(super) fn check_conf_change(&self, change: &ConfChange) -> Result<(), ConfChangeRefusal> {
         let RoleState::Leader(leader) = &self.role else {
             return Ok(());
         };
         let rules = self.options.rules;
         // Test: section_4_1_a_new_leader
-        if !rules.may_change_in_term(self.own_term_committed()) {
+        if !rules.may_change_conf_in_term(self.has_committed_in_term()) {
             return Err(ConfChangeRefusal::NothingCommittedYet);
         }
         // Test: section_4_1_the_next_change
-        if !rules.may_change_again(leader.pending_change, self.log.applied()) {
+        if !rules.may_change_conf_again(leader.pending_conf_index, self.log.applied()) {
             return Err(ConfChangeRefusal::Pending {
-                index: leader.pending_change,
+                index: leader.pending_conf_index,
             });
         }
-        let changed = self.conf.changed(change);
+        let changed = self.conf.with_change(change);
         changed.map(|_| ()).map_err(ConfChangeRefusal::Invalid)
     }
 
     /// Called when the application has applied everything up to `index`. Membership changes among
     /// these entries come into force now.
-    pub fn applied(&mut self, index: Index) {
+    pub fn report_applied(&mut self, index: Index) {
         let before = self.log.applied();
         self.log.applied_to(index);
-        let newly = before.next()..=self.log.applied();
+        let newly_applied = before.next()..=self.log.applied();
         let is_change = |entry: &Entry| matches!(entry.payload, Payload::ConfChange(_));
-        if self.rules().on(Rule::ConfAtApply) && self.log.range(newly.clone()).any(is_change) {
-            let entries: Vec<Entry> = self.log.range(newly).cloned().collect();
+        if self.rules().is_on(Rule::ConfAtApply)
+            && self.log.range(newly_applied.clone()).any(is_change)
+        {
+            let entries: Vec<Entry> = self.log.range(newly_applied).cloned().collect();
             for entry in &entries {
-                self.apply_change(entry);
+                self.apply_conf_change(entry);
             }
         }
-        self.leave_joint();
+        self.maybe_auto_leave_joint();
     }
 
     /// The configuration after the entries up to `index`, from the latest snapshot on.
@@ -75,7 +77,7 @@ impl Node {
         let mut conf = snapshot.conf.clone();
         for entry in self.log.range(snapshot.index.next()..=index) {
             if let Payload::ConfChange(change) = &entry.payload
-                && let Ok(changed) = conf.changed(change)
+                && let Ok(changed) = conf.with_change(change)
             {
                 conf = changed;
             }
@@ -85,76 +87,76 @@ impl Node {
 
     /// For the experiment in which a configuration comes into force when it is appended, and stays
     /// in force even if its entry is truncated.
-    pub(super) fn take_conf_early(&mut self, entry: &Entry) {
-        if !self.rules().on(Rule::ConfAtApply) {
-            self.apply_change(entry);
+    pub(super) fn maybe_apply_conf_on_append(&mut self, entry: &Entry) {
+        if !self.rules().is_on(Rule::ConfAtApply) {
+            self.apply_conf_change(entry);
         }
     }
 
-    fn apply_change(&mut self, entry: &Entry) {
+    fn apply_conf_change(&mut self, entry: &Entry) {
         let Payload::ConfChange(change) = &entry.payload else {
             return;
         };
-        match self.conf.changed(change) {
+        match self.conf.with_change(change) {
             Ok(conf) => {
-                let is_new = entry.index > self.out.saved_commit();
-                self.unsaved_change |= is_new && self.has_farewells();
-                self.switch_to(conf);
+                let is_new = entry.index > self.outbox.written_commit_index();
+                self.has_unpersisted_conf_change |= is_new && self.announces_leader_removal();
+                self.switch_to_conf(conf);
             }
             Err(_) => self
-                .out
-                .event(Event::ConfChangeIgnored { index: entry.index }),
+                .outbox
+                .emit(Event::ConfChangeIgnored { index: entry.index }),
         }
     }
 
-    fn switch_to(&mut self, conf: ConfState) {
+    fn switch_to_conf(&mut self, conf: ConfState) {
         self.conf = conf.clone().into();
         let conf = Box::new(conf);
-        self.out.event(Event::ConfChanged { conf });
+        self.outbox.emit(Event::ConfChanged { conf });
         if !matches!(self.role, RoleState::Leader(_)) {
             return;
         }
-        if self.is_leaving() {
-            if !self.has_farewells() {
+        if self.is_removed_leader() {
+            if !self.announces_leader_removal() {
                 self.replicate();
                 return self.become_follower(self.term, None, RoleReason::Removed);
             }
             // The removed leader leads for one more election timeout from now on, see `timer.rs`.
             self.timers.election_elapsed = 0;
         }
-        self.fit_progress();
+        self.sync_progress_with_conf();
         // Test: section_4_1_a_smaller_majority
         // A smaller quorum may have been reached already.
         self.maybe_commit();
     }
 
     /// Keeps one [`Progress`] for each member of the configuration.
-    fn fit_progress(&mut self) {
+    fn sync_progress_with_conf(&mut self) {
         let last = self.log.last_index();
         let members = self.conf.members();
         let RoleState::Leader(leader) = &mut self.role else {
             return;
         };
-        leader.dirty = true;
+        leader.needs_replication = true;
         leader.progress.retain(|(id, _)| members.contains(id));
         for id in members {
-            let place = leader.progress.binary_search_by_key(&id, |(id, _)| *id);
-            if let Err(place) = place {
+            let position = leader.progress.binary_search_by_key(&id, |(id, _)| *id);
+            if let Err(position) = position {
                 let mut progress = Progress::new(last.max(Index(1)));
                 // A new member gets the benefit of the doubt until the next CheckQuorum.
                 progress.recent_active = true;
-                leader.progress.insert(place, (id, progress));
+                leader.progress.insert(position, (id, progress));
             }
         }
         let target_gone = |target| !self.conf.is_voter(target);
-        if leader.transfer.is_some_and(target_gone) {
+        if leader.transfer_target.is_some_and(target_gone) {
             self.abort_transfer();
         }
     }
 
     /// Proposes to leave a joint configuration, if this node leads and the configuration asks for
     /// it.
-    fn leave_joint(&mut self) {
+    fn maybe_auto_leave_joint(&mut self) {
         let RoleState::Leader(leader) = &self.role else {
             return;
         };
@@ -162,10 +164,10 @@ impl Node {
         // Test: section_4_3_the_joint_configuration_is_left
         if self.conf.auto_leave
             && self.conf.is_joint()
-            && rules.may_change_again(leader.pending_change, self.log.applied())
-            && rules.may_change_in_term(self.own_term_committed())
+            && rules.may_change_conf_again(leader.pending_conf_index, self.log.applied())
+            && rules.may_change_conf_in_term(self.has_committed_in_term())
         {
-            self.append([Payload::ConfChange(Box::new(ConfChange::leave()))]);
+            self.append_entries([Payload::ConfChange(Box::new(ConfChange::leave()))]);
         }
     }
 }

@@ -2,9 +2,9 @@
 //! dissertation §4.2.3, §9.6).
 
 use super::{Node, RoleState};
-use crate::electorate::VoteResult;
 use crate::message::{Message, VoteRefusal, VoteVerdict};
 use crate::options::ReadMode;
+use crate::quorum::VoteResult;
 use crate::ready::{CampaignRefusal, Event, Role, RoleReason};
 use crate::rules::{LogPosition, Rule};
 use crate::types::{Entry, Index, NodeId, Payload, Term};
@@ -14,9 +14,9 @@ use crate::types::{Entry, Index, NodeId, Payload, Term};
 impl Node {
     /// Campaigns now, as if the election timer had run out. Meant for operators.
     pub fn campaign(&mut self) {
-        if self.may_carry_lease() {
+        if self.is_bound_by_leader_lease() {
             let reason = CampaignRefusal::Promised;
-            return self.out.event(Event::CampaignRefused { reason });
+            return self.outbox.emit(Event::CampaignRefused { reason });
         }
         self.start_campaign(RoleReason::ToldToCampaign);
     }
@@ -26,7 +26,7 @@ impl Node {
         if !self.may_campaign() {
             return;
         }
-        if self.options.asks_first() {
+        if self.options.is_pre_vote_enabled() {
             self.become_pre_candidate(reason);
         } else {
             self.become_candidate(reason, false);
@@ -39,38 +39,41 @@ impl Node {
             CampaignRefusal::Leads
         } else if !self.is_promotable() {
             CampaignRefusal::NotPromotable
-        } else if !self.rules().may_campaign(self.log.has_unapplied_change()) {
+        } else if !self
+            .rules()
+            .may_campaign(self.log.has_unapplied_conf_change())
+        {
             CampaignRefusal::UnappliedChange
         } else if self.term.next() == self.term {
             CampaignRefusal::TermsExhausted
         } else {
             return true;
         };
-        self.out.event(Event::CampaignRefused { reason });
+        self.outbox.emit(Event::CampaignRefused { reason });
         false
     }
 
     /// Asks the voters who would vote for this node. Term and vote stay as they are.
     fn become_pre_candidate(&mut self, reason: RoleReason) {
         // Test: section_9_6_who_asks_waits_anew
-        self.draw_timeout();
+        self.reset_election_timer();
         self.leader = None;
         self.role = RoleState::PreCandidate(Vec::new());
-        self.report_role(reason);
-        let end = self.log.end();
+        self.emit_role_changed(reason);
+        let last = self.log.last_position();
         let others = self.other_voters();
         // The node's own answer may be enough.
-        self.count_answer(self.id, VoteVerdict::Granted, true);
+        self.record_vote(self.id, VoteVerdict::Granted, true);
         if !matches!(self.role, RoleState::PreCandidate(_)) {
             return;
         }
         for voter in others {
-            let question = Message::PreVoteRequest {
-                last_index: end.index,
-                last_term: end.term,
+            let request = Message::PreVoteRequest {
+                last_index: last.index,
+                last_term: last.term,
             };
             let term = self.term.next();
-            self.out.send(self.id, voter, term, question);
+            self.outbox.send(self.id, voter, term, request);
         }
     }
 
@@ -83,18 +86,18 @@ impl Node {
         self.enter_term(self.term.next());
         self.vote = Some(self.id);
         self.role = RoleState::Candidate(Vec::new());
-        self.report_role(reason);
-        let end = self.log.end();
+        self.emit_role_changed(reason);
+        let last = self.log.last_position();
         for voter in self.other_voters() {
             let request = Message::VoteRequest {
-                last_index: end.index,
-                last_term: end.term,
+                last_index: last.index,
+                last_term: last.term,
                 transfer,
             };
-            self.send_vote(voter, self.term, request);
+            self.send_after_vote_persisted(voter, self.term, request);
         }
-        if !self.rules().on(Rule::DurableVote) {
-            self.count_answer(self.id, VoteVerdict::Granted, false);
+        if !self.rules().is_on(Rule::DurableVote) {
+            self.record_vote(self.id, VoteVerdict::Granted, false);
         }
     }
 
@@ -102,12 +105,12 @@ impl Node {
     pub(super) fn count_own_vote(&mut self, term: Term) {
         let is_candidate = matches!(self.role, RoleState::Candidate(_));
         if is_candidate && term == self.term && self.vote == Some(self.id) {
-            self.count_answer(self.id, VoteVerdict::Granted, false);
+            self.record_vote(self.id, VoteVerdict::Granted, false);
         }
     }
 
     fn other_voters(&self) -> Vec<NodeId> {
-        let mut voters = self.electorate().voters();
+        let mut voters = self.joint_config().voters();
         voters.retain(|id| *id != self.id);
         voters
     }
@@ -117,14 +120,14 @@ impl Node {
 
 impl Node {
     /// Returns why the node must ignore candidates now; `None` if it may listen to them.
-    pub(super) fn promised_to_another(&self, transfer: bool) -> Option<VoteRefusal> {
+    pub(super) fn lease_vote_rejection(&self, transfer: bool) -> Option<VoteRefusal> {
         let elapsed = self.timers.election_elapsed;
         let rules = self.rules();
-        if rules.is_loyal(&self.options, self.leader, elapsed, transfer) {
+        if rules.is_in_leader_lease(&self.options, self.leader, elapsed, transfer) {
             let leader = self.leader?;
             return Some(VoteRefusal::LeaderIsAlive { leader });
         }
-        if !transfer && self.may_have_promised() {
+        if !transfer && self.must_wait_after_restart() {
             return Some(VoteRefusal::MayHavePromised);
         }
         None
@@ -132,16 +135,16 @@ impl Node {
 
     /// Returns whether another member may answer reads because this one has promised to elect nobody
     /// else. The promise binds the member itself, too.
-    pub(super) fn may_carry_lease(&self) -> bool {
+    pub(super) fn is_bound_by_leader_lease(&self) -> bool {
         self.options.read_mode == ReadMode::LeaseBased
-            && !self.electorate().is_only(self.id)
-            && self.promised_to_another(false).is_some()
+            && !self.joint_config().is_sole_voter(self.id)
+            && self.lease_vote_rejection(false).is_some()
     }
 
     /// Returns whether the node restarted so recently that a promise from before may still bind it.
-    fn may_have_promised(&self) -> bool {
+    fn must_wait_after_restart(&self) -> bool {
         let (restarted, clock) = (self.restarted, self.timers.clock);
-        (self.rules()).may_have_promised(&self.options, restarted, clock)
+        (self.rules()).must_wait_after_restart(&self.options, restarted, clock)
     }
 
     pub(super) fn handle_vote_request(
@@ -152,11 +155,11 @@ impl Node {
         transfer: bool,
     ) {
         // Test: section_6_4_1_a_restarted_voter_waits
-        let promised = !transfer && self.may_have_promised();
-        let verdict = if promised {
+        let must_wait = !transfer && self.must_wait_after_restart();
+        let verdict = if must_wait {
             VoteVerdict::Refused(VoteRefusal::MayHavePromised)
         } else {
-            self.judge(from, last, false)
+            self.decide_vote(from, last, false)
         };
         if verdict == VoteVerdict::Granted {
             self.vote = Some(from);
@@ -164,56 +167,65 @@ impl Node {
             // A new leader is likely: give it a whole election timeout to show up.
             self.timers.election_elapsed = 0;
         }
-        self.answer_vote(from, term, verdict, false);
-        self.maybe_tell_commit(from, last);
+        self.send_vote_response(from, term, verdict, false);
+        self.maybe_send_commit_index(from, last);
     }
 
     /// Answers whether this node would grant the vote, and changes nothing.
     pub(super) fn handle_pre_vote_request(&mut self, from: NodeId, term: Term, last: LogPosition) {
         if term > self.term
-            && let Some(reason) = self.promised_to_another(false)
+            && let Some(reason) = self.lease_vote_rejection(false)
         {
-            return self.out.event(Event::VoteRefused {
+            return self.outbox.emit(Event::VoteRefused {
                 candidate: from,
                 term,
                 pre: true,
                 reason,
             });
         }
-        let verdict = self.judge(from, last, term > self.term);
-        self.answer_vote(from, term, verdict, true);
-        self.maybe_tell_commit(from, last);
+        let verdict = self.decide_vote(from, last, term > self.term);
+        self.send_vote_response(from, term, verdict, true);
+        self.maybe_send_commit_index(from, last);
     }
 
     /// A candidate may wait for the votes of members that were removed, and never win, because it
     /// has not heard that a change in its log is committed: see `conf.rs`. This voter tells it, if
     /// the voter was removed itself, or if there has been no leader for a while.
-    fn maybe_tell_commit(&mut self, candidate: NodeId, last: LogPosition) {
+    fn maybe_send_commit_index(&mut self, candidate: NodeId, last: LogPosition) {
         let index = self.log.committed();
-        let Some(term) = self.log.term_at(index).filter(|_| self.has_farewells()) else {
+        let Some(term) = self
+            .log
+            .term_at(index)
+            .filter(|_| self.announces_leader_removal())
+        else {
             return;
         };
         let timers = &self.timers;
-        let leaderless = timers.clock.saturating_sub(timers.leader_seen);
-        let in_vain = leaderless >= self.options.election_timeout_max.saturating_mul(2);
+        let leaderless = timers.clock.saturating_sub(timers.leader_seen_at);
+        let is_stalled = leaderless >= self.options.election_timeout_max.saturating_mul(2);
         let is_change = |entry: &Entry| matches!(entry.payload, Payload::ConfChange(_));
         // The entries that a snapshot replaced may have contained one.
         let may_lack_change =
             || self.snapshot_index() > Index(0) || self.log.range(..=index).any(is_change);
-        if (in_vain || !self.conf.is_voter(self.id))
+        if (is_stalled || !self.conf.is_voter(self.id))
             && last >= (LogPosition { term, index })
             && may_lack_change()
         {
-            self.forward(candidate, Message::Committed { index, term });
+            self.send_without_term(candidate, Message::Committed { index, term });
         }
     }
 
     /// Decides whether the candidate gets the vote. `free` says that nobody can have the vote yet,
     /// since the candidate only asks about a later term.
-    fn judge(&self, candidate: NodeId, last: LogPosition, free: bool) -> VoteVerdict {
+    fn decide_vote(
+        &self,
+        candidate: NodeId,
+        last: LogPosition,
+        is_future_term: bool,
+    ) -> VoteVerdict {
         let rules = self.rules();
         // Test: request_vote_2_refused, election_one_vote_per_term
-        if !free && !rules.has_vote_for(candidate, self.vote, self.leader) {
+        if !is_future_term && !rules.may_vote_for(candidate, self.vote, self.leader) {
             let reason = match (self.vote, self.leader) {
                 (Some(vote), _) => VoteRefusal::AlreadyVoted { vote },
                 (None, Some(leader)) => VoteRefusal::KnowsLeader { leader },
@@ -221,26 +233,26 @@ impl Node {
             };
             return VoteVerdict::Refused(reason);
         }
-        let own = self.log.end();
+        let local_last = self.log.last_position();
         // Test: section_5_4_1, election_log_behind_term, election_log_behind_length
-        if !rules.is_up_to_date(last, own) {
+        if !rules.is_up_to_date(last, local_last) {
             return VoteVerdict::Refused(VoteRefusal::LogBehind {
-                last_index: own.index,
-                last_term: own.term,
+                last_index: local_last.index,
+                last_term: local_last.term,
             });
         }
         VoteVerdict::Granted
     }
 
     /// Sends the verdict: a real vote once it is durable, the answer to a pre-vote at once.
-    pub(super) fn answer_vote(
+    pub(super) fn send_vote_response(
         &mut self,
         candidate: NodeId,
         term: Term,
         verdict: VoteVerdict,
         pre: bool,
     ) {
-        self.out.event(match verdict {
+        self.outbox.emit(match verdict {
             VoteVerdict::Granted => Event::VoteGranted {
                 candidate,
                 term,
@@ -255,8 +267,8 @@ impl Node {
         });
         // Test: election_vote_waits_for_sync
         if !pre {
-            let answer = Message::VoteResponse { verdict };
-            return self.send_vote(candidate, self.term, answer);
+            let response = Message::VoteResponse { verdict };
+            return self.send_after_vote_persisted(candidate, self.term, response);
         }
         // A refusal carries the voter's own term. Otherwise the candidate would believe that the
         // term that it asked about exists.
@@ -264,16 +276,16 @@ impl Node {
             VoteVerdict::Granted => term,
             VoteVerdict::Refused(_) => self.term,
         };
-        let answer = Message::PreVoteResponse { verdict };
-        self.out.send(self.id, candidate, term, answer);
+        let response = Message::PreVoteResponse { verdict };
+        self.outbox.send(self.id, candidate, term, response);
     }
 
     /// Sends a message that must wait until term and vote are durable.
-    fn send_vote(&mut self, to: NodeId, term: Term, message: Message) {
-        if self.rules().on(Rule::DurableVote) {
-            self.out.send_after_sync(self.id, to, term, message);
+    fn send_after_vote_persisted(&mut self, to: NodeId, term: Term, message: Message) {
+        if self.rules().is_on(Rule::DurableVote) {
+            self.outbox.send_after_sync(self.id, to, term, message);
         } else {
-            self.out.send(self.id, to, term, message);
+            self.outbox.send(self.id, to, term, message);
         }
     }
 }
@@ -284,14 +296,18 @@ impl Node {
     /// Handles a voter's message that this entry is committed. If the log has the same entry, it
     /// agrees on all entries before it, too.
     pub(super) fn handle_committed(&mut self, index: Index, term: Term) {
-        let is_news = index > self.log.committed() && self.log.term_at(index) == Some(term);
-        if matches!(self.role, RoleState::Leader(_)) || !is_news || !self.commit_to(index) {
+        let is_new = index > self.log.committed() && self.log.term_at(index) == Some(term);
+        if matches!(self.role, RoleState::Leader(_)) || !is_new || !self.commit_to(index) {
             return;
         }
         // The node has asked the wrong voters. It may campaign again once the change is applied.
-        let campaigns = !matches!(self.role, RoleState::Follower);
+        let is_campaigning = !matches!(self.role, RoleState::Follower);
         // Test: section_4_2_2_a_candidate_that_hears_of_a_change
-        if campaigns && !self.rules().may_campaign(self.log.has_unapplied_change()) {
+        if is_campaigning
+            && !self
+                .rules()
+                .may_campaign(self.log.has_unapplied_conf_change())
+        {
             self.become_follower(self.term, None, RoleReason::ElectionLost);
         }
     }
@@ -305,37 +321,36 @@ impl Node {
         verdict: VoteVerdict,
         pre: bool,
     ) {
-        let asked = match (&self.role, pre) {
+        let campaign_term = match (&self.role, pre) {
             (RoleState::PreCandidate(_), true) => self.term.next(),
             (RoleState::Candidate(_), false) => self.term,
-            _ => return self.out.event(Event::StaleMessage { from, term }),
+            _ => return self.outbox.emit(Event::StaleMessage { from, term }),
         };
-        let refused = verdict != VoteVerdict::Granted;
-        let counts = (pre && refused) || self.rules().counts_vote_of(term, asked);
+        let rejected = verdict != VoteVerdict::Granted;
+        let counts = (pre && rejected) || self.rules().may_count_vote(term, campaign_term);
         if !counts {
-            return self.out.event(Event::StaleMessage { from, term });
+            return self.outbox.emit(Event::StaleMessage { from, term });
         }
-        self.count_answer(from, verdict, pre);
+        self.record_vote(from, verdict, pre);
     }
 
-    fn count_answer(&mut self, voter: NodeId, verdict: VoteVerdict, pre: bool) {
-        let electorate = self.options.rules.electorate(&self.conf);
-        let (RoleState::PreCandidate(answers) | RoleState::Candidate(answers)) = &mut self.role
-        else {
+    fn record_vote(&mut self, voter: NodeId, verdict: VoteVerdict, pre: bool) {
+        let config = self.options.rules.joint_config(&self.conf);
+        let (RoleState::PreCandidate(votes) | RoleState::Candidate(votes)) = &mut self.role else {
             return;
         };
         // Test: candidates_count_each_voter_once
-        if answers.iter().any(|(id, _)| *id == voter) || !electorate.contains(voter) {
+        if votes.iter().any(|(id, _)| *id == voter) || !config.contains(voter) {
             return;
         }
-        answers.push((voter, verdict));
-        self.out.event(Event::VoteCounted {
+        votes.push((voter, verdict));
+        self.outbox.emit(Event::VoteCounted {
             voter,
             verdict,
             pre,
         });
-        let result = electorate.vote_result(|id| {
-            let (_, verdict) = answers.iter().find(|(voter, _)| *voter == id)?;
+        let result = config.vote_result(|id| {
+            let (_, verdict) = votes.iter().find(|(voter, _)| *voter == id)?;
             Some(*verdict == VoteVerdict::Granted)
         });
         match result {
@@ -363,12 +378,12 @@ impl Node {
         self.enter_term(term);
         self.role = RoleState::Follower;
         self.leader = leader;
-        self.report_role(reason);
+        self.emit_role_changed(reason);
     }
 
     /// Called for every message from the leader of the current term.
-    pub(super) fn hear_leader(&mut self, from: NodeId) {
-        self.timers.leader_seen = self.timers.clock;
+    pub(super) fn record_leader_contact(&mut self, from: NodeId) {
+        self.timers.leader_seen_at = self.timers.clock;
         // Test: candidates_follow, election_candidate_gives_way_to_the_leader
         if !matches!(self.role, RoleState::Follower) {
             return self.become_follower(self.term, Some(from), RoleReason::FoundLeader);
@@ -377,7 +392,7 @@ impl Node {
         self.timers.election_elapsed = 0;
         if self.leader != Some(from) {
             self.leader = Some(from);
-            self.report_role(RoleReason::FoundLeader);
+            self.emit_role_changed(RoleReason::FoundLeader);
         }
     }
 
@@ -390,12 +405,12 @@ impl Node {
         }
         self.leader = None;
         self.timers.heartbeat_elapsed = 0;
-        self.draw_timeout();
+        self.reset_election_timer();
     }
 
-    pub(super) fn report_role(&mut self, reason: RoleReason) {
+    pub(super) fn emit_role_changed(&mut self, reason: RoleReason) {
         let role: Role = self.role();
-        self.out.event(Event::RoleChanged {
+        self.outbox.emit(Event::RoleChanged {
             role,
             term: self.term,
             leader: self.leader,

@@ -2,7 +2,7 @@
 
 use super::Node;
 use crate::message::{Message, ReadRound};
-use crate::ready::{Event, Nonsense};
+use crate::ready::{Event, InvalidMessage};
 use crate::rules::Rule;
 use crate::types::{Entry, Index, NodeId, Snapshot, Term};
 use std::sync::Arc;
@@ -18,29 +18,29 @@ impl Node {
         commit: Index,
     ) {
         if !is_well_formed(prev_index, prev_term, entries, self.term) {
-            return self.nonsense(from, Nonsense::Malformed);
+            return self.report_invalid_message(from, InvalidMessage::Malformed);
         }
-        if self.is_blank() {
-            return self.refuse_append(from, Index(0), Term(0));
+        if self.has_empty_conf() {
+            return self.reject_append(from, Index(0), Term(0));
         }
         // Committed entries agree with every leader's log, so nothing before them needs a check.
         if prev_index < self.log.committed() {
-            return self.acknowledge(from, self.log.committed());
+            return self.send_append_accepted(from, self.log.committed());
         }
         // Test: append_entries_2, figure_7_a
         if !self
             .rules()
-            .may_attach(self.log.term_at(prev_index), prev_term)
+            .passes_consistency_check(self.log.term_at(prev_index), prev_term)
         {
-            return self.refuse_append(from, prev_index, prev_term);
+            return self.reject_append(from, prev_index, prev_term);
         }
         let matched = Index(prev_index.0 + entries.len() as u64);
-        self.take_entries(from, entries, matched);
+        self.truncate_and_append(from, entries, matched);
         let last = self.log.last_index();
         // Test: append_entries_5
         let commit = self.rules().commit_of_follower(commit, matched, last);
         self.commit_to(commit);
-        self.acknowledge(from, matched);
+        self.send_append_accepted(from, matched);
     }
 
     /// Appends the entries that are missing, after truncating those that conflict with them. New
@@ -52,29 +52,29 @@ impl Node {
     /// arrives        1 3
     /// after      1 1 1 3
     /// ```
-    fn take_entries(&mut self, from: NodeId, entries: &Arc<[Entry]>, matched: Index) {
-        let agrees = |entry: &&Entry| self.log.term_at(entry.index) == Some(entry.term);
-        let agree = entries.iter().take_while(agrees).count();
+    fn truncate_and_append(&mut self, from: NodeId, entries: &Arc<[Entry]>, matched: Index) {
+        let is_match = |entry: &&Entry| self.log.term_at(entry.index) == Some(entry.term);
+        let matching = entries.iter().take_while(is_match).count();
         // Test: append_entries_4, replicate_late_message_cuts_nothing
-        if self.rules().keeps_agreeing(agree, entries.len()) {
+        if self.rules().may_skip_append(matching, entries.len()) {
             return;
         }
         let last = self.log.last_index();
-        let cut = Index(matched.0 - (entries.len() - agree) as u64).next();
+        let conflict_index = Index(matched.0 - (entries.len() - matching) as u64).next();
         // Test: append_entries_3, figure_7_d
-        if cut <= last {
-            self.log.truncate_from(cut);
-            self.out.event(Event::Truncated {
-                from: cut,
+        if conflict_index <= last {
+            self.log.truncate_from(conflict_index);
+            self.outbox.emit(Event::Truncated {
+                from: conflict_index,
                 to: last,
             });
         }
-        self.log.push_from(entries, agree);
-        for entry in &entries[agree..] {
-            self.take_conf_early(entry);
+        self.log.append_suffix(entries, matching);
+        for entry in &entries[matching..] {
+            self.maybe_apply_conf_on_append(entry);
         }
-        if agree < entries.len() {
-            self.out.event(Event::Accepted {
+        if matching < entries.len() {
+            self.outbox.emit(Event::Accepted {
                 leader: from,
                 last: matched,
             });
@@ -82,11 +82,11 @@ impl Node {
     }
 
     /// Tells the leader up to where the logs agree, once that is durable.
-    fn acknowledge(&mut self, to: NodeId, match_index: Index) {
+    fn send_append_accepted(&mut self, to: NodeId, match_index: Index) {
         let message = Message::AppendAccepted { match_index };
         // Test: disk_acknowledgement_waits
-        if self.rules().on(Rule::DurableAck) {
-            self.out.send_after_sync(self.id, to, self.term, message);
+        if self.rules().is_on(Rule::DurableAck) {
+            self.outbox.send_after_sync(self.id, to, self.term, message);
         } else {
             self.send(to, message);
         }
@@ -95,9 +95,9 @@ impl Node {
     /// Tells the leader that the entry before the sent ones is missing or differs, and where the
     /// logs may agree: at the last entry whose term is not above the term that the leader has
     /// there. This skips a whole run of entries of other terms at once.
-    fn refuse_append(&mut self, to: NodeId, prev_index: Index, prev_term: Term) {
-        let (hint_index, hint_term) = self.log.last_with_term_up_to(prev_index, prev_term);
-        self.out.event(Event::AppendRefused {
+    fn reject_append(&mut self, to: NodeId, prev_index: Index, prev_term: Term) {
+        let (hint_index, hint_term) = self.log.find_conflict_by_term(prev_index, prev_term);
+        self.outbox.emit(Event::AppendRefused {
             leader: to,
             prev_index,
         });
@@ -128,35 +128,35 @@ impl Node {
         // No real log reaches half of all indexes, and the log needs room behind the snapshot.
         let too_far = index.0 > u64::MAX / 2;
         // All logs agree at index 0, in term 0. With another term there, no entry would ever attach.
-        let false_start = index == Index(0) && term > Term(0);
-        if term > self.term || too_far || false_start {
-            return self.nonsense(from, Nonsense::Malformed);
+        let has_term_at_index_zero = index == Index(0) && term > Term(0);
+        if term > self.term || too_far || has_term_at_index_zero {
+            return self.report_invalid_message(from, InvalidMessage::Malformed);
         }
         // Test: install_snapshot_5, snapshot_late
-        if !self.is_blank() && !self.rules().may_restore(index, self.log.committed()) {
-            return self.acknowledge(from, self.log.committed());
+        if !self.has_empty_conf() && !self.rules().may_restore(index, self.log.committed()) {
+            return self.send_append_accepted(from, self.log.committed());
         }
         let has_all = self.log.term_at(index) == Some(term);
         // Test: install_snapshot_6
-        if has_all && !self.is_blank() && self.rules().on(Rule::SnapshotOnlyNewer) {
+        if has_all && !self.has_empty_conf() && self.rules().is_on(Rule::SnapshotOnlyNewer) {
             // The log has all of it already: only the commit index is news.
             self.commit_to(index);
-            return self.acknowledge(from, index);
+            return self.send_append_accepted(from, index);
         }
         // Test: install_snapshot_7, install_snapshot_8
         let conf = Box::new(snapshot.conf.clone());
         self.conf = conf.clone().into();
         self.log.restore(snapshot);
-        self.out.event(Event::SnapshotRestored { index, term });
-        self.out.event(Event::ConfChanged { conf });
-        self.acknowledge(from, index);
+        self.outbox.emit(Event::SnapshotRestored { index, term });
+        self.outbox.emit(Event::ConfChanged { conf });
+        self.send_append_accepted(from, index);
     }
 
     /// Returns whether this is a new member that does not know yet which cluster it belongs to. Its
     /// log is empty, but it does not begin where the other logs do: it lacks the configuration
     /// before the first entry, to which the changes in the log refer. So it takes no entries before
     /// it has a snapshot.
-    fn is_blank(&self) -> bool {
+    fn has_empty_conf(&self) -> bool {
         self.conf.voters.is_empty()
     }
 
@@ -165,7 +165,7 @@ impl Node {
         let rules = self.rules();
         let moved = self.log.commit_to(index, rules);
         if moved {
-            self.out.event(Event::Committed { index });
+            self.outbox.emit(Event::Committed { index });
         }
         moved
     }

@@ -16,39 +16,39 @@ pub(super) struct Leader {
     /// What the leader knows about each member's log, its own included, sorted by id.
     pub progress: Vec<(NodeId, Progress)>,
     /// The log may hold a membership change that is not applied yet, up to this index.
-    pub pending_change: Index,
+    pub pending_conf_index: Index,
     /// The payload bytes of entries of this term that are not committed yet.
     pub uncommitted_bytes: u64,
     /// The member that is to take over, while a transfer is under way.
-    pub transfer: Option<NodeId>,
+    pub transfer_target: Option<NodeId>,
     /// In this term the leader has told another member to take over. That member may obey late, so
     /// there is no lease any more.
-    pub transferred: bool,
+    pub sent_timeout_now: bool,
     pub reads: ReadQueue,
     /// There may be something to send to the followers.
-    pub dirty: bool,
+    pub needs_replication: bool,
 }
 
 impl Leader {
     #[inline]
     pub fn progress(&self, id: NodeId) -> Option<&Progress> {
-        Some(&self.progress[self.place_of(id)?].1)
+        Some(&self.progress[self.progress_position(id)?].1)
     }
 
     pub fn progress_mut(&mut self, id: NodeId) -> Option<&mut Progress> {
-        let place = self.place_of(id)?;
-        Some(&mut self.progress[place].1)
+        let position = self.progress_position(id)?;
+        Some(&mut self.progress[position].1)
     }
 
     #[inline]
-    pub fn place_of(&self, id: NodeId) -> Option<usize> {
+    pub fn progress_position(&self, id: NodeId) -> Option<usize> {
         // Fast path: ids usually count from 1.
-        let place = id.0.wrapping_sub(1) as usize;
-        match self.progress.get(place) {
-            Some((found, _)) if *found == id => Some(place),
+        let position = id.0.wrapping_sub(1) as usize;
+        match self.progress.get(position) {
+            Some((found, _)) if *found == id => Some(position),
             _ => {
-                let place = self.progress.binary_search_by_key(&id, |(id, _)| *id);
-                place.ok()
+                let position = self.progress.binary_search_by_key(&id, |(id, _)| *id);
+                position.ok()
             }
         }
     }
@@ -77,19 +77,19 @@ impl Node {
             progress,
             // The entries that are not applied yet may contain a membership change anywhere.
             // Searching for it would gain little.
-            pending_change: last,
+            pending_conf_index: last,
             uncommitted_bytes: 0,
-            transfer: None,
-            transferred: false,
+            transfer_target: None,
+            sent_timeout_now: false,
             reads: ReadQueue::default(),
-            dirty: true,
+            needs_replication: true,
         }));
-        self.report_role(RoleReason::ElectionWon);
+        self.emit_role_changed(RoleReason::ElectionWon);
         // Test: section_8
-        if self.rules().on(Rule::NoopAtStart) {
-            self.append([Payload::Noop]);
+        if self.rules().is_on(Rule::NoopAtStart) {
+            self.append_entries([Payload::Noop]);
         }
-        self.advance_own_match();
+        self.advance_own_match_index();
     }
 }
 
@@ -111,7 +111,7 @@ impl Node {
     /// Why the leader refused it. (The leader may still refuse a forwarded one.)
     pub fn propose_conf_change(&mut self, change: ConfChange) -> Result<(), ConfChangeRefusal> {
         if matches!(self.role, RoleState::Leader(_)) {
-            self.check_change(&change)?;
+            self.check_conf_change(&change)?;
         }
         self.propose_payload(Payload::ConfChange(Box::new(change)))
             .map_err(ConfChangeRefusal::Dropped)
@@ -131,29 +131,29 @@ impl Node {
             payload,
         };
         let entries = [entry].into();
-        self.forward(leader, Message::Propose { entries });
+        self.send_without_term(leader, Message::Propose { entries });
         Ok(())
     }
 
     fn propose_as_leader(&mut self, payload: Payload) -> Result<(), DropReason> {
         let max = self.options.max_uncommitted_bytes;
-        let is_leaving = self.is_leaving();
+        let is_removed = self.is_removed_leader();
         let RoleState::Leader(leader) = &mut self.role else {
             return Err(DropReason::NoLeader);
         };
-        if is_leaving {
+        if is_removed {
             return Err(DropReason::NotAVoter);
         }
-        if leader.transfer.is_some() {
+        if leader.transfer_target.is_some() {
             return Err(DropReason::Transferring);
         }
-        let bytes = payload.bytes();
+        let bytes = payload.byte_len();
         let total = leader.uncommitted_bytes.saturating_add(bytes);
         // A single command may have any size, and an empty one is always let through.
         if bytes > 0 && leader.uncommitted_bytes > 0 && total > max {
             return Err(DropReason::TooMuchUncommitted);
         }
-        self.append([payload]);
+        self.append_entries([payload]);
         Ok(())
     }
 
@@ -166,17 +166,17 @@ impl Node {
             let payload = entry.payload.clone();
             if let Payload::ConfChange(change) = payload {
                 if let Err(reason) = self.propose_conf_change(*change) {
-                    self.out.event(Event::ConfChangeRefused { reason });
+                    self.outbox.emit(Event::ConfChangeRefused { reason });
                 }
             } else if let Err(reason) = self.propose_payload(payload) {
-                self.out.event(Event::Dropped { reason });
+                self.outbox.emit(Event::Dropped { reason });
             }
         }
     }
 
     /// Appends new entries to the leader's own log. The next `Ready` sends them, together with
     /// everything that was proposed until then.
-    pub(super) fn append(&mut self, payloads: impl IntoIterator<Item = Payload>) {
+    pub(super) fn append_entries(&mut self, payloads: impl IntoIterator<Item = Payload>) {
         let first = self.log.last_index().next();
         for payload in payloads {
             let index = self.log.last_index().next();
@@ -184,21 +184,21 @@ impl Node {
                 return;
             };
             if matches!(payload, Payload::ConfChange(_)) {
-                leader.pending_change = index;
+                leader.pending_conf_index = index;
             }
-            leader.uncommitted_bytes = leader.uncommitted_bytes.saturating_add(payload.bytes());
-            leader.dirty = true;
+            leader.uncommitted_bytes = leader.uncommitted_bytes.saturating_add(payload.byte_len());
+            leader.needs_replication = true;
             let entry = Entry {
                 term: self.term,
                 index,
                 payload,
             };
-            self.take_conf_early(&entry);
+            self.maybe_apply_conf_on_append(&entry);
             self.log.push(entry);
         }
         let last = self.log.last_index();
-        self.out.event(Event::Appended { first, last });
-        self.advance_own_match();
+        self.outbox.emit(Event::Appended { first, last });
+        self.advance_own_match_index();
     }
 }
 
@@ -206,20 +206,20 @@ impl Node {
 
 impl Node {
     /// Counts the leader's own copy, as far as it is durable.
-    pub(super) fn advance_own_match(&mut self) {
-        let durable = if self.rules().on(Rule::DurableAck) {
-            self.log.stored()
+    pub(super) fn advance_own_match_index(&mut self) {
+        let durable = if self.rules().is_on(Rule::DurableAck) {
+            self.log.persisted()
         } else {
             self.log.last_index()
         };
         let RoleState::Leader(leader) = &mut self.role else {
             return;
         };
-        let Some(own) = leader.progress_mut(self.id) else {
+        let Some(progress) = leader.progress_mut(self.id) else {
             return;
         };
-        if own.matched(durable, false) {
-            self.out.event(Event::Matched {
+        if progress.update_match_index(durable, false) {
+            self.outbox.emit(Event::Matched {
                 node: self.id,
                 match_index: durable,
             });
@@ -246,7 +246,7 @@ impl Node {
             return false;
         };
         let matched = |id| leader.progress(id).map_or(Index(0), |p| p.match_index);
-        let Some(index) = self.electorate().reached(matched) else {
+        let Some(index) = self.joint_config().quorum_value(matched) else {
             return false;
         };
         let before = self.log.committed();
@@ -257,21 +257,21 @@ impl Node {
         {
             return false;
         }
-        self.release_bytes(before);
-        self.admit_waiting_reads();
+        self.reduce_uncommitted_bytes(before);
+        self.resume_reads_after_commit();
         true
     }
 
     /// Committed entries no longer count against `max_uncommitted_bytes`.
-    fn release_bytes(&mut self, committed_before: Index) {
-        let newly = committed_before.next()..=self.log.committed();
-        let own = |entry: &&Entry| entry.term == self.term;
-        let bytes: u64 = (self.log.range(newly).filter(own))
-            .map(|entry| entry.payload.bytes())
+    fn reduce_uncommitted_bytes(&mut self, committed_before: Index) {
+        let newly_committed = committed_before.next()..=self.log.committed();
+        let is_current_term = |entry: &&Entry| entry.term == self.term;
+        let bytes: u64 = (self.log.range(newly_committed).filter(is_current_term))
+            .map(|entry| entry.payload.byte_len())
             .sum();
         if let RoleState::Leader(leader) = &mut self.role {
             leader.uncommitted_bytes = leader.uncommitted_bytes.saturating_sub(bytes);
-            leader.dirty = true;
+            leader.needs_replication = true;
         }
     }
 }

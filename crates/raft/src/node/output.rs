@@ -1,11 +1,11 @@
 //! What comes out of a node, and what its driver reports back about it.
 
 use super::{Node, RoleState};
-use crate::image::Image;
 use crate::message::{Envelope, Message};
 use crate::progress::ProgressState;
 use crate::ready::{Event, ReadState, Ready, SoftState, Write, WriteDone};
-use crate::types::{HardState, Index, NodeId, Snapshot, Stored, Term};
+use crate::snapshot_data::SnapshotData;
+use crate::types::{HardState, Index, NodeId, PersistentState, Snapshot, Term};
 use std::sync::Arc;
 use thiserror::Error;
 
@@ -14,33 +14,33 @@ use thiserror::Error;
 pub(super) struct Outbox {
     messages: Vec<Envelope>,
     /// Messages that wait until everything that the node knows now is durable.
-    after_sync: Vec<Envelope>,
+    messages_after_sync: Vec<Envelope>,
     /// The same for answers that have nothing new to write. They wait for an earlier write, the one
     /// with this number.
-    waiting: Vec<(u64, Envelope)>,
+    messages_awaiting_write: Vec<(u64, Envelope)>,
     pub reads: Vec<ReadState>,
     events: Vec<Event>,
     /// The soft state that the driver was told last.
-    soft_state: SoftState,
+    prev_soft_state: SoftState,
     /// The hard state that the disk was told last.
-    hard_state: HardState,
+    prev_hard_state: HardState,
 }
 
 impl Outbox {
     pub fn new(hard_state: HardState) -> Outbox {
         Outbox {
-            hard_state,
+            prev_hard_state: hard_state,
             ..Outbox::default()
         }
     }
 
     /// The commit index that the disk was told last.
-    pub fn saved_commit(&self) -> Index {
-        self.hard_state.commit
+    pub fn written_commit_index(&self) -> Index {
+        self.prev_hard_state.commit
     }
 
     #[inline]
-    pub fn event(&mut self, event: Event) {
+    pub fn emit(&mut self, event: Event) {
         self.events.push(event);
     }
 
@@ -63,16 +63,18 @@ impl Outbox {
         // The leader gets one answer for all entries that become durable together
         // (`processMessages` in etcd's server).
         if let Message::AppendAccepted { match_index } = message
-            && let Some(last) = self.after_sync.last_mut()
-            && let Message::AppendAccepted { match_index: told } = &mut last.message
+            && let Some(last) = self.messages_after_sync.last_mut()
+            && let Message::AppendAccepted {
+                match_index: queued_index,
+            } = &mut last.message
             && (last.to, last.term) == (to, term)
         {
-            *told = match_index.max(*told);
+            *queued_index = match_index.max(*queued_index);
             return;
         }
         // Each write takes this list along, and usually the list has one message.
-        if self.after_sync.capacity() == 0 {
-            self.after_sync.reserve_exact(1);
+        if self.messages_after_sync.capacity() == 0 {
+            self.messages_after_sync.reserve_exact(1);
         }
         let envelope = || Envelope {
             from,
@@ -80,18 +82,19 @@ impl Outbox {
             term,
             message,
         };
-        self.after_sync.extend(std::iter::once_with(envelope));
+        self.messages_after_sync
+            .extend(std::iter::once_with(envelope));
     }
 }
 
 /// Replaces the contents of `list` by `news`. (Usually both are empty.)
 #[inline]
-fn refill<T>(list: &mut Vec<T>, news: &mut Vec<T>) {
+fn replace_contents<T>(list: &mut Vec<T>, new_items: &mut Vec<T>) {
     if !list.is_empty() {
         list.clear();
     }
-    if !news.is_empty() {
-        std::mem::swap(list, news);
+    if !new_items.is_empty() {
+        std::mem::swap(list, new_items);
     }
 }
 
@@ -118,25 +121,27 @@ impl Node {
     /// Returns whether [`Node::ready`] may bring anything. `false` is certain; a leader may say
     /// `true` and then find that there is nothing to send.
     pub fn has_ready(&self) -> bool {
-        let out = &self.out;
+        let outbox = &self.outbox;
         // The most frequent reason comes first.
-        if !out.events.is_empty() {
+        if !outbox.events.is_empty() {
             return true;
         }
         if self.awaits_disk() {
-            return self.soft_state() != out.soft_state;
+            return self.soft_state() != outbox.prev_soft_state;
         }
-        let leader_has = match &self.role {
-            RoleState::Leader(leader) => leader.dirty || leader.reads.round_due,
+        let leader_has_work = match &self.role {
+            RoleState::Leader(leader) => {
+                leader.needs_replication || leader.reads.needs_heartbeat_round
+            }
             _ => false,
         };
-        leader_has
-            || !out.messages.is_empty()
-            || !out.reads.is_empty()
-            || !out.after_sync.is_empty()
-            || self.must_write()
-            || self.log.to_apply(self.rules()).is_some()
-            || self.soft_state() != out.soft_state
+        leader_has_work
+            || !outbox.messages.is_empty()
+            || !outbox.reads.is_empty()
+            || !outbox.messages_after_sync.is_empty()
+            || self.needs_disk_write()
+            || self.log.max_appliable_index(self.rules()).is_some()
+            || self.soft_state() != outbox.prev_soft_state
     }
 
     /// Returns everything that has become due since the last call. The driver must carry it out,
@@ -156,48 +161,54 @@ impl Node {
         let awaits_disk = self.awaits_disk();
         if !awaits_disk {
             self.replicate();
-            self.confirm_reads();
+            self.maybe_start_read_round();
         }
         let soft_state = self.soft_state();
-        ready.soft_state = (soft_state != self.out.soft_state).then_some(soft_state);
-        self.out.soft_state = soft_state;
+        ready.soft_state = (soft_state != self.outbox.prev_soft_state).then_some(soft_state);
+        self.outbox.prev_soft_state = soft_state;
         (ready.write, ready.snapshot) = (None, None);
         ready.committed.clear();
         if awaits_disk {
             ready.messages.clear();
             ready.reads.clear();
         } else {
-            match self.must_write() {
-                true => self.next_write(ready),
-                false => self.release_answers(),
+            match self.needs_disk_write() {
+                true => self.prepare_write(ready),
+                false => self.release_sync_responses(),
             }
-            refill(&mut ready.messages, &mut self.out.messages);
-            refill(&mut ready.reads, &mut self.out.reads);
+            replace_contents(&mut ready.messages, &mut self.outbox.messages);
+            replace_contents(&mut ready.reads, &mut self.outbox.reads);
             self.log
                 .take_committed(self.options.rules, &mut ready.committed);
         }
-        refill(&mut ready.events, &mut self.out.events);
+        replace_contents(&mut ready.events, &mut self.outbox.events);
     }
 
-    /// See [`Stored::share_log`].
-    pub fn share_log(&mut self, other: &Stored) {
-        self.log.share_with(other);
+    /// See [`PersistentState::share_log`].
+    pub fn share_log(&mut self, other: &PersistentState) {
+        self.log.share_entries_with(other);
     }
 
     /// Called by the driver when a write, and with it every earlier one, is durable.
-    pub fn stored(&mut self, done: WriteDone) {
-        let out = &mut self.out;
+    pub fn report_persisted(&mut self, done: WriteDone) {
+        let outbox = &mut self.outbox;
         // Answers that waited for this write can go.
-        let due = out.waiting.iter().take_while(|(n, _)| *n <= done.number);
+        let due = outbox
+            .messages_awaiting_write
+            .iter()
+            .take_while(|(n, _)| *n <= done.number);
         let due = due.count();
-        let due = out.waiting.drain(..due).map(|(_, envelope)| envelope);
-        out.messages.extend(due);
+        let due = outbox
+            .messages_awaiting_write
+            .drain(..due)
+            .map(|(_, envelope)| envelope);
+        outbox.messages.extend(due);
         if self.log.finish_write(done.number) {
-            let last = self.log.stored();
-            self.out.event(Event::Stored { last });
+            let last = self.log.persisted();
+            self.outbox.emit(Event::Stored { last });
         }
         self.count_own_vote(done.term);
-        self.advance_own_match();
+        self.advance_own_match_index();
         if !self.options.async_storage_writes {
             // Timers that ran out while the node waited for its disk fire now.
             self.fire_timers();
@@ -228,10 +239,10 @@ impl Node {
     ///
     /// # Errors
     /// The index is not applied and durable yet, or the latest snapshot covers it already.
-    pub fn compact(&mut self, index: Index, data: Image) -> Result<(), CompactError> {
+    pub fn compact(&mut self, index: Index, data: SnapshotData) -> Result<(), CompactError> {
         let applied = self.log.applied();
         // Entries that are not durable yet must stay in the log, or the disk never gets them.
-        let (applied, snapshot) = (applied.min(self.log.stored()), self.snapshot_index());
+        let (applied, snapshot) = (applied.min(self.log.persisted()), self.snapshot_index());
         if index > applied {
             return Err(CompactError::NotApplied { index, applied });
         }
@@ -246,14 +257,14 @@ impl Node {
         };
         self.log
             .compact(Arc::new(snapshot), self.options.compaction_tail);
-        self.out.event(Event::Compacted { index });
+        self.outbox.emit(Event::Compacted { index });
         Ok(())
     }
 
     /// Confirms all reads that arrived since the last `Ready` by one round of heartbeats.
-    fn confirm_reads(&mut self) {
+    fn maybe_start_read_round(&mut self) {
         if let RoleState::Leader(leader) = &self.role
-            && leader.reads.round_due
+            && leader.reads.needs_heartbeat_round
         {
             self.send_heartbeats();
         }
@@ -263,32 +274,32 @@ impl Node {
     /// next write includes it, and if that never comes the member learns it again. The exception is
     /// a committed membership change: nobody may be left to learn it from.
     #[inline]
-    fn must_write(&self) -> bool {
-        let known = &self.out.hard_state;
+    fn needs_disk_write(&self) -> bool {
+        let written = &self.outbox.prev_hard_state;
         self.log.has_unwritten()
-            || known.term != self.term
-            || known.vote != self.vote
-            || self.unsaved_change
+            || written.term != self.term
+            || written.vote != self.vote
+            || self.has_unpersisted_conf_change
     }
 
     /// Returns whether the node does nothing but listen until its write is durable: see
     /// [`Options::async_storage_writes`](crate::Options::async_storage_writes).
     #[inline]
     pub fn awaits_disk(&self) -> bool {
-        !self.options.async_storage_writes && self.log.last_in_flight().is_some()
+        !self.options.async_storage_writes && self.log.last_in_flight_write().is_some()
     }
 
     /// The messages that the next [`Node::ready`] will bring, unless the node still waits for its disk then.
     pub fn unsent(&self) -> &[Envelope] {
-        &self.out.messages
+        &self.outbox.messages
     }
 
     #[inline(never)]
-    fn next_write(&mut self, ready: &mut Ready) {
+    fn prepare_write(&mut self, ready: &mut Ready) {
         let hard_state = self.hard_state();
-        let changed = hard_state != self.out.hard_state;
-        self.out.hard_state = hard_state;
-        self.unsaved_change = false;
+        let changed = hard_state != self.outbox.prev_hard_state;
+        self.outbox.prev_hard_state = hard_state;
+        self.has_unpersisted_conf_change = false;
         let snapshot = self.log.take_snapshot();
         let compaction = self.log.take_compaction();
         let index = snapshot.as_ref().map(|snapshot| snapshot.index);
@@ -299,33 +310,36 @@ impl Node {
             snapshot,
             entries,
             compaction,
-            after_sync: std::mem::take(&mut self.out.after_sync),
+            after_sync: std::mem::take(&mut self.outbox.messages_after_sync),
             done,
         });
     }
 
     /// Sends answers that promise nothing new at once, unless what they promise is still on its way
     /// to the disk.
-    fn release_answers(&mut self) {
-        if self.out.after_sync.is_empty() {
+    fn release_sync_responses(&mut self) {
+        if self.outbox.messages_after_sync.is_empty() {
             return;
         }
-        let answers = self.out.after_sync.drain(..);
-        match self.log.last_in_flight() {
-            None => self.out.messages.extend(answers),
-            Some(number) => self.out.waiting.extend(answers.map(|a| (number, a))),
+        let responses = self.outbox.messages_after_sync.drain(..);
+        match self.log.last_in_flight_write() {
+            None => self.outbox.messages.extend(responses),
+            Some(number) => self
+                .outbox
+                .messages_awaiting_write
+                .extend(responses.map(|a| (number, a))),
         }
     }
 
     /// Sends a message in the current term.
     #[inline]
     pub(super) fn send(&mut self, to: NodeId, message: Message) {
-        self.out.send(self.id, to, self.term, message);
+        self.outbox.send(self.id, to, self.term, message);
     }
 
     /// Sends a message without a term, such as a request to the leader of any term.
-    pub(super) fn forward(&mut self, to: NodeId, message: Message) {
-        self.out.messages.push(Envelope {
+    pub(super) fn send_without_term(&mut self, to: NodeId, message: Message) {
+        self.outbox.messages.push(Envelope {
             from: self.id,
             to,
             term: None,
@@ -341,8 +355,8 @@ mod tests {
     use rand_pcg::Pcg32;
 
     #[test]
-    fn what_is_left_in_a_kept_ready_is_neither_told_nor_sent_again() {
-        let stored = Stored::new(ConfState::voters((1..=3).map(NodeId)));
+    fn ready_into_clears_reused_ready() {
+        let stored = PersistentState::new(ConfState::from_voters((1..=3).map(NodeId)));
         // With a pre-vote it has messages, and without one a write.
         for pre_vote in [true, false] {
             let options = Options {

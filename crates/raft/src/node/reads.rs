@@ -7,9 +7,9 @@
 //! asked may answer the read as soon as it has applied that index.
 
 use super::{Node, RoleState};
-use crate::electorate::VoteResult;
 use crate::message::{Message, ReadContext, ReadRound};
 use crate::options::ReadMode;
+use crate::quorum::VoteResult;
 use crate::ready::{DropReason, Event, ReadState};
 use crate::rules::Rule;
 use crate::types::{Index, NodeId};
@@ -19,43 +19,47 @@ use std::collections::VecDeque;
 #[derive(Clone, Debug, Default)]
 pub(super) struct ReadQueue {
     /// Reads that arrived before an entry of the leader's term was committed.
-    waiting: Vec<ReadContext>,
+    awaiting_commit: Vec<ReadContext>,
     /// Reads that wait for a quorum to confirm the leader, in the order in which they arrived.
-    asked: VecDeque<AskedRead>,
+    awaiting_quorum: VecDeque<PendingRead>,
     /// The next `Ready` must send a round of heartbeats.
-    pub round_due: bool,
+    pub needs_heartbeat_round: bool,
     /// The number of the latest round.
-    round: u64,
+    last_round_number: u64,
 }
 
 #[derive(Clone, Debug)]
-struct AskedRead {
-    read: ReadContext,
+struct PendingRead {
+    context: ReadContext,
     /// The commit index when the read arrived.
     index: Index,
     /// The first round that began after the read arrived.
     round: ReadRound,
     /// The followers that have answered this round.
-    confirmed: Vec<NodeId>,
+    acks: Vec<NodeId>,
 }
 
 impl ReadQueue {
     /// The round of the newest read. An answer to it confirms all earlier reads, too.
     pub fn latest_round(&self) -> Option<ReadRound> {
-        self.asked.back().map(|asked| asked.round)
+        self.awaiting_quorum.back().map(|pending| pending.round)
     }
 
     /// Queues a read and asks for a round of heartbeats. A repeated request keeps its place and its
     /// round, which is sent again.
-    fn ask(&mut self, read: ReadContext, index: Index) {
-        self.round_due = true;
-        if self.asked.iter().all(|asked| asked.read != read) {
-            self.round += 1;
-            self.asked.push_back(AskedRead {
-                read,
+    fn enqueue(&mut self, read: ReadContext, index: Index) {
+        self.needs_heartbeat_round = true;
+        if self
+            .awaiting_quorum
+            .iter()
+            .all(|pending| pending.context != read)
+        {
+            self.last_round_number += 1;
+            self.awaiting_quorum.push_back(PendingRead {
+                context: read,
                 index,
-                round: ReadRound(self.round),
-                confirmed: Vec::new(),
+                round: ReadRound(self.last_round_number),
+                acks: Vec::new(),
             });
         }
     }
@@ -76,94 +80,94 @@ impl Node {
             return Ok(());
         }
         let leader = self.leader.ok_or(DropReason::NoLeader)?;
-        self.forward(leader, Message::ReadIndexRequest { read });
+        self.send_without_term(leader, Message::ReadIndexRequest { read });
         Ok(())
     }
 
     /// Handles a read request of this member or of another one.
     pub(super) fn handle_read_request(&mut self, read: ReadContext) {
-        let own_term_committed = self.own_term_committed();
+        let own_term_committed = self.has_committed_in_term();
         let rules = self.options.rules;
-        let lease = self.lease_holds();
-        let alone = self.electorate().is_only(self.id);
+        let lease = self.has_valid_lease();
+        let is_sole_voter = self.joint_config().is_sole_voter(self.id);
         let commit = self.log.committed();
         let RoleState::Leader(leader) = &mut self.role else {
             let reason = DropReason::NoLeader;
-            return self.out.event(Event::Dropped { reason });
+            return self.outbox.emit(Event::Dropped { reason });
         };
         // Test: read_waits_for_the_own_term
         if !rules.may_read(own_term_committed) {
-            if !leader.reads.waiting.contains(&read) {
-                leader.reads.waiting.push(read);
-                self.out.event(Event::ReadWaits { read });
+            if !leader.reads.awaiting_commit.contains(&read) {
+                leader.reads.awaiting_commit.push(read);
+                self.outbox.emit(Event::ReadWaits { read });
             }
-        } else if alone || lease || !rules.on(Rule::ReadFreshRound) {
-            self.answer_read(read, commit);
+        } else if is_sole_voter || lease || !rules.is_on(Rule::ReadFreshRound) {
+            self.respond_to_read(read, commit);
         } else {
-            leader.reads.ask(read, commit);
-            self.out.event(Event::ReadWaits { read });
+            leader.reads.enqueue(read, commit);
+            self.outbox.emit(Event::ReadWaits { read });
         }
     }
 
     /// Called when entries are committed: reads that waited for the first one of the leader's term
     /// go on.
-    pub(super) fn admit_waiting_reads(&mut self) {
+    pub(super) fn resume_reads_after_commit(&mut self) {
         let RoleState::Leader(leader) = &mut self.role else {
             return;
         };
-        if leader.reads.waiting.is_empty() {
+        if leader.reads.awaiting_commit.is_empty() {
             return;
         }
-        for read in std::mem::take(&mut leader.reads.waiting) {
+        for read in std::mem::take(&mut leader.reads.awaiting_commit) {
             self.handle_read_request(read);
         }
     }
 
     /// Handles a follower's answer to a heartbeat of this round. It confirms every read that
     /// arrived before the round.
-    pub(super) fn confirm_reads_of(&mut self, from: NodeId, round: ReadRound) {
-        let own = self.id;
-        let electorate = self.options.rules.electorate(&self.conf);
+    pub(super) fn handle_read_ack(&mut self, from: NodeId, round: ReadRound) {
+        let self_id = self.id;
+        let config = self.options.rules.joint_config(&self.conf);
         let RoleState::Leader(leader) = &mut self.role else {
             return;
         };
-        let reads = &mut leader.reads.asked;
-        let Some(place) = reads.iter().position(|asked| asked.round == round) else {
+        let reads = &mut leader.reads.awaiting_quorum;
+        let Some(position) = reads.iter().position(|pending| pending.round == round) else {
             return;
         };
-        let confirmed = &mut reads[place].confirmed;
+        let confirmed = &mut reads[position].acks;
         if !confirmed.contains(&from) {
             confirmed.push(from);
         }
-        let answer = |id: NodeId| (id == own || confirmed.contains(&id)).then_some(true);
+        let vote = |id: NodeId| (id == self_id || confirmed.contains(&id)).then_some(true);
         // Test: section_6_4_a_quorum
-        if electorate.vote_result(answer) != VoteResult::Won {
+        if config.vote_result(vote) != VoteResult::Won {
             return;
         }
-        let confirmed: Vec<AskedRead> = reads.drain(..=place).collect();
-        for asked in confirmed {
-            self.answer_read(asked.read, asked.index);
+        let confirmed: Vec<PendingRead> = reads.drain(..=position).collect();
+        for pending in confirmed {
+            self.respond_to_read(pending.context, pending.index);
         }
     }
 
     /// Handles the leader's confirmation of a read of this member.
     pub(super) fn handle_read_response(&mut self, read: ReadContext, index: Index) {
         if read.node == self.id {
-            self.answer_read(read, index);
+            self.respond_to_read(read, index);
         }
     }
 
-    fn answer_read(&mut self, read: ReadContext, index: Index) {
-        self.out.event(Event::ReadConfirmed { read, index });
+    fn respond_to_read(&mut self, read: ReadContext, index: Index) {
+        self.outbox.emit(Event::ReadConfirmed { read, index });
         if read.node == self.id {
-            self.out.reads.push(ReadState { read, index });
+            self.outbox.reads.push(ReadState { read, index });
         } else {
             self.send(read.node, Message::ReadIndexResponse { read, index });
         }
     }
 
     /// Returns whether the lease still runs: a quorum has promised to elect nobody else until then.
-    fn lease_holds(&self) -> bool {
+    fn has_valid_lease(&self) -> bool {
         let RoleState::Leader(leader) = &self.role else {
             return false;
         };
@@ -177,7 +181,12 @@ impl Node {
             }
             leader.progress(id).and_then(|p| p.confirmed_at)
         };
-        let confirmed_at = self.electorate().reached(confirmed).flatten();
-        (self.options.rules).lease_holds(&self.options, confirmed_at, clock, leader.transferred)
+        let confirmed_at = self.joint_config().quorum_value(confirmed).flatten();
+        (self.options.rules).lease_holds(
+            &self.options,
+            confirmed_at,
+            clock,
+            leader.sent_timeout_now,
+        )
     }
 }

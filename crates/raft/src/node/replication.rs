@@ -11,7 +11,7 @@ use crate::log::Log;
 use crate::message::{Message, ReadRound};
 use crate::options::Options;
 use crate::progress::{Progress, ProgressState};
-use crate::ready::{Event, Nonsense};
+use crate::ready::{Event, InvalidMessage};
 use crate::rules::Rule;
 use crate::types::{Entry, Index, NodeId, Term};
 use quorum_base::Behaviour;
@@ -20,27 +20,27 @@ use std::sync::Arc;
 /// A leader sends another snapshot to a follower that answers heartbeats, but has not answered the
 /// last snapshot for this many election timeouts. (etcd's transport waits 5 s for an answer, with
 /// election timeouts of 1 s.)
-const SNAPSHOT_ELECTIONS: u64 = 5;
+const SNAPSHOT_RETRY_ELECTION_TIMEOUTS: u64 = 5;
 
 // Answers.
 
 impl Node {
     /// Handles an acknowledgement: the follower durably has everything up to `match_index`.
-    pub(super) fn handle_accepted(&mut self, from: NodeId, match_index: Index) {
-        let may_go_back = !self.rules().on(Rule::MonotonicMatch);
+    pub(super) fn handle_append_accepted(&mut self, from: NodeId, match_index: Index) {
+        let allow_decrease = !self.rules().is_on(Rule::MonotonicMatch);
         let first = self.log.first_index();
         let last = self.log.last_index();
-        let Some((progress, dirty)) = self.progress_of(from) else {
+        let Some((progress, needs_replication)) = self.follower_progress_mut(from) else {
             return;
         };
         if match_index > last {
-            return self.nonsense(from, Nonsense::BeyondLog);
+            return self.report_invalid_message(from, InvalidMessage::BeyondLog);
         }
-        *dirty = true;
-        let heard = progress.heard();
-        let news = progress.matched(match_index, may_go_back);
+        *needs_replication = true;
+        let was_inactive = progress.mark_active();
+        let updated = progress.update_match_index(match_index, allow_decrease);
         match progress.state {
-            ProgressState::Probe { .. } if news || progress.match_index == match_index => {
+            ProgressState::Probe { .. } if updated || progress.match_index == match_index => {
                 progress.become_replicate();
             }
             // The follower can go on from the log, whatever became of the snapshot.
@@ -53,11 +53,11 @@ impl Node {
             ProgressState::Snapshot { index } if match_index >= index => progress.become_probe(),
             _ => {}
         }
-        self.report_heard(from, heard);
-        if !news {
+        self.maybe_emit_heard_from(from, was_inactive);
+        if !updated {
             return;
         }
-        self.out.event(Event::Matched {
+        self.outbox.emit(Event::Matched {
             node: from,
             match_index,
         });
@@ -66,7 +66,7 @@ impl Node {
         if match_index > self.log.committed() {
             self.maybe_commit();
         }
-        self.maybe_time_out_target(from);
+        self.maybe_send_timeout_now(from);
     }
 
     /// Handles a refusal: the follower's log does not agree at `prev_index`, but may at
@@ -84,7 +84,7 @@ impl Node {
     ///
     /// Asked about entry 6 of term 5, the follower names its own entry 6 of term 2. The leader's last entry of term 2 or lower is
     /// 3, so it asks about that. The follower names 2, and there the logs agree: after two refusals, not four.
-    pub(super) fn handle_rejected(
+    pub(super) fn handle_append_rejected(
         &mut self,
         from: NodeId,
         prev_index: Index,
@@ -92,25 +92,25 @@ impl Node {
         hint_term: Term,
     ) {
         let hint = if hint_term > Term(0) {
-            self.log.last_with_term_up_to(hint_index, hint_term).0
+            self.log.find_conflict_by_term(hint_index, hint_term).0
         } else {
             hint_index
         };
-        let Some((progress, dirty)) = self.progress_of(from) else {
+        let Some((progress, needs_replication)) = self.follower_progress_mut(from) else {
             return;
         };
-        let heard = progress.heard();
+        let was_inactive = progress.mark_active();
         // Test: leaders_go_back, figure_7_f
-        if progress.refused(prev_index, hint) {
-            *dirty = true;
+        if progress.handle_rejection(prev_index, hint) {
+            *needs_replication = true;
             let next_index = progress.next_index;
-            self.out.event(Event::Mismatched {
+            self.outbox.emit(Event::Mismatched {
                 node: from,
                 prev_index,
                 next_index,
             });
         }
-        self.report_heard(from, heard);
+        self.maybe_emit_heard_from(from, was_inactive);
     }
 
     /// Handles the answer to a heartbeat.
@@ -122,35 +122,36 @@ impl Node {
     ) {
         let last = self.log.last_index();
         let clock = self.timers.clock;
-        let patience = SNAPSHOT_ELECTIONS.saturating_mul(self.options.election_timeout);
-        let Some((progress, dirty)) = self.progress_of(from) else {
+        let retry_ticks =
+            SNAPSHOT_RETRY_ELECTION_TIMEOUTS.saturating_mul(self.options.election_timeout);
+        let Some((progress, needs_replication)) = self.follower_progress_mut(from) else {
             return;
         };
-        let heard = progress.heard();
+        let was_inactive = progress.mark_active();
         if matches!(progress.state, ProgressState::Snapshot { .. })
-            && clock >= progress.snapshot_sent.saturating_add(patience)
+            && clock >= progress.snapshot_sent_at.saturating_add(retry_ticks)
         {
             progress.snapshot_lost();
         }
-        progress.heard_heartbeat(progress.match_index < last);
+        progress.handle_heartbeat_response(progress.match_index < last);
         if sent_at <= clock {
             progress.confirmed_at = progress.confirmed_at.max(Some(sent_at));
         }
-        *dirty = true;
-        self.report_heard(from, heard);
+        *needs_replication = true;
+        self.maybe_emit_heard_from(from, was_inactive);
         if let Some(round) = round {
-            self.confirm_reads_of(from, round);
+            self.handle_read_ack(from, round);
         }
     }
 
     /// Called by the driver when it could not deliver a message. Streamed entries may be lost, so
     /// the follower is probed.
     pub fn report_unreachable(&mut self, id: NodeId) {
-        if let Some((progress, dirty)) = self.progress_of(id)
+        if let Some((progress, needs_replication)) = self.follower_progress_mut(id)
             && matches!(progress.state, ProgressState::Replicate(_))
         {
             progress.become_probe();
-            *dirty = true;
+            *needs_replication = true;
         }
     }
 
@@ -159,7 +160,7 @@ impl Node {
     /// follower is probed, but only after it was heard from again: installing a snapshot takes a
     /// while, and a lost one should not be sent again at once.
     pub fn report_snapshot(&mut self, id: NodeId, ok: bool) {
-        if let Some((progress, _)) = self.progress_of(id)
+        if let Some((progress, _)) = self.follower_progress_mut(id)
             && matches!(progress.state, ProgressState::Snapshot { .. })
         {
             if !ok {
@@ -169,23 +170,26 @@ impl Node {
         }
     }
 
-    fn report_heard(&mut self, node: NodeId, first: bool) {
-        if first {
-            self.out.event(Event::HeardFrom { node });
+    fn maybe_emit_heard_from(&mut self, node: NodeId, was_inactive: bool) {
+        if was_inactive {
+            self.outbox.emit(Event::HeardFrom { node });
         }
     }
 
     /// The progress of a follower, and the leader's `dirty` flag.
     #[inline]
-    fn progress_of(&mut self, id: NodeId) -> Option<(&mut Progress, &mut bool)> {
+    fn follower_progress_mut(&mut self, id: NodeId) -> Option<(&mut Progress, &mut bool)> {
         if id == self.id {
             return None;
         }
         let RoleState::Leader(leader) = &mut self.role else {
             return None;
         };
-        let place = leader.place_of(id)?;
-        Some((&mut leader.progress[place].1, &mut leader.dirty))
+        let position = leader.progress_position(id)?;
+        Some((
+            &mut leader.progress[position].1,
+            &mut leader.needs_replication,
+        ))
     }
 }
 
@@ -197,32 +201,32 @@ impl Node {
         let RoleState::Leader(leader) = &mut self.role else {
             return;
         };
-        if !std::mem::take(&mut leader.dirty) {
+        if !std::mem::take(&mut leader.needs_replication) {
             return;
         }
-        let mut sender = Sender {
+        let mut sender = AppendSender {
             id: self.id,
             term: self.term,
             now: self.timers.clock,
             options: &self.options,
             behaviour: self.behaviour,
             log: &self.log,
-            out: &mut self.out,
-            batch: None,
+            outbox: &mut self.outbox,
+            cached_batch: None,
         };
         for (id, progress) in &mut leader.progress {
             if *id != sender.id {
-                sender.serve(*id, progress);
+                sender.replicate_to(*id, progress);
             }
         }
-        if let Some(batch) = sender.batch {
-            self.log.has_at_hand(batch.entries);
+        if let Some(batch) = sender.cached_batch {
+            self.log.cache_batch(batch.entries);
         }
     }
 }
 
 /// Sends entries to one follower after the other.
-struct Sender<'a> {
+struct AppendSender<'a> {
     id: NodeId,
     term: Term,
     /// The leader's clock, in ticks.
@@ -230,43 +234,45 @@ struct Sender<'a> {
     options: &'a Options,
     behaviour: Behaviour,
     log: &'a Log,
-    out: &'a mut Outbox,
+    outbox: &'a mut Outbox,
     /// The last batch, which the next follower will often need too.
-    batch: Option<Batch>,
+    cached_batch: Option<EntryBatch>,
 }
 
 /// Entries that fit into one message.
 #[derive(Clone)]
-struct Batch {
-    first: Index,
+struct EntryBatch {
+    first_index: Index,
     entries: Arc<[Entry]>,
-    bytes: u64,
+    payload_bytes: u64,
 }
 
-impl Sender<'_> {
-    fn serve(&mut self, to: NodeId, progress: &mut Progress) {
+impl AppendSender<'_> {
+    fn replicate_to(&mut self, to: NodeId, progress: &mut Progress) {
         let options = self.options;
         let last = self.log.last_index();
-        let may = |progress: &Progress| {
+        let can_send = |progress: &Progress| {
             progress.may_send_entries(options.max_inflight_messages, options.max_inflight_bytes)
         };
         match progress.state {
             ProgressState::Snapshot { .. } => {}
-            ProgressState::Probe { .. } if progress.is_blank => self.send_snapshot(to, progress),
+            ProgressState::Probe { .. } if progress.needs_initial_snapshot => {
+                self.send_snapshot(to, progress)
+            }
             ProgressState::Probe { .. } => {
-                if may(progress) {
-                    self.send(to, progress, true);
+                if can_send(progress) {
+                    self.send_append(to, progress, true);
                 }
             }
             ProgressState::Replicate(_) => {
-                while progress.next_index <= last && may(progress) {
-                    if !self.send(to, progress, true) {
+                while progress.next_index <= last && can_send(progress) {
+                    if !self.send_append(to, progress, true) {
                         return;
                     }
                 }
-                let known = self.log.committed().min(progress.next_index.prev());
-                if progress.nudge || known > progress.sent_commit {
-                    self.send(to, progress, false);
+                let commit = self.log.committed().min(progress.next_index.prev());
+                if progress.needs_empty_append || commit > progress.sent_commit {
+                    self.send_append(to, progress, false);
                 }
             }
         }
@@ -274,7 +280,7 @@ impl Sender<'_> {
 
     /// Sends the next entries, or an empty message, or a snapshot if the entries are compacted.
     /// Returns whether there may be more to send.
-    fn send(&mut self, to: NodeId, progress: &mut Progress, with_entries: bool) -> bool {
+    fn send_append(&mut self, to: NodeId, progress: &mut Progress, with_entries: bool) -> bool {
         let prev_index = progress.next_index.prev();
         // Test: snapshot_for_a_slow_follower
         let Some(prev_term) = self.log.term_at(prev_index) else {
@@ -284,35 +290,35 @@ impl Sender<'_> {
         let batch = if with_entries {
             self.batch_from(progress.next_index)
         } else {
-            Batch {
-                first: progress.next_index,
+            EntryBatch {
+                first_index: progress.next_index,
                 entries: Arc::default(),
-                bytes: 0,
+                payload_bytes: 0,
             }
         };
         let commit = self.log.committed();
         let last = Index(prev_index.0 + batch.entries.len() as u64);
-        progress.sent(last, batch.bytes, commit);
+        progress.record_sent(last, batch.payload_bytes, commit);
         let message = Message::AppendRequest {
             prev_index,
             prev_term,
             entries: batch.entries,
             commit,
         };
-        self.out.send(self.id, to, self.term, message);
+        self.outbox.send(self.id, to, self.term, message);
         true
     }
 
     /// The entries from `first` on that fit into one message.
-    fn batch_from(&mut self, first: Index) -> Batch {
-        if let Some(batch) = &self.batch
-            && batch.first == first
+    fn batch_from(&mut self, first: Index) -> EntryBatch {
+        if let Some(batch) = &self.cached_batch
+            && batch.first_index == first
         {
             return batch.clone();
         }
         let (mut bytes, mut count) = (0, 0);
         for entry in self.log.range(first..) {
-            let size = entry.payload.bytes();
+            let size = entry.payload.byte_len();
             if count > 0 && bytes + size > self.options.max_bytes_per_message {
                 break;
             }
@@ -320,12 +326,12 @@ impl Sender<'_> {
             count += 1;
         }
         let entries = self.log.range(first..).take(count);
-        let batch = Batch {
-            first,
+        let batch = EntryBatch {
+            first_index: first,
             entries: entries.cloned().collect(),
-            bytes,
+            payload_bytes: bytes,
         };
-        self.batch = Some(batch.clone());
+        self.cached_batch = Some(batch.clone());
         batch
     }
 
@@ -341,12 +347,12 @@ impl Sender<'_> {
             // A follower that restores the snapshot knows that all of it is committed.
             progress.sent_commit = snapshot.index;
         }
-        progress.snapshot_sent = self.now;
-        self.out.event(Event::SnapshotSent {
+        progress.snapshot_sent_at = self.now;
+        self.outbox.emit(Event::SnapshotSent {
             to,
             index: snapshot.index,
         });
         let message = Message::SnapshotRequest { snapshot };
-        self.out.send(self.id, to, self.term, message);
+        self.outbox.send(self.id, to, self.term, message);
     }
 }

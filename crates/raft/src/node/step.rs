@@ -2,7 +2,7 @@
 
 use super::{Node, RoleState};
 use crate::message::{Envelope, Message, VoteRefusal, VoteVerdict};
-use crate::ready::{Event, Nonsense, RoleReason};
+use crate::ready::{Event, InvalidMessage, RoleReason};
 use crate::rules::{LogPosition, Rule};
 use crate::types::{Index, NodeId, Term};
 use std::borrow::Borrow;
@@ -11,10 +11,10 @@ impl Node {
     /// Handles a message from another member. The node never panics, whatever the message says: one
     /// that no honest member sends is reported as [`Event::Nonsense`] and ignored.
     pub fn step(&mut self, envelope: impl Borrow<Envelope>) {
-        self.hear(envelope.borrow());
+        self.handle_envelope(envelope.borrow());
     }
 
-    fn hear(&mut self, envelope: &Envelope) {
+    fn handle_envelope(&mut self, envelope: &Envelope) {
         let Envelope {
             from,
             to,
@@ -22,30 +22,30 @@ impl Node {
             ref message,
         } = *envelope;
         if to != self.id || from == self.id || from == NodeId(0) {
-            return self.nonsense(from, Nonsense::WrongAddress);
+            return self.report_invalid_message(from, InvalidMessage::WrongAddress);
         }
         let Some(term) = term else {
-            return self.handle_forwarded(from, message);
+            return self.handle_termless_message(from, message);
         };
         // Test: append_entries_1, request_vote_1, install_snapshot_1
         if term < self.term {
-            return self.handle_stale(from, term, message);
+            return self.handle_stale_term(from, term, message);
         }
-        if term > self.term && !self.accept_term(from, term, message) {
+        if term > self.term && !self.handle_higher_term(from, term, message) {
             return;
         }
-        self.handle(from, term, message);
+        self.dispatch_message(from, term, message);
     }
 
     /// A message of a higher term ends the current one (paper §5.1), with exceptions: a pre-vote
     /// changes nothing, and a voter that hears from a leader ignores candidates. Returns whether to
     /// handle the message.
-    fn accept_term(&mut self, from: NodeId, term: Term, message: &Message) -> bool {
+    fn handle_higher_term(&mut self, from: NodeId, term: Term, message: &Message) -> bool {
         match message {
             Message::VoteRequest { transfer, .. } => {
                 // Test: section_4_2_3, disruptive_removed_member
-                if let Some(reason) = self.promised_to_another(*transfer) {
-                    self.out.event(Event::VoteRefused {
+                if let Some(reason) = self.lease_vote_rejection(*transfer) {
+                    self.outbox.emit(Event::VoteRefused {
                         candidate: from,
                         term,
                         pre: false,
@@ -62,7 +62,7 @@ impl Node {
             _ => {}
         }
         let is_follower = matches!(self.role, RoleState::Follower);
-        if !is_follower && !self.rules().on(Rule::StepDown) {
+        if !is_follower && !self.rules().is_on(Rule::StepDown) {
             return false;
         }
         let leader = message.is_from_leader().then_some(from);
@@ -73,28 +73,30 @@ impl Node {
 
     /// Handles a message of an old term. If its sender expects an answer, it gets one, and learns
     /// from the answer's term that its own is over.
-    fn handle_stale(&mut self, from: NodeId, term: Term, message: &Message) {
+    fn handle_stale_term(&mut self, from: NodeId, term: Term, message: &Message) {
         match *message {
             Message::Heartbeat { sent_at, .. } => {
                 let round = None;
                 self.send(from, Message::HeartbeatResponse { round, sent_at });
             }
-            Message::AppendRequest { prev_index, .. } => self.refuse_stale(from, prev_index),
-            Message::SnapshotRequest { ref snapshot } => self.refuse_stale(from, snapshot.index),
-            Message::VoteRequest { .. } => return self.refuse_stale_vote(from, term, false),
-            Message::PreVoteRequest { .. } => return self.refuse_stale_vote(from, term, true),
+            Message::AppendRequest { prev_index, .. } => self.reject_stale_append(from, prev_index),
+            Message::SnapshotRequest { ref snapshot } => {
+                self.reject_stale_append(from, snapshot.index)
+            }
+            Message::VoteRequest { .. } => return self.reject_stale_vote(from, term, false),
+            Message::PreVoteRequest { .. } => return self.reject_stale_vote(from, term, true),
             Message::PreVoteResponse {
                 verdict: verdict @ VoteVerdict::Refused(_),
             } => return self.handle_vote_response(from, term, verdict, true),
-            Message::VoteResponse { verdict } if self.rules().counts_vote_of(term, self.term) => {
+            Message::VoteResponse { verdict } if self.rules().may_count_vote(term, self.term) => {
                 return self.handle_vote_response(from, term, verdict, false);
             }
             _ => {}
         }
-        self.out.event(Event::StaleMessage { from, term });
+        self.outbox.emit(Event::StaleMessage { from, term });
     }
 
-    fn refuse_stale(&mut self, to: NodeId, prev_index: Index) {
+    fn reject_stale_append(&mut self, to: NodeId, prev_index: Index) {
         let (hint_index, hint_term) = (Index(0), Term(0));
         let message = Message::AppendRejected {
             prev_index,
@@ -104,45 +106,45 @@ impl Node {
         self.send(to, message);
     }
 
-    fn refuse_stale_vote(&mut self, candidate: NodeId, term: Term, pre: bool) {
+    fn reject_stale_vote(&mut self, candidate: NodeId, term: Term, pre: bool) {
         let current = self.term;
         let reason = VoteRefusal::StaleTerm { current };
-        self.answer_vote(candidate, term, VoteVerdict::Refused(reason), pre);
+        self.send_vote_response(candidate, term, VoteVerdict::Refused(reason), pre);
     }
 
     /// Handles a message without a term: one for the leader of any term, or one that is always
     /// true.
-    fn handle_forwarded(&mut self, from: NodeId, message: &Message) {
+    fn handle_termless_message(&mut self, from: NodeId, message: &Message) {
         match *message {
             Message::Propose { ref entries } => self.handle_propose(from, entries),
             Message::ReadIndexRequest { read } => self.handle_read_request(read),
             Message::TransferLeader { target } => self.transfer_leader(target),
             Message::Committed { index, term } => self.handle_committed(index, term),
-            _ => self.nonsense(from, Nonsense::NoTerm),
+            _ => self.report_invalid_message(from, InvalidMessage::NoTerm),
         }
     }
 
     /// Handles a message of the current term, or a pre-vote about a later one.
-    fn handle(&mut self, from: NodeId, term: Term, message: &Message) {
+    fn dispatch_message(&mut self, from: NodeId, term: Term, message: &Message) {
         if message.is_from_leader() {
             // A term has only one leader, so a candidate that hears from it has lost.
             if matches!(self.role, RoleState::Leader(_)) {
-                return self.nonsense(from, Nonsense::SecondLeader);
+                return self.report_invalid_message(from, InvalidMessage::SecondLeader);
             }
-            self.hear_leader(from);
+            self.record_leader_contact(from);
         }
-        let end = |index: Index, term: Term| LogPosition { term, index };
+        let position = |index: Index, term: Term| LogPosition { term, index };
         match *message {
             // A candidate asks, and voters answer it.
             Message::VoteRequest {
                 last_index,
                 last_term,
                 transfer,
-            } => self.handle_vote_request(from, term, end(last_index, last_term), transfer),
+            } => self.handle_vote_request(from, term, position(last_index, last_term), transfer),
             Message::PreVoteRequest {
                 last_index,
                 last_term,
-            } => self.handle_pre_vote_request(from, term, end(last_index, last_term)),
+            } => self.handle_pre_vote_request(from, term, position(last_index, last_term)),
             Message::VoteResponse { verdict } => {
                 self.handle_vote_response(from, term, verdict, false);
             }
@@ -165,12 +167,14 @@ impl Node {
                 self.handle_snapshot(from, snapshot.clone());
             }
             // Its followers answer.
-            Message::AppendAccepted { match_index } => self.handle_accepted(from, match_index),
+            Message::AppendAccepted { match_index } => {
+                self.handle_append_accepted(from, match_index)
+            }
             Message::AppendRejected {
                 prev_index,
                 hint_index,
                 hint_term,
-            } => self.handle_rejected(from, prev_index, hint_index, hint_term),
+            } => self.handle_append_rejected(from, prev_index, hint_index, hint_term),
             Message::HeartbeatResponse { round, sent_at } => {
                 self.handle_heartbeat_response(from, round, sent_at);
             }
@@ -180,12 +184,12 @@ impl Node {
             Message::Propose { .. }
             | Message::ReadIndexRequest { .. }
             | Message::TransferLeader { .. }
-            | Message::Committed { .. } => self.handle_forwarded(from, message),
+            | Message::Committed { .. } => self.handle_termless_message(from, message),
         }
     }
 
     /// Reports a message that no honest member sends, and ignores it.
-    pub(super) fn nonsense(&mut self, from: NodeId, reason: Nonsense) {
-        self.out.event(Event::Nonsense { from, reason });
+    pub(super) fn report_invalid_message(&mut self, from: NodeId, reason: InvalidMessage) {
+        self.outbox.emit(Event::Nonsense { from, reason });
     }
 }

@@ -2,8 +2,8 @@
 //! it when the next timer runs out.
 
 use super::{Node, RoleState};
-use crate::electorate::VoteResult;
 use crate::message::Message;
+use crate::quorum::VoteResult;
 use crate::ready::{Event, RoleReason};
 use crate::rules::Rule;
 
@@ -20,7 +20,7 @@ pub(super) struct Timers {
     /// A leader's time since its last heartbeat.
     pub heartbeat_elapsed: u64,
     /// The clock when the node last led or heard from a leader.
-    pub leader_seen: u64,
+    pub leader_seen_at: u64,
 }
 
 /// The state of a timer, for display.
@@ -58,8 +58,8 @@ impl Node {
     /// running need not wait for a whole election timeout. (etcd does so,
     /// `--initial-election-tick-advance`.) Does nothing while a leader's lease may rest on this
     /// member.
-    pub fn advance_election(&mut self, ticks: u64) {
-        if !matches!(self.role, RoleState::Leader(_)) && !self.may_carry_lease() {
+    pub fn advance_election_timer(&mut self, ticks: u64) {
+        if !matches!(self.role, RoleState::Leader(_)) && !self.is_bound_by_leader_lease() {
             let elapsed = self.timers.election_elapsed.saturating_add(ticks);
             self.timers.election_elapsed = elapsed;
             self.fire_timers();
@@ -72,8 +72,8 @@ impl Node {
             return;
         }
         match self.role {
-            RoleState::Leader(_) => self.fire_of_leader(),
-            _ => self.fire_election(),
+            RoleState::Leader(_) => self.tick_leader(),
+            _ => self.tick_election(),
         }
     }
 
@@ -87,12 +87,15 @@ impl Node {
         let left = |timeout: u64, elapsed: u64| timeout.saturating_sub(elapsed).max(1);
         match &self.role {
             RoleState::Leader(leader) => {
-                let beat = left(self.options.heartbeat_interval, timers.heartbeat_elapsed);
-                if !self.checks_quorum() && leader.transfer.is_none() && !self.is_leaving() {
-                    return Some(beat);
+                let heartbeat = left(self.options.heartbeat_interval, timers.heartbeat_elapsed);
+                if !self.is_check_quorum_enabled()
+                    && leader.transfer_target.is_none()
+                    && !self.is_removed_leader()
+                {
+                    return Some(heartbeat);
                 }
                 let check = left(self.options.election_timeout, timers.election_elapsed);
-                Some(beat.min(check))
+                Some(heartbeat.min(check))
             }
             _ => self
                 .election_timer()
@@ -112,17 +115,17 @@ impl Node {
     }
 
     /// Restarts the election timer with a new random timeout.
-    pub(super) fn draw_timeout(&mut self) {
+    pub(super) fn reset_election_timer(&mut self) {
         self.timers.election_elapsed = 0;
         self.timers.election_timeout =
             (self.options.rules).election_timeout(&self.options, &mut self.rng);
     }
 
-    fn checks_quorum(&self) -> bool {
-        self.options.check_quorum && self.rules().on(Rule::CheckQuorum)
+    fn is_check_quorum_enabled(&self) -> bool {
+        self.options.check_quorum && self.rules().is_on(Rule::CheckQuorum)
     }
 
-    fn fire_election(&mut self) {
+    fn tick_election(&mut self) {
         let timers = &mut self.timers;
         // Test: followers_become_candidates, candidates_begin_anew
         if timers.election_elapsed < timers.election_timeout || !self.is_promotable() {
@@ -132,14 +135,14 @@ impl Node {
         self.start_campaign(RoleReason::ElectionTimeout);
     }
 
-    fn fire_of_leader(&mut self) {
+    fn tick_leader(&mut self) {
         if self.timers.election_elapsed >= self.options.election_timeout {
             self.timers.election_elapsed = 0;
             // Test: section_4_2_2_a_removed_leader
-            if self.is_leaving() {
+            if self.is_removed_leader() {
                 return self.become_follower(self.term, None, RoleReason::Removed);
             }
-            if self.checks_quorum() {
+            if self.is_check_quorum_enabled() {
                 self.check_quorum();
             }
             self.abort_transfer();
@@ -155,18 +158,18 @@ impl Node {
     /// Makes a leader step down that has not heard from a quorum for an election timeout
     /// (dissertation §6.2): another leader may exist by now, and clients should look for it.
     fn check_quorum(&mut self) {
-        let own = self.id;
-        let electorate = self.options.rules.electorate(&self.conf);
+        let self_id = self.id;
+        let config = self.options.rules.joint_config(&self.conf);
         let RoleState::Leader(leader) = &mut self.role else {
             return;
         };
         let active = |id| {
             let progress = leader.progress(id);
-            Some(id == own || progress.is_some_and(|p| p.recent_active))
+            Some(id == self_id || progress.is_some_and(|p| p.recent_active))
         };
-        let result = electorate.vote_result(active);
+        let result = config.vote_result(active);
         for (id, progress) in &mut leader.progress {
-            progress.recent_active = *id == own;
+            progress.recent_active = *id == self_id;
         }
         // Test: section_6_2_a_leader_without_a_quorum
         if result != VoteResult::Won {
@@ -180,9 +183,9 @@ impl Node {
         let RoleState::Leader(leader) = &mut self.role else {
             return;
         };
-        self.timers.leader_seen = self.timers.clock;
+        self.timers.leader_seen_at = self.timers.clock;
         let round = leader.reads.latest_round();
-        leader.reads.round_due = false;
+        leader.reads.needs_heartbeat_round = false;
         for (id, progress) in &leader.progress {
             if *id == self.id {
                 continue;
@@ -194,16 +197,16 @@ impl Node {
                 round,
                 sent_at: self.timers.clock,
             };
-            self.out.send(self.id, *id, self.term, heartbeat);
+            self.outbox.send(self.id, *id, self.term, heartbeat);
         }
     }
 
     /// Gives up the transfer that is under way, if any.
     pub(super) fn abort_transfer(&mut self) {
         if let RoleState::Leader(leader) = &mut self.role
-            && let Some(target) = leader.transfer.take()
+            && let Some(target) = leader.transfer_target.take()
         {
-            self.out.event(Event::TransferAborted { target });
+            self.outbox.emit(Event::TransferAborted { target });
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use super::{Node, RoleState};
 use crate::message::Message;
-use crate::ready::{DropReason, Event, Nonsense, RoleReason};
+use crate::ready::{DropReason, Event, InvalidMessage, RoleReason};
 use crate::types::NodeId;
 
 impl Node {
@@ -10,45 +10,45 @@ impl Node {
     /// up, and tells it to campaign at once. If the target does not lead after an election timeout,
     /// the leader goes on. A follower forwards the request.
     pub fn transfer_leader(&mut self, target: NodeId) {
-        let is_voter = self.electorate().contains(target);
-        let own = self.id;
+        let is_voter = self.joint_config().contains(target);
+        let self_id = self.id;
         let RoleState::Leader(leader) = &mut self.role else {
             return match self.leader {
-                Some(leader) => self.forward(leader, Message::TransferLeader { target }),
-                None => self.out.event(Event::Dropped {
+                Some(leader) => self.send_without_term(leader, Message::TransferLeader { target }),
+                None => self.outbox.emit(Event::Dropped {
                     reason: DropReason::NoLeader,
                 }),
             };
         };
-        if leader.transfer == Some(target) || (target != own && !is_voter) {
+        if leader.transfer_target == Some(target) || (target != self_id && !is_voter) {
             return;
         }
         // A new target replaces an earlier one. The leader itself as target only cancels the
         // transfer.
         self.abort_transfer();
-        if target == own {
+        if target == self_id {
             return;
         }
         if let RoleState::Leader(leader) = &mut self.role {
-            leader.transfer = Some(target);
+            leader.transfer_target = Some(target);
         }
         self.timers.election_elapsed = 0;
-        self.out.event(Event::TransferStarted { target });
-        self.maybe_time_out_target(target);
+        self.outbox.emit(Event::TransferStarted { target });
+        self.maybe_send_timeout_now(target);
     }
 
     /// Tells the target to campaign, once it has everything that the leader has.
-    pub(super) fn maybe_time_out_target(&mut self, id: NodeId) {
+    pub(super) fn maybe_send_timeout_now(&mut self, id: NodeId) {
         let last = self.log.last_index();
         let RoleState::Leader(leader) = &mut self.role else {
             return;
         };
-        let has_all = leader
+        let is_caught_up = leader
             .progress(id)
             .is_some_and(|progress| progress.match_index == last);
         // Test: section_3_10_the_target_is_told
-        if leader.transfer == Some(id) && has_all {
-            leader.transferred = true;
+        if leader.transfer_target == Some(id) && is_caught_up {
+            leader.sent_timeout_now = true;
             self.send(id, Message::TimeoutNow);
         }
     }
@@ -56,7 +56,7 @@ impl Node {
     /// Handles the leader's order to campaign.
     pub(super) fn handle_timeout_now(&mut self, from: NodeId) {
         if self.leader != Some(from) && self.leader.is_some() {
-            return self.nonsense(from, Nonsense::SecondLeader);
+            return self.report_invalid_message(from, InvalidMessage::SecondLeader);
         }
         // Test: section_3_10_the_target_campaigns
         if self.may_campaign() {

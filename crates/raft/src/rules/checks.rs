@@ -2,8 +2,8 @@
 //! place that decides it.
 
 use super::{Rule, Rules};
-use crate::electorate::{Electorate, majority};
 use crate::options::{Options, ReadMode};
+use crate::quorum::{JointConfig, majority};
 use crate::types::{ConfState, Index, NodeId, Term};
 use rand::RngExt;
 use rand_pcg::Pcg32;
@@ -22,23 +22,23 @@ pub struct LogPosition {
 impl Rules {
     /// The voters whose majority decides in this configuration. While it is joint, a majority of
     /// the old voters must agree, too. Learners never count.
-    pub fn electorate(self, conf: &ConfState) -> Electorate<'_> {
-        let outgoing: &[NodeId] = if self.on(Rule::JointMajorities) {
+    pub fn joint_config(self, conf: &ConfState) -> JointConfig<'_> {
+        let outgoing: &[NodeId] = if self.is_on(Rule::JointMajorities) {
             &conf.voters_outgoing
         } else {
             &[]
         };
-        let needed = if self.on(Rule::MajorityQuorum) {
+        let quorum_size = if self.is_on(Rule::MajorityQuorum) {
             majority
         } else {
             |voters: usize| (voters / 2).max(1)
         };
-        if self.on(Rule::LearnersDoNotCount) {
-            return Electorate::new(&conf.voters[..], outgoing, needed);
+        if self.is_on(Rule::LearnersDoNotCount) {
+            return JointConfig::new(&conf.voters[..], outgoing, quorum_size);
         }
-        let mut everybody = [&conf.voters[..], &conf.learners].concat();
-        everybody.sort();
-        Electorate::new(everybody, outgoing, needed)
+        let mut members = [&conf.voters[..], &conf.learners].concat();
+        members.sort();
+        JointConfig::new(members, outgoing, quorum_size)
     }
 }
 
@@ -47,7 +47,7 @@ impl Rules {
 impl Rules {
     /// A voter may vote for a candidate if it has voted for it before, or for nobody in this
     /// term and knows no leader of it.
-    pub fn has_vote_for(
+    pub fn may_vote_for(
         self,
         candidate: NodeId,
         vote: Option<NodeId>,
@@ -55,7 +55,7 @@ impl Rules {
     ) -> bool {
         vote == Some(candidate)
             || (vote.is_none() && leader.is_none())
-            || !self.on(Rule::OneVotePerTerm)
+            || !self.is_on(Rule::OneVotePerTerm)
     }
 
     /// A voter votes only for a candidate whose log is at least as up to date as its own: the
@@ -68,18 +68,18 @@ impl Rules {
     /// yes      1 3        shorter, but its last term is later
     /// no       1 1 1 1    longer, but its last term is earlier
     /// ```
-    pub fn is_up_to_date(self, candidate: LogPosition, own: LogPosition) -> bool {
-        candidate >= own || !self.on(Rule::UpToDateLog)
+    pub fn is_up_to_date(self, candidate: LogPosition, voter: LogPosition) -> bool {
+        candidate >= voter || !self.is_on(Rule::UpToDateLog)
     }
 
     /// A candidate counts only answers that were given in the term of its campaign.
-    pub fn counts_vote_of(self, answered: Term, campaign: Term) -> bool {
-        answered == campaign || !self.on(Rule::VotesOfOwnTerm)
+    pub fn may_count_vote(self, vote_term: Term, campaign_term: Term) -> bool {
+        vote_term == campaign_term || !self.is_on(Rule::VotesOfOwnTerm)
     }
 
     /// A voter ignores candidates while it heard from its leader less than an election timeout
     /// ago, unless that leader itself ordered the campaign.
-    pub fn is_loyal(
+    pub fn is_in_leader_lease(
         self,
         options: &Options,
         leader: Option<NodeId>,
@@ -87,7 +87,7 @@ impl Rules {
         transfer: bool,
     ) -> bool {
         options.check_quorum
-            && self.on(Rule::LeaderStickiness)
+            && self.is_on(Rule::LeaderStickiness)
             && leader.is_some()
             && elapsed < options.election_timeout
             && !transfer
@@ -95,16 +95,16 @@ impl Rules {
 
     /// After a restart, a voter no longer knows which leader it promised to elect nobody else.
     /// Where leases rest on that promise, it votes for nobody until the promise has run out.
-    pub fn may_have_promised(self, options: &Options, restarted: bool, clock: u64) -> bool {
+    pub fn must_wait_after_restart(self, options: &Options, restarted: bool, clock: u64) -> bool {
         options.read_mode == ReadMode::LeaseBased
-            && self.on(Rule::RestartedVoterWaits)
+            && self.is_on(Rule::RestartedVoterWaits)
             && restarted
             && clock < options.election_timeout
     }
 
     /// The time to wait for a leader before campaigning, in ticks: drawn at random each time.
     pub fn election_timeout(self, options: &Options, rng: &mut Pcg32) -> u64 {
-        if self.on(Rule::RandomTimeouts) {
+        if self.is_on(Rule::RandomTimeouts) {
             rng.random_range(options.election_timeout..options.election_timeout_max)
         } else {
             options.election_timeout
@@ -118,7 +118,7 @@ impl Rules {
     /// Counting copies commits only entries of the leader's own term; older ones are committed
     /// with them, indirectly.
     pub fn may_commit_by_counting(self, entry: Option<Term>, current: Term) -> bool {
-        entry == Some(current) || !self.on(Rule::CommitOwnTerm)
+        entry == Some(current) || !self.is_on(Rule::CommitOwnTerm)
     }
 
     /// A follower takes entries only if it has the entry before them, with the same term. So if two
@@ -131,14 +131,15 @@ impl Rules {
     /// refuses    1        entry 2 would be missing
     /// refuses    1 2      another entry 2
     /// ```
-    pub fn may_attach(self, own: Option<Term>, prev: Term) -> bool {
-        own == Some(prev) || (own.is_some() && !self.on(Rule::ConsistencyCheck))
+    pub fn passes_consistency_check(self, local_term: Option<Term>, prev_term: Term) -> bool {
+        local_term == Some(prev_term)
+            || (local_term.is_some() && !self.is_on(Rule::ConsistencyCheck))
     }
 
     /// A follower truncates its log only from the first entry on that conflicts with what it is
     /// sent. `agree` of `sent` entries agree.
-    pub fn keeps_agreeing(self, agree: usize, sent: usize) -> bool {
-        agree == sent && self.on(Rule::TruncateOnConflict)
+    pub fn may_skip_append(self, matching: usize, sent: usize) -> bool {
+        matching == sent && self.is_on(Rule::TruncateOnConflict)
     }
 
     /// A follower commits what the leader has committed, and never beyond `matched`, the last
@@ -150,7 +151,7 @@ impl Rules {
     /// follower   1 1 2 2    knows that 1 and 2 are the same, and commits only these
     /// ```
     pub fn commit_of_follower(self, leader_commit: Index, matched: Index, last: Index) -> Index {
-        if self.on(Rule::CommitWithinMatch) {
+        if self.is_on(Rule::CommitWithinMatch) {
             leader_commit.min(matched)
         } else {
             leader_commit.min(last)
@@ -160,7 +161,7 @@ impl Rules {
     /// A heartbeat carries the commit index only as far as the follower is known to have the
     /// entries, since it does not check where the logs agree.
     pub fn commit_in_heartbeat(self, commit: Index, matched: Index) -> Index {
-        if self.on(Rule::SafeHeartbeatCommit) {
+        if self.is_on(Rule::SafeHeartbeatCommit) {
             commit.min(matched)
         } else {
             commit
@@ -169,13 +170,13 @@ impl Rules {
 
     /// A commit index moves forwards only.
     pub fn may_move_commit(self, from: Index, to: Index) -> bool {
-        to > from || (to < from && !self.on(Rule::MonotonicCommit))
+        to > from || (to < from && !self.is_on(Rule::MonotonicCommit))
     }
 
     /// Entries are handed to the state machine when they are committed and durable here.
-    pub fn may_apply_up_to(self, commit: Index, stored: Index) -> Index {
-        if self.on(Rule::ApplyDurable) {
-            commit.min(stored)
+    pub fn may_apply_up_to(self, commit: Index, persisted: Index) -> Index {
+        if self.is_on(Rule::ApplyDurable) {
+            commit.min(persisted)
         } else {
             commit
         }
@@ -183,7 +184,7 @@ impl Rules {
 
     /// A snapshot is restored only if it is ahead of the commit index.
     pub fn may_restore(self, snapshot: Index, commit: Index) -> bool {
-        snapshot > commit || !self.on(Rule::SnapshotOnlyNewer)
+        snapshot > commit || !self.is_on(Rule::SnapshotOnlyNewer)
     }
 }
 
@@ -192,19 +193,19 @@ impl Rules {
 impl Rules {
     /// The configuration may change again once the last change is applied here. (`pending` is the
     /// last index that may hold a change. For a new leader that is the end of its log.)
-    pub fn may_change_again(self, pending: Index, applied: Index) -> bool {
-        pending <= applied || !self.on(Rule::OneChangeAtATime)
+    pub fn may_change_conf_again(self, pending: Index, applied: Index) -> bool {
+        pending <= applied || !self.is_on(Rule::OneChangeAtATime)
     }
 
     /// The configuration may change once an entry of the leader's term is committed.
-    pub fn may_change_in_term(self, own_term_committed: bool) -> bool {
-        own_term_committed || !self.on(Rule::ChangeAfterOwnCommit)
+    pub fn may_change_conf_in_term(self, own_term_committed: bool) -> bool {
+        own_term_committed || !self.is_on(Rule::ChangeAfterOwnCommit)
     }
 
     /// A member may campaign if it has applied every configuration change that it knows to be
     /// committed.
     pub fn may_campaign(self, unapplied_change: bool) -> bool {
-        !unapplied_change || !self.on(Rule::CampaignAfterConf)
+        !unapplied_change || !self.is_on(Rule::CampaignAfterConf)
     }
 }
 
@@ -214,7 +215,7 @@ impl Rules {
     /// A leader answers reads once an entry of its own term is committed: only then does it know
     /// what else is.
     pub fn may_read(self, own_term_committed: bool) -> bool {
-        own_term_committed || !self.on(Rule::ReadAfterOwnCommit)
+        own_term_committed || !self.is_on(Rule::ReadAfterOwnCommit)
     }
 
     /// A lease runs for an election timeout, less the drift of the clocks, from the moment at which
@@ -227,10 +228,10 @@ impl Rules {
         now: u64,
         transferred: bool,
     ) -> bool {
-        if transferred && self.on(Rule::LeaseEndsOnTransfer) {
+        if transferred && self.is_on(Rule::LeaseEndsOnTransfer) {
             return false;
         }
-        if !self.on(Rule::BoundedLease) {
+        if !self.is_on(Rule::BoundedLease) {
             return true;
         }
         confirmed_at.is_some_and(|at| now < at.saturating_add(options.lease_ticks()))

@@ -20,36 +20,36 @@ use std::fmt;
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct Rules {
     /// One bit for each rule that is switched off.
-    off: u64,
+    disabled_mask: u64,
 }
 
 impl Rules {
     /// All rules, as in every real use.
     pub const fn all() -> Rules {
-        Rules { off: 0 }
+        Rules { disabled_mask: 0 }
     }
 
     /// These rules, with one more switched off.
     #[must_use]
     pub const fn without(self, rule: Rule) -> Rules {
         Rules {
-            off: self.off | 1 << rule as u8,
+            disabled_mask: self.disabled_mask | 1 << rule as u8,
         }
     }
 
     /// Returns whether the rule is in force.
-    pub const fn on(self, rule: Rule) -> bool {
-        self.off & (1 << rule as u8) == 0
+    pub const fn is_on(self, rule: Rule) -> bool {
+        self.disabled_mask & (1 << rule as u8) == 0
     }
 
     /// Returns whether no rule is switched off.
     pub const fn all_on(self) -> bool {
-        self.off == 0
+        self.disabled_mask == 0
     }
 
     /// The rules that are switched off, in the order of the table.
     pub fn switched_off(self) -> impl Iterator<Item = Rule> {
-        Rule::ALL.into_iter().filter(move |rule| !self.on(*rule))
+        Rule::ALL.into_iter().filter(move |rule| !self.is_on(*rule))
     }
 }
 

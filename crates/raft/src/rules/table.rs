@@ -17,7 +17,7 @@ pub struct RuleInfo {
     pub without: &'static str,
 }
 
-macro_rules! table {
+macro_rules! define_rules {
     ($($rule:ident, $name:literal, $section:literal, $property:literal,
        $sentence:literal, $without:literal;)*) => {
         /// A rule of Raft. [`Rule::info`] says what it protects, and what goes wrong without it.
@@ -53,7 +53,7 @@ macro_rules! table {
     };
 }
 
-table! {
+define_rules! {
     MajorityQuorum, "majority-quorum", "paper §5.1, §5.4.3", "Election Safety",
         "Electing a leader and committing an entry each require a majority of the voters.",
         "Two groups with no member in common can both decide, so one term can have two leaders.";

@@ -5,30 +5,30 @@ mod pre_vote;
 mod reads;
 
 use crate::cluster::*;
-use crate::solo::*;
+use crate::single_node::*;
 use bytes::Bytes;
 use quorum_raft::*;
 
-fn careful() -> Options {
-    options()
+fn etcd_options() -> Options {
+    test_options()
 }
 
-fn leased() -> Options {
+fn lease_options() -> Options {
     Options {
         read_mode: ReadMode::LeaseBased,
-        ..options()
+        ..test_options()
     }
 }
 
-fn voters(count: u64) -> ConfState {
-    ConfState::voters((1..=count).map(NodeId))
+fn conf_with_voters(count: u64) -> ConfState {
+    ConfState::from_voters((1..=count).map(NodeId))
 }
 
-fn step(step: ConfChangeStep) -> ConfChange {
+fn single_change(step: ConfChangeStep) -> ConfChange {
     ConfChange::single(step)
 }
 
-fn pre_granted() -> Message {
+fn pre_vote_granted() -> Message {
     Message::PreVoteResponse {
         verdict: VoteVerdict::Granted,
     }

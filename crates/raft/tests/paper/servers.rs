@@ -3,44 +3,44 @@
 use super::*;
 use quorum_raft::rules::{Rule, Rules};
 
-fn without(rule: Rule) -> Options {
+fn options_without_rule(rule: Rule) -> Options {
     Options {
         rules: Rules::all().without(rule),
-        ..plain()
+        ..paper_options()
     }
 }
 
 // Figure 2, Rules for Servers: all servers.
 
 #[test]
-fn all_servers_apply_what_is_committed_in_order() {
-    let mut solo = member(&[1, 1, 1]);
-    solo.hear(2, 1, append((3, 1), &[], 2));
-    solo.hear(2, 1, append((3, 1), &[], 3));
+fn all_servers_apply_committed_entries_in_order() {
+    let mut solo = test_node(&[1, 1, 1]);
+    solo.step_and_flush(2, 1, append_request((3, 1), &[], 2));
+    solo.step_and_flush(2, 1, append_request((3, 1), &[], 3));
     let indexes: Vec<u64> = solo.applied.iter().map(|entry| entry.index.0).collect();
     assert_eq!(indexes, [1, 2, 3]);
     assert_eq!(solo.node.applied_index(), Index(3));
 }
 
 #[test]
-fn all_servers_follow_a_higher_term() {
+fn all_servers_follow_higher_term() {
     let messages = [
-        append((0, 0), &[], 0),
+        append_request((0, 0), &[], 0),
         heartbeat(0),
         vote_request(0, 0),
-        accepted(0),
-        rejected(0, (0, 0)),
-        granted(),
+        append_accepted(0),
+        append_rejected(0, (0, 0)),
+        vote_granted(),
         Message::TimeoutNow,
     ];
     for message in messages {
-        let mut candidate = member(&[1]);
+        let mut candidate = test_node(&[1]);
         candidate.node.campaign();
-        let mut leader = member(&[1]);
-        leader.lead();
-        for mut solo in [member(&[1]), candidate, leader] {
+        let mut leader = test_node(&[1]);
+        leader.win_election();
+        for mut solo in [test_node(&[1]), candidate, leader] {
             solo.flush();
-            solo.hear(2, 7, message.clone());
+            solo.step_and_flush(2, 7, message.clone());
             let campaigns = message == Message::TimeoutNow;
             let (term, role) = if campaigns {
                 (Term(8), Role::Candidate)
@@ -56,15 +56,19 @@ fn all_servers_follow_a_higher_term() {
 
 #[test]
 fn followers_answer_candidates_and_leaders() {
-    let mut solo = member(&[]);
-    assert_eq!(solo.hear(2, 1, vote_request(0, 0)).len(), 1);
-    assert_eq!(solo.hear(2, 1, append((0, 0), &[1], 0)).len(), 1);
-    assert_eq!(solo.hear(2, 1, heartbeat(0)).len(), 1);
+    let mut solo = test_node(&[]);
+    assert_eq!(solo.step_and_flush(2, 1, vote_request(0, 0)).len(), 1);
+    assert_eq!(
+        solo.step_and_flush(2, 1, append_request((0, 0), &[1], 0))
+            .len(),
+        1
+    );
+    assert_eq!(solo.step_and_flush(2, 1, heartbeat(0)).len(), 1);
 }
 
 #[test]
-fn followers_become_candidates_after_an_election_timeout_without_a_leader() {
-    let mut solo = member(&[]);
+fn followers_become_candidates_after_election_timeout() {
+    let mut solo = test_node(&[]);
     let timeout = solo.node.ticks_until_timer().expect("a voter waits");
     solo.tick(timeout - 1);
     assert_eq!(solo.node.role(), Role::Follower);
@@ -77,30 +81,30 @@ fn followers_become_candidates_after_an_election_timeout_without_a_leader() {
 
 #[test]
 fn followers_wait_anew_when_they_hear_the_leader() {
-    for message in [append((0, 0), &[], 0), heartbeat(0)] {
-        let mut solo = member(&[]);
-        solo.hear(2, 1, heartbeat(0));
+    for message in [append_request((0, 0), &[], 0), heartbeat(0)] {
+        let mut solo = test_node(&[]);
+        solo.step_and_flush(2, 1, heartbeat(0));
         solo.tick(9);
-        solo.hear(2, 1, message);
+        solo.step_and_flush(2, 1, message);
         assert_eq!(solo.node.election_timer().expect("running").elapsed, 0);
     }
 }
 
 #[test]
 fn followers_wait_anew_when_they_give_their_vote() {
-    let mut solo = member(&[1]);
+    let mut solo = test_node(&[1]);
     solo.tick(9);
-    solo.hear(2, 1, vote_request(1, 1));
+    solo.step_and_flush(2, 1, vote_request(1, 1));
     assert_eq!(solo.node.vote(), Some(id(2)));
     assert_eq!(solo.node.election_timer().expect("running").elapsed, 0);
 }
 
 #[test]
-fn followers_do_not_wait_anew_when_they_refuse_their_vote() {
-    let mut solo = member(&[1, 1]);
-    solo.hear(2, 1, heartbeat(0));
+fn followers_keep_election_timer_when_rejecting_vote() {
+    let mut solo = test_node(&[1, 1]);
+    solo.step_and_flush(2, 1, heartbeat(0));
     solo.tick(9);
-    solo.hear(3, 1, vote_request(0, 0));
+    solo.step_and_flush(3, 1, vote_request(0, 0));
     assert_eq!(solo.node.election_timer().expect("running").elapsed, 9);
 }
 
@@ -108,7 +112,7 @@ fn followers_do_not_wait_anew_when_they_refuse_their_vote() {
 
 #[test]
 fn candidates_begin_an_election() {
-    let mut solo = member(&[1, 1]);
+    let mut solo = test_node(&[1, 1]);
     solo.tick(5);
     solo.node.campaign();
     let sent = solo.flush();
@@ -123,65 +127,65 @@ fn candidates_begin_an_election() {
 }
 
 #[test]
-fn candidates_lead_with_a_majority_of_votes() {
+fn candidates_lead_with_majority_of_votes() {
     for voters in 1..=7 {
-        let disk = disk(&[], ConfState::voters((1..=voters).map(NodeId)));
-        let mut solo = started(disk, plain());
+        let disk = disk_with_log(&[], ConfState::from_voters((1..=voters).map(NodeId)));
+        let mut solo = start_node(disk, paper_options());
         solo.node.campaign();
         solo.flush();
         for voter in 2..=voters {
             let votes = voter - 1;
             let leads = solo.node.role() == Role::Leader;
             assert_eq!(leads, votes > voters / 2, "{votes} of {voters}");
-            solo.hear(voter, 1, granted());
+            solo.step_and_flush(voter, 1, vote_granted());
         }
         assert_eq!(solo.node.role(), Role::Leader);
     }
 }
 
 #[test]
-fn candidates_count_their_own_vote_when_it_is_durable() {
+fn candidates_count_own_vote_once_durable() {
     let options = Options {
         async_storage_writes: true,
-        ..plain()
+        ..paper_options()
     };
-    let mut solo = member_with(&[], options);
+    let mut solo = test_node_with_options(&[], options);
     solo.node.campaign();
     let first = solo.node.ready().write.expect("the vote of term 1");
     solo.node.campaign();
     let second = solo.node.ready().write.expect("the vote of term 2");
     // The vote of an earlier campaign does not count for this one.
-    solo.node.stored(first.done);
+    solo.node.report_persisted(first.done);
     assert_eq!(solo.node.ballots()[0], (id(1), None));
-    solo.node.stored(second.done);
+    solo.node.report_persisted(second.done);
     assert_eq!(solo.node.ballots()[0], (id(1), Some(Ballot::Granted)));
 }
 
 #[test]
-fn candidates_count_their_own_vote_at_once_without_the_rule() {
-    let mut solo = member_with(&[], without(Rule::DurableVote));
+fn candidates_count_own_vote_early_with_rule_disabled() {
+    let mut solo = test_node_with_options(&[], options_without_rule(Rule::DurableVote));
     solo.node.campaign();
     assert_eq!(solo.node.ballots()[0], (id(1), Some(Ballot::Granted)));
 }
 
 #[test]
-fn candidates_count_each_voter_once_and_strangers_never() {
-    let disk = disk(&[], ConfState::voters((1..=5).map(NodeId)));
-    let mut solo = started(disk, plain());
+fn candidates_count_each_voter_once_and_ignore_non_voters() {
+    let disk = disk_with_log(&[], ConfState::from_voters((1..=5).map(NodeId)));
+    let mut solo = start_node(disk, paper_options());
     solo.node.campaign();
     solo.flush();
-    solo.hear(2, 1, granted());
-    solo.hear(2, 1, granted());
-    solo.hear(9, 1, granted());
+    solo.step_and_flush(2, 1, vote_granted());
+    solo.step_and_flush(2, 1, vote_granted());
+    solo.step_and_flush(9, 1, vote_granted());
     assert_eq!(solo.node.role(), Role::Candidate);
 }
 
 #[test]
-fn candidates_follow_a_leader_of_their_term() {
-    for message in [append((0, 0), &[1], 0), heartbeat(0)] {
-        let mut solo = member(&[]);
+fn candidates_follow_leader_of_same_term() {
+    for message in [append_request((0, 0), &[1], 0), heartbeat(0)] {
+        let mut solo = test_node(&[]);
         solo.node.campaign();
-        solo.hear(2, 1, message);
+        solo.step_and_flush(2, 1, message);
         assert_eq!(solo.node.role(), Role::Follower);
         assert_eq!(solo.node.leader(), Some(id(2)));
         assert_eq!(solo.node.vote(), Some(id(1)));
@@ -189,8 +193,8 @@ fn candidates_follow_a_leader_of_their_term() {
 }
 
 #[test]
-fn candidates_begin_anew_after_an_election_timeout() {
-    let mut solo = member(&[]);
+fn candidates_begin_anew_after_election_timeout() {
+    let mut solo = test_node(&[]);
     solo.node.campaign();
     solo.flush();
     let timeout = solo.node.ticks_until_timer().expect("a candidate waits");
@@ -203,11 +207,11 @@ fn candidates_begin_anew_after_an_election_timeout() {
 // Figure 2, Rules for Servers: leaders.
 
 #[test]
-fn leaders_speak_at_once_and_in_every_heartbeat_interval() {
-    let mut solo = member(&[]);
-    let sent = solo.lead();
-    assert!(to(&sent, 2).iter().any(is_append));
-    assert!(to(&sent, 3).iter().any(is_append));
+fn leaders_speak_on_election_and_every_heartbeat_interval() {
+    let mut solo = test_node(&[]);
+    let sent = solo.win_election();
+    assert!(messages_to(&sent, 2).iter().any(is_append));
+    assert!(messages_to(&sent, 3).iter().any(is_append));
     for sent_at in 1..=3 {
         assert_eq!(solo.node.ticks_until_timer(), Some(1));
         let sent = solo.tick(1);
@@ -219,47 +223,47 @@ fn leaders_speak_at_once_and_in_every_heartbeat_interval() {
             round,
             sent_at,
         };
-        assert_eq!(to(&sent, 2), std::slice::from_ref(&beat));
-        assert_eq!(to(&sent, 3), [beat]);
+        assert_eq!(messages_to(&sent, 2), std::slice::from_ref(&beat));
+        assert_eq!(messages_to(&sent, 3), [beat]);
     }
 }
 
 #[test]
-fn leaders_begin_a_term_with_a_whole_heartbeat_interval() {
+fn leaders_reset_heartbeat_timer_on_election() {
     let options = Options {
         heartbeat_interval: 3,
-        ..plain()
+        ..paper_options()
     };
-    let mut solo = member_with(&[], options);
-    solo.lead();
+    let mut solo = test_node_with_options(&[], options);
+    solo.win_election();
     solo.tick(2);
-    solo.hear(2, 2, heartbeat(0));
-    solo.lead();
+    solo.step_and_flush(2, 2, heartbeat(0));
+    solo.win_election();
     assert_eq!(solo.node.ticks_until_timer(), Some(3));
 }
 
 #[test]
-fn leaders_append_commands_and_answer_after_applying_them() {
-    let mut solo = member(&[]);
-    solo.lead();
+fn leaders_append_commands_and_apply_after_commit() {
+    let mut solo = test_node(&[]);
+    solo.win_election();
     solo.propose("x");
     assert_eq!(solo.node.last_index(), Index(2));
     assert!(solo.applied.is_empty());
-    solo.hear(2, 1, accepted(2));
+    solo.step_and_flush(2, 1, append_accepted(2));
     assert_eq!(commands(&solo.applied), ["x"]);
 }
 
 #[test]
-fn leaders_send_entries_from_next_index_on() {
-    let mut solo = member(&[]);
-    solo.lead();
-    solo.hear(2, 1, accepted(1));
+fn leaders_send_entries_from_next_index() {
+    let mut solo = test_node(&[]);
+    solo.win_election();
+    solo.step_and_flush(2, 1, append_accepted(1));
     let sent = solo.propose("x");
     let Some(Message::AppendRequest {
         prev_index,
         entries,
         ..
-    }) = to(&sent, 2).pop()
+    }) = messages_to(&sent, 2).pop()
     else {
         panic!("{sent:?}");
     };
@@ -267,10 +271,10 @@ fn leaders_send_entries_from_next_index_on() {
 }
 
 #[test]
-fn leaders_note_what_was_accepted() {
-    let mut solo = member(&[]);
-    solo.lead();
-    solo.hear(2, 1, accepted(1));
+fn leaders_note_match_and_next_index_on_ack() {
+    let mut solo = test_node(&[]);
+    solo.win_election();
+    solo.step_and_flush(2, 1, append_accepted(1));
     let progress = solo.node.progress(id(2)).expect("a member");
     assert_eq!(
         (progress.match_index, progress.next_index),
@@ -279,12 +283,12 @@ fn leaders_note_what_was_accepted() {
 }
 
 #[test]
-fn leaders_go_back_and_try_again_after_a_refusal() {
-    let mut solo = member(&[1, 1, 1]);
-    solo.lead();
-    let sent = solo.hear(2, 2, rejected(3, (1, 1)));
+fn leaders_go_back_and_retry_after_rejection() {
+    let mut solo = test_node(&[1, 1, 1]);
+    solo.win_election();
+    let sent = solo.step_and_flush(2, 2, append_rejected(3, (1, 1)));
     assert_eq!(
-        only(&sent),
+        only_message(&sent),
         Message::AppendRequest {
             prev_index: Index(1),
             prev_term: Term(1),
@@ -295,51 +299,57 @@ fn leaders_go_back_and_try_again_after_a_refusal() {
 }
 
 #[test]
-fn leaders_commit_entries_of_their_term_on_a_majority() {
-    let mut solo = member(&[1, 1]);
-    solo.lead();
+fn leaders_commit_current_term_entries_on_majority() {
+    let mut solo = test_node(&[1, 1]);
+    solo.win_election();
     // Index 2 is of term 1: stored on a majority, but not counted.
-    solo.hear(2, 2, rejected(2, (1, 1)));
-    solo.hear(2, 2, accepted(2));
+    solo.step_and_flush(2, 2, append_rejected(2, (1, 1)));
+    solo.step_and_flush(2, 2, append_accepted(2));
     assert_eq!(solo.node.commit_index(), Index(0));
-    solo.hear(2, 2, accepted(3));
+    solo.step_and_flush(2, 2, append_accepted(3));
     assert_eq!(solo.node.commit_index(), Index(3));
 }
 
 #[test]
-fn leaders_tell_the_followers_what_is_committed() {
-    let mut solo = member(&[]);
-    solo.lead();
-    let sent = solo.hear(2, 1, accepted(1));
-    assert_eq!(only(&sent), append((1, 1), &[], 1));
+fn leaders_send_commit_index_to_followers() {
+    let mut solo = test_node(&[]);
+    solo.win_election();
+    let sent = solo.step_and_flush(2, 1, append_accepted(1));
+    assert_eq!(only_message(&sent), append_request((1, 1), &[], 1));
     // The other follower has an append under way, the commit index comes with the next message.
-    let sent = solo.hear(3, 1, accepted(1));
-    assert_eq!(only(&sent), append((1, 1), &[], 1));
+    let sent = solo.step_and_flush(3, 1, append_accepted(1));
+    assert_eq!(only_message(&sent), append_request((1, 1), &[], 1));
 }
 
 /// The only voter, with member 2 as a learner, leads.
-fn only_voter(options: Options) -> Solo {
+fn sole_voter_leader(options: Options) -> TestNode {
     let conf = ConfState {
         learners: vec![id(2)],
-        ..ConfState::voters([id(1)])
+        ..ConfState::from_voters([id(1)])
     };
-    let mut solo = started(disk(&[], conf), options);
+    let mut solo = start_node(disk_with_log(&[], conf), options);
     solo.node.campaign();
     solo.flush();
-    solo.hear(2, 1, accepted(1));
+    solo.step_and_flush(2, 1, append_accepted(1));
     solo
 }
 
 #[test]
-fn leaders_tell_the_others_what_their_own_disk_has_committed() {
-    let sent = only_voter(plain()).propose("x");
-    assert_eq!(to(&sent, 2).last(), Some(&append((2, 1), &[], 2)));
+fn leaders_send_commit_index_after_own_write_commits() {
+    let sent = sole_voter_leader(paper_options()).propose("x");
+    assert_eq!(
+        messages_to(&sent, 2).last(),
+        Some(&append_request((2, 1), &[], 2))
+    );
 }
 
 #[test]
-fn leaders_count_their_own_copy_when_it_is_durable() {
-    for (options, committed) in [(plain(), 1), (without(Rule::DurableAck), 2)] {
-        let mut solo = only_voter(options);
+fn leaders_count_own_replica_once_durable() {
+    for (options, committed) in [
+        (paper_options(), 1),
+        (options_without_rule(Rule::DurableAck), 2),
+    ] {
+        let mut solo = sole_voter_leader(options);
         solo.node.propose(Bytes::from_static(b"x")).expect("taken");
         assert_eq!(solo.node.commit_index(), Index(committed));
     }

@@ -2,11 +2,11 @@
 
 use super::*;
 
-fn snapshot(index: u64, term: u64) -> Message {
+fn snapshot_request(index: u64, term: u64) -> Message {
     let snapshot = Snapshot {
         index: Index(index),
         term: Term(term),
-        conf: ConfState::voters((1..=4).map(NodeId)),
+        conf: ConfState::from_voters((1..=4).map(NodeId)),
         data: Bytes::from_static(b"state").into(),
     };
     Message::SnapshotRequest {
@@ -15,36 +15,48 @@ fn snapshot(index: u64, term: u64) -> Message {
 }
 
 #[test]
-fn install_snapshot_1_refused_if_the_term_is_old() {
-    let mut solo = member(&[5]);
-    let sent = solo.hear(2, 4, snapshot(9, 4));
-    assert_eq!(only(&sent), rejected(9, (0, 0)));
+fn install_snapshot_1_rejects_stale_term() {
+    let mut solo = test_node(&[5]);
+    let sent = solo.step_and_flush(2, 4, snapshot_request(9, 4));
+    assert_eq!(only_message(&sent), append_rejected(9, (0, 0)));
     assert_eq!(sent[0].term, Some(Term(5)));
     assert_eq!(solo.node.snapshot_index(), Index(0));
 }
 
 #[test]
-fn install_snapshot_5_an_older_one_is_passed_over() {
-    let mut solo = member(&[1, 1, 1]);
-    solo.hear(2, 1, append((3, 1), &[], 3));
-    assert_eq!(only(&solo.hear(2, 1, snapshot(2, 1))), accepted(3));
-    assert_eq!(only(&solo.hear(2, 1, snapshot(3, 1))), accepted(3));
+fn install_snapshot_5_ignores_older_snapshot() {
+    let mut solo = test_node(&[1, 1, 1]);
+    solo.step_and_flush(2, 1, append_request((3, 1), &[], 3));
+    assert_eq!(
+        only_message(&solo.step_and_flush(2, 1, snapshot_request(2, 1))),
+        append_accepted(3)
+    );
+    assert_eq!(
+        only_message(&solo.step_and_flush(2, 1, snapshot_request(3, 1))),
+        append_accepted(3)
+    );
     assert_eq!(solo.node.snapshot_index(), Index(0));
 }
 
 #[test]
-fn install_snapshot_6_entries_that_follow_the_same_last_entry_are_kept() {
-    let mut solo = member(&[1, 1, 1]);
-    assert_eq!(only(&solo.hear(2, 1, snapshot(2, 1))), accepted(2));
-    assert_eq!(solo.terms(), [1, 1, 1]);
+fn install_snapshot_6_keeps_log_if_last_entry_matches() {
+    let mut solo = test_node(&[1, 1, 1]);
+    assert_eq!(
+        only_message(&solo.step_and_flush(2, 1, snapshot_request(2, 1))),
+        append_accepted(2)
+    );
+    assert_eq!(solo.log_terms(), [1, 1, 1]);
     assert_eq!(solo.node.commit_index(), Index(2));
 }
 
 #[test]
-fn install_snapshot_7_the_whole_log_is_discarded_otherwise() {
-    let mut solo = member(&[1, 1, 1]);
-    assert_eq!(only(&solo.hear(2, 2, snapshot(2, 2))), accepted(2));
-    assert_eq!(solo.terms(), [0; 0]);
+fn install_snapshot_7_discards_conflicting_log() {
+    let mut solo = test_node(&[1, 1, 1]);
+    assert_eq!(
+        only_message(&solo.step_and_flush(2, 2, snapshot_request(2, 2))),
+        append_accepted(2)
+    );
+    assert_eq!(solo.log_terms(), [0; 0]);
     assert_eq!(solo.node.first_index(), Index(3));
     assert_eq!(solo.node.last_index(), Index(2));
     assert_eq!(solo.node.term_at(Index(2)), Some(Term(2)));
@@ -53,9 +65,9 @@ fn install_snapshot_7_the_whole_log_is_discarded_otherwise() {
 }
 
 #[test]
-fn install_snapshot_8_the_state_and_the_configuration_are_the_snapshots() {
-    let mut solo = member(&[1]);
-    solo.step(2, Some(2), snapshot(7, 2));
+fn install_snapshot_8_restores_state_and_conf() {
+    let mut solo = test_node(&[1]);
+    solo.step(2, Some(2), snapshot_request(7, 2));
     let ready = solo.node.ready();
     let snapshot = ready.snapshot.expect("to restore from");
     assert_eq!(snapshot.data.bytes(), Bytes::from_static(b"state"));
@@ -66,12 +78,12 @@ fn install_snapshot_8_the_state_and_the_configuration_are_the_snapshots() {
 }
 
 #[test]
-fn install_snapshot_goes_on_with_the_entries_behind_it() {
-    let mut solo = member(&[]);
-    solo.hear(2, 2, snapshot(7, 2));
+fn install_snapshot_allows_subsequent_appends() {
+    let mut solo = test_node(&[]);
+    solo.step_and_flush(2, 2, snapshot_request(7, 2));
     assert_eq!(
-        only(&solo.hear(2, 2, append((7, 2), &[2, 2], 8))),
-        accepted(9)
+        only_message(&solo.step_and_flush(2, 2, append_request((7, 2), &[2, 2], 8))),
+        append_accepted(9)
     );
     assert_eq!(solo.node.commit_index(), Index(8));
     assert_eq!(solo.applied.len(), 1);

@@ -2,31 +2,31 @@
 
 use super::*;
 
-fn add(number: u64) -> ConfChange {
+fn add_voter_change(number: u64) -> ConfChange {
     ConfChange::single(ConfChangeStep::AddVoter(id(number)))
 }
 
-fn remove(number: u64) -> ConfChange {
+fn remove_member_change(number: u64) -> ConfChange {
     ConfChange::single(ConfChangeStep::Remove(id(number)))
 }
 
 /// Members 1 to `voters`, which vote, and the others up to 5, which know the cluster but are not part of it yet.
-fn with_two_more(options: &Options, voters: u64) -> Cluster {
+fn cluster_with_spare_nodes(options: &Options, voters: u64) -> Cluster {
     let mut cluster = Cluster::new(voters, options.clone());
     for number in voters + 1..=5 {
-        let conf = ConfState::voters((1..=voters).map(NodeId));
-        cluster.add(id(number), options.clone(), Stored::new(conf));
+        let conf = ConfState::from_voters((1..=voters).map(NodeId));
+        cluster.add(id(number), options.clone(), PersistentState::new(conf));
     }
     cluster
 }
 
-pub fn two_changes_at_once(options: Options) -> bool {
-    let mut cluster = with_two_more(&options, 3);
+pub fn concurrent_conf_changes_elect_two_leaders(options: Options) -> bool {
+    let mut cluster = cluster_with_spare_nodes(&options, 3);
     cluster.elect(3);
     // Member 1 stores the changes and does not learn that they are committed.
     cluster.isolate(&[2]);
-    let _ = cluster.node(3).propose_conf_change(add(4));
-    let _ = cluster.node(3).propose_conf_change(add(5));
+    let _ = cluster.node(3).propose_conf_change(add_voter_change(4));
+    let _ = cluster.node(3).propose_conf_change(add_voter_change(5));
     cluster.process_ready(id(3));
     while cluster.deliver_one() {}
     cluster.heal();
@@ -40,19 +40,19 @@ pub fn two_changes_at_once(options: Options) -> bool {
     cluster.node(1).campaign();
     cluster.node(4).campaign();
     cluster.stabilize();
-    lead_together(&mut cluster, 1, 4)
+    both_lead_same_term(&mut cluster, 1, 4)
 }
 
-pub fn change_before_own_commit(options: Options) -> bool {
-    let mut cluster = with_two_more(&options, 4);
+pub fn early_conf_change_loses_committed_entry(options: Options) -> bool {
+    let mut cluster = cluster_with_spare_nodes(&options, 4);
     cluster.elect(1);
     cluster.isolate(&[1, 5]);
-    let _ = cluster.node(1).propose_conf_change(add(5));
+    let _ = cluster.node(1).propose_conf_change(add_voter_change(5));
     cluster.stabilize();
     cluster.node(2).campaign();
-    settle_with(&mut cluster, |e| !is_append(e));
-    assert!(leads(&mut cluster, 2));
-    let _ = cluster.node(2).propose_conf_change(remove(1));
+    stabilize_with_filter(&mut cluster, |e| !is_append(e));
+    assert!(is_leader(&mut cluster, 2));
+    let _ = cluster.node(2).propose_conf_change(remove_member_change(1));
     cluster.heal();
     cluster.isolate(&[2, 3]);
     cluster.node(2).tick(1);
@@ -65,14 +65,19 @@ pub fn change_before_own_commit(options: Options) -> bool {
         cluster.node(1).campaign();
         cluster.stabilize();
     }
-    leads(&mut cluster, 1) && cluster.node(1).entry(committed).cloned() != kept
+    is_leader(&mut cluster, 1) && cluster.node(1).entry(committed).cloned() != kept
 }
 
-pub fn joint_halves_elect(options: Options) -> bool {
-    let mut cluster = with_two_more(&options, 3);
+pub fn joint_halves_elect_two_leaders(options: Options) -> bool {
+    let mut cluster = cluster_with_spare_nodes(&options, 3);
     cluster.elect(1);
     cluster.isolate(&[3]);
-    let steps = [add(4), add(5), remove(2), remove(3)];
+    let steps = [
+        add_voter_change(4),
+        add_voter_change(5),
+        remove_member_change(2),
+        remove_member_change(3),
+    ];
     let change = ConfChange {
         transition: Transition::JointExplicit,
         changes: steps
@@ -98,30 +103,30 @@ pub fn joint_halves_elect(options: Options) -> bool {
     cluster.node(2).campaign();
     cluster.node(4).campaign();
     cluster.stabilize();
-    lead_together(&mut cluster, 2, 4)
+    both_lead_same_term(&mut cluster, 2, 4)
 }
 
-pub fn truncated_change_stays(options: Options) -> bool {
+pub fn truncated_conf_change_stays_active(options: Options) -> bool {
     let mut cluster = Cluster::new(3, options);
     cluster.elect(1);
     cluster.isolate(&[1]);
-    let _ = cluster.node(1).propose_conf_change(remove(3));
+    let _ = cluster.node(1).propose_conf_change(remove_member_change(3));
     cluster.stabilize();
     cluster.elect(2);
     cluster.heal();
     cluster.tick(2);
-    assert_eq!(cluster.terms(1), cluster.terms(2));
+    assert_eq!(cluster.log_terms(1), cluster.log_terms(2));
     cluster.node(1).conf().clone() != cluster.node(2).conf().clone()
 }
 
-pub fn candidate_has_not_applied(options: Options) -> bool {
-    let mut cluster = with_two_more(&options, 3);
+pub fn unapplied_conf_change_elects_two_leaders(options: Options) -> bool {
+    let mut cluster = cluster_with_spare_nodes(&options, 3);
     cluster.elect(1);
     // Members 4 and 5 are added, one after the other. Member 2 receives all messages but processes nothing.
     let prompt = [1, 3, 4, 5];
-    for change in [add(4), add(5)] {
+    for change in [add_voter_change(4), add_voter_change(5)] {
         cluster.node(1).propose_conf_change(change).expect("valid");
-        settle_only(&mut cluster, &prompt);
+        stabilize_members(&mut cluster, &prompt);
     }
     assert_eq!(cluster.node(2).commit_index(), Index(3));
     assert_eq!(cluster.node(4).conf().voters.len(), 5);
@@ -130,16 +135,16 @@ pub fn candidate_has_not_applied(options: Options) -> bool {
     // Its disk keeps up; its state machine does not.
     cluster.node(2).campaign();
     write_without_applying(&mut cluster, 2);
-    settle_only(&mut cluster, &[3]);
+    stabilize_members(&mut cluster, &[3]);
     write_without_applying(&mut cluster, 2);
     assert_eq!(cluster.node(2).conf().voters.len(), 3);
     cluster.node(4).campaign();
-    settle_only(&mut cluster, &[1, 4, 5]);
-    lead_together(&mut cluster, 2, 4)
+    stabilize_members(&mut cluster, &[1, 4, 5]);
+    both_lead_same_term(&mut cluster, 2, 4)
 }
 
 /// Runs only these members. The others receive messages and do nothing else.
-fn settle_only(cluster: &mut Cluster, numbers: &[u64]) {
+fn stabilize_members(cluster: &mut Cluster, numbers: &[u64]) {
     for _ in 0..100 {
         for number in numbers {
             cluster.process_ready(id(*number));
@@ -154,7 +159,7 @@ fn write_without_applying(cluster: &mut Cluster, number: u64) {
     while cluster.node(number).has_ready() {
         let ready = cluster.node(number).ready();
         cluster.network.extend(ready.messages);
-        cluster.member(number).writes.extend(ready.write);
+        cluster.member(number).pending_writes.extend(ready.write);
         while cluster.sync_one(id(number)) {}
     }
 }

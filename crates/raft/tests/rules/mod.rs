@@ -17,59 +17,62 @@ use replication::*;
 use std::sync::Arc;
 
 /// Runs the scenario of a rule. Returns whether the property is violated at the end.
-fn breaks(rule: Rule, rules: Rules) -> bool {
-    let base = Options { rules, ..plain() };
+fn violates_property(rule: Rule, rules: Rules) -> bool {
+    let base = Options {
+        rules,
+        ..paper_options()
+    };
     let lease = Options {
         check_quorum: true,
         read_mode: ReadMode::LeaseBased,
         ..base.clone()
     };
     match rule {
-        Rule::MajorityQuorum => two_halves_elect(base),
-        Rule::OneVotePerTerm => two_candidates_ask_one_voter(base),
-        Rule::DurableVote => voter_crashes_after_its_answer(base),
-        Rule::VotesOfOwnTerm => late_votes_arrive(base),
-        Rule::UpToDateLog => member_without_the_entry_wins(base),
-        Rule::StepDown => deposed_leader_goes_on(base),
-        Rule::CommitOwnTerm => figure_8(base),
-        Rule::ConsistencyCheck => entries_attach_to_others(base),
-        Rule::TruncateOnConflict => late_append_cuts_off(base),
-        Rule::CommitWithinMatch => leftovers_are_committed(base),
-        Rule::SafeHeartbeatCommit => heartbeat_commits_leftovers(base),
-        Rule::MonotonicCommit => late_heartbeat_moves_commit_back(base),
-        Rule::MonotonicMatch => late_answer_moves_match_back(base),
-        Rule::LearnersDoNotCount => learners_commit(base),
+        Rule::MajorityQuorum => both_halves_elect_leaders(base),
+        Rule::OneVotePerTerm => double_vote_elects_two_leaders(base),
+        Rule::DurableVote => vote_lost_in_crash_elects_two_leaders(base),
+        Rule::VotesOfOwnTerm => stale_votes_elect_two_leaders(base),
+        Rule::UpToDateLog => member_missing_committed_entry_wins(base),
+        Rule::StepDown => stale_leader_keeps_leading(base),
+        Rule::CommitOwnTerm => figure_8_loses_committed_entry(base),
+        Rule::ConsistencyCheck => append_violates_log_matching(base),
+        Rule::TruncateOnConflict => delayed_append_truncates_log(base),
+        Rule::CommitWithinMatch => append_commits_stale_entries(base),
+        Rule::SafeHeartbeatCommit => heartbeat_commits_stale_entries(base),
+        Rule::MonotonicCommit => delayed_heartbeat_lowers_commit_index(base),
+        Rule::MonotonicMatch => delayed_ack_lowers_match_index(base),
+        Rule::LearnersDoNotCount => learner_acks_commit_entry(base),
         Rule::DurableAck => acknowledged_entry_is_lost(base),
-        Rule::ApplyDurable => applied_beyond_the_disk(Options {
+        Rule::ApplyDurable => entry_is_applied_before_persisted(Options {
             async_storage_writes: true,
             ..base
         }),
         Rule::NoopAtStart => old_entries_stay_uncommitted(base),
-        Rule::ReadAfterOwnCommit => new_leader_reads_the_past(base),
-        Rule::ReadFreshRound => deposed_leader_reads_the_past(base),
-        Rule::BoundedLease => leader_reads_after_its_lease(lease),
-        Rule::LeaseEndsOnTransfer => leader_reads_after_a_transfer(lease),
-        Rule::RestartedVoterWaits => restarted_voter_breaks_a_lease(lease),
-        Rule::OneChangeAtATime => two_changes_at_once(base),
-        Rule::ChangeAfterOwnCommit => change_before_own_commit(Options {
+        Rule::ReadAfterOwnCommit => new_leader_serves_stale_read(base),
+        Rule::ReadFreshRound => stale_leader_serves_stale_read(base),
+        Rule::BoundedLease => expired_lease_serves_stale_read(lease),
+        Rule::LeaseEndsOnTransfer => lease_after_transfer_serves_stale_read(lease),
+        Rule::RestartedVoterWaits => restarted_voter_causes_stale_read(lease),
+        Rule::OneChangeAtATime => concurrent_conf_changes_elect_two_leaders(base),
+        Rule::ChangeAfterOwnCommit => early_conf_change_loses_committed_entry(Options {
             rules: rules.without(Rule::ConfAtApply),
             ..base
         }),
-        Rule::JointMajorities => joint_halves_elect(base),
-        Rule::ConfAtApply => truncated_change_stays(base),
-        Rule::CampaignAfterConf => candidate_has_not_applied(base),
-        Rule::SnapshotOnlyNewer => late_snapshot_moves_back(base),
-        Rule::RandomTimeouts => nobody_ever_wins(base),
-        Rule::PreVote => returning_member_deposes(Options {
+        Rule::JointMajorities => joint_halves_elect_two_leaders(base),
+        Rule::ConfAtApply => truncated_conf_change_stays_active(base),
+        Rule::CampaignAfterConf => unapplied_conf_change_elects_two_leaders(base),
+        Rule::SnapshotOnlyNewer => delayed_snapshot_lowers_commit_index(base),
+        Rule::RandomTimeouts => split_votes_prevent_election(base),
+        Rule::PreVote => rejoining_member_disrupts_leader(Options {
             pre_vote: true,
             check_quorum: true,
             ..base
         }),
-        Rule::LeaderStickiness => deaf_member_deposes(Options {
+        Rule::LeaderStickiness => partially_partitioned_member_disrupts_leader(Options {
             check_quorum: true,
             ..base
         }),
-        Rule::CheckQuorum => lonely_leader_stays(Options {
+        Rule::CheckQuorum => isolated_leader_keeps_leading(Options {
             check_quorum: true,
             ..base
         }),
@@ -77,13 +80,13 @@ fn breaks(rule: Rule, rules: Rules) -> bool {
 }
 
 #[test]
-fn every_rule_protects_what_it_names() {
+fn each_property_is_violated_only_with_its_rule_disabled() {
     let mut wrong = Vec::new();
     for rule in Rule::ALL {
-        if breaks(rule, Rules::all()) {
+        if violates_property(rule, Rules::all()) {
             wrong.push(format!("{rule:?} is on, and its property is broken"));
         }
-        if !breaks(rule, Rules::all().without(rule)) {
+        if !violates_property(rule, Rules::all().without(rule)) {
             wrong.push(format!("{rule:?} is off, and nothing is broken"));
         }
     }
@@ -91,7 +94,7 @@ fn every_rule_protects_what_it_names() {
 }
 
 #[test]
-fn the_table_is_complete_and_can_be_looked_up() {
+fn every_rule_has_info_and_is_found_by_name() {
     for rule in Rule::ALL {
         let info = rule.info();
         assert_eq!(info.rule, rule);
@@ -101,7 +104,7 @@ fn the_table_is_complete_and_can_be_looked_up() {
         }
         assert!(!info.section.is_empty() && !info.property.is_empty());
         let off = Rules::all().without(rule);
-        assert!(!off.on(rule) && !off.all_on() && off != Rules::default());
+        assert!(!off.is_on(rule) && !off.all_on() && off != Rules::default());
         assert!(off.switched_off().eq([rule]));
         assert_eq!(format!("{off:?}"), format!("all without [{rule:?}]"));
     }
@@ -113,42 +116,51 @@ fn the_table_is_complete_and_can_be_looked_up() {
 
 // What the tests check about a cluster.
 
-fn leads(cluster: &mut Cluster, number: u64) -> bool {
+fn is_leader(cluster: &mut Cluster, number: u64) -> bool {
     cluster.node(number).role() == Role::Leader
 }
 
 /// Returns whether both lead in the same term.
-fn lead_together(cluster: &mut Cluster, one: u64, other: u64) -> bool {
-    leads(cluster, one)
-        && leads(cluster, other)
+fn both_lead_same_term(cluster: &mut Cluster, one: u64, other: u64) -> bool {
+    is_leader(cluster, one)
+        && is_leader(cluster, other)
         && cluster.node(one).term() == cluster.node(other).term()
 }
 
 /// Returns whether the member may answer this read although it lacks what is committed at `index`.
-fn answered_before(cluster: &mut Cluster, number: u64, read: u64, index: u64) -> bool {
+fn has_stale_read(cluster: &mut Cluster, number: u64, read: u64, index: u64) -> bool {
     let reads = &cluster.member(number).reads;
     (reads.iter()).any(|state| state.read.id == read && state.index < Index(index))
 }
 
-fn with_log(cluster: &mut Cluster, number: u64, terms: &[u64], voters: u64, options: &Options) {
-    let entry = |(place, term): (usize, &u64)| Entry {
+fn add_member_with_log(
+    cluster: &mut Cluster,
+    number: u64,
+    terms: &[u64],
+    voters: u64,
+    options: &Options,
+) {
+    let entry = |(position, term): (usize, &u64)| Entry {
         term: Term(*term),
-        index: Index(place as u64 + 1),
+        index: Index(position as u64 + 1),
         payload: Payload::Command(Bytes::from(format!("x{term}"))),
     };
-    let mut disk = Stored::new(ConfState::voters((1..=voters).map(NodeId)));
+    let mut disk = PersistentState::new(ConfState::from_voters((1..=voters).map(NodeId)));
     disk.entries = terms.iter().enumerate().map(entry).collect();
     disk.hard_state.term = Term(terms.last().copied().unwrap_or(0));
     cluster.add(id(number), options.clone(), disk);
 }
 
-fn cut_both(cluster: &mut Cluster, one: u64, other: u64) {
-    cluster.cut.insert((id(one), id(other)));
-    cluster.cut.insert((id(other), id(one)));
+fn cut_both_directions(cluster: &mut Cluster, one: u64, other: u64) {
+    cluster.cut_links.insert((id(one), id(other)));
+    cluster.cut_links.insert((id(other), id(one)));
 }
 
 /// Runs everything, except that it takes out, and returns, the messages that `passes` refuses.
-fn settle_with(cluster: &mut Cluster, passes: impl Fn(&Envelope) -> bool) -> Vec<Envelope> {
+fn stabilize_with_filter(
+    cluster: &mut Cluster,
+    passes: impl Fn(&Envelope) -> bool,
+) -> Vec<Envelope> {
     let mut kept = Vec::new();
     let ids: Vec<NodeId> = cluster.members.keys().copied().collect();
     for _ in 0..100 {

@@ -2,7 +2,7 @@
 
 use super::*;
 
-pub fn figure_8(options: Options) -> bool {
+pub fn figure_8_loses_committed_entry(options: Options) -> bool {
     let options = Options {
         rules: options.rules.without(Rule::NoopAtStart),
         ..options
@@ -12,7 +12,7 @@ pub fn figure_8(options: Options) -> bool {
         .iter()
         .enumerate()
     {
-        with_log(&mut cluster, number as u64 + 1, log, 5, &options);
+        add_member_with_log(&mut cluster, number as u64 + 1, log, 5, &options);
     }
     for number in 1..=5 {
         cluster.member(number).disk.hard_state.term = Term(3);
@@ -27,13 +27,13 @@ pub fn figure_8(options: Options) -> bool {
     cluster.stabilize();
     cluster.node(5).campaign();
     cluster.stabilize();
-    committed && leads(&mut cluster, 5)
+    committed && is_leader(&mut cluster, 5)
 }
 
-pub fn entries_attach_to_others(options: Options) -> bool {
+pub fn append_violates_log_matching(options: Options) -> bool {
     let mut cluster = Cluster::empty();
-    with_log(&mut cluster, 1, &[1, 2], 2, &options);
-    with_log(&mut cluster, 2, &[1, 1], 2, &options);
+    add_member_with_log(&mut cluster, 1, &[1, 2], 2, &options);
+    add_member_with_log(&mut cluster, 2, &[1, 1], 2, &options);
     cluster.elect(1);
     let same = |c: &mut Cluster, index| {
         c.node(1).entry(Index(index)).cloned() == c.node(2).entry(Index(index)).cloned()
@@ -41,7 +41,7 @@ pub fn entries_attach_to_others(options: Options) -> bool {
     same(&mut cluster, 3) && !same(&mut cluster, 2)
 }
 
-pub fn late_append_cuts_off(options: Options) -> bool {
+pub fn delayed_append_truncates_log(options: Options) -> bool {
     let mut cluster = Cluster::new(3, options);
     cluster.elect(1);
     cluster.isolate(&[1, 2]);
@@ -50,7 +50,7 @@ pub fn late_append_cuts_off(options: Options) -> bool {
     let late: Vec<Envelope> = cluster.network.iter().cloned().collect();
     cluster.propose(1, "b");
     // The followers' answers are lost, so nothing is committed.
-    settle_with(&mut cluster, is_append);
+    stabilize_with_filter(&mut cluster, is_append);
     let before = cluster.node(2).last_index();
     for envelope in late.into_iter().filter(|e| e.to == id(2)) {
         cluster.node(2).step(envelope);
@@ -72,28 +72,28 @@ fn append(prev: (u64, u64), entries: &[Entry], commit: u64, term: u64) -> Envelo
     }
 }
 
-pub fn leftovers_are_committed(options: Options) -> bool {
+pub fn append_commits_stale_entries(options: Options) -> bool {
     let mut cluster = Cluster::empty();
-    with_log(&mut cluster, 2, &[1, 1, 1], 3, &options);
+    add_member_with_log(&mut cluster, 2, &[1, 1, 1], 3, &options);
     // The leader probes at index 1, while its own log is committed up to 3.
     cluster.node(2).step(append((1, 1), &[], 3, 2));
     cluster.node(2).commit_index() > Index(1)
 }
 
-pub fn heartbeat_commits_leftovers(options: Options) -> bool {
+pub fn heartbeat_commits_stale_entries(options: Options) -> bool {
     let mut cluster = Cluster::empty();
-    with_log(&mut cluster, 1, &[1, 2], 3, &options);
-    with_log(&mut cluster, 2, &[1, 1], 3, &options);
-    with_log(&mut cluster, 3, &[1, 2], 3, &options);
+    add_member_with_log(&mut cluster, 1, &[1, 2], 3, &options);
+    add_member_with_log(&mut cluster, 2, &[1, 1], 3, &options);
+    add_member_with_log(&mut cluster, 3, &[1, 2], 3, &options);
     cluster.isolate(&[2]);
     cluster.elect(1);
     cluster.heal();
     cluster.node(1).tick(1);
-    settle_with(&mut cluster, |e| !is_append(e));
+    stabilize_with_filter(&mut cluster, |e| !is_append(e));
     cluster.node(2).commit_index() > Index(1)
 }
 
-pub fn late_heartbeat_moves_commit_back(options: Options) -> bool {
+pub fn delayed_heartbeat_lowers_commit_index(options: Options) -> bool {
     let mut cluster = Cluster::new(3, options);
     cluster.elect(1);
     cluster.node(1).tick(1);
@@ -108,7 +108,7 @@ pub fn late_heartbeat_moves_commit_back(options: Options) -> bool {
     cluster.node(2).commit_index() < before
 }
 
-pub fn late_answer_moves_match_back(options: Options) -> bool {
+pub fn delayed_ack_lowers_match_index(options: Options) -> bool {
     let mut cluster = Cluster::new(3, options);
     cluster.elect(1);
     cluster.crash(3);
@@ -135,14 +135,18 @@ pub fn late_answer_moves_match_back(options: Options) -> bool {
     cluster.node(1).commit_index() < Index(2)
 }
 
-pub fn learners_commit(options: Options) -> bool {
+pub fn learner_acks_commit_entry(options: Options) -> bool {
     let mut cluster = Cluster::empty();
     let conf = ConfState {
         learners: vec![id(3), id(4)],
-        ..ConfState::voters([id(1), id(2)])
+        ..ConfState::from_voters([id(1), id(2)])
     };
     for number in 1..=4 {
-        cluster.add(id(number), options.clone(), Stored::new(conf.clone()));
+        cluster.add(
+            id(number),
+            options.clone(),
+            PersistentState::new(conf.clone()),
+        );
     }
     cluster.elect(1);
     cluster.crash(2);
@@ -164,7 +168,7 @@ pub fn acknowledged_entry_is_lost(options: Options) -> bool {
     committed && (1..=3).all(|number| cluster.node(number).last_index() < Index(2))
 }
 
-pub fn applied_beyond_the_disk(options: Options) -> bool {
+pub fn entry_is_applied_before_persisted(options: Options) -> bool {
     let mut cluster = Cluster::new(3, options);
     cluster.elect(1);
     cluster.propose(1, "a");
@@ -174,20 +178,20 @@ pub fn applied_beyond_the_disk(options: Options) -> bool {
     cluster.sync_one(id(3));
     cluster.stabilize();
     assert_eq!(cluster.node(1).commit_index(), Index(2));
-    cluster.node(1).applied_index() > cluster.node(1).stored_index()
+    cluster.node(1).applied_index() > cluster.node(1).persisted_index()
 }
 
 pub fn old_entries_stay_uncommitted(options: Options) -> bool {
     let mut cluster = Cluster::empty();
     for number in 1..=3 {
-        with_log(&mut cluster, number, &[1, 1], 3, &options);
+        add_member_with_log(&mut cluster, number, &[1, 1], 3, &options);
     }
     cluster.elect(1);
     cluster.tick(20);
     cluster.node(1).commit_index() < Index(2)
 }
 
-pub fn late_snapshot_moves_back(options: Options) -> bool {
+pub fn delayed_snapshot_lowers_commit_index(options: Options) -> bool {
     let mut cluster = Cluster::new(3, options);
     cluster.elect(1);
     cluster.propose(1, "a");
@@ -195,8 +199,8 @@ pub fn late_snapshot_moves_back(options: Options) -> bool {
     let snapshot = Snapshot {
         index: Index(1),
         term: Term(1),
-        conf: ConfState::voters((1..=3).map(NodeId)),
-        data: Image::default(),
+        conf: ConfState::from_voters((1..=3).map(NodeId)),
+        data: SnapshotData::default(),
     };
     cluster.node(2).step(Envelope {
         from: id(1),

@@ -4,7 +4,7 @@
 
 use quorum_base::SharedSort;
 use quorum_cluster::{Action, Member, World};
-use quorum_raft::electorate::majority;
+use quorum_raft::quorum::majority;
 use quorum_raft::{Index, NodeId, Term};
 use quorum_timeline::{Position, Session};
 

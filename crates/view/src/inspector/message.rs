@@ -6,7 +6,7 @@ use crate::member_names::Names;
 use crate::packets::{ends_of, flight_of};
 use crate::wording::labels::{call_line, response_lines};
 use quorum_cluster::{Address, Fact, LossReason, Packet, StateCopy, World};
-use quorum_raft::{Entry, Envelope, Image, Message, ReadRound, Term, VoteVerdict};
+use quorum_raft::{Entry, Envelope, Message, ReadRound, SnapshotData, Term, VoteVerdict};
 use quorum_sim::{FlightId, HeldBy, SimTime};
 use quorum_timeline::Session;
 use quorum_words::{say, tell};
@@ -274,7 +274,7 @@ fn list(entries: &[Entry], names: &Names) -> String {
 }
 
 /// The size of a snapshot: etcd sends the file of its database.
-fn size(data: &Image) -> u64 {
+fn size(data: &SnapshotData) -> u64 {
     StateCopy::of(data).map_or(0, |state| state.store().size_in_use())
 }
 

@@ -7,7 +7,7 @@ use quorum_base::SharedSort;
 use quorum_cluster::{Action, Address, ClientId, Links, Outcome, World};
 use quorum_kv::Request;
 use quorum_raft::NodeId;
-use quorum_raft::electorate::majority;
+use quorum_raft::quorum::majority;
 use quorum_timeline::Session;
 use std::ops::Add;
 

@@ -11,7 +11,7 @@ use quorum_cluster::{
     WorldOptions, usual_peer_url,
 };
 use quorum_raft::NodeId;
-use quorum_raft::electorate::majority;
+use quorum_raft::quorum::majority;
 use quorum_sim::SimTime;
 use quorum_timeline::Session;
 use quorum_words::{Key, key, tell};

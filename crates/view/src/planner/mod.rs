@@ -10,7 +10,7 @@ pub use zones::{MOST_ZONES, ZoneLoss, lose_zone, zones};
 use crate::settings::Preset;
 use quorum_cluster::{Action, Member, WorldOptionsError};
 use quorum_raft::NodeId;
-use quorum_raft::electorate::majority;
+use quorum_raft::quorum::majority;
 use quorum_timeline::Session;
 
 /// The most members that are planned for.

@@ -3,7 +3,7 @@
 use super::{SEED, elect};
 use crate::places::{Place, Plan, Region, Zone, areas};
 use crate::settings::Preset;
-use quorum_raft::electorate::majority;
+use quorum_raft::quorum::majority;
 use quorum_timeline::Session;
 
 /// How many zones members can be spread over. Most regions of clouds have as many.

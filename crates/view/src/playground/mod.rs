@@ -75,7 +75,7 @@ pub fn can_continue(session: &Session) -> bool {
         .sides
         .is_empty();
     SIZES.contains(&size)
-        && world.conf() == ConfState::voters(ids.clone())
+        && world.conf() == ConfState::from_voters(ids.clone())
         && world.members().map(Member::id).eq(ids)
         && !world.has_shop()
         && !has_workload(world)

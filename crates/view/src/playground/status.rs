@@ -12,7 +12,7 @@ use crate::replication::entries::past_marks;
 use crate::replication::{Meter, MeterState, Replication, Subject, truncate};
 use crate::wording::phrase::{phrase, word};
 use quorum_cluster::{Action, ClientId, Member, World};
-use quorum_raft::electorate::majority;
+use quorum_raft::quorum::majority;
 use quorum_raft::{Node, NodeId, Role};
 use quorum_timeline::{Happening, Session};
 use quorum_words::{Key, key};

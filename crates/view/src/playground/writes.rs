@@ -2,7 +2,7 @@
 
 use crate::wording::names::duration;
 use quorum_cluster::{ClientError, ClientId, Operation, OperationId, Outcome};
-use quorum_raft::electorate::majority;
+use quorum_raft::quorum::majority;
 use quorum_raft::{NodeId, Term};
 use quorum_sim::SimTime;
 use quorum_words::{key, say, tell};

@@ -9,7 +9,7 @@ use crate::reach::{is_quorum, reaches_quorum, supporters, voter_sets};
 use crate::wording::phrase::phrase;
 use quorum_base::SharedSort;
 use quorum_cluster::{Fact, OperationId, World};
-use quorum_raft::electorate::majority;
+use quorum_raft::quorum::majority;
 use quorum_raft::{Ballot, ConfState, Entry, Event, Index, Node, NodeId, Role, Term, VoteVerdict};
 use quorum_timeline::{Happening, Session};
 use quorum_words::{key, say, tell};

@@ -12,7 +12,7 @@ fn joint_configuration_has_two_tallies_and_learners_have_no_slot() {
     let conf = ConfState {
         voters_outgoing: ids(&[1, 2, 3]),
         learners: ids(&[6]),
-        ..ConfState::voters(ids(&[2, 3, 4, 5]))
+        ..ConfState::from_voters(ids(&[2, 3, 4, 5]))
     };
     let counted = ids(&[3, 6, 1, 4]);
     let meter = Meter {

@@ -68,7 +68,7 @@ pub(crate) fn machine(world: &World, member: &Member) -> MachineView {
 fn unsynced(member: &Member) -> usize {
     let entries = member.server().map_or(0, |server| {
         let node = server.node();
-        let durable = node.stored_index().max(node.snapshot_index());
+        let durable = node.persisted_index().max(node.snapshot_index());
         node.last_index().0.saturating_sub(durable.0) as usize
     });
     entries.max(member.disk().unsynced())

@@ -524,7 +524,7 @@ fn changes([(here, seed), (there, other_seed)]: &[(WorldOptions, u64); 2]) -> Ve
     }
     for rule in Rule::ALL {
         let written =
-            [here, there].map(|options| on_or_off(options.raft.rules.on(rule)).to_owned());
+            [here, there].map(|options| on_or_off(options.raft.rules.is_on(rule)).to_owned());
         compare(rules::sentence(rule).trim_end_matches('.'), written);
     }
     changes

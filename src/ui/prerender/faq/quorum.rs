@@ -1,7 +1,7 @@
 //! The quorum in the pictures of the FAQ: a candidate's meter, and the sides of a partition.
 
 use super::picture::{centroid, step_towards};
-use crate::raft::electorate::majority;
+use crate::raft::quorum::majority;
 use crate::ui::prerender::content::{Role, State};
 use crate::view::stage::cut::polyline;
 use crate::view::stage::geometry::{Point, tenths};

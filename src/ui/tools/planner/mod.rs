@@ -2,7 +2,7 @@
 
 mod zones;
 
-use crate::raft::electorate::majority;
+use crate::raft::quorum::majority;
 use crate::timeline::Session;
 use crate::ui::elements::{button, click, segment, typing};
 use crate::ui::run::{Effect, Run, Tool};

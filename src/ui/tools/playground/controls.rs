@@ -1,7 +1,7 @@
 //! The buttons below the stage, the rewind slider with the speed menu, and the cluster size.
 
 use super::{Message, State};
-use crate::raft::electorate::majority;
+use crate::raft::quorum::majority;
 use crate::sim::SimTime;
 use crate::ui::elements::{chosen, click, define, term_style, typed};
 use crate::ui::run::{Permission, Run, Speed, ask};

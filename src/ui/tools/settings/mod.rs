@@ -379,7 +379,7 @@ fn written(options: &WorldOptions) -> BTreeMap<Field, String> {
 fn switched(rules: Rules, rule: Rule) -> Rules {
     let others = rules.switched_off().filter(|other| *other != rule);
     let with = others.fold(Rules::all(), Rules::without);
-    match rules.on(rule) {
+    match rules.is_on(rule) {
         true => with.without(rule),
         false => with,
     }

@@ -67,7 +67,7 @@ fn row(state: &State, option: Field, wrong: &Wrong) -> Html {
 /// The rules of Raft, to be switched off for an experiment.
 fn rules_form(state: &State) -> Html {
     let each = Rule::ALL.into_iter().map(|rule| {
-        let (info, on) = (rule.info(), state.rules.on(rule));
+        let (info, on) = (rule.info(), state.rules.is_on(rule));
         let name = match on {
             true => info.name.to_owned(),
             false => tell!("set.rule-off", rule = info.name),

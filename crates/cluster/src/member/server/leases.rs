@@ -90,7 +90,7 @@ impl Server {
         let leads = self.node.role() == Role::Leader;
         let must_wait = || {
             // Without that rule the term may have no entry for a long time.
-            let has_noop = self.node.options().rules.on(Rule::NoopAtStart);
+            let has_noop = self.node.options().rules.is_on(Rule::NoopAtStart);
             let is_new = || self.node.term_at(self.node.applied_index()) != Some(self.node.term());
             leads
                 && has_noop

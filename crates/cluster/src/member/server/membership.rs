@@ -305,10 +305,11 @@ impl Server {
         let (election, beat) = (options.election_timeout, options.heartbeat_interval);
         let others = self.peers.iter().filter(|(id, _)| *id != self.id);
         if self.roster.members().count() == 1 {
-            self.node.advance_election(election.saturating_sub(beat));
+            self.node
+                .advance_election_timer(election.saturating_sub(beat));
         } else if others.count() > 1 {
             self.node
-                .advance_election(election.saturating_sub(2 * beat));
+                .advance_election_timer(election.saturating_sub(2 * beat));
         } else if left > 0 {
             let next = out.now.after(ADVANCE_US);
             out.alarm(next, Alarm::Advance(left - 1));

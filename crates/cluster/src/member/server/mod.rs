@@ -319,7 +319,7 @@ impl Server {
                 self.leader_changed(out);
             }
         }
-        if leader.is_some() && !self.node.is_leaving() {
+        if leader.is_some() && !self.node.is_removed_leader() {
             self.give_held(out);
             if !self.published || !self.roster.has_version {
                 self.introduce(out);

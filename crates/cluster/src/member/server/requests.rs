@@ -362,7 +362,7 @@ impl Server {
             self.apply(entry, out);
         }
         if let Some(last) = ready.committed.last() {
-            self.node.applied(last.index);
+            self.node.report_applied(last.index);
             self.save_if_due();
         }
         ready.committed.clear();

@@ -8,7 +8,7 @@ use bytes::Bytes;
 use quorum_base::codec::{decode, encode_owned, impl_struct_codec};
 use quorum_kv::Store;
 use quorum_raft::rules::Rules;
-use quorum_raft::{Envelope, Frozen, Image, Message, Snapshot};
+use quorum_raft::{Envelope, Message, Snapshot, SnapshotData, SnapshotSource};
 use std::sync::Arc;
 
 /// A copy of a member's store and roster, as it is put into a snapshot.
@@ -25,8 +25,8 @@ impl StateCopy {
     }
 
     /// The copy in an image; `None` if no member made it.
-    pub fn of(image: &Image) -> Option<StateCopy> {
-        if let Some(state) = image.copy::<StateCopy>() {
+    pub fn of(image: &SnapshotData) -> Option<StateCopy> {
+        if let Some(state) = image.downcast_ref::<StateCopy>() {
             return Some(state.clone());
         }
         // Records of a disk that was damaged are kept as bytes.
@@ -46,7 +46,7 @@ impl StateCopy {
     }
 }
 
-impl Frozen for StateCopy {
+impl SnapshotSource for StateCopy {
     fn bytes(&self) -> Bytes {
         let saved = Saved {
             store: self.store.save(),
@@ -133,10 +133,10 @@ impl Server {
         let applied = self.node.applied_index();
         let waits = self.options.behaviour().snapshot_send_defers_compaction()
             && self.node.sends_snapshot();
-        if self.node.snapshot_due() && applied <= self.node.stored_index() && !waits {
+        if self.node.snapshot_due() && applied <= self.node.persisted_index() && !waits {
             let state = StateCopy::new(self.store.clone(), self.roster.clone());
             // If the log cannot be compacted now, it can be after the next entry.
-            let _ = self.node.compact(applied, Image::of(state));
+            let _ = self.node.compact(applied, SnapshotData::new(state));
         }
     }
 }
@@ -145,13 +145,13 @@ impl Server {
 mod tests {
     use super::*;
     use quorum_kv::Request;
-    use quorum_raft::{Index, NodeId, Stored};
+    use quorum_raft::{Index, NodeId, PersistentState};
 
     fn snapshot(store: &Store, roster: Arc<Roster>) -> Snapshot {
-        let empty = Stored::new(Default::default());
+        let empty = PersistentState::new(Default::default());
         Snapshot {
             index: Index(1),
-            data: Image::of(StateCopy::new(store.clone(), roster)),
+            data: SnapshotData::new(StateCopy::new(store.clone(), roster)),
             ..Snapshot::clone(&empty.snapshot)
         }
     }
@@ -177,7 +177,7 @@ mod tests {
 
     #[test]
     fn a_fresh_cluster_begins_with_an_empty_store() {
-        let fresh = Stored::new(Default::default());
+        let fresh = PersistentState::new(Default::default());
         assert!(read(&fresh.snapshot).is_none());
         let (store, roster) = restore(&fresh.snapshot, &WorldOptions::with_members(3));
         assert_eq!((store.revision().0, roster.members().count()), (1, 3));

@@ -245,7 +245,7 @@ impl Case<'_> {
 
     /// The rule as it is shown.
     pub fn rule(&self, rule: Rule) -> Option<RuleView> {
-        let off = !self.session.options().raft.rules.on(rule);
+        let off = !self.session.options().raft.rules.is_on(rule);
         Some(RuleView {
             sentence: rules::sentence(rule),
             property: rules::protects(rule),

@@ -5,7 +5,7 @@ use super::case::{Case, envelope};
 use super::life::Life;
 use crate::wording::phrase::word;
 use quorum_cluster::Fact;
-use quorum_raft::electorate::majority;
+use quorum_raft::quorum::majority;
 use quorum_raft::{Message, NodeId};
 use quorum_timeline::{Fate, Position};
 use quorum_words::key;

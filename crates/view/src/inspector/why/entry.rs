@@ -9,7 +9,7 @@ use crate::packets::{at, flight_of};
 use crate::wording::phrase::word;
 use quorum_base::SharedSort;
 use quorum_cluster::{Fact, TraceEvent};
-use quorum_raft::electorate::majority;
+use quorum_raft::quorum::majority;
 use quorum_raft::rules::Rule;
 use quorum_raft::{Envelope, Event, Index, Message, Node, NodeId, ProgressState, Role, Term};
 use quorum_timeline::{Fate, Happening};
@@ -283,7 +283,7 @@ fn voters(leader: &Node) -> &[NodeId] {
 /// Whether a leader knows that a member has everything up to this index on its disk.
 fn counts(leader: &Node, id: NodeId, index: Index) -> bool {
     if id == leader.id() {
-        return leader.stored_index() >= index;
+        return leader.persisted_index() >= index;
     }
     leader
         .progress(id)

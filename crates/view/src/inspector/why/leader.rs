@@ -7,7 +7,7 @@ use crate::packets::at;
 use crate::quorums::best_placed;
 use crate::wording::phrase::word;
 use quorum_cluster::{Fact, TICK_US, TraceEvent};
-use quorum_raft::electorate::majority;
+use quorum_raft::quorum::majority;
 use quorum_raft::rules::Rule;
 use quorum_raft::{Ballot, Event, Node, NodeId, Role, RoleReason, Term, VoteRefusal, VoteVerdict};
 use quorum_timeline::{Happening, Position};

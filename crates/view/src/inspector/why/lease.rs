@@ -11,7 +11,7 @@ use crate::wording::phrase::word;
 use quorum_base::SharedSort;
 use quorum_cluster::{Action, Fact, Operation, TICK_US, TraceEvent};
 use quorum_kv::Request;
-use quorum_raft::electorate::majority;
+use quorum_raft::quorum::majority;
 use quorum_raft::rules::Rule;
 use quorum_raft::{Event, Message, NodeId, ReadMode, Role};
 use quorum_sim::{ClockRate, PPM, SimTime};
@@ -60,13 +60,13 @@ pub(super) fn explain(case: &Case, read: &Operation, called: u64) -> Option<Leas
         return None;
     }
     let (began, ends) = lease(case, leader, event)?;
-    if ends <= event.time && raft.rules.on(Rule::BoundedLease) {
+    if ends <= event.time && raft.rules.is_on(Rule::BoundedLease) {
         return None;
     }
     let fills = [("leader", case.member(leader)), ("time", word(ends))];
     let mut relied = vec![reason(Some(at(event)), key!("why.lease.relied"), &fills)];
     relied.extend(clocks(case, leader, event.time));
-    let off = RULES.into_iter().find(|rule| !raft.rules.on(*rule));
+    let off = RULES.into_iter().find(|rule| !raft.rules.is_on(*rule));
     // Set forward, the clock of a voter ends its promise; set back, that of the leader prolongs the lease.
     let was_set = |fact: &Fact| matches!(acted(fact), Some(Action::JumpClock { member, by_us }) if (*member == leader) == (*by_us < 0));
     let facts = case.back().skip_while(|fact| fact.step >= called);

@@ -298,7 +298,7 @@ impl Why {
         let fills = [("member", case.member(member)), ("index", word(life.index))];
         self.say(committed.map(at), key!("why.operation.overwritten"), &fills);
         let rules = case.session.options().raft.rules;
-        let off = Rule::ALL.into_iter().find(|rule| !rules.on(*rule));
+        let off = Rule::ALL.into_iter().find(|rule| !rules.is_on(*rule));
         self.rule = off.and_then(|rule| case.rule(rule));
     }
 

@@ -2,7 +2,9 @@
 
 use super::{Fill, Words, entries};
 use Fill::{Member, Members, Word};
-use quorum_raft::{CampaignRefusal, Event, NodeId, Nonsense, Role, RoleReason, Term, VoteVerdict};
+use quorum_raft::{
+    CampaignRefusal, Event, InvalidMessage, NodeId, Role, RoleReason, Term, VoteVerdict,
+};
 use quorum_words::{Key, key, say};
 use std::fmt::Display;
 
@@ -174,13 +176,13 @@ impl Words<'_> {
     }
 }
 
-fn nonsense_words(reason: Nonsense) -> &'static str {
+fn nonsense_words(reason: InvalidMessage) -> &'static str {
     say(match reason {
-        Nonsense::WrongAddress => key!("said.because.wrong-address"),
-        Nonsense::NoTerm => key!("said.because.no-term"),
-        Nonsense::SecondLeader => key!("said.because.second-leader"),
-        Nonsense::Malformed => key!("said.because.malformed"),
-        Nonsense::BeyondLog => key!("said.because.beyond-log"),
+        InvalidMessage::WrongAddress => key!("said.because.wrong-address"),
+        InvalidMessage::NoTerm => key!("said.because.no-term"),
+        InvalidMessage::SecondLeader => key!("said.because.second-leader"),
+        InvalidMessage::Malformed => key!("said.because.malformed"),
+        InvalidMessage::BeyondLog => key!("said.because.beyond-log"),
     })
 }
 

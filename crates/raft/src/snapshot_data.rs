@@ -11,12 +11,12 @@ use std::fmt;
 use std::sync::Arc;
 
 /// An immutable copy of a state machine.
-pub trait Frozen: Any + Send + Sync {
+pub trait SnapshotSource: Any + Send + Sync {
     /// Serializes the state. Equal states must have equal bytes.
     fn bytes(&self) -> Bytes;
 }
 
-impl Frozen for Bytes {
+impl SnapshotSource for Bytes {
     fn bytes(&self) -> Bytes {
         self.clone()
     }
@@ -24,12 +24,12 @@ impl Frozen for Bytes {
 
 /// The state machine in a snapshot. Two images are equal if their bytes are.
 #[derive(Clone)]
-pub struct Image(Arc<dyn Frozen>);
+pub struct SnapshotData(Arc<dyn SnapshotSource>);
 
-impl Image {
+impl SnapshotData {
     /// Wraps a copy of the state machine without serializing it.
-    pub fn of(state: impl Frozen) -> Image {
-        Image(Arc::new(state))
+    pub fn new(state: impl SnapshotSource) -> SnapshotData {
+        SnapshotData(Arc::new(state))
     }
 
     /// Serializes the state machine. That takes time in proportion to its size.
@@ -38,46 +38,46 @@ impl Image {
     }
 
     /// The copy that the image was made of, if it has this type. An image that was read from a disk holds [`Bytes`].
-    pub fn copy<T: Frozen>(&self) -> Option<&T> {
+    pub fn downcast_ref<T: SnapshotSource>(&self) -> Option<&T> {
         (&*self.0 as &dyn Any).downcast_ref()
     }
 }
 
-impl Default for Image {
+impl Default for SnapshotData {
     fn default() -> Self {
-        Image::of(Bytes::new())
+        SnapshotData::new(Bytes::new())
     }
 }
 
-impl<T: Into<Bytes>> From<T> for Image {
+impl<T: Into<Bytes>> From<T> for SnapshotData {
     fn from(bytes: T) -> Self {
-        Image::of(bytes.into())
+        SnapshotData::new(bytes.into())
     }
 }
 
-impl PartialEq for Image {
+impl PartialEq for SnapshotData {
     fn eq(&self, other: &Self) -> bool {
         Arc::ptr_eq(&self.0, &other.0) || self.bytes() == other.bytes()
     }
 }
 
-impl Eq for Image {}
+impl Eq for SnapshotData {}
 
-impl fmt::Debug for Image {
+impl fmt::Debug for SnapshotData {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.bytes().fmt(f)
     }
 }
 
-impl Serialize for Image {
+impl Serialize for SnapshotData {
     fn serialize<S: Serializer>(&self, output: S) -> Result<S::Ok, S::Error> {
         self.bytes().serialize(output)
     }
 }
 
-impl<'de> Deserialize<'de> for Image {
+impl<'de> Deserialize<'de> for SnapshotData {
     fn deserialize<D: Deserializer<'de>>(input: D) -> Result<Self, D::Error> {
-        Bytes::deserialize(input).map(Image::from)
+        Bytes::deserialize(input).map(SnapshotData::from)
     }
 }
 
@@ -85,9 +85,9 @@ impl<'de> Deserialize<'de> for Image {
 mod tests {
     use super::*;
 
-    struct Counted(u8);
+    struct MockState(u8);
 
-    impl Frozen for Counted {
+    impl SnapshotSource for MockState {
         fn bytes(&self) -> Bytes {
             assert_ne!(self.0, 0, "nobody asked for bytes");
             vec![self.0; 3].into()
@@ -95,20 +95,26 @@ mod tests {
     }
 
     #[test]
-    fn an_image_is_what_its_bytes_are() {
-        let image = Image::of(Counted(7));
-        let read: Image = postcard::from_bytes(&postcard::to_stdvec(&image).unwrap()).unwrap();
-        assert_eq!(read, image);
-        assert_eq!(read, Image::from(vec![7; 3]));
-        assert_ne!(read, Image::of(Counted(8)));
-        assert_eq!(image.copy::<Counted>().map(|state| state.0), Some(7));
-        assert!(image.copy::<Bytes>().is_none() && read.copy::<Counted>().is_none());
-        assert_eq!(Image::default().bytes(), Bytes::new());
+    fn equality_and_serialization_use_bytes() {
+        let data = SnapshotData::new(MockState(7));
+        let read: SnapshotData =
+            postcard::from_bytes(&postcard::to_stdvec(&data).unwrap()).unwrap();
+        assert_eq!(read, data);
+        assert_eq!(read, SnapshotData::from(vec![7; 3]));
+        assert_ne!(read, SnapshotData::new(MockState(8)));
+        assert_eq!(
+            data.downcast_ref::<MockState>().map(|state| state.0),
+            Some(7)
+        );
+        assert!(
+            data.downcast_ref::<Bytes>().is_none() && read.downcast_ref::<MockState>().is_none()
+        );
+        assert_eq!(SnapshotData::default().bytes(), Bytes::new());
     }
 
     #[test]
-    fn copies_of_an_image_need_no_bytes() {
-        let image = Image::of(Counted(0));
-        assert_eq!(image.clone(), image);
+    fn clones_compare_equal_without_serializing() {
+        let data = SnapshotData::new(MockState(0));
+        assert_eq!(data.clone(), data);
     }
 }

@@ -1,40 +1,40 @@
 //! One node alone; the test plays the other members.
 
-use crate::cluster::{id, plain};
+use crate::cluster::{id, paper_options};
 use bytes::Bytes;
 use quorum_raft::*;
 use rand_pcg::Pcg32;
 use std::sync::Arc;
 
-pub struct Solo {
+pub struct TestNode {
     pub node: Node,
-    pub disk: Stored,
+    pub disk: PersistentState,
     pub events: Vec<Event>,
     pub applied: Vec<Entry>,
     pub reads: Vec<ReadState>,
 }
 
 /// Member 1 of three voters, with entries of these terms and in the term of the last one.
-pub fn member(log: &[u64]) -> Solo {
-    member_with(log, plain())
+pub fn test_node(log: &[u64]) -> TestNode {
+    test_node_with_options(log, paper_options())
 }
 
-pub fn member_with(log: &[u64], options: Options) -> Solo {
-    let conf = ConfState::voters((1..=3).map(NodeId));
-    started(disk(log, conf), options)
+pub fn test_node_with_options(log: &[u64], options: Options) -> TestNode {
+    let conf = ConfState::from_voters((1..=3).map(NodeId));
+    start_node(disk_with_log(log, conf), options)
 }
 
-pub fn disk(log: &[u64], conf: ConfState) -> Stored {
-    let mut disk = Stored::new(conf);
+pub fn disk_with_log(log: &[u64], conf: ConfState) -> PersistentState {
+    let mut disk = PersistentState::new(conf);
     disk.entries = entries(1, log).into_iter().collect();
     disk.hard_state.term = Term(log.last().copied().unwrap_or(0));
     disk
 }
 
-pub fn started(disk: Stored, options: Options) -> Solo {
+pub fn start_node(disk: PersistentState, options: Options) -> TestNode {
     let rng = Pcg32::new(7, 7);
     let node = Node::new(id(1), options, disk.clone(), rng).expect("valid");
-    Solo {
+    TestNode {
         node,
         disk,
         events: Vec::new(),
@@ -45,15 +45,15 @@ pub fn started(disk: Stored, options: Options) -> Solo {
 
 /// Entries of these terms, the first one at index `first`.
 pub fn entries(first: u64, terms: &[u64]) -> Vec<Entry> {
-    let entry = |(place, term): (usize, &u64)| Entry {
+    let entry = |(position, term): (usize, &u64)| Entry {
         term: Term(*term),
-        index: Index(first + place as u64),
+        index: Index(first + position as u64),
         payload: Payload::Command(Bytes::from(format!("x{term}"))),
     };
     terms.iter().enumerate().map(entry).collect()
 }
 
-pub fn append(prev: (u64, u64), terms: &[u64], commit: u64) -> Message {
+pub fn append_request(prev: (u64, u64), terms: &[u64], commit: u64) -> Message {
     Message::AppendRequest {
         prev_index: Index(prev.0),
         prev_term: Term(prev.1),
@@ -85,19 +85,19 @@ pub fn pre_vote_request(index: u64, term: u64) -> Message {
     }
 }
 
-pub fn granted() -> Message {
+pub fn vote_granted() -> Message {
     Message::VoteResponse {
         verdict: VoteVerdict::Granted,
     }
 }
 
-pub fn accepted(index: u64) -> Message {
+pub fn append_accepted(index: u64) -> Message {
     Message::AppendAccepted {
         match_index: Index(index),
     }
 }
 
-pub fn rejected(prev: u64, hint: (u64, u64)) -> Message {
+pub fn append_rejected(prev: u64, hint: (u64, u64)) -> Message {
     Message::AppendRejected {
         prev_index: Index(prev),
         hint_index: Index(hint.0),
@@ -105,9 +105,9 @@ pub fn rejected(prev: u64, hint: (u64, u64)) -> Message {
     }
 }
 
-impl Solo {
+impl TestNode {
     /// Delivers a message and returns the answers of the node. All its writes are durable at once.
-    pub fn hear(&mut self, from: u64, term: u64, message: Message) -> Vec<Envelope> {
+    pub fn step_and_flush(&mut self, from: u64, term: u64, message: Message) -> Vec<Envelope> {
         self.step(from, Some(term), message);
         self.flush()
     }
@@ -130,25 +130,25 @@ impl Solo {
             self.events.extend(ready.events);
             self.reads.extend(ready.reads);
             if let Some(write) = ready.write {
-                self.disk.write(&write);
+                self.disk.apply_write(&write);
                 sent.extend(write.after_sync);
-                self.node.stored(write.done);
+                self.node.report_persisted(write.done);
             }
             if let Some(last) = ready.committed.last() {
                 let index = last.index;
                 self.applied.extend(ready.committed);
-                self.node.applied(index);
+                self.node.report_applied(index);
             }
         }
         sent
     }
 
     /// Makes the node the leader of the next term, and returns what it sent as the leader.
-    pub fn lead(&mut self) -> Vec<Envelope> {
+    pub fn win_election(&mut self) -> Vec<Envelope> {
         self.node.campaign();
         self.flush();
         let term = self.node.term().0;
-        let sent = self.hear(2, term, granted());
+        let sent = self.step_and_flush(2, term, vote_granted());
         assert_eq!(self.node.role(), Role::Leader);
         sent
     }
@@ -159,13 +159,13 @@ impl Solo {
         self.flush()
     }
 
-    pub fn terms(&self) -> Vec<u64> {
+    pub fn log_terms(&self) -> Vec<u64> {
         self.node.entries(..).map(|entry| entry.term.0).collect()
     }
 
     pub fn restart(&mut self) {
         let options = self.node.options().clone();
-        *self = started(self.disk.clone(), options);
+        *self = start_node(self.disk.clone(), options);
     }
 
     pub fn tick(&mut self, ticks: u64) -> Vec<Envelope> {
@@ -175,13 +175,13 @@ impl Solo {
 }
 
 /// The messages to this member.
-pub fn to(sent: &[Envelope], number: u64) -> Vec<Message> {
-    let for_it = sent.iter().filter(|e| e.to == id(number));
-    for_it.map(|e| e.message.clone()).collect()
+pub fn messages_to(sent: &[Envelope], number: u64) -> Vec<Message> {
+    let matching = sent.iter().filter(|e| e.to == id(number));
+    matching.map(|e| e.message.clone()).collect()
 }
 
 /// The only message; panics if there is another number of them.
-pub fn only(sent: &[Envelope]) -> Message {
+pub fn only_message(sent: &[Envelope]) -> Message {
     assert_eq!(sent.len(), 1, "{sent:?}");
     sent[0].message.clone()
 }

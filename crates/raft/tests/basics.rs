@@ -1,17 +1,17 @@
 //! More pure functions: rules, options, what a node takes from its disk, small types.
 
-use crate::arithmetic::{conf, several};
+use crate::arithmetic::{conf, conf_change_with_steps};
 use crate::cluster::id;
-use crate::solo::{disk, member};
+use crate::single_node::{disk_with_log, test_node};
 use bytes::Bytes;
-use quorum_raft::electorate::VoteResult;
+use quorum_raft::quorum::VoteResult;
 use quorum_raft::rules::{LogPosition, Rule, Rules};
 use quorum_raft::*;
 
 // Rules as functions.
 
 #[test]
-fn rules_about_votes() {
+fn vote_rules_check_log_prior_vote_and_term() {
     let rules = Rules::all();
     let at = |index, term| LogPosition {
         term: Term(term),
@@ -20,64 +20,65 @@ fn rules_about_votes() {
     assert!(rules.is_up_to_date(at(2, 2), at(2, 2)) && rules.is_up_to_date(at(1, 3), at(9, 2)));
     assert!(!rules.is_up_to_date(at(9, 1), at(1, 2)) && !rules.is_up_to_date(at(1, 2), at(2, 2)));
     let (one, other) = (Some(id(1)), Some(id(2)));
-    assert!(rules.has_vote_for(id(1), None, None) && rules.has_vote_for(id(1), one, other));
-    assert!(!rules.has_vote_for(id(1), other, None) && !rules.has_vote_for(id(1), None, other));
-    assert!(rules.counts_vote_of(Term(2), Term(2)) && !rules.counts_vote_of(Term(1), Term(2)));
+    assert!(rules.may_vote_for(id(1), None, None) && rules.may_vote_for(id(1), one, other));
+    assert!(!rules.may_vote_for(id(1), other, None) && !rules.may_vote_for(id(1), None, other));
+    assert!(rules.may_count_vote(Term(2), Term(2)) && !rules.may_count_vote(Term(1), Term(2)));
 }
 
 #[test]
-fn rules_about_loyalty() {
+fn leader_lease_and_restart_wait_last_one_election_timeout() {
     let options = Options::default();
     let rules = options.rules;
-    let loyal = |elapsed, transfer| rules.is_loyal(&options, Some(id(2)), elapsed, transfer);
-    assert!(loyal(999, false) && !loyal(1000, false) && !loyal(5, true));
-    assert!(!rules.is_loyal(&options, None, 5, false));
-    let careless = Options {
+    let in_lease =
+        |elapsed, transfer| rules.is_in_leader_lease(&options, Some(id(2)), elapsed, transfer);
+    assert!(in_lease(999, false) && !in_lease(1000, false) && !in_lease(5, true));
+    assert!(!rules.is_in_leader_lease(&options, None, 5, false));
+    let no_check_quorum = Options {
         check_quorum: false,
         ..Options::default()
     };
-    assert!(!rules.is_loyal(&careless, Some(id(2)), 5, false));
+    assert!(!rules.is_in_leader_lease(&no_check_quorum, Some(id(2)), 5, false));
     let leased = Options {
         read_mode: ReadMode::LeaseBased,
         ..Options::default()
     };
-    assert!(rules.may_have_promised(&leased, true, 999));
-    assert!(!rules.may_have_promised(&leased, true, 1000));
-    assert!(!rules.may_have_promised(&leased, false, 5));
-    assert!(!rules.may_have_promised(&options, true, 5));
+    assert!(rules.must_wait_after_restart(&leased, true, 999));
+    assert!(!rules.must_wait_after_restart(&leased, true, 1000));
+    assert!(!rules.must_wait_after_restart(&leased, false, 5));
+    assert!(!rules.must_wait_after_restart(&options, true, 5));
 }
 
 #[test]
-fn rules_about_leases() {
+fn lease_ends_on_expiry_or_transfer() {
     let options = Options::default();
-    let holds = |at, now, gone| options.rules.lease_holds(&options, at, now, gone);
+    let holds = |at, now, transferred| options.rules.lease_holds(&options, at, now, transferred);
     assert!(holds(Some(100), 999, false) && !holds(Some(100), 1000, false));
     assert!(!holds(None, 0, false) && !holds(Some(100), 101, true));
 }
 
 #[test]
-fn rules_about_the_electorate() {
+fn disabled_quorum_rules_change_joint_config() {
     let joint = conf(&[1, 2, 3], &[4, 5], &[6], &[]);
-    let voters = |rules: Rules| rules.electorate(&joint).voters().len();
+    let voters = |rules: Rules| rules.joint_config(&joint).voters().len();
     assert_eq!(voters(Rules::all()), 5);
     assert_eq!(voters(Rules::all().without(Rule::JointMajorities)), 3);
     assert_eq!(voters(Rules::all().without(Rule::LearnersDoNotCount)), 6);
     let half = Rules::all().without(Rule::MajorityQuorum);
     let four = conf(&[1, 2, 3, 4], &[], &[], &[]);
     let two = |id: NodeId| (id.0 <= 2).then_some(true);
-    assert_eq!(half.electorate(&four).vote_result(two), VoteResult::Won);
+    assert_eq!(half.joint_config(&four).vote_result(two), VoteResult::Won);
     let first = |id: NodeId| (id.0 == 1).then_some(true);
-    let result = half.electorate(&four).vote_result(first);
+    let result = half.joint_config(&four).vote_result(first);
     assert_eq!(result, VoteResult::Pending, "half of four is two");
     let one = conf(&[1], &[], &[], &[]);
     assert_eq!(
-        half.electorate(&one).vote_result(|_| None),
+        half.joint_config(&one).vote_result(|_| None),
         VoteResult::Pending
     );
 }
 
 #[test]
-fn a_rule_that_is_off_stays_off() {
+fn disabling_rule_is_idempotent() {
     let off = Rules::all().without(Rule::PreVote);
     assert_eq!(off.without(Rule::PreVote), off);
 }
@@ -85,21 +86,23 @@ fn a_rule_that_is_off_stays_off() {
 // Options.
 
 #[test]
-fn options_that_do_not_fit_are_refused_with_the_reason() {
-    let refused = |change: fn(&mut Options)| {
+fn invalid_options_are_rejected_with_reason() {
+    let validation_error = |change: fn(&mut Options)| {
         let mut options = Options::default();
         change(&mut options);
         options.validate().expect_err("refused").to_string()
     };
     assert_eq!(Options::default().validate(), Ok(()));
-    let sentence = refused(|o| o.heartbeat_interval = o.election_timeout);
+    let message = validation_error(|o| o.heartbeat_interval = o.election_timeout);
     assert!(
-        sentence.contains("must be shorter than the election timeout"),
-        "{sentence}"
+        message.contains("must be shorter than the election timeout"),
+        "{message}"
     );
-    assert!(refused(|o| o.heartbeat_interval = 0).contains("at least 1 ms"));
-    assert!(refused(|o| o.election_timeout_max = o.election_timeout).contains("ms, is empty"));
-    assert!(refused(|o| o.max_inflight_messages = 0).contains("in-flight messages"));
+    assert!(validation_error(|o| o.heartbeat_interval = 0).contains("at least 1 ms"));
+    assert!(
+        validation_error(|o| o.election_timeout_max = o.election_timeout).contains("ms, is empty")
+    );
+    assert!(validation_error(|o| o.max_inflight_messages = 0).contains("in-flight messages"));
     let leased = |o: &mut Options| o.read_mode = ReadMode::LeaseBased;
     let mut options = Options::default();
     leased(&mut options);
@@ -121,14 +124,15 @@ fn options_that_do_not_fit_are_refused_with_the_reason() {
 }
 
 #[test]
-fn a_node_refuses_what_it_cannot_start_from() {
+fn node_rejects_zero_id_and_invalid_persistent_state() {
     let rng = || rand_pcg::Pcg32::new(1, 1);
-    let good = || disk(&[1, 2, 2], ConfState::voters([id(1)]));
-    let start = |disk: Stored| Node::new(id(1), Options::default(), disk, rng()).map(|_| ());
+    let good = || disk_with_log(&[1, 2, 2], ConfState::from_voters([id(1)]));
+    let start =
+        |disk: PersistentState| Node::new(id(1), Options::default(), disk, rng()).map(|_| ());
     assert_eq!(start(good()), Ok(()));
     let nobody = Node::new(id(0), Options::default(), good(), rng()).map(|_| ());
     assert_eq!(nobody, Err(OptionsError::NoId));
-    let broken = |change: fn(&mut Stored)| {
+    let broken = |change: fn(&mut PersistentState)| {
         let mut disk = good();
         change(&mut disk);
         matches!(start(disk), Err(OptionsError::Stored(_)))
@@ -169,11 +173,12 @@ fn a_node_refuses_what_it_cannot_start_from() {
 }
 
 #[test]
-fn a_node_starts_with_what_its_disk_vouches_for() {
+fn node_restores_commit_and_applied_within_log_bounds() {
     let rng = || rand_pcg::Pcg32::new(1, 1);
-    let mut stored = disk(&[1, 2, 2], ConfState::voters([id(1)]));
-    let start =
-        |disk: &Stored| Node::new(id(1), Options::default(), disk.clone(), rng()).expect("valid");
+    let mut stored = disk_with_log(&[1, 2, 2], ConfState::from_voters([id(1)]));
+    let start = |disk: &PersistentState| {
+        Node::new(id(1), Options::default(), disk.clone(), rng()).expect("valid")
+    };
     stored.hard_state.commit = Index(2);
     stored.applied = Index(1);
     let node = start(&stored);
@@ -181,7 +186,7 @@ fn a_node_starts_with_what_its_disk_vouches_for() {
         (node.commit_index(), node.applied_index()),
         (Index(2), Index(1))
     );
-    assert_eq!(node.stored_index(), Index(3));
+    assert_eq!(node.persisted_index(), Index(3));
     // The application is ahead of the commit index on the disk: what it applied is committed.
     stored.applied = Index(3);
     assert_eq!(start(&stored).commit_index(), Index(3));
@@ -196,28 +201,28 @@ fn a_node_starts_with_what_its_disk_vouches_for() {
 }
 
 #[test]
-fn entries_of_a_disk_are_found_by_index_and_shared_with_another() {
-    let whole = disk(&[1, 2, 2], ConfState::voters([id(1)]));
+fn persistent_state_finds_and_shares_entries() {
+    let full = disk_with_log(&[1, 2, 2], ConfState::from_voters([id(1)]));
     for index in 0..5 {
-        let found = whole.entry(Index(index)).map(|entry| entry.index);
-        let there = (1..=3).contains(&index);
-        assert_eq!(found, there.then_some(Index(index)));
+        let found = full.entry(Index(index)).map(|entry| entry.index);
+        let is_present = (1..=3).contains(&index);
+        assert_eq!(found, is_present.then_some(Index(index)));
     }
     // A disk whose log begins later.
-    let mut rest = whole.clone();
+    let mut rest = full.clone();
     rest.entries.trim_front(1);
     rest.prev_term = Term(1);
     assert_eq!(rest.entry(Index(1)), None);
-    assert_eq!(rest.entry(Index(2)), whole.entry(Index(2)));
+    assert_eq!(rest.entry(Index(2)), full.entry(Index(2)));
     let before = rest.clone();
-    rest.share_log(&whole);
+    rest.share_log(&full);
     assert_eq!(rest, before);
 }
 
 // Small things.
 
 #[test]
-fn indexes_and_terms() {
+fn index_and_term_saturate_and_display_as_numbers() {
     assert_eq!((Index(3).next(), Index(3).prev()), (Index(4), Index(2)));
     assert_eq!(
         (Index(0).prev(), Index(u64::MAX).next()),
@@ -232,12 +237,12 @@ fn indexes_and_terms() {
 }
 
 #[test]
-fn payloads_have_a_size() {
-    assert_eq!(Payload::Noop.bytes(), 0);
-    assert_eq!(Payload::Command(Bytes::from_static(b"four")).bytes(), 4);
+fn payload_byte_len_depends_on_kind() {
+    assert_eq!(Payload::Noop.byte_len(), 0);
+    assert_eq!(Payload::Command(Bytes::from_static(b"four")).byte_len(), 4);
     let change = ConfChange {
         context: Bytes::from_static(b"why"),
-        ..several(
+        ..conf_change_with_steps(
             &[
                 ConfChangeStep::AddVoter(id(1)),
                 ConfChangeStep::Remove(id(2)),
@@ -245,12 +250,12 @@ fn payloads_have_a_size() {
             Transition::Auto,
         )
     };
-    assert_eq!(Payload::ConfChange(Box::new(change)).bytes(), 21);
+    assert_eq!(Payload::ConfChange(Box::new(change)).byte_len(), 21);
 }
 
 #[test]
-fn a_node_shows_its_log() {
-    let solo = member(&[1, 1, 2, 2]);
+fn node_returns_entries_by_index_and_range() {
+    let solo = test_node(&[1, 1, 2, 2]);
     let node = &solo.node;
     let indexes = |range: Vec<&Entry>| range.into_iter().map(|e| e.index.0).collect::<Vec<u64>>();
     assert_eq!(indexes(node.entries(..).collect()), [1, 2, 3, 4]);
@@ -277,9 +282,9 @@ fn a_node_shows_its_log() {
 }
 
 #[test]
-fn a_checkpoint_is_a_clone_and_shares_nothing_that_changes() {
-    let mut solo = member(&[]);
-    solo.lead();
+fn cloned_node_is_unaffected_by_later_proposals() {
+    let mut solo = test_node(&[]);
+    solo.win_election();
     let checkpoint = solo.node.clone();
     solo.propose("x");
     assert_eq!(checkpoint.last_index(), Index(1));

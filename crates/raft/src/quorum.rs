@@ -1,7 +1,7 @@
 //! Quorum arithmetic: majorities, joint majorities, and the highest value that a quorum has
 //! reached.
 //!
-//! Nothing here knows messages, logs or terms. An [`Electorate`] only counts. What it counts
+//! Nothing here knows messages, logs or terms. An [`JointConfig`] only counts. What it counts
 //! (votes, match indexes, the times of confirmed heartbeats) is passed in as a function from the
 //! voter to its value.
 
@@ -29,36 +29,36 @@ pub enum VoteResult {
 /// The voters whose agreement decides: those of the configuration and, while it is joint, also
 /// those of the old one, counted separately (paper §6).
 #[derive(Clone, Debug)]
-pub struct Electorate<'a> {
+pub struct JointConfig<'a> {
     incoming: Cow<'a, [NodeId]>,
     outgoing: &'a [NodeId],
-    needed: fn(usize) -> usize,
+    quorum_size: fn(usize) -> usize,
 }
 
-impl<'a> Electorate<'a> {
+impl<'a> JointConfig<'a> {
     /// `incoming` are the voters of the (new) configuration. `outgoing` are those of the old one
     /// while the configuration is joint, and empty otherwise. `needed` turns a number of voters
     /// into the size of a quorum: [`majority`], unless an experiment switches that rule off.
     pub fn new(
         incoming: impl Into<Cow<'a, [NodeId]>>,
         outgoing: &'a [NodeId],
-        needed: fn(usize) -> usize,
-    ) -> Electorate<'a> {
-        Electorate {
+        quorum_size: fn(usize) -> usize,
+    ) -> JointConfig<'a> {
+        JointConfig {
             incoming: incoming.into(),
             outgoing,
-            needed,
+            quorum_size,
         }
     }
 
     /// Returns the outcome of an election. `answer` tells what each voter said: granted, refused,
     /// or nothing yet. An election without voters is lost.
-    pub fn vote_result(&self, answer: impl Fn(NodeId) -> Option<bool>) -> VoteResult {
+    pub fn vote_result(&self, vote: impl Fn(NodeId) -> Option<bool>) -> VoteResult {
         if self.incoming.is_empty() {
             return VoteResult::Lost;
         }
-        let new = self.half_result(&self.incoming, &answer);
-        let old = self.half_result(self.outgoing, &answer);
+        let new = self.majority_vote_result(&self.incoming, &vote);
+        let old = self.majority_vote_result(self.outgoing, &vote);
         match (new, old) {
             (VoteResult::Won, VoteResult::Won) => VoteResult::Won,
             (VoteResult::Lost, _) | (_, VoteResult::Lost) => VoteResult::Lost,
@@ -78,9 +78,9 @@ impl<'a> Electorate<'a> {
     /// ```
     ///
     /// Over the times of confirmed heartbeats it is the time at which a quorum was last known to follow.
-    pub fn reached<T: Ord + Copy>(&self, value: impl Fn(NodeId) -> T) -> Option<T> {
-        let new = self.half_reached(&self.incoming, &value);
-        let old = self.half_reached(self.outgoing, &value);
+    pub fn quorum_value<T: Ord + Copy>(&self, value: impl Fn(NodeId) -> T) -> Option<T> {
+        let new = self.majority_value(&self.incoming, &value);
+        let old = self.majority_value(self.outgoing, &value);
         match (new, old) {
             (Some(new), Some(old)) => Some(new.min(old)),
             (new, None) => new,
@@ -102,7 +102,7 @@ impl<'a> Electorate<'a> {
     }
 
     /// Returns whether this node is the only voter, so that it can decide without asking others.
-    pub fn is_only(&self, id: NodeId) -> bool {
+    pub fn is_sole_voter(&self, id: NodeId) -> bool {
         !self.incoming.is_empty()
             && self.incoming.iter().all(|voter| *voter == id)
             && self.outgoing.iter().all(|voter| *voter == id)
@@ -110,17 +110,17 @@ impl<'a> Electorate<'a> {
 
     /// The outcome in one half of a joint configuration. A half without voters agrees to
     /// everything.
-    fn half_result(
+    fn majority_vote_result(
         &self,
         voters: &[NodeId],
-        answer: impl Fn(NodeId) -> Option<bool>,
+        vote: impl Fn(NodeId) -> Option<bool>,
     ) -> VoteResult {
-        let needed = (self.needed)(voters.len()).min(voters.len());
-        let granted = voters.iter().filter(|id| answer(**id) == Some(true));
-        let refused = voters.iter().filter(|id| answer(**id) == Some(false));
+        let needed = (self.quorum_size)(voters.len()).min(voters.len());
+        let granted = voters.iter().filter(|id| vote(**id) == Some(true));
+        let rejected = voters.iter().filter(|id| vote(**id) == Some(false));
         if granted.count() >= needed {
             VoteResult::Won
-        } else if voters.len() - refused.count() < needed {
+        } else if voters.len() - rejected.count() < needed {
             VoteResult::Lost
         } else {
             VoteResult::Pending
@@ -128,16 +128,20 @@ impl<'a> Electorate<'a> {
     }
 
     /// The k-th largest value in one half, where k voters are a quorum.
-    fn half_reached<T: Ord + Copy>(
+    fn majority_value<T: Ord + Copy>(
         &self,
         voters: &[NodeId],
         value: impl Fn(NodeId) -> T,
     ) -> Option<T> {
-        let needed = (self.needed)(voters.len()).min(voters.len());
+        let needed = (self.quorum_size)(voters.len()).min(voters.len());
         // Leaders call this for every answer, so a handful of voters is sorted without allocating.
         let mut values: SmallVec<[T; 9]> = voters.iter().map(|id| value(*id)).collect();
         values.sort_unstable();
-        let place = voters.len().checked_sub(needed.max(1))?;
-        Some(values[place])
+        let position = voters.len().checked_sub(needed.max(1))?;
+        Some(values[position])
     }
+}
+
+quorum_base::renamed! {
+    "JointConfig" => pub type Electorate<'a> = JointConfig<'a>;
 }
