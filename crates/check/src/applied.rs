@@ -104,7 +104,7 @@ impl Applied {
         // If versions of the last snapshot are gone, all keys are read.
         let mut known = latest.into_iter().chain([Default::default()]);
         let keys = known.find_map(|(earlier, keys)| {
-            let news = store.since_copy(&earlier)?;
+            let news = store.changes_since(&earlier)?;
             Some(news.fold(keys, with_version))
         });
         let keys = keys.unwrap_or_default();
@@ -270,7 +270,7 @@ mod tests {
         assert_eq!(verdict(astray), [Property::StateMachineSafety; 2]);
         // The keys are the same, but something else in the store is not.
         let mut counted = right;
-        counted.count_v2_records(1);
+        counted.advance_v2_index(1);
         assert_eq!(
             verdict(after(2, &image(&counted))),
             [Property::StateMachineSafety]

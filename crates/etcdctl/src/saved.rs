@@ -23,16 +23,18 @@ pub struct SavedFile {
 impl SavedFile {
     /// `for_members`: the number of records for the members of the cluster.
     pub(crate) fn new(content: Bytes, for_members: u64, hashed: bool) -> SavedFile {
-        let store = Store::restore(&content).unwrap_or_default().restored(0);
+        let store = Store::restore(&content)
+            .unwrap_or_default()
+            .into_restored(0);
         let revision = store.revision().0;
-        let kept = store.newest().map(|it| it.mod_revision.0).max();
+        let kept = store.latest_versions().map(|it| it.mod_revision.0).max();
         // etcd takes the revision of the last key, so a store without keys has none. A revision that
         // was raised (`--bump-revision`) has a record of its own.
         let raised = kept.is_some_and(|kept| kept < revision);
         SavedFile {
             hash: crc::Crc::<u32>::new(&crc::CRC_32_ISCSI).checksum(&store.save()),
             revision: if revision == 1 { 0 } else { revision },
-            keys: store.records() + for_members + u64::from(raised),
+            keys: store.record_count() + for_members + u64::from(raised),
             size: store.size_in_use(),
             content,
             hashed,

@@ -100,6 +100,6 @@ pub enum KvError {
 }
 
 /// Refuses a request unless a condition is fulfilled.
-pub(crate) fn require(fulfilled: bool, error: KvError) -> Result<(), KvError> {
-    if fulfilled { Ok(()) } else { Err(error) }
+pub(crate) fn require(condition: bool, error: KvError) -> Result<(), KvError> {
+    if condition { Ok(()) } else { Err(error) }
 }

@@ -5,6 +5,7 @@
 //! enters the log are in [`Request::validate`].
 
 mod auth;
+mod deprecated;
 mod error;
 mod lease;
 mod mvcc;
@@ -38,6 +39,4 @@ pub use store::{HashKv, Store};
 pub use v2::{V2Action, V2Error, V2Event, V2Method, V2Node, V2Request, V2Response, V2Store};
 pub use watch::{WatchBatch, WatchFilter};
 
-quorum_base::renamed! {
-    "DecodeError" => pub use quorum_base::codec::DecodeError as CodeError;
-}
+pub use deprecated::*;

@@ -15,10 +15,10 @@ use quorum_base::codec::{DecodeError, decode, encode, impl_struct_codec};
 use std::sync::Arc;
 
 /// The size of an empty database in bytes, as in etcd.
-const EMPTY_SIZE: u64 = 20_480;
+const EMPTY_DB_SIZE: u64 = 20_480;
 
 /// The unit in which the database grows, in bytes.
-const PAGE: u64 = 4_096;
+const PAGE_SIZE: u64 = 4_096;
 
 /// Everything that etcd stores. Clones share their contents, so that a checkpoint costs only what
 /// has changed since the last one.
@@ -63,9 +63,9 @@ impl Store {
 
     /// The store that `snapshot restore` makes of this one: without the keys of version 2, and with
     /// a revision that is higher by `bump`. Then nothing before the new revision can be read.
-    pub fn restored(mut self, bump: u64) -> Store {
+    pub fn into_restored(mut self, revision_bump: u64) -> Store {
         self.v2 = V2Store::default();
-        self.mvcc.bump(bump);
+        self.mvcc.bump_revision(revision_bump);
         self
     }
 
@@ -78,8 +78,8 @@ impl Store {
 
     /// All puts and deletes since an earlier copy of this store was made, oldest first; `None` if
     /// the copy has versions that are gone here.
-    pub fn since_copy(&self, earlier: &Store) -> Option<impl Iterator<Item = &KeyValue>> {
-        let versions = self.mvcc.since_copy(&earlier.mvcc)?;
+    pub fn changes_since(&self, earlier: &Store) -> Option<impl Iterator<Item = &KeyValue>> {
+        let versions = self.mvcc.changes_since(&earlier.mvcc)?;
         Some(versions.map(|version| &**version))
     }
 
@@ -90,7 +90,7 @@ impl Store {
 
     /// The lowest revision that can be read; -1 if nothing was ever compacted.
     pub fn compact_revision(&self) -> i64 {
-        self.mvcc.compacted
+        self.mvcc.compact_revision
     }
 
     /// The current state of a key; `None` if it does not exist.
@@ -105,35 +105,35 @@ impl Store {
 
     /// The newest version of every key of which one is kept, in order. A deleted key has the
     /// version 0.
-    pub fn newest(&self) -> impl Iterator<Item = &KeyValue> {
-        self.mvcc.newest().map(|version| &**version)
+    pub fn latest_versions(&self) -> impl Iterator<Item = &KeyValue> {
+        self.mvcc.latest_versions().map(|version| &**version)
     }
 
     /// All versions that are kept of a key, oldest first. Deletes have the version 0.
     pub fn history(&self, key: &[u8]) -> impl DoubleEndedIterator<Item = &KeyValue> {
-        let kept = self.mvcc.history(key);
-        let places = 0..kept.map_or(0, |kept| kept.len());
-        places.filter_map(move |place| kept?.get(place).map(|version| &**version))
+        let versions = self.mvcc.history(key);
+        let indices = 0..versions.map_or(0, |versions| versions.len());
+        indices.filter_map(move |index| versions?.get(index).map(|version| &**version))
     }
 
     /// The bytes of the database that are in use. On a disk it may be larger, until a
     /// defragmentation releases what compaction has freed.
     pub fn size_in_use(&self) -> u64 {
-        EMPTY_SIZE + self.mvcc.bytes.div_ceil(PAGE) * PAGE
+        EMPTY_DB_SIZE + self.mvcc.size_bytes.div_ceil(PAGE_SIZE) * PAGE_SIZE
     }
 
     /// The number of puts and deletes that are kept, including those of the past.
-    pub fn versions(&self) -> usize {
-        self.mvcc.versions()
+    pub fn version_count(&self) -> usize {
+        self.mvcc.version_count()
     }
 
     /// How many records etcd's database has for all this: one for each put and delete that is kept, each lease, alarm, user and role,
     /// and some in which it notes how far it is. Those of the members come on top.
-    pub fn records(&self) -> u64 {
-        let of_keys = self.versions() + self.leases.len() + self.alarms.len();
+    pub fn record_count(&self) -> u64 {
+        let data_records = self.version_count() + self.leases.len() + self.alarms.len();
         // Up to where the log is applied: index, term and configuration. And from where to where keys were compacted.
         let compactions = if self.compact_revision() < 0 { 0 } else { 2 };
-        of_keys as u64 + self.auth.records() + 3 + compactions
+        data_records as u64 + self.auth.record_count() + 3 + compactions
     }
 
     /// A hash of the keys with their versions, up to a revision; 0 for the current one.
@@ -141,10 +141,10 @@ impl Store {
     /// # Errors
     /// The revision is compacted, or does not exist yet.
     pub fn hash_kv(&self, revision: i64) -> Result<HashKv, KvError> {
-        let compact_revision = self.mvcc.compacted;
+        let compact_revision = self.mvcc.compact_revision;
         let current = self.mvcc.revision as i64;
-        let is_gone = revision > 0 && revision < compact_revision;
-        require(!is_gone, KvError::Compacted)?;
+        let is_compacted = revision > 0 && revision < compact_revision;
+        require(!is_compacted, KvError::Compacted)?;
         require(revision <= current, KvError::FutureRev)?;
         let until = if revision == 0 { current } else { revision };
         Ok(HashKv {
@@ -155,8 +155,8 @@ impl Store {
 
     /// `None` if the lease was never granted, or is gone.
     pub fn lease(&self, id: LeaseId) -> Option<&Lease> {
-        let place = self.place_of(id).ok()?;
-        self.leases.get(place)
+        let index = self.search_leases(id).ok()?;
+        self.leases.get(index)
     }
 
     /// All leases, sorted by id.
@@ -195,8 +195,8 @@ impl Store {
     /// Counts records of etcd's own in the index of version 2, where etcd keeps the members and the
     /// version of the cluster. A new cluster has one for each member that is added, one for each
     /// that announces its name, and one for its version.
-    pub fn count_v2_records(&mut self, count: u64) {
-        self.v2.count_records(count);
+    pub fn advance_v2_index(&mut self, count: u64) {
+        self.v2.advance_index(count);
     }
 
     /// Carries out a request that has no caller.
@@ -213,28 +213,28 @@ impl Store {
     /// Why the request is refused. Nothing has changed then.
     pub fn apply_as(&mut self, caller: &Caller, request: &Request) -> Result<Response, KvError> {
         let before = self.revision();
-        self.check(caller, request)?;
+        self.check_permission(caller, request)?;
         self.check_alarms(request)?;
         let body = match request {
             Request::Range(range) => ResponseBody::Range(self.range(range)?),
             Request::Put(put) => {
                 self.check_put(put)?;
-                ResponseBody::Put(self.put(self.next(), put).map(Box::new))
+                ResponseBody::Put(self.put(self.next_revision(), put).map(Box::new))
             }
             Request::DeleteRange(delete) => {
-                ResponseBody::DeleteRange(self.delete_range(self.next(), delete))
+                ResponseBody::DeleteRange(self.delete_range(self.next_revision(), delete))
             }
             Request::Txn(txn) => ResponseBody::Txn(self.txn(txn)?),
             Request::Compaction(compaction) => {
                 self.mvcc.compact(compaction.revision)?;
                 ResponseBody::Compaction
             }
-            Request::LeaseGrant(grant) => ResponseBody::LeaseGrant(self.grant(grant)?),
+            Request::LeaseGrant(grant) => ResponseBody::LeaseGrant(self.grant_lease(grant)?),
             Request::LeaseRevoke(lease) => {
-                self.revoke(*lease)?;
+                self.revoke_lease(*lease)?;
                 ResponseBody::LeaseRevoke
             }
-            Request::Alarm(alarm) => ResponseBody::Alarm(self.alarm(alarm)),
+            Request::Alarm(alarm) => ResponseBody::Alarm(self.apply_alarm(alarm)),
             Request::Auth(request) => {
                 ResponseBody::Auth(Arc::make_mut(&mut self.auth).apply(request)?)
             }
@@ -257,7 +257,7 @@ impl Store {
     /// The request may change the store.
     pub fn read(&self, caller: &Caller, request: &Request) -> Result<Response, KvError> {
         if let Request::Range(range) = request {
-            self.check(caller, request)?;
+            self.check_permission(caller, request)?;
             let (revision, body) = (self.revision(), ResponseBody::Range(self.range(range)?));
             return Ok(Response { revision, body });
         }
@@ -266,61 +266,62 @@ impl Store {
     }
 
     /// The revision of the next change.
-    pub(super) fn next(&self) -> u64 {
+    pub(super) fn next_revision(&self) -> u64 {
         self.mvcc.revision + 1
     }
 
-    fn place_of(&self, id: LeaseId) -> Result<usize, usize> {
+    fn search_leases(&self, id: LeaseId) -> Result<usize, usize> {
         self.leases.binary_search_by(|lease| lease.id.cmp(&id))
     }
 
-    fn grant(&mut self, grant: &LeaseGrantRequest) -> Result<Lease, KvError> {
+    fn grant_lease(&mut self, grant: &LeaseGrantRequest) -> Result<Lease, KvError> {
         let LeaseGrantRequest { id, ttl } = *grant;
         require(id.is_some(), KvError::LeaseNotFound)?;
         require(ttl <= MAX_LEASE_TTL, KvError::LeaseTtlTooLarge)?;
-        let Err(place) = self.place_of(id) else {
+        let Err(index) = self.search_leases(id) else {
             return Err(KvError::LeaseExists);
         };
         let lease = Lease { id, ttl };
-        Arc::make_mut(&mut self.leases).insert(place, lease);
+        Arc::make_mut(&mut self.leases).insert(index, lease);
         Ok(lease)
     }
 
     /// Deletes a lease, and all its keys in one revision.
-    fn revoke(&mut self, id: LeaseId) -> Result<(), KvError> {
-        let place = self.place_of(id).map_err(|_| KvError::LeaseNotFound)?;
-        let revision = self.next();
+    fn revoke_lease(&mut self, id: LeaseId) -> Result<(), KvError> {
+        let index = self.search_leases(id).map_err(|_| KvError::LeaseNotFound)?;
+        let revision = self.next_revision();
         for key in self.lease_keys(id) {
             self.mvcc.delete(revision, &key);
         }
-        Arc::make_mut(&mut self.leases).remove(place);
+        Arc::make_mut(&mut self.leases).remove(index);
         Ok(())
     }
 
-    fn alarm(&mut self, request: &AlarmRequest) -> Vec<AlarmMember> {
+    fn apply_alarm(&mut self, request: &AlarmRequest) -> Vec<AlarmMember> {
         let AlarmRequest { member, alarm, .. } = *request;
-        let named = AlarmMember { member, alarm };
-        let known = self.alarms.binary_search(&named);
-        match (request.action, known) {
+        let target = AlarmMember { member, alarm };
+        let existing = self.alarms.binary_search(&target);
+        match (request.action, existing) {
             (AlarmAction::Get, _) => {
-                let asked = |known: &&AlarmMember| alarm == AlarmType::None || known.alarm == alarm;
-                return self.alarms.iter().filter(asked).copied().collect();
+                let is_requested =
+                    |existing: &&AlarmMember| alarm == AlarmType::None || existing.alarm == alarm;
+                return self.alarms.iter().filter(is_requested).copied().collect();
             }
             (AlarmAction::Activate, _) if alarm == AlarmType::None => return Vec::new(),
             (AlarmAction::Activate, Ok(_)) => {}
-            (AlarmAction::Activate, Err(place)) => self.alarms.insert(place, named),
-            (AlarmAction::Deactivate, Ok(place)) => {
-                self.alarms.remove(place);
+            (AlarmAction::Activate, Err(index)) => self.alarms.insert(index, target),
+            (AlarmAction::Deactivate, Ok(index)) => {
+                self.alarms.remove(index);
             }
             (AlarmAction::Deactivate, Err(_)) => return Vec::new(),
         }
-        vec![named]
+        vec![target]
     }
 
     /// Without space, nothing can be added. With data that differ from those of other members,
     /// nothing can be changed.
     fn check_alarms(&self, request: &Request) -> Result<(), KvError> {
-        let raised = |alarm| self.alarms.iter().any(|known| known.alarm == alarm);
+        let raised = |alarm| self.alarms.iter().any(|active| active.alarm == alarm);
         let touches_keys = !matches!(
             request,
             Request::Range(_) | Request::Alarm(_) | Request::Auth(_) | Request::V2(_)
@@ -328,7 +329,7 @@ impl Store {
         if touches_keys && request.is_write() && raised(AlarmType::Corrupt) {
             return Err(KvError::Corrupt);
         }
-        if request.cost() > 0 && raised(AlarmType::NoSpace) {
+        if request.quota_cost() > 0 && raised(AlarmType::NoSpace) {
             return Err(KvError::NoSpace);
         }
         Ok(())
@@ -338,16 +339,16 @@ impl Store {
     ///
     /// # Errors
     /// Why the caller must not.
-    pub fn check(&self, caller: &Caller, request: &Request) -> Result<(), KvError> {
+    pub fn check_permission(&self, caller: &Caller, request: &Request) -> Result<(), KvError> {
         let keys = |lease| self.lease_keys(lease);
-        self.auth.check(caller, request, &keys)
+        self.auth.check_request(caller, request, &keys)
     }
 
     /// Checks that the caller may read, and so watch, a range.
     ///
     /// # Errors
     /// Why the caller must not.
-    pub fn check_range(&self, caller: &Caller, range: &KeyRange) -> Result<(), KvError> {
+    pub fn check_read_permission(&self, caller: &Caller, range: &KeyRange) -> Result<(), KvError> {
         self.auth.check_read(caller, range)
     }
 
@@ -355,7 +356,7 @@ impl Store {
     ///
     /// # Errors
     /// Why the caller must not.
-    pub fn check_lease_keys(&self, caller: &Caller, lease: LeaseId) -> Result<(), KvError> {
+    pub fn check_lease_permission(&self, caller: &Caller, lease: LeaseId) -> Result<(), KvError> {
         let keys = self.lease_keys(lease);
         let point = |key: &Bytes| KeyRange::new(key, &Bytes::new());
         keys.iter()

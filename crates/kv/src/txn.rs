@@ -1,7 +1,7 @@
 //! Reads, puts, deletes, and transactions of them.
 
 use super::error::{KvError, require};
-use super::mvcc::Version;
+use super::mvcc::KeyVersion;
 use super::range::KeyRange;
 use super::request::{
     Compare, CompareResult, CompareTarget, DeleteRangeRequest, PutRequest, RangeRequest, RequestOp,
@@ -15,15 +15,15 @@ use std::cmp::Ordering;
 
 /// A transaction after its comparisons were made. All of them, including those of nested
 /// transactions, look at the state before the transaction.
-struct Plan<'a> {
+struct TxnPlan<'a> {
     succeeded: bool,
     /// The operations that will be carried out. A nested transaction comes with its own plan.
-    ops: Vec<(&'a RequestOp, Option<Plan<'a>>)>,
+    ops: Vec<(&'a RequestOp, Option<TxnPlan<'a>>)>,
 }
 
 impl Store {
     pub(super) fn range(&self, request: &RangeRequest) -> Result<RangeResponse, KvError> {
-        let revision = self.mvcc.readable(request.revision)?;
+        let revision = self.mvcc.resolve_read_revision(request.revision)?;
         let range = KeyRange::new(&request.key, &request.range_end);
         let limit = match request.limit {
             ..=0 => usize::MAX,
@@ -36,29 +36,31 @@ impl Store {
         };
         // As in etcd: an answer that is sorted without a given direction is cut off before it is
         // sorted.
-        let early = request.sort_order == SortOrder::None && bounds_of(request) == [[0; 2]; 2];
+        let limit_before_sort =
+            request.sort_order == SortOrder::None && revision_bounds(request) == [[0; 2]; 2];
         let (mut count, mut found) = (0, Vec::new());
-        self.mvcc.each(&range, revision, &mut |version| {
-            count += 1;
-            let wanted = !request.count_only && is_within(request, version);
-            if !wanted || early && found.len() > limit {
-                return;
-            }
-            // Equal ones stay in the order of their keys, in both directions. (Sorting with the
-            // standard library would add as much code to the page as all of this file.)
-            let before = |other: &&Version| {
-                let ordering = compare(request.sort_target, other, version);
-                match order {
-                    SortOrder::Descend => ordering.is_ge(),
-                    _ => ordering.is_le(),
+        self.mvcc
+            .for_each_in_range(&range, revision, &mut |version| {
+                count += 1;
+                let wanted = !request.count_only && is_within_revision_bounds(request, version);
+                if !wanted || limit_before_sort && found.len() > limit {
+                    return;
                 }
-            };
-            let place = match order {
-                SortOrder::None => found.len(),
-                _ => found.partition_point(before),
-            };
-            found.insert(place, version);
-        });
+                // Equal ones stay in the order of their keys, in both directions. (Sorting with the
+                // standard library would add as much code to the page as all of this file.)
+                let sorts_before = |other: &&KeyVersion| {
+                    let ordering = cmp_by_sort_target(request.sort_target, other, version);
+                    match order {
+                        SortOrder::Descend => ordering.is_ge(),
+                        _ => ordering.is_le(),
+                    }
+                };
+                let index = match order {
+                    SortOrder::None => found.len(),
+                    _ => found.partition_point(sorts_before),
+                };
+                found.insert(index, version);
+            });
         let more = found.len() > limit;
         found.truncate(limit);
         let kvs = found.into_iter().map(|version| {
@@ -79,7 +81,7 @@ impl Store {
     /// of it.
     pub(super) fn check_put(&self, put: &PutRequest) -> Result<(), KvError> {
         self.check_lease(put)?;
-        self.check_kept(put)
+        self.check_prev_kv_exists(put)
     }
 
     fn check_lease(&self, put: &PutRequest) -> Result<(), KvError> {
@@ -87,28 +89,33 @@ impl Store {
         require(exists, KvError::LeaseNotFound)
     }
 
-    fn check_kept(&self, put: &PutRequest) -> Result<(), KvError> {
-        let keeps = put.ignore_value || put.ignore_lease;
-        require(!keeps || self.get(&put.key).is_some(), KvError::KeyNotFound)
+    fn check_prev_kv_exists(&self, put: &PutRequest) -> Result<(), KvError> {
+        let needs_prev = put.ignore_value || put.ignore_lease;
+        require(
+            !needs_prev || self.get(&put.key).is_some(),
+            KvError::KeyNotFound,
+        )
     }
 
     /// Puts a key, which must have been checked. Returns the previous value if the request asks for
     /// it.
     pub(super) fn put(&mut self, revision: u64, put: &PutRequest) -> Option<KeyValue> {
-        let keeps = put.ignore_value || put.ignore_lease || put.prev_kv;
-        let before = keeps.then(|| self.mvcc.get(&put.key).cloned()).flatten();
+        let needs_prev = put.ignore_value || put.ignore_lease || put.prev_kv;
+        let prev = needs_prev
+            .then(|| self.mvcc.get(&put.key).cloned())
+            .flatten();
         let (mut value, mut lease) = (&put.value, put.lease);
-        if let Some(before) = &before {
+        if let Some(prev) = &prev {
             if put.ignore_value {
-                value = &before.value;
+                value = &prev.value;
             }
             if put.ignore_lease {
-                lease = before.lease;
+                lease = prev.lease;
             }
         }
         self.mvcc.put(revision, &put.key, value, lease);
-        let before = before.filter(|_| put.prev_kv)?;
-        Some(KeyValue::clone(&before))
+        let prev = prev.filter(|_| put.prev_kv)?;
+        Some(KeyValue::clone(&prev))
     }
 
     pub(super) fn delete_range(
@@ -118,26 +125,26 @@ impl Store {
     ) -> DeleteRangeResponse {
         let range = KeyRange::new(&delete.key, &delete.range_end);
         let mut found = Vec::new();
-        let now = self.mvcc.revision;
+        let current_revision = self.mvcc.revision;
         self.mvcc
-            .each(&range, now, &mut |kv| found.push(kv.clone()));
+            .for_each_in_range(&range, current_revision, &mut |kv| found.push(kv.clone()));
         for kv in &found {
             self.mvcc.delete(revision, &kv.key);
         }
         let deleted = found.len() as u64;
-        let before = found.iter().filter(|_| delete.prev_kv);
+        let prev = found.iter().filter(|_| delete.prev_kv);
         DeleteRangeResponse {
             deleted,
-            prev_kvs: before.map(|kv| KeyValue::clone(kv)).collect(),
+            prev_kvs: prev.map(|kv| KeyValue::clone(kv)).collect(),
         }
     }
 
     /// Carries out a whole transaction, or nothing of it.
     pub(super) fn txn(&mut self, txn: &TxnRequest) -> Result<TxnResponse, KvError> {
-        let plan = self.plan(txn);
+        let plan = self.plan_txn(txn);
         self.check_plan(&plan, &|op| match op {
             RequestOp::Put(put) => {
-                self.check_kept(put)?;
+                self.check_prev_kv_exists(put)?;
                 self.check_lease(put)
             }
             _ => Ok(()),
@@ -146,21 +153,24 @@ impl Store {
             RequestOp::Range(range) => self.check_revision(range.revision),
             _ => Ok(()),
         })?;
-        Ok(self.carry_out(self.next(), &plan))
+        Ok(self.execute_plan(self.next_revision(), &plan))
     }
 
-    fn plan<'a>(&self, txn: &'a TxnRequest) -> Plan<'a> {
-        let succeeded = txn.compare.iter().all(|compare| self.holds(compare));
+    fn plan_txn<'a>(&self, txn: &'a TxnRequest) -> TxnPlan<'a> {
+        let succeeded = txn
+            .compare
+            .iter()
+            .all(|compare| self.evaluate_compare(compare));
         let ops = if succeeded {
             &txn.success
         } else {
             &txn.failure
         };
         let with_plan = |op: &'a RequestOp| match op {
-            RequestOp::Txn(txn) => (op, Some(self.plan(txn))),
+            RequestOp::Txn(txn) => (op, Some(self.plan_txn(txn))),
             _ => (op, None),
         };
-        Plan {
+        TxnPlan {
             succeeded,
             ops: ops.iter().map(with_plan).collect(),
         }
@@ -169,7 +179,7 @@ impl Store {
     /// Checks each operation that will be carried out, including those of nested transactions.
     fn check_plan(
         &self,
-        plan: &Plan<'_>,
+        plan: &TxnPlan<'_>,
         check: &dyn Fn(&RequestOp) -> Result<(), KvError>,
     ) -> Result<(), KvError> {
         plan.ops.iter().try_for_each(|(op, nested)| match nested {
@@ -184,12 +194,12 @@ impl Store {
         match revision {
             0 => Ok(()),
             _ if revision > self.mvcc.revision as i64 => Err(KvError::FutureRev),
-            _ if revision < self.mvcc.compacted => Err(KvError::Compacted),
+            _ if revision < self.mvcc.compact_revision => Err(KvError::Compacted),
             _ => Ok(()),
         }
     }
 
-    fn carry_out(&mut self, revision: u64, plan: &Plan<'_>) -> TxnResponse {
+    fn execute_plan(&mut self, revision: u64, plan: &TxnPlan<'_>) -> TxnResponse {
         let mut responses = Vec::with_capacity(plan.ops.len());
         for (op, nested) in &plan.ops {
             let body = match op {
@@ -201,8 +211,10 @@ impl Store {
                     ResponseBody::DeleteRange(self.delete_range(revision, delete))
                 }
                 RequestOp::Txn(_) => {
-                    let done = nested.as_ref().map(|plan| self.carry_out(revision, plan));
-                    ResponseBody::Txn(done.unwrap_or_default())
+                    let response = nested
+                        .as_ref()
+                        .map(|plan| self.execute_plan(revision, plan));
+                    ResponseBody::Txn(response.unwrap_or_default())
                 }
             };
             // etcd leaves the header of a nested transaction empty.
@@ -220,23 +232,24 @@ impl Store {
 
     /// Returns whether a comparison holds for all keys of its range. An empty range counts as a key
     /// whose numbers are all 0, and which has no value to compare.
-    fn holds(&self, compare: &Compare) -> bool {
+    fn evaluate_compare(&self, compare: &Compare) -> bool {
         let range = KeyRange::new(&compare.key, &compare.range_end);
-        let (mut some, mut all) = (false, true);
-        let now = self.mvcc.revision;
-        self.mvcc.each(&range, now, &mut |kv| {
-            some = true;
-            all &= holds_for(compare, kv);
-        });
-        if some {
-            return all;
+        let (mut has_keys, mut all_match) = (false, true);
+        let current_revision = self.mvcc.revision;
+        self.mvcc
+            .for_each_in_range(&range, current_revision, &mut |kv| {
+                has_keys = true;
+                all_match &= compare_kv(compare, kv);
+            });
+        if has_keys {
+            return all_match;
         }
         let has_value = matches!(compare.target, CompareTarget::Value(_));
-        !has_value && holds_for(compare, &KeyValue::default())
+        !has_value && compare_kv(compare, &KeyValue::default())
     }
 }
 
-fn holds_for(compare: &Compare, kv: &KeyValue) -> bool {
+fn compare_kv(compare: &Compare, kv: &KeyValue) -> bool {
     let ordering = match &compare.target {
         CompareTarget::Version(version) => (kv.version as i64).cmp(version),
         CompareTarget::Create(revision) => (kv.create_revision.0 as i64).cmp(revision),
@@ -252,7 +265,7 @@ fn holds_for(compare: &Compare, kv: &KeyValue) -> bool {
     }
 }
 
-fn compare(target: SortTarget, a: &KeyValue, b: &KeyValue) -> Ordering {
+fn cmp_by_sort_target(target: SortTarget, a: &KeyValue, b: &KeyValue) -> Ordering {
     match target {
         SortTarget::Key => a.key.cmp(&b.key),
         SortTarget::Version => a.version.cmp(&b.version),
@@ -264,16 +277,16 @@ fn compare(target: SortTarget, a: &KeyValue, b: &KeyValue) -> Ordering {
 
 /// The bounds of the revisions: the lowest and the highest one of the last put, and of the
 /// creation.
-fn bounds_of(request: &RangeRequest) -> [[i64; 2]; 2] {
+fn revision_bounds(request: &RangeRequest) -> [[i64; 2]; 2] {
     [
         [request.min_mod_revision, request.max_mod_revision],
         [request.min_create_revision, request.max_create_revision],
     ]
 }
 
-fn is_within(request: &RangeRequest, kv: &KeyValue) -> bool {
+fn is_within_revision_bounds(request: &RangeRequest, kv: &KeyValue) -> bool {
     let revisions = [kv.mod_revision, kv.create_revision];
-    let mut bounds = bounds_of(request).into_iter().zip(revisions);
+    let mut bounds = revision_bounds(request).into_iter().zip(revisions);
     bounds.all(|([min, max], revision)| {
         let revision = revision.0 as i64;
         (min == 0 || revision >= min) && (max == 0 || revision <= max)

@@ -21,7 +21,7 @@ impl Request {
     /// # Errors
     /// The first rule that is broken.
     pub fn validate(&self) -> Result<(), KvError> {
-        self.validate_and(false)
+        self.validate_with(false)
     }
 
     /// Like [`Request::validate`]. If `open_too` is set, a transaction must not put a key that it
@@ -32,23 +32,23 @@ impl Request {
     ///
     /// # Errors
     /// The first rule that is broken.
-    pub fn validate_and(&self, open_too: bool) -> Result<(), KvError> {
+    pub fn validate_with(&self, include_open_ranges: bool) -> Result<(), KvError> {
         match self {
-            Request::Range(range) => expect_key(&range.key)?,
+            Request::Range(range) => require_key(&range.key)?,
             Request::Put(put) => check_put(put)?,
-            Request::DeleteRange(delete) => expect_key(&delete.key)?,
+            Request::DeleteRange(delete) => require_key(&delete.key)?,
             Request::Txn(txn) => {
                 check_txn(txn, MAX_TXN_OPS)?;
-                let open_too = open_too || keeps_something(txn);
-                check_branch(&txn.success, open_too)?;
-                check_branch(&txn.failure, open_too)?;
+                let include_open_ranges = include_open_ranges || ignores_value_or_lease(txn);
+                check_duplicate_keys(&txn.success, include_open_ranges)?;
+                check_duplicate_keys(&txn.failure, include_open_ranges)?;
             }
             Request::V2(request) if request.path.split('/').count() > MAX_V2_DEPTH => {
                 return Err(KvError::TooLarge);
             }
             _ => {}
         }
-        require(self.bytes() <= MAX_REQUEST_BYTES, KvError::TooLarge)
+        require(self.payload_size() <= MAX_REQUEST_BYTES, KvError::TooLarge)
     }
 
     /// Returns whether the request goes through the log: it may change the store, or it needs the
@@ -73,22 +73,22 @@ impl Request {
 
     /// The bytes that etcd counts for the request when it checks the space that is left; 0 for
     /// requests that need none.
-    pub fn cost(&self) -> u64 {
+    pub fn quota_cost(&self) -> u64 {
         match self {
-            Request::Put(put) => cost_of_put(put),
-            Request::Txn(txn) => cost_of_txn(txn),
+            Request::Put(put) => put_quota_cost(put),
+            Request::Txn(txn) => txn_quota_cost(txn),
             Request::LeaseGrant(_) => LEASE_OVERHEAD,
             _ => 0,
         }
     }
 
     /// The size of all keys and values, in bytes.
-    fn bytes(&self) -> usize {
+    fn payload_size(&self) -> usize {
         match self {
             Request::Range(range) => range.key.len() + range.range_end.len(),
             Request::Put(put) => put.key.len() + put.value.len(),
             Request::DeleteRange(delete) => delete.key.len() + delete.range_end.len(),
-            Request::Txn(txn) => bytes_of_txn(txn),
+            Request::Txn(txn) => txn_payload_size(txn),
             Request::V2(request) => request.path.len() + request.value.len(),
             _ => 0,
         }
@@ -112,14 +112,14 @@ fn is_serializable(op: &RequestOp) -> bool {
     matches!(op, RequestOp::Range(range) if range.serializable)
 }
 
-fn cost_of_put(put: &PutRequest) -> u64 {
+fn put_quota_cost(put: &PutRequest) -> u64 {
     KV_OVERHEAD + put.key.len() as u64 + put.value.len() as u64
 }
 
-fn cost_of_txn(txn: &TxnRequest) -> u64 {
+fn txn_quota_cost(txn: &TxnRequest) -> u64 {
     let cost = |ops: &[RequestOp]| -> u64 {
         let puts = ops.iter().map(|op| match op {
-            RequestOp::Put(put) => cost_of_put(put),
+            RequestOp::Put(put) => put_quota_cost(put),
             _ => 0,
         });
         puts.sum()
@@ -127,12 +127,12 @@ fn cost_of_txn(txn: &TxnRequest) -> u64 {
     cost(&txn.success).max(cost(&txn.failure))
 }
 
-fn bytes_of_txn(txn: &TxnRequest) -> usize {
+fn txn_payload_size(txn: &TxnRequest) -> usize {
     let ops = txn.ops().map(|op| match op {
         RequestOp::Range(range) => range.key.len() + range.range_end.len(),
         RequestOp::Put(put) => put.key.len() + put.value.len(),
         RequestOp::DeleteRange(delete) => delete.key.len() + delete.range_end.len(),
-        RequestOp::Txn(txn) => bytes_of_txn(txn),
+        RequestOp::Txn(txn) => txn_payload_size(txn),
     });
     let compares = txn.compare.iter().map(|compare| {
         let value = match &compare.target {
@@ -144,61 +144,61 @@ fn bytes_of_txn(txn: &TxnRequest) -> usize {
     ops.sum::<usize>() + compares.sum::<usize>()
 }
 
-fn expect_key(key: &Bytes) -> Result<(), KvError> {
+fn require_key(key: &Bytes) -> Result<(), KvError> {
     require(!key.is_empty(), KvError::EmptyKey)
 }
 
 fn check_put(put: &PutRequest) -> Result<(), KvError> {
-    expect_key(&put.key)?;
+    require_key(&put.key)?;
     let (has_value, has_lease) = (!put.value.is_empty(), put.lease.is_some());
     require(!(put.ignore_value && has_value), KvError::ValueProvided)?;
     require(!(put.ignore_lease && has_lease), KvError::LeaseProvided)
 }
 
-fn check_txn(txn: &TxnRequest, room: usize) -> Result<(), KvError> {
+fn check_txn(txn: &TxnRequest, max_ops: usize) -> Result<(), KvError> {
     let ops = txn.compare.len();
     let ops = ops.max(txn.success.len()).max(txn.failure.len());
-    let room = room.checked_sub(ops).ok_or(KvError::TooManyOps)?;
+    let max_ops = max_ops.checked_sub(ops).ok_or(KvError::TooManyOps)?;
     for compare in &txn.compare {
-        expect_key(&compare.key)?;
+        require_key(&compare.key)?;
     }
     for op in txn.ops() {
         match op {
-            RequestOp::Range(range) => expect_key(&range.key)?,
+            RequestOp::Range(range) => require_key(&range.key)?,
             RequestOp::Put(put) => check_put(put)?,
-            RequestOp::DeleteRange(delete) => expect_key(&delete.key)?,
-            RequestOp::Txn(txn) => check_txn(txn, room)?,
+            RequestOp::DeleteRange(delete) => require_key(&delete.key)?,
+            RequestOp::Txn(txn) => check_txn(txn, max_ops)?,
         }
     }
     Ok(())
 }
 
 /// Returns whether a put keeps the current value or lease of its key.
-fn keeps_something(txn: &TxnRequest) -> bool {
+fn ignores_value_or_lease(txn: &TxnRequest) -> bool {
     txn.ops().any(|op| match op {
         RequestOp::Put(put) => put.ignore_value || put.ignore_lease,
-        RequestOp::Txn(txn) => keeps_something(txn),
+        RequestOp::Txn(txn) => ignores_value_or_lease(txn),
         _ => false,
     })
 }
 
 /// The keys that a branch writes.
 #[derive(Default)]
-struct Written {
+struct WriteSet {
     puts: Vec<Bytes>,
     deletes: Vec<KeyRange>,
 }
 
-impl Written {
+impl WriteSet {
     /// Notes that a key is put. It must not be deleted, and not be put before, unless it is one of
     /// `exempt`.
-    fn put(&mut self, key: &Bytes, exempt: &[Bytes]) -> Result<(), KvError> {
-        let known = self.puts.contains(key);
+    fn add_put(&mut self, key: &Bytes, exempt: &[Bytes]) -> Result<(), KvError> {
+        let already_put = self.puts.contains(key);
         let deleted = self.deletes.iter().any(|range| range.contains(key));
-        if known && !exempt.contains(key) || deleted {
+        if already_put && !exempt.contains(key) || deleted {
             return Err(KvError::DuplicateKey);
         }
-        if !known {
+        if !already_put {
             self.puts.push(key.clone());
         }
         Ok(())
@@ -207,25 +207,25 @@ impl Written {
 
 /// Checks that a branch writes no key twice. The branches of a nested transaction exclude each
 /// other, so both may put the same key. Deleting a key twice is allowed.
-fn check_branch(ops: &[RequestOp], open_too: bool) -> Result<Written, KvError> {
-    let mut written = Written::default();
+fn check_duplicate_keys(ops: &[RequestOp], include_open_ranges: bool) -> Result<WriteSet, KvError> {
+    let mut written = WriteSet::default();
     for op in ops {
         if let RequestOp::DeleteRange(delete) = op {
             let range = KeyRange::new(&delete.key, &delete.range_end);
-            if open_too || !range.is_open() {
+            if include_open_ranges || !range.is_open() {
                 written.deletes.push(range);
             }
         }
     }
     for op in ops {
         if let RequestOp::Txn(txn) = op {
-            let success = check_branch(&txn.success, open_too)?;
-            let failure = check_branch(&txn.failure, open_too)?;
+            let success = check_duplicate_keys(&txn.success, include_open_ranges)?;
+            let failure = check_duplicate_keys(&txn.failure, include_open_ranges)?;
             for key in &success.puts {
-                written.put(key, &[])?;
+                written.add_put(key, &[])?;
             }
             for key in &failure.puts {
-                written.put(key, &success.puts)?;
+                written.add_put(key, &success.puts)?;
             }
             written.deletes.extend(success.deletes);
             written.deletes.extend(failure.deletes);
@@ -233,7 +233,7 @@ fn check_branch(ops: &[RequestOp], open_too: bool) -> Result<Written, KvError> {
     }
     for op in ops {
         if let RequestOp::Put(put) = op {
-            written.put(&put.key, &[])?;
+            written.add_put(&put.key, &[])?;
         }
     }
     Ok(written)

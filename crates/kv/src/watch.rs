@@ -5,7 +5,7 @@ use super::response::{Event, EventType, KeyValue, Revision};
 use super::store::Store;
 
 /// The most revisions in one batch of events (etcd's `watchBatchMaxRevs`).
-const MAX_REVISIONS: u64 = 1_000;
+const MAX_BATCH_REVISIONS: u64 = 1_000;
 
 /// The events that a watch asks for.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
@@ -32,56 +32,59 @@ impl Store {
     ///
     /// # Errors
     /// The compacted revision, if the watch asks for events before it: the watch ends.
-    pub fn watch(&self, filter: &WatchFilter, from: i64) -> Result<WatchBatch, i64> {
-        if from < self.compact_revision() {
+    pub fn watch(&self, filter: &WatchFilter, start_revision: i64) -> Result<WatchBatch, i64> {
+        if start_revision < self.compact_revision() {
             return Err(self.compact_revision());
         }
         let mut batch = WatchBatch {
             events: Vec::new(),
-            next: from.max(self.revision().0 as i64 + 1),
+            next: start_revision.max(self.revision().0 as i64 + 1),
         };
         let (mut revisions, mut last) = (0, Revision(0));
-        for version in self.mvcc.since(from.max(0) as u64) {
-            if !self.is_wanted(filter, version) {
+        for version in self
+            .mvcc
+            .changes_from_revision(start_revision.max(0) as u64)
+        {
+            if !self.matches_filter(filter, version) {
                 continue;
             }
             if version.mod_revision != last {
-                if revisions == MAX_REVISIONS {
+                if revisions == MAX_BATCH_REVISIONS {
                     batch.next = version.mod_revision.0 as i64;
                     break;
                 }
                 last = version.mod_revision;
                 revisions += 1;
             }
-            batch.events.push(self.event(filter, version));
+            batch.events.push(self.build_event(filter, version));
         }
         Ok(batch)
     }
 
-    fn is_wanted(&self, filter: &WatchFilter, version: &KeyValue) -> bool {
-        let unwanted = match kind_of(version) {
+    fn matches_filter(&self, filter: &WatchFilter, version: &KeyValue) -> bool {
+        let unwanted = match event_type(version) {
             EventType::Put => filter.no_put,
             EventType::Delete => filter.no_delete,
         };
         !unwanted && filter.range.contains(&version.key)
     }
 
-    fn event(&self, filter: &WatchFilter, version: &KeyValue) -> Event {
+    fn build_event(&self, filter: &WatchFilter, version: &KeyValue) -> Event {
         // A previous version that is compacted is left out.
-        let before = version.mod_revision.0 - 1;
+        let prev_revision = version.mod_revision.0 - 1;
         let prev = match filter.prev_kv {
-            true => self.mvcc.get_at(&version.key, before),
+            true => self.mvcc.get_at(&version.key, prev_revision),
             false => None,
         };
         Event {
-            kind: kind_of(version),
+            kind: event_type(version),
             kv: version.clone(),
             prev_kv: prev.map(|kv| KeyValue::clone(kv)),
         }
     }
 }
 
-fn kind_of(version: &KeyValue) -> EventType {
+fn event_type(version: &KeyValue) -> EventType {
     match version.version {
         0 => EventType::Delete,
         _ => EventType::Put,

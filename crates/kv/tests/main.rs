@@ -3,13 +3,13 @@
 
 mod alarms;
 mod auth;
-mod bytes;
 mod compaction;
+mod encoding;
 mod keys;
 mod leases;
-mod limits;
 mod model;
 mod naive;
+mod naive_validate;
 mod support;
 mod txn;
 mod v2;

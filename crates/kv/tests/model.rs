@@ -1,7 +1,7 @@
 //! Random requests, to the store and to the naive one.
 
-use super::limits::validate;
-use super::naive::{KEYS, Naive};
+use super::naive::{KEYS, NaiveStore};
+use super::naive_validate::validate;
 use bytes::Bytes;
 use quorum_kv::{
     CompactionRequest, Compare, CompareResult, CompareTarget, DeleteRangeRequest, KeyRange,
@@ -12,22 +12,22 @@ use rand::{RngExt, SeedableRng};
 use rand_pcg::Pcg64Mcg;
 
 /// The number of stores, and of requests to each of them. `QUORUM_KV_RUNS` sets another number of stores.
-const RUNS: u64 = 20_000;
-const REQUESTS: usize = 50;
+const DEFAULT_RUNS: u64 = 20_000;
+const REQUESTS_PER_RUN: usize = 50;
 
-struct Random(Pcg64Mcg);
+struct RequestGenerator(Pcg64Mcg);
 
-impl Random {
-    fn below(&mut self, limit: u32) -> u32 {
+impl RequestGenerator {
+    fn int_below(&mut self, limit: u32) -> u32 {
         self.0.random_range(0..limit)
     }
 
     fn one_in(&mut self, times: u32) -> bool {
-        self.below(times) == 0
+        self.int_below(times) == 0
     }
 
     fn pick<T: Copy>(&mut self, from: &[T]) -> T {
-        from[self.below(from.len() as u32) as usize]
+        from[self.int_below(from.len() as u32) as usize]
     }
 
     fn key(&mut self) -> Bytes {
@@ -39,7 +39,7 @@ impl Random {
 
     /// A key, and the end of a range: often none, sometimes one before the key.
     fn range(&mut self) -> (Bytes, Bytes) {
-        let end = match self.below(5) {
+        let end = match self.int_below(5) {
             0 => Bytes::from_static(&[0]),
             1 | 2 => self.key(),
             _ => Bytes::new(),
@@ -52,34 +52,34 @@ impl Random {
     }
 
     fn lease(&mut self) -> LeaseId {
-        match self.below(3) {
-            0 => LeaseId(i64::from(self.below(4))),
+        match self.int_below(3) {
+            0 => LeaseId(i64::from(self.int_below(4))),
             _ => LeaseId(0),
         }
     }
 
     /// A revision around the existing ones; 0 most of the time.
-    fn revision(&mut self, now: i64) -> i64 {
-        match self.below(4) {
-            0 => i64::from(self.below(now as u32 + 5)) - 3,
+    fn revision(&mut self, current_revision: i64) -> i64 {
+        match self.int_below(4) {
+            0 => i64::from(self.int_below(current_revision as u32 + 5)) - 3,
             _ => 0,
         }
     }
 
-    fn bound(&mut self, now: i64) -> i64 {
-        match self.below(12) {
-            0 => self.revision(now),
+    fn revision_bound(&mut self, current_revision: i64) -> i64 {
+        match self.int_below(12) {
+            0 => self.revision(current_revision),
             _ => 0,
         }
     }
 
-    fn read(&mut self, now: i64) -> RangeRequest {
+    fn range_request(&mut self, current_revision: i64) -> RangeRequest {
         let (key, range_end) = self.range();
         RangeRequest {
             key,
             range_end,
-            limit: i64::from(self.below(5)) - 1,
-            revision: self.revision(now),
+            limit: i64::from(self.int_below(5)) - 1,
+            revision: self.revision(current_revision),
             sort_order: self.pick(&[SortOrder::None, SortOrder::Ascend, SortOrder::Descend]),
             sort_target: self.pick(&[
                 SortTarget::Key,
@@ -91,10 +91,10 @@ impl Random {
             serializable: self.one_in(2),
             keys_only: self.one_in(4),
             count_only: self.one_in(6),
-            min_mod_revision: self.bound(now),
-            max_mod_revision: self.bound(now),
-            min_create_revision: self.bound(now),
-            max_create_revision: self.bound(now),
+            min_mod_revision: self.revision_bound(current_revision),
+            max_mod_revision: self.revision_bound(current_revision),
+            min_create_revision: self.revision_bound(current_revision),
+            max_create_revision: self.revision_bound(current_revision),
         }
     }
 
@@ -118,9 +118,9 @@ impl Random {
         }
     }
 
-    fn compare(&mut self, now: i64) -> Compare {
+    fn compare(&mut self, current_revision: i64) -> Compare {
         let (key, range_end) = self.range();
-        let number = i64::from(self.below(4));
+        let number = i64::from(self.int_below(4));
         Compare {
             key,
             range_end,
@@ -130,50 +130,52 @@ impl Random {
                 CompareResult::Greater,
                 CompareResult::Less,
             ]),
-            target: match self.below(5) {
+            target: match self.int_below(5) {
                 0 => CompareTarget::Version(number),
-                1 => CompareTarget::Create(i64::from(self.below(now as u32 + 1))),
-                2 => CompareTarget::Mod(i64::from(self.below(now as u32 + 1))),
+                1 => CompareTarget::Create(i64::from(self.int_below(current_revision as u32 + 1))),
+                2 => CompareTarget::Mod(i64::from(self.int_below(current_revision as u32 + 1))),
                 3 => CompareTarget::Value(self.value()),
                 _ => CompareTarget::Lease(number),
             },
         }
     }
 
-    fn txn(&mut self, now: i64, depth: u32) -> TxnRequest {
-        let compares = self.below(3);
+    fn txn(&mut self, current_revision: i64, depth: u32) -> TxnRequest {
+        let compares = self.int_below(3);
         TxnRequest {
-            compare: (0..compares).map(|_| self.compare(now)).collect(),
-            success: self.ops(now, depth),
-            failure: self.ops(now, depth),
+            compare: (0..compares)
+                .map(|_| self.compare(current_revision))
+                .collect(),
+            success: self.ops(current_revision, depth),
+            failure: self.ops(current_revision, depth),
         }
     }
 
-    fn ops(&mut self, now: i64, depth: u32) -> Vec<RequestOp> {
-        let count = self.below(4);
-        let op = |random: &mut Random| match random.below(8) {
-            0 | 1 => RequestOp::Range(random.read(now)),
+    fn ops(&mut self, current_revision: i64, depth: u32) -> Vec<RequestOp> {
+        let count = self.int_below(4);
+        let op = |random: &mut RequestGenerator| match random.int_below(8) {
+            0 | 1 => RequestOp::Range(random.range_request(current_revision)),
             2..=4 => RequestOp::Put(random.put()),
             5 => RequestOp::DeleteRange(random.delete()),
             _ if depth > 2 => RequestOp::Put(random.put()),
-            _ => RequestOp::Txn(random.txn(now, depth + 1)),
+            _ => RequestOp::Txn(random.txn(current_revision, depth + 1)),
         };
         (0..count).map(|_| op(self)).collect()
     }
 
-    fn request(&mut self, now: i64) -> Request {
-        match self.below(20) {
+    fn request(&mut self, current_revision: i64) -> Request {
+        match self.int_below(20) {
             0..=7 => Request::Put(self.put()),
-            8..=10 => Request::Range(self.read(now)),
+            8..=10 => Request::Range(self.range_request(current_revision)),
             11 | 12 => Request::DeleteRange(self.delete()),
-            13..=16 => Request::Txn(self.txn(now, 0)),
+            13..=16 => Request::Txn(self.txn(current_revision, 0)),
             17 => Request::LeaseGrant(LeaseGrantRequest {
                 id: self.lease(),
                 ttl: self.pick(&[2, 60, 9_000_000_000, 9_000_000_001]),
             }),
-            18 => Request::LeaseRevoke(LeaseId(i64::from(self.below(4)))),
+            18 => Request::LeaseRevoke(LeaseId(i64::from(self.int_below(4)))),
             _ => Request::Compaction(CompactionRequest {
-                revision: self.revision(now),
+                revision: self.revision(current_revision),
                 physical: self.one_in(2),
             }),
         }
@@ -181,7 +183,7 @@ impl Random {
 }
 
 /// Sends both stores the same request, and compares the answers.
-fn ask(store: &mut Store, naive: &mut Naive, request: &Request) {
+fn assert_same_response(store: &mut Store, naive: &mut NaiveStore, request: &Request) {
     let valid = validate(request);
     assert_eq!(request.validate(), valid, "{request:?}");
     if valid.is_err() {
@@ -192,16 +194,16 @@ fn ask(store: &mut Store, naive: &mut Naive, request: &Request) {
         assert_eq!(read, naive.clone().apply(request), "{request:?}");
     }
     let before = store.clone();
-    let answer = store.apply(request);
-    assert_eq!(answer, naive.apply(request), "{request:?}");
+    let response = store.apply(request);
+    assert_eq!(response, naive.apply(request), "{request:?}");
     assert_eq!(store.revision().0 as i64, naive.revision());
-    if answer.is_err() {
+    if response.is_err() {
         assert_eq!(*store, before, "a refused request changes nothing");
     }
 }
 
 /// Compares everything that can be read without a request.
-fn look(store: &Store, naive: &mut Naive, random: &mut Random) {
+fn assert_same_state(store: &Store, naive: &mut NaiveStore, random: &mut RequestGenerator) {
     let (key, range_end) = random.range();
     let filter = WatchFilter {
         range: KeyRange { key, range_end },
@@ -210,7 +212,7 @@ fn look(store: &Store, naive: &mut Naive, random: &mut Random) {
         no_delete: random.one_in(5),
     };
     let from = random.revision(naive.revision());
-    let heard = store.watch(&filter, from).map(|batch| {
+    let actual = store.watch(&filter, from).map(|batch| {
         let next = naive.revision() + 1;
         assert_eq!(batch.next, from.max(next));
         batch.events
@@ -219,31 +221,31 @@ fn look(store: &Store, naive: &mut Naive, random: &mut Random) {
     // Only the events since the last compaction must agree. What it leaves of those before is not defined.
     let kept = |events: Vec<_>| -> Vec<_> {
         let events = events.into_iter();
-        let since = naive.compacted();
+        let since = naive.compact_revision();
         events
             .filter(|event: &quorum_kv::Event| event.kv.mod_revision.0 as i64 >= since)
             .collect()
     };
-    assert_eq!(heard.map(kept), expected, "{filter:?} from {from}");
+    assert_eq!(actual.map(kept), expected, "{filter:?} from {from}");
     for id in (0..4).map(LeaseId) {
         assert_eq!(store.lease_keys(id), naive.lease_keys(id));
     }
-    assert_eq!(store.compact_revision(), naive.compacted());
+    assert_eq!(store.compact_revision(), naive.compact_revision());
 }
 
 #[test]
-fn the_store_answers_like_a_naive_one() {
+fn store_matches_naive_model() {
     let runs = std::env::var("QUORUM_KV_RUNS");
-    let runs = runs.map_or(RUNS, |runs| runs.parse().expect("a number of runs"));
+    let runs = runs.map_or(DEFAULT_RUNS, |runs| runs.parse().expect("a number of runs"));
     for seed in 0..runs {
-        let mut random = Random(Pcg64Mcg::seed_from_u64(seed));
-        let (mut store, mut naive) = (Store::default(), Naive::new());
+        let mut random = RequestGenerator(Pcg64Mcg::seed_from_u64(seed));
+        let (mut store, mut naive) = (Store::default(), NaiveStore::new());
         let mut checkpoint = (store.clone(), naive.clone());
-        for _ in 0..REQUESTS {
+        for _ in 0..REQUESTS_PER_RUN {
             let request = random.request(naive.revision());
-            ask(&mut store, &mut naive, &request);
-            match random.below(25) {
-                0..=3 => look(&store, &mut naive, &mut random),
+            assert_same_response(&mut store, &mut naive, &request);
+            match random.int_below(25) {
+                0..=3 => assert_same_state(&store, &mut naive, &mut random),
                 4 => checkpoint = (store.clone(), naive.clone()),
                 5 => (store, naive) = checkpoint.clone(),
                 6 => {

@@ -15,23 +15,23 @@ pub const KEYS: [&str; 6] = ["a", "a\0", "ab", "b", "ba", "c"];
 
 /// A key was put (with a value and a lease) or deleted.
 #[derive(Clone, Debug)]
-struct Happened {
+struct Change {
     revision: i64,
     key: Bytes,
     put: Option<(Bytes, LeaseId)>,
 }
 
 #[derive(Clone, Debug)]
-pub struct Naive {
-    past: Vec<Happened>,
+pub struct NaiveStore {
+    changes: Vec<Change>,
     revision: i64,
-    compacted: i64,
+    compact_revision: i64,
     leases: Vec<Lease>,
 }
 
-type Answer = Result<Response, KvError>;
+type ApplyResult = Result<Response, KvError>;
 
-pub fn is_in(key: &[u8], first: &[u8], end: &[u8]) -> bool {
+pub fn is_in_range(key: &[u8], first: &[u8], end: &[u8]) -> bool {
     match end {
         [] => key == first,
         [0] => key >= first,
@@ -39,12 +39,12 @@ pub fn is_in(key: &[u8], first: &[u8], end: &[u8]) -> bool {
     }
 }
 
-impl Naive {
-    pub fn new() -> Naive {
-        Naive {
-            past: Vec::new(),
+impl NaiveStore {
+    pub fn new() -> NaiveStore {
+        NaiveStore {
+            changes: Vec::new(),
             revision: 1,
-            compacted: -1,
+            compact_revision: -1,
             leases: Vec::new(),
         }
     }
@@ -53,30 +53,30 @@ impl Naive {
         self.revision
     }
 
-    pub fn compacted(&self) -> i64 {
-        self.compacted
+    pub fn compact_revision(&self) -> i64 {
+        self.compact_revision
     }
 
     /// The state of a key at a revision.
     fn key_at(&self, key: &[u8], revision: i64) -> Option<KeyValue> {
-        Naive::key_after(&self.past, key, revision)
+        NaiveStore::replay_key(&self.changes, key, revision)
     }
 
-    fn key_after(past: &[Happened], key: &[u8], revision: i64) -> Option<KeyValue> {
+    fn replay_key(changes: &[Change], key: &[u8], revision: i64) -> Option<KeyValue> {
         let (mut created, mut version, mut last) = (0, 0, None);
-        for happened in past {
-            if happened.revision > revision {
+        for change in changes {
+            if change.revision > revision {
                 break;
             }
-            if happened.key != key {
+            if change.key != key {
                 continue;
             }
-            match &happened.put {
-                Some(_) if version == 0 => (created, version) = (happened.revision, 1),
+            match &change.put {
+                Some(_) if version == 0 => (created, version) = (change.revision, 1),
                 Some(_) => version += 1,
                 None => version = 0,
             }
-            last = Some(happened);
+            last = Some(change);
         }
         let last = last?;
         let (value, lease) = last.put.clone()?;
@@ -92,7 +92,7 @@ impl Naive {
 
     fn keys_at(&self, first: &[u8], end: &[u8], revision: i64) -> Vec<KeyValue> {
         let keys = KEYS.iter().map(|key| key.as_bytes());
-        keys.filter(|key| is_in(key, first, end))
+        keys.filter(|key| is_in_range(key, first, end))
             .filter_map(|key| self.key_at(key, revision))
             .collect()
     }
@@ -104,11 +104,11 @@ impl Naive {
         }
     }
 
-    pub fn apply(&mut self, request: &Request) -> Answer {
+    pub fn apply(&mut self, request: &Request) -> ApplyResult {
         let body = match request {
             Request::Range(range) => ResponseBody::Range(self.range(range)?),
             Request::Put(put) => {
-                self.may_put(put, true)?;
+                self.check_put(put, true)?;
                 ResponseBody::Put(self.put(self.revision + 1, put).map(Box::new))
             }
             Request::DeleteRange(delete) => {
@@ -116,18 +116,18 @@ impl Naive {
             }
             Request::Txn(txn) => {
                 let before = self.clone();
-                let outcome = self.may_do(&before, txn, true);
-                outcome.and_then(|()| self.may_do(&before, txn, false))?;
+                let outcome = self.check_txn(&before, txn, true);
+                outcome.and_then(|()| self.check_txn(&before, txn, false))?;
                 ResponseBody::Txn(self.txn(&before, self.revision + 1, txn))
             }
             Request::Compaction(compaction) => {
-                if compaction.revision <= self.compacted {
+                if compaction.revision <= self.compact_revision {
                     return Err(KvError::Compacted);
                 }
                 if compaction.revision > self.revision {
                     return Err(KvError::FutureRev);
                 }
-                self.compacted = compaction.revision;
+                self.compact_revision = compaction.revision;
                 ResponseBody::Compaction
             }
             Request::LeaseGrant(grant) => {
@@ -137,7 +137,7 @@ impl Naive {
                 if grant.ttl > MAX_LEASE_TTL {
                     return Err(KvError::LeaseTtlTooLarge);
                 }
-                if self.has(grant.id) {
+                if self.has_lease(grant.id) {
                     return Err(KvError::LeaseExists);
                 }
                 let lease = Lease {
@@ -148,14 +148,14 @@ impl Naive {
                 ResponseBody::LeaseGrant(lease)
             }
             Request::LeaseRevoke(id) => {
-                if !self.has(*id) {
+                if !self.has_lease(*id) {
                     return Err(KvError::LeaseNotFound);
                 }
                 self.leases.retain(|lease| lease.id != *id);
                 let next = self.revision + 1;
                 for kv in self.keys_at(&[0], &[0], self.revision) {
                     if kv.lease == *id {
-                        self.happened(next, &kv.key, None);
+                        self.record_change(next, &kv.key, None);
                     }
                 }
                 ResponseBody::LeaseRevoke
@@ -165,7 +165,7 @@ impl Naive {
         Ok(self.response(body))
     }
 
-    fn has(&self, id: LeaseId) -> bool {
+    fn has_lease(&self, id: LeaseId) -> bool {
         self.leases.iter().any(|lease| lease.id == id)
     }
 
@@ -175,9 +175,9 @@ impl Naive {
         keys.into_iter().map(|kv| kv.key).collect()
     }
 
-    fn happened(&mut self, revision: i64, key: &Bytes, put: Option<(Bytes, LeaseId)>) {
+    fn record_change(&mut self, revision: i64, key: &Bytes, put: Option<(Bytes, LeaseId)>) {
         self.revision = revision;
-        self.past.push(Happened {
+        self.changes.push(Change {
             revision,
             key: key.clone(),
             put,
@@ -192,7 +192,7 @@ impl Naive {
             1.. => range.revision,
             _ => self.revision,
         };
-        if revision < self.compacted {
+        if revision < self.compact_revision {
             return Err(KvError::Compacted);
         }
         let mut kvs = self.keys_at(&range.key, &range.range_end, revision);
@@ -245,13 +245,13 @@ impl Naive {
     }
 
     /// A put of its own is first checked for its lease; in a transaction, for its key.
-    fn may_put(&self, put: &PutRequest, alone: bool) -> Result<(), KvError> {
-        let no_lease = put.lease != LeaseId(0) && !self.has(put.lease);
-        let keeps = put.ignore_value || put.ignore_lease;
-        let no_key = keeps && self.key_at(&put.key, self.revision).is_none();
+    fn check_put(&self, put: &PutRequest, outside_txn: bool) -> Result<(), KvError> {
+        let no_lease = put.lease != LeaseId(0) && !self.has_lease(put.lease);
+        let needs_prev = put.ignore_value || put.ignore_lease;
+        let no_key = needs_prev && self.key_at(&put.key, self.revision).is_none();
         match (no_lease, no_key) {
             (false, false) => Ok(()),
-            (true, true) if !alone => Err(KvError::KeyNotFound),
+            (true, true) if !outside_txn => Err(KvError::KeyNotFound),
             (true, _) => Err(KvError::LeaseNotFound),
             (false, true) => Err(KvError::KeyNotFound),
         }
@@ -266,14 +266,14 @@ impl Naive {
         if put.ignore_lease {
             lease = before.as_ref().expect("it is there").lease;
         }
-        self.happened(revision, &put.key, Some((value, lease)));
+        self.record_change(revision, &put.key, Some((value, lease)));
         before.filter(|_| put.prev_kv)
     }
 
     fn delete(&mut self, revision: i64, delete: &DeleteRangeRequest) -> DeleteRangeResponse {
         let mut kvs = self.keys_at(&delete.key, &delete.range_end, self.revision);
         for kv in &kvs {
-            self.happened(revision, &kv.key, None);
+            self.record_change(revision, &kv.key, None);
         }
         let deleted = kvs.len() as u64;
         if !delete.prev_kv {
@@ -285,35 +285,39 @@ impl Naive {
         }
     }
 
-    fn branch<'a>(before: &Naive, txn: &'a TxnRequest) -> (bool, &'a [RequestOp]) {
-        match txn.compare.iter().all(|compare| before.holds(compare)) {
+    fn select_branch<'a>(before: &NaiveStore, txn: &'a TxnRequest) -> (bool, &'a [RequestOp]) {
+        match txn
+            .compare
+            .iter()
+            .all(|compare| before.evaluate_compare(compare))
+        {
             true => (true, &txn.success),
             false => (false, &txn.failure),
         }
     }
 
     /// Checks the puts of a transaction, or its reads. etcd checks all puts first.
-    fn may_do(&self, before: &Naive, txn: &TxnRequest, puts: bool) -> Result<(), KvError> {
-        for op in Naive::branch(before, txn).1 {
+    fn check_txn(&self, before: &NaiveStore, txn: &TxnRequest, puts: bool) -> Result<(), KvError> {
+        for op in NaiveStore::select_branch(before, txn).1 {
             match op {
-                RequestOp::Put(put) if puts => before.may_put(put, false)?,
+                RequestOp::Put(put) if puts => before.check_put(put, false)?,
                 RequestOp::Range(range) if !puts && range.revision != 0 => {
                     if range.revision > before.revision {
                         return Err(KvError::FutureRev);
                     }
-                    if range.revision < before.compacted {
+                    if range.revision < before.compact_revision {
                         return Err(KvError::Compacted);
                     }
                 }
-                RequestOp::Txn(txn) => self.may_do(before, txn, puts)?,
+                RequestOp::Txn(txn) => self.check_txn(before, txn, puts)?,
                 _ => {}
             }
         }
         Ok(())
     }
 
-    fn txn(&mut self, before: &Naive, revision: i64, txn: &TxnRequest) -> TxnResponse {
-        let (succeeded, ops) = Naive::branch(before, txn);
+    fn txn(&mut self, before: &NaiveStore, revision: i64, txn: &TxnRequest) -> TxnResponse {
+        let (succeeded, ops) = NaiveStore::select_branch(before, txn);
         let mut responses = Vec::new();
         for op in ops {
             let body = match op {
@@ -339,7 +343,7 @@ impl Naive {
         }
     }
 
-    fn holds(&self, compare: &Compare) -> bool {
+    fn evaluate_compare(&self, compare: &Compare) -> bool {
         let mut kvs = self.keys_at(&compare.key, &compare.range_end, self.revision);
         if kvs.is_empty() {
             if matches!(compare.target, CompareTarget::Value(_)) {
@@ -366,24 +370,24 @@ impl Naive {
 
     /// The events of a watch from a revision on.
     pub fn watch(&self, filter: &WatchFilter, from: i64) -> Result<Vec<Event>, i64> {
-        if from < self.compacted {
-            return Err(self.compacted);
+        if from < self.compact_revision {
+            return Err(self.compact_revision);
         }
         let mut events = Vec::new();
-        for happened in &self.past {
-            let (revision, key) = (happened.revision, &happened.key);
-            if revision < from || !is_in(key, &filter.range.key, &filter.range.range_end) {
+        for change in &self.changes {
+            let (revision, key) = (change.revision, &change.key);
+            if revision < from || !is_in_range(key, &filter.range.key, &filter.range.range_end) {
                 continue;
             }
-            let is_put = happened.put.is_some();
+            let is_put = change.put.is_some();
             if is_put && filter.no_put || !is_put && filter.no_delete {
                 continue;
             }
             // After a compaction, the past only has what could be read at its revision, and the
             // deletes of exactly that revision.
             let before = self.key_at(key, revision - 1);
-            let prev_kv = before.filter(|_| filter.prev_kv && revision > self.compacted);
-            let (kind, kv) = match self.version_made(happened) {
+            let prev_kv = before.filter(|_| filter.prev_kv && revision > self.compact_revision);
+            let (kind, kv) = match self.version_created_by(change) {
                 Some(kv) => (EventType::Put, kv),
                 None => {
                     let kv = KeyValue {
@@ -394,7 +398,7 @@ impl Naive {
                     (EventType::Delete, kv)
                 }
             };
-            if revision == self.compacted && self.is_replaced(happened) {
+            if revision == self.compact_revision && self.is_overwritten_in_txn(change) {
                 continue;
             }
             events.push(Event { kind, kv, prev_kv });
@@ -404,17 +408,19 @@ impl Naive {
 
     /// The version that a put created. (A transaction may put a key and delete it, in either order,
     /// so the revision alone does not say which version that is.)
-    fn version_made(&self, made: &Happened) -> Option<KeyValue> {
-        made.put.as_ref()?;
-        let place = self.past.iter().position(|one| std::ptr::eq(one, made))?;
-        Naive::key_after(&self.past[..=place], &made.key, made.revision)
+    fn version_created_by(&self, change: &Change) -> Option<KeyValue> {
+        change.put.as_ref()?;
+        let index = self
+            .changes
+            .iter()
+            .position(|other| std::ptr::eq(other, change))?;
+        NaiveStore::replay_key(&self.changes[..=index], &change.key, change.revision)
     }
 
     /// Returns whether the same transaction changed the key again later.
-    fn is_replaced(&self, happened: &Happened) -> bool {
-        let same =
-            |other: &&Happened| other.revision == happened.revision && other.key == happened.key;
-        let last = self.past.iter().rfind(same).expect("it happened");
-        !std::ptr::eq(last, happened)
+    fn is_overwritten_in_txn(&self, change: &Change) -> bool {
+        let same = |other: &&Change| other.revision == change.revision && other.key == change.key;
+        let last = self.changes.iter().rfind(same).expect("it happened");
+        !std::ptr::eq(last, change)
     }
 }

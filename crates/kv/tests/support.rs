@@ -6,29 +6,29 @@ use quorum_kv::{
     prefix_end,
 };
 
-pub fn did(store: &mut Store, request: Request) -> Response {
+pub fn apply_ok(store: &mut Store, request: Request) -> Response {
     assert_eq!(request.validate(), Ok(()), "{request:?}");
-    let answer = store.apply(&request);
-    answer.unwrap_or_else(|error| panic!("{request:?}: {error}"))
+    let result = store.apply(&request);
+    result.unwrap_or_else(|error| panic!("{request:?}: {error}"))
 }
 
 /// The error message of a request that must be refused.
-pub fn refused(store: &mut Store, request: Request) -> String {
-    let refused = |error: KvError| error.to_string();
+pub fn apply_err(store: &mut Store, request: Request) -> String {
+    let to_message = |error: KvError| error.to_string();
     if let Err(error) = request.validate() {
-        return refused(error);
+        return to_message(error);
     }
     let before = store.clone();
     let error = store.apply(&request).expect_err("it is refused");
     assert_eq!(*store, before, "nothing has changed");
-    refused(error)
+    to_message(error)
 }
 
 pub fn put(store: &mut Store, key: &'static str, value: &'static str) -> u64 {
-    did(store, Request::put(key, value)).revision.0
+    apply_ok(store, Request::put(key, value)).revision.0
 }
 
-pub fn put_with(key: &'static str, value: &'static str) -> PutRequest {
+pub fn put_request(key: &'static str, value: &'static str) -> PutRequest {
     PutRequest {
         key: key.into(),
         value: value.into(),
@@ -53,38 +53,38 @@ pub fn prefix(key: &'static str) -> RangeRequest {
 }
 
 /// The range of `--prefix ""` and `--from-key ""`.
-pub fn everything() -> RangeRequest {
+pub fn all_keys() -> RangeRequest {
     range("\0", "\0")
 }
 
 pub fn read(store: &mut Store, request: RangeRequest) -> RangeResponse {
-    match did(store, Request::Range(request)).body {
+    match apply_ok(store, Request::Range(request)).body {
         ResponseBody::Range(range) => range,
         other => panic!("no answer to a read: {other:?}"),
     }
 }
 
 /// `key=value` for each key that was found.
-pub fn pairs(range: &RangeResponse) -> Vec<String> {
+pub fn format_kvs(range: &RangeResponse) -> Vec<String> {
     let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
     let pair = |kv: &KeyValue| format!("{}={}", text(&kv.key), text(&kv.value));
     range.kvs.iter().map(pair).collect()
 }
 
 pub fn delete(store: &mut Store, request: DeleteRangeRequest) -> (u64, Vec<String>) {
-    match did(store, Request::DeleteRange(request)).body {
-        ResponseBody::DeleteRange(done) => {
+    match apply_ok(store, Request::DeleteRange(request)).body {
+        ResponseBody::DeleteRange(response) => {
             let before = RangeResponse {
-                kvs: done.prev_kvs,
+                kvs: response.prev_kvs,
                 ..RangeResponse::default()
             };
-            (done.deleted, pairs(&before))
+            (response.deleted, format_kvs(&before))
         }
         other => panic!("no answer to a delete: {other:?}"),
     }
 }
 
-pub fn del(key: &'static str, range_end: &'static str) -> DeleteRangeRequest {
+pub fn delete_request(key: &'static str, range_end: &'static str) -> DeleteRangeRequest {
     DeleteRangeRequest {
         key: key.into(),
         range_end: range_end.into(),
@@ -92,14 +92,14 @@ pub fn del(key: &'static str, range_end: &'static str) -> DeleteRangeRequest {
     }
 }
 
-pub fn grant(store: &mut Store, id: i64, ttl: i64) -> LeaseId {
+pub fn grant_lease(store: &mut Store, id: i64, ttl: i64) -> LeaseId {
     let id = LeaseId(id);
-    did(store, Request::LeaseGrant(LeaseGrantRequest { ttl, id }));
+    apply_ok(store, Request::LeaseGrant(LeaseGrantRequest { ttl, id }));
     id
 }
 
 /// The events of a watch: `PUT key value` or `DELETE key`, with the previous value in brackets.
-pub fn heard(store: &Store, keys: RangeRequest, from: i64, prev_kv: bool) -> Vec<String> {
+pub fn watch_events(store: &Store, keys: RangeRequest, from: i64, prev_kv: bool) -> Vec<String> {
     let filter = WatchFilter {
         range: KeyRange::new(&keys.key, &keys.range_end),
         prev_kv,
@@ -109,13 +109,13 @@ pub fn heard(store: &Store, keys: RangeRequest, from: i64, prev_kv: bool) -> Vec
     let batch = store.watch(&filter, from).expect("it is not compacted");
     let event = |event: &quorum_kv::Event| {
         let key = text(&event.kv.key);
-        let told = match event.kind {
+        let line = match event.kind {
             quorum_kv::EventType::Put => format!("PUT {key} {}", text(&event.kv.value)),
             quorum_kv::EventType::Delete => format!("DELETE {key}"),
         };
         match &event.prev_kv {
-            Some(prev) => format!("{told} [{}]", text(&prev.value)),
-            None => told,
+            Some(prev) => format!("{line} [{}]", text(&prev.value)),
+            None => line,
         }
     };
     batch.events.iter().map(event).collect()

@@ -24,79 +24,83 @@ fn txn(compare: Vec<Compare>, success: Vec<RequestOp>, failure: Vec<RequestOp>) 
 }
 
 fn put_op(key: &'static str, value: &'static str) -> RequestOp {
-    RequestOp::Put(put_with(key, value))
+    RequestOp::Put(put_request(key, value))
 }
 
 fn get_op(key: &'static str) -> RequestOp {
     RequestOp::Range(range(key, ""))
 }
 
-fn run(store: &mut Store, txn: TxnRequest) -> TxnResponse {
-    match did(store, Request::Txn(txn)).body {
+fn apply_txn(store: &mut Store, txn: TxnRequest) -> TxnResponse {
+    match apply_ok(store, Request::Txn(txn)).body {
         ResponseBody::Txn(txn) => txn,
         other => panic!("no answer to a transaction: {other:?}"),
     }
 }
 
-fn holds(store: &mut Store, compares: Vec<Compare>) -> bool {
-    run(store, txn(compares, vec![], vec![])).succeeded
+fn compares_succeed(store: &mut Store, compares: Vec<Compare>) -> bool {
+    apply_txn(store, txn(compares, vec![], vec![])).succeeded
 }
 
 use CompareResult::{Equal, Greater, Less, NotEqual};
 use CompareTarget::{Create, Lease, Mod, Value, Version};
 
 #[test]
-fn every_target_compares_in_every_way() {
+fn compare_supports_every_target_and_operator() {
     let mut store = Store::default();
-    let lease = grant(&mut store, 7, 60);
+    let lease = grant_lease(&mut store, 7, 60);
     put(&mut store, "k", "1");
     put(&mut store, "k", "b");
     let leased = PutRequest {
         lease,
-        ..put_with("k", "b")
+        ..put_request("k", "b")
     };
-    did(&mut store, Request::Put(leased));
+    apply_ok(&mut store, Request::Put(leased));
     type Target = fn(i64) -> CompareTarget;
     let numbers: [(Target, i64); 4] = [(Version, 3), (Create, 2), (Mod, 4), (Lease, 7)];
-    for (target, is) in numbers {
-        for (result, holding) in [
+    for (target, actual) in numbers {
+        for (result, expected) in [
             (Equal, [false, true, false]),
             (NotEqual, [true, false, true]),
             (Greater, [true, false, false]),
             (Less, [false, false, true]),
         ] {
-            let given = [is - 1, is, is + 1];
-            let found =
-                given.map(|given| holds(&mut store, vec![compare("k", target(given), result)]));
-            assert_eq!(found, holding, "{:?} {result:?}", target(is));
+            let operand = [actual - 1, actual, actual + 1];
+            let found = operand.map(|operand| {
+                compares_succeed(&mut store, vec![compare("k", target(operand), result)])
+            });
+            assert_eq!(found, expected, "{:?} {result:?}", target(actual));
         }
     }
-    for (value, result, holding) in [
+    for (value, result, expected) in [
         ("b", Equal, true),
         ("a", Greater, true),
         ("c", Less, true),
         ("b", NotEqual, false),
     ] {
         let compare = compare("k", Value(value.into()), result);
-        assert_eq!(holds(&mut store, vec![compare]), holding);
+        assert_eq!(compares_succeed(&mut store, vec![compare]), expected);
     }
     assert_eq!(store.revision(), Revision(4), "comparing changes nothing");
 }
 
 #[test]
-fn a_missing_key_has_0_everywhere_and_no_value_at_all() {
+fn missing_key_compares_as_zero_and_has_no_value() {
     let mut store = Store::default();
     for target in [Version(0), Create(0), Mod(0), Lease(0)] {
-        assert!(holds(&mut store, vec![compare("none", target, Equal)]));
+        assert!(compares_succeed(
+            &mut store,
+            vec![compare("none", target, Equal)]
+        ));
     }
     for result in [Equal, NotEqual, Greater, Less] {
         let empty = compare("none", Value("".into()), result);
-        assert!(!holds(&mut store, vec![empty]), "{result:?}");
+        assert!(!compares_succeed(&mut store, vec![empty]), "{result:?}");
     }
 }
 
 #[test]
-fn a_comparison_of_a_range_must_hold_for_all_its_keys() {
+fn range_compare_must_hold_for_all_keys() {
     let mut store = Store::default();
     put(&mut store, "a", "x");
     put(&mut store, "b", "x");
@@ -104,37 +108,37 @@ fn a_comparison_of_a_range_must_hold_for_all_its_keys() {
         range_end: range_end.into(),
         ..compare("a", Value("x".into()), Equal)
     };
-    assert!(holds(&mut store, vec![same("c")]));
+    assert!(compares_succeed(&mut store, vec![same("c")]));
     put(&mut store, "b", "y");
-    assert!(!holds(&mut store, vec![same("c")]));
-    assert!(holds(&mut store, vec![same("b")]));
-    assert!(!holds(&mut store, vec![same("\0")]));
+    assert!(!compares_succeed(&mut store, vec![same("c")]));
+    assert!(compares_succeed(&mut store, vec![same("b")]));
+    assert!(!compares_succeed(&mut store, vec![same("\0")]));
 }
 
 #[test]
-fn all_changes_share_one_revision_and_later_operations_see_earlier_ones() {
+fn ops_share_one_revision_and_see_earlier_writes() {
     let mut store = Store::default();
     put(&mut store, "key1", "overwrote-key1");
-    let done = run(
+    let txn_response = apply_txn(
         &mut store,
         txn(
             vec![compare("key1", Version(1), Equal)],
             vec![
                 get_op("key1"),
                 put_op("key3", "three"),
-                RequestOp::DeleteRange(del("key1", "")),
+                RequestOp::DeleteRange(delete_request("key1", "")),
                 get_op("key1"),
                 get_op("key3"),
             ],
             vec![],
         ),
     );
-    assert!(done.succeeded);
-    let found: Vec<(u64, Vec<String>)> = done
+    assert!(txn_response.succeeded);
+    let found: Vec<(u64, Vec<String>)> = txn_response
         .responses
         .iter()
         .filter_map(|response| match &response.body {
-            ResponseBody::Range(range) => Some((response.revision.0, pairs(range))),
+            ResponseBody::Range(range) => Some((response.revision.0, format_kvs(range))),
             _ => None,
         })
         .collect();
@@ -146,14 +150,14 @@ fn all_changes_share_one_revision_and_later_operations_see_earlier_ones() {
 }
 
 #[test]
-fn a_read_at_a_revision_does_not_see_the_transaction() {
+fn read_at_past_revision_ignores_txn_writes() {
     let mut store = Store::default();
     put(&mut store, "k", "old");
     let old = RangeRequest {
         revision: 2,
         ..range("k", "")
     };
-    let done = run(
+    let txn_response = apply_txn(
         &mut store,
         txn(
             vec![],
@@ -161,48 +165,51 @@ fn a_read_at_a_revision_does_not_see_the_transaction() {
             vec![],
         ),
     );
-    match &done.responses[1].body {
-        ResponseBody::Range(range) => assert_eq!(pairs(range), ["k=old"]),
+    match &txn_response.responses[1].body {
+        ResponseBody::Range(range) => assert_eq!(format_kvs(range), ["k=old"]),
         other => panic!("{other:?}"),
     }
 }
 
 #[test]
-fn what_changes_nothing_makes_no_revision() {
+fn txn_without_changes_keeps_revision() {
     let mut store = Store::default();
     put(&mut store, "a", "1");
-    let nothing = RequestOp::DeleteRange(del("b", ""));
-    run(&mut store, txn(vec![], vec![nothing, get_op("a")], vec![]));
-    run(&mut store, txn(vec![], vec![], vec![put_op("a", "2")]));
+    let nothing = RequestOp::DeleteRange(delete_request("b", ""));
+    apply_txn(&mut store, txn(vec![], vec![nothing, get_op("a")], vec![]));
+    apply_txn(&mut store, txn(vec![], vec![], vec![put_op("a", "2")]));
     assert_eq!(store.revision(), Revision(2));
 }
 
 #[test]
-fn writing_a_key_twice_is_refused() {
+fn duplicate_key_is_rejected() {
     let mut store = Store::default();
     let nested = |success, failure| RequestOp::Txn(txn(vec![], success, failure));
-    let by_prefix = || RequestOp::DeleteRange(del("a", "z"));
+    let by_prefix = || RequestOp::DeleteRange(delete_request("a", "z"));
     for ops in [
         vec![put_op("dup", "1"), put_op("dup", "2")],
-        vec![put_op("p", "1"), RequestOp::DeleteRange(del("p", ""))],
+        vec![
+            put_op("p", "1"),
+            RequestOp::DeleteRange(delete_request("p", "")),
+        ],
         vec![by_prefix(), put_op("k", "1")],
         vec![put_op("k", "1"), nested(vec![put_op("k", "2")], vec![])],
         vec![put_op("k", "1"), nested(vec![], vec![by_prefix()])],
     ] {
         for branches in [(ops.clone(), vec![]), (vec![], ops)] {
-            let words = refused(
+            let message = apply_err(
                 &mut store,
                 Request::Txn(txn(vec![], branches.0, branches.1)),
             );
-            assert_eq!(words, "etcdserver: duplicate key given in txn request");
+            assert_eq!(message, "etcdserver: duplicate key given in txn request");
         }
     }
     // Deleting twice is fine, and so is a key in branches that exclude each other.
     put(&mut store, "k", "0");
     let either = nested(vec![put_op("x", "1")], vec![put_op("x", "2")]);
-    let fine = vec![by_prefix(), RequestOp::DeleteRange(del("k", ""))];
-    run(&mut store, txn(vec![], fine, vec![]));
-    run(
+    let fine = vec![by_prefix(), RequestOp::DeleteRange(delete_request("k", ""))];
+    apply_txn(&mut store, txn(vec![], fine, vec![]));
+    apply_txn(
         &mut store,
         txn(vec![], vec![either], vec![put_op("x", "3")]),
     );
@@ -210,7 +217,7 @@ fn writing_a_key_twice_is_refused() {
 }
 
 /// The delete of `del KEY --from-key`.
-fn delete_from(key: &'static str) -> RequestOp {
+fn delete_from_key(key: &'static str) -> RequestOp {
     RequestOp::DeleteRange(DeleteRangeRequest {
         key: key.into(),
         range_end: "\0".into(),
@@ -219,22 +226,22 @@ fn delete_from(key: &'static str) -> RequestOp {
 }
 
 #[test]
-fn all_keys_from_one_on_can_be_deleted_beside_puts_one_operation_after_the_other() {
+fn open_ended_delete_and_puts_apply_in_order() {
     let mut store = Store::default();
     put(&mut store, "a", "before");
     put(&mut store, "z", "before");
-    let ops = vec![delete_from("a"), put_op("b", "1"), get_op("b")];
-    let done = run(&mut store, txn(vec![], ops, vec![]));
+    let ops = vec![delete_from_key("a"), put_op("b", "1"), get_op("b")];
+    let txn_response = apply_txn(&mut store, txn(vec![], ops, vec![]));
     let deleted = |response: &Response| match &response.body {
         ResponseBody::DeleteRange(delete) => delete.deleted,
         other => panic!("{other:?}"),
     };
-    assert_eq!(deleted(&done.responses[0]), 2);
+    assert_eq!(deleted(&txn_response.responses[0]), 2);
     assert_eq!(store.get(b"b").unwrap().version, 1);
-    let ops = vec![put_op("c", "2"), delete_from("b"), get_op("c")];
-    let done = run(&mut store, txn(vec![], ops, vec![]));
+    let ops = vec![put_op("c", "2"), delete_from_key("b"), get_op("c")];
+    let txn_response = apply_txn(&mut store, txn(vec![], ops, vec![]));
     assert_eq!(
-        deleted(&done.responses[1]),
+        deleted(&txn_response.responses[1]),
         2,
         "what was just put goes, too"
     );
@@ -244,7 +251,7 @@ fn all_keys_from_one_on_can_be_deleted_beside_puts_one_operation_after_the_other
 }
 
 #[test]
-fn nothing_is_kept_of_what_all_keys_from_one_on_are_deleted_with() {
+fn open_ended_delete_with_ignore_value_is_rejected() {
     let mut store = Store::default();
     put(&mut store, "b", "1");
     let keeps = RequestOp::Put(PutRequest {
@@ -253,19 +260,19 @@ fn nothing_is_kept_of_what_all_keys_from_one_on_are_deleted_with() {
         ..PutRequest::default()
     });
     for ops in [
-        vec![delete_from("a"), keeps.clone()],
-        vec![keeps, delete_from("a")],
+        vec![delete_from_key("a"), keeps.clone()],
+        vec![keeps, delete_from_key("a")],
     ] {
         let request = Request::Txn(txn(vec![], ops, vec![]));
         assert_eq!(
-            refused(&mut store, request),
+            apply_err(&mut store, request),
             "etcdserver: duplicate key given in txn request"
         );
     }
 }
 
 #[test]
-fn nested_comparisons_look_at_the_state_before_the_transaction() {
+fn nested_compares_see_state_before_txn() {
     let mut store = Store::default();
     let inner = txn(
         vec![compare("new", Version(0), Equal)],
@@ -273,66 +280,70 @@ fn nested_comparisons_look_at_the_state_before_the_transaction() {
         vec![put_op("seen", "new")],
     );
     let ops = vec![put_op("new", "1"), RequestOp::Txn(inner)];
-    let done = run(&mut store, txn(vec![], ops, vec![]));
+    let txn_response = apply_txn(&mut store, txn(vec![], ops, vec![]));
     assert_eq!(store.get(b"seen").unwrap().value, "old");
-    assert_eq!(done.responses[1].revision, Revision(0), "as etcd's header");
+    assert_eq!(
+        txn_response.responses[1].revision,
+        Revision(0),
+        "as etcd's header"
+    );
 }
 
 #[test]
-fn what_would_fail_fails_before_anything_is_written() {
+fn failing_op_rejects_txn_before_any_write() {
     let mut store = Store::default();
     put(&mut store, "k", "0");
     let with = |op: RequestOp| Request::Txn(txn(vec![], vec![put_op("a", "1"), op], vec![]));
     let no_lease = PutRequest {
         lease: LeaseId(7),
-        ..put_with("b", "1")
+        ..put_request("b", "1")
     };
-    let words = refused(&mut store, with(RequestOp::Put(no_lease.clone())));
-    assert_eq!(words, "etcdserver: requested lease not found");
+    let message = apply_err(&mut store, with(RequestOp::Put(no_lease.clone())));
+    assert_eq!(message, "etcdserver: requested lease not found");
     let no_key = PutRequest {
         ignore_lease: true,
-        ..put_with("none", "1")
+        ..put_request("none", "1")
     };
-    let words = refused(&mut store, with(RequestOp::Put(no_key)));
-    assert_eq!(words, "etcdserver: key not found");
+    let message = apply_err(&mut store, with(RequestOp::Put(no_key)));
+    assert_eq!(message, "etcdserver: key not found");
     let nested = RequestOp::Txn(txn(vec![], vec![RequestOp::Put(no_lease)], vec![]));
-    let words = refused(&mut store, with(nested));
-    assert_eq!(words, "etcdserver: requested lease not found");
+    let message = apply_err(&mut store, with(nested));
+    assert_eq!(message, "etcdserver: requested lease not found");
     let at = |revision| {
         RequestOp::Range(RangeRequest {
             revision,
             ..range("k", "")
         })
     };
-    let words = refused(&mut store, with(at(3)));
-    assert!(words.ends_with("is a future revision"), "{words}");
-    did(&mut store, super::compaction::compact(2));
+    let message = apply_err(&mut store, with(at(3)));
+    assert!(message.ends_with("is a future revision"), "{message}");
+    apply_ok(&mut store, super::compaction::compact(2));
     put(&mut store, "k", "1");
-    let words = refused(&mut store, with(at(1)));
-    assert!(words.ends_with("has been compacted"), "{words}");
+    let message = apply_err(&mut store, with(at(1)));
+    assert!(message.ends_with("has been compacted"), "{message}");
     // Operations of the branch that is not taken do not matter.
-    run(&mut store, txn(vec![], vec![], vec![at(99)]));
+    apply_txn(&mut store, txn(vec![], vec![], vec![at(99)]));
 }
 
 #[test]
-fn there_may_be_128_operations_and_no_more() {
+fn txn_over_128_ops_is_rejected() {
     let compares = |count: usize| vec![compare("k", Version(0), Equal); count];
     let mut store = Store::default();
-    run(&mut store, txn(compares(128), vec![], vec![]));
+    apply_txn(&mut store, txn(compares(128), vec![], vec![]));
     let too_many = "etcdserver: too many operations in txn request";
-    let words = refused(&mut store, Request::Txn(txn(compares(129), vec![], vec![])));
-    assert_eq!(words, too_many);
+    let message = apply_err(&mut store, Request::Txn(txn(compares(129), vec![], vec![])));
+    assert_eq!(message, too_many);
     // A nested transaction shares the limit of the one around it.
     let around = |count| {
         let inner = RequestOp::Txn(txn(compares(count), vec![], vec![]));
         Request::Txn(txn(vec![], vec![inner], vec![]))
     };
-    did(&mut store, around(127));
-    assert_eq!(refused(&mut store, around(128)), too_many);
+    apply_ok(&mut store, around(127));
+    assert_eq!(apply_err(&mut store, around(128)), too_many);
 }
 
 #[test]
-fn a_transaction_that_only_reads_needs_no_log() {
+fn read_only_txn_is_not_write() {
     let reads = |serializable| {
         let read = RangeRequest {
             serializable,

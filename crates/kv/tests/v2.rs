@@ -1,6 +1,6 @@
 //! The store of version 2 (`v2-keys`, `v2-directories`, `v2-watch`).
 
-use super::support::did;
+use super::support::apply_ok;
 use quorum_kv::{
     Request, ResponseBody, Store, V2Action, V2Event, V2Method, V2Node, V2Request, V2Response,
 };
@@ -9,9 +9,9 @@ use quorum_kv::{
 const SECOND: u64 = 1_000_000;
 
 /// The store of three members that have just started.
-fn fresh() -> Store {
+fn new_cluster_store() -> Store {
     let mut store = Store::default();
-    store.count_v2_records(7);
+    store.advance_v2_index(7);
     store
 }
 
@@ -46,13 +46,13 @@ fn get(path: &str) -> V2Request {
 }
 
 fn apply(store: &mut Store, request: V2Request) -> V2Response {
-    match did(store, Request::V2(request)).body {
-        ResponseBody::V2(answer) => answer,
+    match apply_ok(store, Request::V2(request)).body {
+        ResponseBody::V2(response) => response,
         other => panic!("{other:?}"),
     }
 }
 
-fn done(store: &mut Store, request: V2Request) -> V2Event {
+fn apply_v2_ok(store: &mut Store, request: V2Request) -> V2Event {
     match apply(store, request) {
         V2Response::Event(event) => *event,
         other => panic!("{other:?}"),
@@ -60,11 +60,11 @@ fn done(store: &mut Store, request: V2Request) -> V2Event {
 }
 
 /// The error message, such as `100: Key not found (/nope) [10]`.
-fn error(store: &mut Store, request: V2Request) -> String {
+fn apply_v2_err(store: &mut Store, request: V2Request) -> String {
     let before = store.clone();
-    let answer = apply(store, request);
+    let response = apply(store, request);
     assert_eq!(*store, before, "nothing has changed");
-    match answer {
+    match response {
         V2Response::Error(error) => error.to_string(),
         other => panic!("{other:?}"),
     }
@@ -79,46 +79,49 @@ fn list(store: &Store, path: &str, recursive: bool) -> Vec<String> {
             walk(&node.nodes, out);
         }
     }
-    let asked = V2Request {
+    let list_request = V2Request {
         recursive,
         sorted: true,
         ..get(path)
     };
     let mut out = Vec::new();
-    walk(&store.v2().get(&asked).unwrap().node.nodes, &mut out);
+    walk(&store.v2().get(&list_request).unwrap().node.nodes, &mut out);
     out
 }
 
-fn indices(node: &V2Node) -> (u64, u64) {
+fn created_and_modified(node: &V2Node) -> (u64, u64) {
     (node.created_index, node.modified_index)
 }
 
 #[test]
-fn the_first_write_of_a_fresh_cluster_gets_8() {
-    let mut store = fresh();
-    let event = done(&mut store, set("/message", "Hello"));
-    assert_eq!(indices(&event.node), (8, 8));
+fn first_write_of_new_cluster_has_index_8() {
+    let mut store = new_cluster_store();
+    let event = apply_v2_ok(&mut store, set("/message", "Hello"));
+    assert_eq!(created_and_modified(&event.node), (8, 8));
     assert_eq!((event.action, event.prev_node), (V2Action::Set, None));
     assert_eq!(store.v2().index(), 8);
     assert_eq!(store.revision().0, 1, "it is not the revision of the keys");
 }
 
 #[test]
-fn to_set_a_file_replaces_it_and_to_update_it_does_not() {
-    let mut store = fresh();
-    done(&mut store, set("/message", "Hello"));
-    let event = done(&mut store, set("message", "Hello world"));
-    assert_eq!(indices(&event.node), (9, 9));
+fn set_resets_created_index_but_update_keeps_it() {
+    let mut store = new_cluster_store();
+    apply_v2_ok(&mut store, set("/message", "Hello"));
+    let event = apply_v2_ok(&mut store, set("message", "Hello world"));
+    assert_eq!(created_and_modified(&event.node), (9, 9));
     let prev = event.prev_node.unwrap();
-    assert_eq!((prev.key.as_str(), indices(&prev)), ("/message", (8, 8)));
+    assert_eq!(
+        (prev.key.as_str(), created_and_modified(&prev)),
+        ("/message", (8, 8))
+    );
     assert_eq!(prev.value.as_deref(), Some("Hello"));
     let update = V2Request {
         prev_exist: Some(true),
         ..set("/message", "w")
     };
-    let event = done(&mut store, update.clone());
+    let event = apply_v2_ok(&mut store, update.clone());
     assert_eq!(
-        (event.action, indices(&event.node)),
+        (event.action, created_and_modified(&event.node)),
         (V2Action::Update, (9, 10))
     );
     let absent = V2Request {
@@ -126,92 +129,95 @@ fn to_set_a_file_replaces_it_and_to_update_it_does_not() {
         ..update
     };
     assert_eq!(
-        error(&mut store, absent),
+        apply_v2_err(&mut store, absent),
         "100: Key not found (/absent) [10]"
     );
 }
 
 #[test]
-fn what_is_there_cannot_be_created_again() {
-    let mut store = fresh();
-    done(&mut store, mkdir("/dir"));
+fn create_rejects_existing_node() {
+    let mut store = new_cluster_store();
+    apply_v2_ok(&mut store, mkdir("/dir"));
     assert_eq!(
-        error(&mut store, mkdir("/dir")),
+        apply_v2_err(&mut store, mkdir("/dir")),
         "105: Key already exists (/dir) [8]"
     );
     let make = V2Request {
         dir: false,
         ..mkdir("/dir/k")
     };
-    let event = done(&mut store, make.clone());
+    let event = apply_v2_ok(&mut store, make.clone());
     assert_eq!(event.action, V2Action::Create);
     assert_eq!(
-        error(&mut store, make),
+        apply_v2_err(&mut store, make),
         "105: Key already exists (/dir/k) [9]"
     );
 }
 
 #[test]
-fn swaps_and_deletes_can_depend_on_the_value_or_the_index() {
-    let mut store = fresh();
-    done(&mut store, set("/message", "again"));
+fn conditional_swap_and_delete_check_value_and_index() {
+    let mut store = new_cluster_store();
+    apply_v2_ok(&mut store, set("/message", "again"));
     let swap = |value: &str, index| V2Request {
         prev_value: value.to_owned(),
         prev_index: index,
         ..set("/message", "x")
     };
-    let words = error(&mut store, swap("wrong", 0));
-    assert_eq!(words, "101: Compare failed ([wrong != again]) [8]");
-    let words = error(&mut store, swap("", 1));
-    assert_eq!(words, "101: Compare failed ([1 != 8]) [8]");
-    let words = error(&mut store, swap("wrong", 1));
-    assert_eq!(words, "101: Compare failed ([wrong != again] [1 != 8]) [8]");
-    let event = done(&mut store, swap("again", 8));
+    let message = apply_v2_err(&mut store, swap("wrong", 0));
+    assert_eq!(message, "101: Compare failed ([wrong != again]) [8]");
+    let message = apply_v2_err(&mut store, swap("", 1));
+    assert_eq!(message, "101: Compare failed ([1 != 8]) [8]");
+    let message = apply_v2_err(&mut store, swap("wrong", 1));
+    assert_eq!(
+        message,
+        "101: Compare failed ([wrong != again] [1 != 8]) [8]"
+    );
+    let event = apply_v2_ok(&mut store, swap("again", 8));
     assert_eq!(event.action, V2Action::CompareAndSwap);
-    assert_eq!(indices(&event.node), (8, 9));
+    assert_eq!(created_and_modified(&event.node), (8, 9));
     // The index is that of the last change, not of the creation.
-    let words = error(&mut store, swap("", 8));
-    assert_eq!(words, "101: Compare failed ([8 != 9]) [9]");
+    let message = apply_v2_err(&mut store, swap("", 8));
+    assert_eq!(message, "101: Compare failed ([8 != 9]) [9]");
     let remove = |value: &str| V2Request {
         prev_value: value.to_owned(),
         ..rm("/message")
     };
-    let words = error(&mut store, remove("nope"));
-    assert_eq!(words, "101: Compare failed ([nope != x]) [9]");
-    let event = done(&mut store, remove("x"));
+    let message = apply_v2_err(&mut store, remove("nope"));
+    assert_eq!(message, "101: Compare failed ([nope != x]) [9]");
+    let event = apply_v2_ok(&mut store, remove("x"));
     assert_eq!(event.action, V2Action::CompareAndDelete);
-    done(&mut store, mkdir("/dir"));
+    apply_v2_ok(&mut store, mkdir("/dir"));
     let dir = V2Request {
         path: "/dir".into(),
         ..swap("x", 0)
     };
-    assert_eq!(error(&mut store, dir), "102: Not a file (/dir) [11]");
+    assert_eq!(apply_v2_err(&mut store, dir), "102: Not a file (/dir) [11]");
 }
 
 #[test]
-fn a_deleted_file_is_told_with_its_last_value() {
-    let mut store = fresh();
-    done(&mut store, set("/message", "x"));
-    let event = done(&mut store, rm("/message"));
+fn delete_event_has_previous_value() {
+    let mut store = new_cluster_store();
+    apply_v2_ok(&mut store, set("/message", "x"));
+    let event = apply_v2_ok(&mut store, rm("/message"));
     assert_eq!(
-        (event.action, indices(&event.node)),
+        (event.action, created_and_modified(&event.node)),
         (V2Action::Delete, (8, 9))
     );
     assert_eq!(event.node.value, None);
     assert_eq!(event.prev_node.unwrap().value.as_deref(), Some("x"));
     assert_eq!(
-        error(&mut store, rm("/message")),
+        apply_v2_err(&mut store, rm("/message")),
         "100: Key not found (/message) [9]"
     );
 }
 
 #[test]
-fn directories_come_with_the_files_in_them() {
-    let mut store = fresh();
-    done(&mut store, mkdir("/dir"));
-    done(&mut store, set("/dir/k1", "v1"));
-    done(&mut store, set("/deep/er/key", "v"));
-    done(&mut store, set("/dir-2/x", "v"));
+fn set_creates_parent_directories() {
+    let mut store = new_cluster_store();
+    apply_v2_ok(&mut store, mkdir("/dir"));
+    apply_v2_ok(&mut store, set("/dir/k1", "v1"));
+    apply_v2_ok(&mut store, set("/deep/er/key", "v"));
+    apply_v2_ok(&mut store, set("/dir-2/x", "v"));
     assert_eq!(list(&store, "/", false), ["/deep/", "/dir/", "/dir-2/"]);
     assert_eq!(list(&store, "/dir", false), ["/dir/k1"]);
     let all = list(&store, "", true);
@@ -228,7 +234,11 @@ fn directories_come_with_the_files_in_them() {
         ]
     );
     let deep = store.v2().get(&get("/deep/er")).unwrap().node;
-    assert_eq!(indices(&deep), (10, 10), "that of the file in it");
+    assert_eq!(
+        created_and_modified(&deep),
+        (10, 10),
+        "that of the file in it"
+    );
     let file = store.v2().get(&get("/dir/k1")).unwrap();
     assert_eq!(
         (file.action, file.node.value),
@@ -237,20 +247,20 @@ fn directories_come_with_the_files_in_them() {
 }
 
 #[test]
-fn names_that_begin_with_an_underscore_are_not_listed() {
-    let mut store = fresh();
-    done(&mut store, set("/dir/_hidden", "v"));
-    done(&mut store, set("/dir/shown", "v"));
+fn underscore_names_are_not_listed() {
+    let mut store = new_cluster_store();
+    apply_v2_ok(&mut store, set("/dir/_hidden", "v"));
+    apply_v2_ok(&mut store, set("/dir/shown", "v"));
     assert_eq!(list(&store, "/dir", false), ["/dir/shown"]);
     assert!(store.v2().get(&get("/dir/_hidden")).is_ok());
 }
 
 #[test]
-fn files_are_no_directories_nor_the_other_way_round() {
-    let mut store = fresh();
-    done(&mut store, mkdir("/dir"));
-    done(&mut store, set("/dir/k1", "v1"));
-    for (request, words) in [
+fn file_and_directory_mismatches_return_errors() {
+    let mut store = new_cluster_store();
+    apply_v2_ok(&mut store, mkdir("/dir"));
+    apply_v2_ok(&mut store, set("/dir/k1", "v1"));
+    for (request, message) in [
         (set("/dir", "v"), "102: Not a file (/dir) [9]"),
         (
             set("/dir/k1/child", "v"),
@@ -282,13 +292,17 @@ fn files_are_no_directories_nor_the_other_way_round() {
             "300: Raft Internal Error (nodePath /1/dir : Not a file ()) [0]",
         ),
     ] {
-        assert_eq!(error(&mut store, request.clone()), words, "{request:?}");
+        assert_eq!(
+            apply_v2_err(&mut store, request.clone()),
+            message,
+            "{request:?}"
+        );
     }
 }
 
 #[test]
-fn nobody_may_change_the_root() {
-    let mut store = fresh();
+fn root_is_read_only() {
+    let mut store = new_cluster_store();
     let update = V2Request {
         prev_exist: Some(true),
         ..set("/", "x")
@@ -298,63 +312,66 @@ fn nobody_may_change_the_root() {
         ..rm("/")
     };
     for request in [set("/", "x"), mkdir("/"), update, rm("/"), all] {
-        assert_eq!(error(&mut store, request), "107: Root is read only (/) [7]");
+        assert_eq!(
+            apply_v2_err(&mut store, request),
+            "107: Root is read only (/) [7]"
+        );
     }
 }
 
 #[test]
-fn a_directory_is_removed_when_empty_or_with_all_that_is_in_it() {
-    let mut store = fresh();
-    done(&mut store, mkdir("/dir2"));
+fn directory_is_deleted_if_empty_or_recursive() {
+    let mut store = new_cluster_store();
+    apply_v2_ok(&mut store, mkdir("/dir2"));
     let empty = V2Request {
         dir: true,
         ..rm("/dir2")
     };
-    done(&mut store, empty);
-    done(&mut store, set("/dir/a/b", "v"));
-    done(&mut store, set("/dirt", "v"));
+    apply_v2_ok(&mut store, empty);
+    apply_v2_ok(&mut store, set("/dir/a/b", "v"));
+    apply_v2_ok(&mut store, set("/dirt", "v"));
     let all = V2Request {
         recursive: true,
         ..rm("/dir")
     };
-    let event = done(&mut store, all);
+    let event = apply_v2_ok(&mut store, all);
     assert!(event.node.dir && event.node.value.is_none());
     assert_eq!(list(&store, "/", true), ["/dirt"]);
 }
 
 #[test]
-fn files_in_order_are_named_by_the_index() {
-    let mut store = fresh();
+fn in_order_keys_are_named_by_index() {
+    let mut store = new_cluster_store();
     let queue = request(V2Method::Post, "/queue", "a");
-    let first = done(&mut store, queue.clone());
+    let first = apply_v2_ok(&mut store, queue.clone());
     assert_eq!(first.action, V2Action::Create);
-    done(&mut store, queue);
+    apply_v2_ok(&mut store, queue);
     let files = ["/queue/00000000000000000008", "/queue/00000000000000000009"];
     assert_eq!(list(&store, "/queue", false), files);
 }
 
 #[test]
-fn paths_are_cleaned() {
-    let mut store = fresh();
-    let event = done(&mut store, set("a//b/../c/./", "v"));
+fn paths_are_normalized() {
+    let mut store = new_cluster_store();
+    let event = apply_v2_ok(&mut store, set("a//b/../c/./", "v"));
     assert_eq!(event.node.key, "/a/c");
 }
 
 #[test]
-fn what_has_a_time_to_live_vanishes_by_the_leaders_clock() {
-    let mut store = fresh();
-    let lives = |path: &str, seconds: u64| V2Request {
+fn sync_deletes_expired_nodes() {
+    let mut store = new_cluster_store();
+    let with_ttl = |path: &str, seconds: u64| V2Request {
         expiration: (100 + seconds) * SECOND,
         ..set(path, "v")
     };
-    let event = done(&mut store, lives("/ttl", 60));
+    let event = apply_v2_ok(&mut store, with_ttl("/ttl", 60));
     assert_eq!((event.node.ttl, event.node.expiration), (60, 160 * SECOND));
     let dir = V2Request {
         dir: true,
-        ..lives("/dir", 50)
+        ..with_ttl("/dir", 50)
     };
-    done(&mut store, dir);
-    done(&mut store, set("/dir/file", "v"));
+    apply_v2_ok(&mut store, dir);
+    apply_v2_ok(&mut store, set("/dir/file", "v"));
     let later = V2Request {
         time: 100 * SECOND + 1_500_000,
         ..get("/ttl")
@@ -372,7 +389,7 @@ fn what_has_a_time_to_live_vanishes_by_the_leaders_clock() {
     assert_eq!(store.v2().index(), 11);
     apply(&mut store, sync(170));
     assert_eq!(
-        error(&mut store, get("/ttl")),
+        apply_v2_err(&mut store, get("/ttl")),
         "100: Key not found (/ttl) [12]"
     );
     let expired = store.v2().watch("/ttl", false, 9).unwrap().unwrap();
@@ -381,25 +398,25 @@ fn what_has_a_time_to_live_vanishes_by_the_leaders_clock() {
 }
 
 #[test]
-fn another_write_gives_another_time_to_live_or_none() {
-    let mut store = fresh();
-    let lives = V2Request {
+fn update_replaces_or_clears_ttl() {
+    let mut store = new_cluster_store();
+    let with_ttl = V2Request {
         expiration: 160 * SECOND,
         ..set("/k", "v")
     };
-    done(&mut store, lives.clone());
+    apply_v2_ok(&mut store, with_ttl.clone());
     let update = V2Request {
         prev_exist: Some(true),
         ..set("/k", "w")
     };
-    done(&mut store, update.clone());
+    apply_v2_ok(&mut store, update.clone());
     assert_eq!(store.v2().next_expiration(), None);
     let refresh = V2Request {
         refresh: true,
         expiration: 200 * SECOND,
         ..update
     };
-    let event = done(&mut store, refresh);
+    let event = apply_v2_ok(&mut store, refresh);
     assert_eq!(
         (event.node.value.as_deref(), event.refresh),
         (Some("w"), true)
@@ -409,34 +426,37 @@ fn another_write_gives_another_time_to_live_or_none() {
     let absent = V2Request {
         refresh: true,
         path: "/none".into(),
-        ..lives
+        ..with_ttl
     };
-    assert_eq!(error(&mut store, absent), "100: Key not found (/none) [10]");
+    assert_eq!(
+        apply_v2_err(&mut store, absent),
+        "100: Key not found (/none) [10]"
+    );
 }
 
 /// The events of a watch that begins before the `story`, and waits for what comes.
-fn told(story: &[V2Request], path: &str, recursive: bool) -> Vec<String> {
-    let mut store = fresh();
-    done(&mut store, set("/w", "0"));
-    let mut seen = store.v2().index();
-    for request in story {
-        done(&mut store, request.clone());
+fn watch_events(requests: &[V2Request], path: &str, recursive: bool) -> Vec<String> {
+    let mut store = new_cluster_store();
+    apply_v2_ok(&mut store, set("/w", "0"));
+    let mut after_index = store.v2().index();
+    for request in requests {
+        apply_v2_ok(&mut store, request.clone());
     }
-    let mut told = Vec::new();
-    while let Some(event) = store.v2().next_event(path, recursive, seen) {
-        seen = event.node.modified_index;
-        told.push(format!("{} {}", event.action.name(), event.node.key));
+    let mut events = Vec::new();
+    while let Some(event) = store.v2().next_event(path, recursive, after_index) {
+        after_index = event.node.modified_index;
+        events.push(format!("{} {}", event.action.name(), event.node.key));
     }
-    told
+    events
 }
 
 #[test]
-fn a_watch_is_told_of_its_path_and_if_recursive_of_all_below() {
+fn watch_sees_its_path_and_descendants_if_recursive() {
     let recursive = |path: &str| V2Request {
         recursive: true,
         ..rm(path)
     };
-    let story = [
+    let requests = [
         set("/w", "1"),
         set("/tree/a", "1"),
         set("/tree/b/c", "2"),
@@ -445,27 +465,30 @@ fn a_watch_is_told_of_its_path_and_if_recursive_of_all_below() {
         rm("/w"),
         recursive("/tree"),
     ];
-    assert_eq!(told(&story, "/w", false), ["set /w", "delete /w"]);
+    assert_eq!(
+        watch_events(&requests, "/w", false),
+        ["set /w", "delete /w"]
+    );
     let tree = ["set /tree/a", "set /tree/b/c", "delete /tree"];
-    assert_eq!(told(&story, "/tree", true), tree);
-    assert_eq!(told(&story, "/tree", false), ["delete /tree"]);
+    assert_eq!(watch_events(&requests, "/tree", true), tree);
+    assert_eq!(watch_events(&requests, "/tree", false), ["delete /tree"]);
     // A watch of a file sees that its directory is removed; a watch of a path that does not exist
     // does not.
     assert_eq!(
-        told(&story, "/tree/a", false),
+        watch_events(&requests, "/tree/a", false),
         ["set /tree/a", "delete /tree"]
     );
-    assert_eq!(told(&story, "/tree/none", false), [""; 0]);
-    assert_eq!(told(&story, "/tree/_secret", false).len(), 2);
-    assert_eq!(told(&story, "", true).len(), 6);
+    assert_eq!(watch_events(&requests, "/tree/none", false), [""; 0]);
+    assert_eq!(watch_events(&requests, "/tree/_secret", false).len(), 2);
+    assert_eq!(watch_events(&requests, "", true).len(), 6);
 }
 
 #[test]
-fn a_watch_can_begin_in_the_past() {
-    let mut store = fresh();
-    done(&mut store, set("/w", "0"));
-    done(&mut store, set("/x", "0"));
-    done(&mut store, set("/w", "1"));
+fn watch_starts_at_past_index() {
+    let mut store = new_cluster_store();
+    apply_v2_ok(&mut store, set("/w", "0"));
+    apply_v2_ok(&mut store, set("/x", "0"));
+    apply_v2_ok(&mut store, set("/w", "1"));
     let since = |index| store.v2().watch("/w", false, index).unwrap();
     let first = since(1).unwrap();
     assert_eq!(first.node.modified_index, 8);
@@ -476,20 +499,20 @@ fn a_watch_can_begin_in_the_past() {
 }
 
 #[test]
-fn only_the_last_1000_changes_are_remembered() {
-    let mut store = fresh();
+fn event_history_keeps_last_1000_changes() {
+    let mut store = new_cluster_store();
     for _ in 0..2_000 {
-        done(&mut store, set("/w", "0"));
+        apply_v2_ok(&mut store, set("/w", "0"));
     }
     assert_eq!(store.v2().index(), 2_007);
     assert!(store.v2().watch("/w", false, 1_008).is_ok());
-    let words = store
+    let message = store
         .v2()
         .watch("/w", false, 1_007)
         .unwrap_err()
         .to_string();
     assert_eq!(
-        words,
+        message,
         "401: The event in requested index is outdated and cleared \
          (the requested history has been cleared [1008/1007]) [2007]"
     );

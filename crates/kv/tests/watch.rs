@@ -6,36 +6,36 @@ use quorum_kv::{
 };
 
 /// The changes in the transcript: foo, foo1, foo2, foo, goo, and then all foos are deleted.
-fn story() -> Store {
+fn store_with_history() -> Store {
     let mut store = Store::default();
     put(&mut store, "foo", "bar");
     put(&mut store, "foo1", "bar1");
     put(&mut store, "foo2", "bar2");
     put(&mut store, "foo", "bar3");
     put(&mut store, "goo", "x");
-    delete(&mut store, del("foo", ""));
-    delete(&mut store, del("foo", "fop"));
+    delete(&mut store, delete_request("foo", ""));
+    delete(&mut store, delete_request("foo", "fop"));
     put(&mut store, "foo", "");
     store
 }
 
 #[test]
-fn a_key_a_range_or_a_prefix_is_heard_of() {
-    let store = story();
+fn watch_matches_key_range_or_prefix() {
+    let store = store_with_history();
     let one = ["PUT foo bar", "PUT foo bar3", "DELETE foo", "PUT foo "];
-    assert_eq!(heard(&store, range("foo", ""), 2, false), one);
-    let two = heard(&store, range("foo", "foo2"), 2, false);
+    assert_eq!(watch_events(&store, range("foo", ""), 2, false), one);
+    let two = watch_events(&store, range("foo", "foo2"), 2, false);
     assert_eq!(two.len(), 6);
     assert_eq!(two[4], "DELETE foo1");
-    assert_eq!(heard(&store, prefix("foo"), 2, false).len(), 8);
-    assert_eq!(heard(&store, everything(), 2, false).len(), 9);
+    assert_eq!(watch_events(&store, prefix("foo"), 2, false).len(), 8);
+    assert_eq!(watch_events(&store, all_keys(), 2, false).len(), 9);
 }
 
 #[test]
-fn what_was_there_before_is_told_if_asked() {
-    let store = story();
+fn events_include_prev_kv_if_requested() {
+    let store = store_with_history();
     assert_eq!(
-        heard(&store, range("foo", ""), 2, true),
+        watch_events(&store, range("foo", ""), 2, true),
         [
             "PUT foo bar",
             "PUT foo bar3 [bar]",
@@ -46,10 +46,13 @@ fn what_was_there_before_is_told_if_asked() {
 }
 
 #[test]
-fn a_watch_begins_at_its_revision_and_goes_on_after_the_last() {
-    let mut store = story();
-    assert_eq!(heard(&store, range("foo", ""), 7, false).len(), 2);
-    assert_eq!(heard(&store, range("foo", ""), 8, false), ["PUT foo "]);
+fn watch_starts_at_revision_and_resumes_at_next() {
+    let mut store = store_with_history();
+    assert_eq!(watch_events(&store, range("foo", ""), 7, false).len(), 2);
+    assert_eq!(
+        watch_events(&store, range("foo", ""), 8, false),
+        ["PUT foo "]
+    );
     let filter = WatchFilter {
         range: KeyRange::prefix("foo"),
         ..WatchFilter::default()
@@ -65,23 +68,23 @@ fn a_watch_begins_at_its_revision_and_goes_on_after_the_last() {
 }
 
 #[test]
-fn all_changes_of_a_transaction_come_together_in_their_order() {
+fn txn_events_arrive_together_in_order() {
     let mut store = Store::default();
     let ops = [("k", "5"), ("j", "2"), ("new", "1")];
-    let ops = ops.map(|(key, value)| RequestOp::Put(put_with(key, value)));
+    let ops = ops.map(|(key, value)| RequestOp::Put(put_request(key, value)));
     let txn = TxnRequest {
         success: ops.to_vec(),
         ..TxnRequest::default()
     };
-    did(&mut store, Request::Txn(txn));
-    let told = heard(&store, everything(), 2, false);
-    assert_eq!(told, ["PUT k 5", "PUT j 2", "PUT new 1"]);
+    apply_ok(&mut store, Request::Txn(txn));
+    let events = watch_events(&store, all_keys(), 2, false);
+    assert_eq!(events, ["PUT k 5", "PUT j 2", "PUT new 1"]);
     assert_eq!(store.revision(), Revision(2));
 }
 
 #[test]
-fn a_delete_tells_its_key_and_revision_and_nothing_else() {
-    let store = story();
+fn delete_event_has_only_key_and_revision() {
+    let store = store_with_history();
     let filter = WatchFilter {
         range: KeyRange::prefix("foo"),
         no_put: true,
@@ -99,8 +102,8 @@ fn a_delete_tells_its_key_and_revision_and_nothing_else() {
 }
 
 #[test]
-fn puts_or_deletes_can_be_left_out() {
-    let store = story();
+fn filter_omits_puts_or_deletes() {
+    let store = store_with_history();
     let count = |no_put, no_delete| {
         let filter = WatchFilter {
             range: KeyRange::prefix(""),
@@ -115,7 +118,7 @@ fn puts_or_deletes_can_be_left_out() {
 }
 
 #[test]
-fn a_long_past_comes_in_parts_that_hold_whole_revisions() {
+fn long_history_is_batched_by_revision() {
     let mut store = Store::default();
     for _ in 0..1_500 {
         put(&mut store, "k", "v");

@@ -367,7 +367,7 @@ impl World {
         }
         let founders = self.founders(&cluster, &restore.token);
         let owner = founders.owner(&restore.name);
-        let store = store.restored(restore.bump_revision);
+        let store = store.into_restored(restore.bump_revision);
         // As in etcd, it looks as if the first entries of the log had added the members.
         let (index, term) = (Index(1), self.first_term(founders.cluster));
         let mut start = PersistentState::new(ConfState::from_voters(founders.ids()));
@@ -460,7 +460,7 @@ impl Founders {
 
     /// The snapshot with which the cluster begins.
     fn snapshot(&self, index: Index, term: Term, mut store: Store) -> Arc<Snapshot> {
-        store.count_v2_records(self.members.len() as u64);
+        store.advance_v2_index(self.members.len() as u64);
         let roster = Roster::founded(self.members.clone());
         Arc::new(Snapshot {
             index,

@@ -14,11 +14,11 @@ impl Auth {
     ///
     /// # Errors
     /// Why the caller must not.
-    pub(crate) fn check(
+    pub(crate) fn check_request(
         &self,
         caller: &Caller,
         request: &Request,
-        keys: &dyn Fn(LeaseId) -> Vec<Bytes>,
+        lease_keys: &dyn Fn(LeaseId) -> Vec<Bytes>,
     ) -> Result<(), KvError> {
         if !self.status().enabled {
             return Ok(());
@@ -27,11 +27,11 @@ impl Auth {
             Request::Range(range) => {
                 self.check_read(caller, &KeyRange::new(&range.key, &range.range_end))
             }
-            Request::Put(put) => self.check_put(caller, put, keys),
+            Request::Put(put) => self.check_put(caller, put, lease_keys),
             Request::DeleteRange(delete) => self.check_delete(caller, delete),
             Request::Txn(txn) => self.check_txn(caller, txn),
-            Request::LeaseRevoke(lease) => self.check_lease(caller, &keys(*lease)),
-            Request::Auth(request) => self.check_auth(caller, request),
+            Request::LeaseRevoke(lease) => self.check_lease_keys(caller, &lease_keys(*lease)),
+            Request::Auth(request) => self.check_auth_request(caller, request),
             Request::Compaction(_)
             | Request::LeaseGrant(_)
             | Request::Alarm(_)
@@ -53,40 +53,41 @@ impl Auth {
     }
 
     pub(crate) fn check_read(&self, caller: &Caller, range: &KeyRange) -> Result<(), KvError> {
-        self.check_keys(caller, range, PermissionType::Read)
+        self.check_range_permission(caller, range, PermissionType::Read)
     }
 
     fn check_put(
         &self,
         caller: &Caller,
         put: &PutRequest,
-        keys: &dyn Fn(LeaseId) -> Vec<Bytes>,
+        lease_keys: &dyn Fn(LeaseId) -> Vec<Bytes>,
     ) -> Result<(), KvError> {
-        self.check_keys(caller, &point(&put.key), PermissionType::Write)?;
+        self.check_range_permission(caller, &single_key_range(&put.key), PermissionType::Write)?;
         if put.lease.is_some() {
-            self.check_lease(caller, &keys(put.lease))?;
+            self.check_lease_keys(caller, &lease_keys(put.lease))?;
         }
         if put.prev_kv {
-            self.check_read(caller, &point(&put.key))?;
+            self.check_read(caller, &single_key_range(&put.key))?;
         }
         Ok(())
     }
 
     fn check_delete(&self, caller: &Caller, delete: &DeleteRangeRequest) -> Result<(), KvError> {
         let range = KeyRange::new(&delete.key, &delete.range_end);
-        self.check_keys(caller, &range, PermissionType::Write)?;
+        self.check_range_permission(caller, &range, PermissionType::Write)?;
         match delete.prev_kv {
             true => self.check_read(caller, &range),
             false => Ok(()),
         }
     }
 
-    fn check_lease(&self, caller: &Caller, keys: &[Bytes]) -> Result<(), KvError> {
+    fn check_lease_keys(&self, caller: &Caller, keys: &[Bytes]) -> Result<(), KvError> {
         if self.check_admin(caller).is_ok() {
             return Ok(());
         }
-        keys.iter()
-            .try_for_each(|key| self.check_keys(caller, &point(key), PermissionType::Write))
+        keys.iter().try_for_each(|key| {
+            self.check_range_permission(caller, &single_key_range(key), PermissionType::Write)
+        })
     }
 
     fn check_txn(&self, caller: &Caller, txn: &TxnRequest) -> Result<(), KvError> {
@@ -99,7 +100,11 @@ impl Auth {
                     self.check_read(caller, &KeyRange::new(&range.key, &range.range_end))?;
                 }
                 RequestOp::Put(put) => {
-                    self.check_keys(caller, &point(&put.key), PermissionType::Write)?;
+                    self.check_range_permission(
+                        caller,
+                        &single_key_range(&put.key),
+                        PermissionType::Write,
+                    )?;
                 }
                 RequestOp::DeleteRange(delete) => self.check_delete(caller, delete)?,
                 RequestOp::Txn(txn) => self.check_txn(caller, txn)?,
@@ -109,27 +114,27 @@ impl Auth {
     }
 
     /// Only the administrator manages users and roles, but everybody may ask about themselves.
-    fn check_auth(&self, caller: &Caller, request: &AuthRequest) -> Result<(), KvError> {
-        let own = match request {
+    fn check_auth_request(&self, caller: &Caller, request: &AuthRequest) -> Result<(), KvError> {
+        let is_about_caller = match request {
             AuthRequest::Authenticate(_) => true,
             AuthRequest::UserGet(name) => *name == caller.user,
             AuthRequest::RoleGet(role) => {
                 let user = self.user(&caller.user);
-                user.is_some_and(|user| user.has(role))
+                user.is_some_and(|user| user.has_role(role))
             }
             _ => false,
         };
-        if own {
+        if is_about_caller {
             return Ok(());
         }
         self.check_admin(caller)
     }
 
-    fn check_keys(
+    fn check_range_permission(
         &self,
         caller: &Caller,
         range: &KeyRange,
-        wanted: PermissionType,
+        required: PermissionType,
     ) -> Result<(), KvError> {
         let status = self.status();
         if !status.enabled {
@@ -138,30 +143,33 @@ impl Auth {
         require(caller.revision > 0, KvError::UserEmpty)?;
         require(caller.revision >= status.revision, KvError::AuthOldRevision)?;
         let user = self.user(&caller.user).ok_or(KvError::PermissionDenied)?;
-        let permitted = user.is_root() || self.covers(user, range, wanted);
+        let permitted = user.is_root() || self.is_range_permitted(user, range, required);
         require(permitted, KvError::PermissionDenied)
     }
 
     /// Returns whether the permissions of the user's roles, put together, cover the range.
-    fn covers(&self, user: &User, range: &KeyRange, wanted: PermissionType) -> bool {
+    fn is_range_permitted(&self, user: &User, range: &KeyRange, required: PermissionType) -> bool {
         let mut permitted = Vec::new();
         for role in user.roles.iter().filter_map(|name| self.role(name)) {
-            for known in &role.permissions {
-                if known.kind == wanted || known.kind == PermissionType::ReadWrite {
-                    permitted.push(KeyRange::new(&known.key, &known.range_end));
+            for granted in &role.permissions {
+                if granted.kind == required || granted.kind == PermissionType::ReadWrite {
+                    permitted.push(KeyRange::new(&granted.key, &granted.range_end));
                 }
             }
         }
-        let mut reached = range.key.clone();
-        while let Some(next) = permitted.iter().find(|known| known.contains(&reached)) {
+        let mut covered_until = range.key.clone();
+        while let Some(next) = permitted
+            .iter()
+            .find(|granted| granted.contains(&covered_until))
+        {
             if next.is_open() || range.is_point() {
                 return true;
             }
-            reached = match next.is_point() {
-                true => [&reached[..], &[0]].concat().into(),
+            covered_until = match next.is_point() {
+                true => [&covered_until[..], &[0]].concat().into(),
                 false => next.range_end.clone(),
             };
-            if !range.is_open() && reached >= range.range_end {
+            if !range.is_open() && covered_until >= range.range_end {
                 return true;
             }
         }
@@ -169,6 +177,6 @@ impl Auth {
     }
 }
 
-fn point(key: &Bytes) -> KeyRange {
+fn single_key_range(key: &Bytes) -> KeyRange {
     KeyRange::new(key, &Bytes::new())
 }

@@ -25,7 +25,7 @@ pub struct Auth {
 pub(super) struct User {
     name: UserName,
     /// `None` for a user that cannot log in with a password.
-    password: Option<u64>,
+    password_hash: Option<u64>,
     /// Sorted.
     pub roles: Vec<RoleName>,
 }
@@ -39,7 +39,7 @@ pub(super) struct Role {
 
 impl_struct_codec! {
     Auth { status, users, roles }
-    User { name, password, roles }
+    User { name, password_hash, roles }
     Role { name, permissions }
 }
 
@@ -57,11 +57,11 @@ impl Default for Auth {
 impl User {
     /// Returns whether the user may do everything.
     pub fn is_root(&self) -> bool {
-        self.has(ROOT)
+        self.has_role(ROOT)
     }
 
-    pub fn has(&self, role: &str) -> bool {
-        self.roles.iter().any(|known| known == role)
+    pub fn has_role(&self, role: &str) -> bool {
+        self.roles.iter().any(|granted| granted == role)
     }
 }
 
@@ -71,9 +71,9 @@ impl Auth {
     }
 
     /// How many records etcd's database has for them: each user and role, the revision, and that authentication is on.
-    pub(crate) fn records(&self) -> u64 {
-        let known = self.users.len() + self.roles.len();
-        known as u64 + 1 + u64::from(self.status.enabled)
+    pub(crate) fn record_count(&self) -> u64 {
+        let count = self.users.len() + self.roles.len();
+        count as u64 + 1 + u64::from(self.status.enabled)
     }
 
     /// Checks a password, before a member lets the user log in. Returns the caller for the user's
@@ -84,7 +84,7 @@ impl Auth {
     pub fn check_password(&self, credentials: &Credentials) -> Result<Caller, KvError> {
         require(self.status.enabled, KvError::AuthNotEnabled)?;
         let user = self.user(&credentials.name).ok_or(KvError::AuthFailed)?;
-        match user.password {
+        match user.password_hash {
             None => Err(KvError::NoPasswordUser),
             Some(password) if password != credentials.password => Err(KvError::AuthFailed),
             Some(_) => Ok(Caller {
@@ -95,11 +95,11 @@ impl Auth {
     }
 
     pub(super) fn user(&self, name: &str) -> Option<&User> {
-        self.users.get(place_of_user(&self.users, name).ok()?)
+        self.users.get(search_users(&self.users, name).ok()?)
     }
 
     pub(super) fn role(&self, name: &str) -> Option<&Role> {
-        self.roles.get(place_of_role(&self.roles, name).ok()?)
+        self.roles.get(search_roles(&self.roles, name).ok()?)
     }
 
     /// Carries out a request. That its caller may make it was checked before.
@@ -157,50 +157,50 @@ impl Auth {
     fn authenticate(&self, credentials: &Credentials) -> Result<AuthResponse, KvError> {
         require(self.status.enabled, KvError::AuthNotEnabled)?;
         let user = self.user(&credentials.name).ok_or(KvError::AuthFailed)?;
-        user.password.ok_or(KvError::AuthFailed)?;
+        user.password_hash.ok_or(KvError::AuthFailed)?;
         Ok(AuthResponse::Done)
     }
 
     /// While authentication is enabled, refuses changes after which nobody could manage anything
     /// any more.
-    fn refuse_lockout(&self, locks_out: bool) -> Result<(), KvError> {
+    fn check_no_lockout(&self, locks_out: bool) -> Result<(), KvError> {
         require(!self.status.enabled || !locks_out, KvError::InvalidAuthMgmt)
     }
 
     fn user_mut(&mut self, name: &str) -> Result<&mut User, KvError> {
-        let place = place_of_user(&self.users, name).map_err(|_| KvError::UserNotFound)?;
-        Ok(&mut self.users[place])
+        let index = search_users(&self.users, name).map_err(|_| KvError::UserNotFound)?;
+        Ok(&mut self.users[index])
     }
 
     fn role_mut(&mut self, name: &str) -> Result<&mut Role, KvError> {
-        let place = place_of_role(&self.roles, name).map_err(|_| KvError::RoleNotFound)?;
-        Ok(&mut self.roles[place])
+        let index = search_roles(&self.roles, name).map_err(|_| KvError::RoleNotFound)?;
+        Ok(&mut self.roles[index])
     }
 
     fn add_user(&mut self, add: &UserAddRequest) -> Result<bool, KvError> {
         require(!add.name.is_empty(), KvError::UserEmpty)?;
-        let Err(place) = place_of_user(&self.users, &add.name) else {
+        let Err(index) = search_users(&self.users, &add.name) else {
             return Err(KvError::UserAlreadyExists);
         };
         let user = User {
             name: add.name.clone(),
-            password: add.password,
+            password_hash: add.password,
             roles: Vec::new(),
         };
-        self.users.insert(place, user);
+        self.users.insert(index, user);
         Ok(true)
     }
 
     fn delete_user(&mut self, name: &str) -> Result<bool, KvError> {
-        self.refuse_lockout(name == ROOT)?;
-        let place = place_of_user(&self.users, name).map_err(|_| KvError::UserNotFound)?;
-        self.users.remove(place);
+        self.check_no_lockout(name == ROOT)?;
+        let index = search_users(&self.users, name).map_err(|_| KvError::UserNotFound)?;
+        self.users.remove(index);
         Ok(true)
     }
 
     fn change_password(&mut self, change: &Credentials) -> Result<bool, KvError> {
         let user = self.user_mut(&change.name)?;
-        if let Some(password) = &mut user.password {
+        if let Some(password) = &mut user.password_hash {
             *password = change.password;
         }
         Ok(true)
@@ -213,39 +213,39 @@ impl Auth {
             self.role_mut(&grant.role)?;
         }
         let user = self.user_mut(&grant.user)?;
-        let Err(place) = user.roles.binary_search(&grant.role) else {
+        let Err(index) = user.roles.binary_search(&grant.role) else {
             return Ok(false);
         };
-        user.roles.insert(place, grant.role.clone());
+        user.roles.insert(index, grant.role.clone());
         Ok(true)
     }
 
     fn revoke_role(&mut self, revoke: &UserRole) -> Result<bool, KvError> {
-        self.refuse_lockout(revoke.user == ROOT && revoke.role == ROOT)?;
+        self.check_no_lockout(revoke.user == ROOT && revoke.role == ROOT)?;
         let user = self.user_mut(&revoke.user)?;
-        let place = user.roles.binary_search(&revoke.role);
+        let index = user.roles.binary_search(&revoke.role);
         user.roles
-            .remove(place.map_err(|_| KvError::RoleNotGranted)?);
+            .remove(index.map_err(|_| KvError::RoleNotGranted)?);
         Ok(true)
     }
 
     fn add_role(&mut self, name: &RoleName) -> Result<bool, KvError> {
         require(!name.is_empty(), KvError::RoleEmpty)?;
-        let Err(place) = place_of_role(&self.roles, name) else {
+        let Err(index) = search_roles(&self.roles, name) else {
             return Err(KvError::RoleAlreadyExists);
         };
         let role = Role {
             name: name.clone(),
             permissions: Vec::new(),
         };
-        self.roles.insert(place, role);
+        self.roles.insert(index, role);
         Ok(true)
     }
 
     fn delete_role(&mut self, name: &str) -> Result<bool, KvError> {
-        self.refuse_lockout(name == ROOT)?;
-        let place = place_of_role(&self.roles, name).map_err(|_| KvError::RoleNotFound)?;
-        self.roles.remove(place);
+        self.check_no_lockout(name == ROOT)?;
+        let index = search_roles(&self.roles, name).map_err(|_| KvError::RoleNotFound)?;
+        self.roles.remove(index);
         for user in &mut self.users {
             user.roles.retain(|role| role != name);
         }
@@ -254,15 +254,15 @@ impl Auth {
 
     fn grant_permission(&mut self, grant: &RolePermission) -> Result<bool, KvError> {
         let permission = &grant.permission;
-        require(is_valid(permission), KvError::InvalidAuthMgmt)?;
+        require(is_valid_permission(permission), KvError::InvalidAuthMgmt)?;
         let role = self.role_mut(&grant.role)?;
-        let same = |known: &&mut Permission| same_keys(known, permission);
+        let same = |existing: &&mut Permission| has_same_range(existing, permission);
         match role.permissions.iter_mut().find(same) {
-            Some(known) => known.kind = permission.kind,
+            Some(existing) => existing.kind = permission.kind,
             None => {
-                let after = |known: &Permission| known.key <= permission.key;
-                let place = role.permissions.partition_point(after);
-                role.permissions.insert(place, permission.clone());
+                let sorts_before = |existing: &Permission| existing.key <= permission.key;
+                let index = role.permissions.partition_point(sorts_before);
+                role.permissions.insert(index, permission.clone());
             }
         }
         Ok(true)
@@ -270,27 +270,27 @@ impl Auth {
 
     fn revoke_permission(&mut self, revoke: &RolePermission) -> Result<bool, KvError> {
         let role = self.role_mut(&revoke.role)?;
-        let same = |known: &Permission| same_keys(known, &revoke.permission);
-        let place = role.permissions.iter().position(same);
+        let same = |existing: &Permission| has_same_range(existing, &revoke.permission);
+        let index = role.permissions.iter().position(same);
         role.permissions
-            .remove(place.ok_or(KvError::PermissionNotGranted)?);
+            .remove(index.ok_or(KvError::PermissionNotGranted)?);
         Ok(true)
     }
 }
 
-fn place_of_user(users: &[User], name: &str) -> Result<usize, usize> {
+fn search_users(users: &[User], name: &str) -> Result<usize, usize> {
     users.binary_search_by(|user| user.name.as_str().cmp(name))
 }
 
-fn place_of_role(roles: &[Role], name: &str) -> Result<usize, usize> {
+fn search_roles(roles: &[Role], name: &str) -> Result<usize, usize> {
     roles.binary_search_by(|role| role.name.as_str().cmp(name))
 }
 
-fn same_keys(one: &Permission, other: &Permission) -> bool {
+fn has_same_range(one: &Permission, other: &Permission) -> bool {
     one.key == other.key && one.range_end == other.range_end
 }
 
-fn is_valid(permission: &Permission) -> bool {
+fn is_valid_permission(permission: &Permission) -> bool {
     let (key, end): (&Bytes, &Bytes) = (&permission.key, &permission.range_end);
     !key.is_empty() && (end.is_empty() || end[..] == [0] || key < end)
 }

@@ -1,8 +1,8 @@
 //! The store of version 2, and what requests do to it.
 
-use super::history::History;
+use super::history::EventHistory;
 use super::request::{V2Action, V2Error, V2Event, V2Method, V2Node, V2Request, V2Response};
-use super::tree::{File, Tree, parent};
+use super::tree::{Tree, TreeNode, parent_path};
 use quorum_base::codec::impl_struct_codec;
 use std::sync::Arc;
 
@@ -10,12 +10,12 @@ use std::sync::Arc;
 pub struct V2Store {
     index: u64,
     tree: Tree,
-    history: History,
+    history: EventHistory,
 }
 
 impl_struct_codec! { V2Store { index, tree, history } }
 
-type Done = Result<V2Event, V2Error>;
+type V2Result = Result<V2Event, V2Error>;
 
 impl V2Store {
     /// The index of the last change, including those of etcd's own records.
@@ -25,22 +25,22 @@ impl V2Store {
 
     /// When the next node expires, in microseconds since 1970; `None` if none does.
     pub fn next_expiration(&self) -> Option<u64> {
-        self.tree.first_to_expire().map(|file| file.expiration)
+        self.tree.first_to_expire().map(|entry| entry.expiration)
     }
 
     /// Reads the path of a request.
     ///
     /// # Errors
     /// [`V2Error::KEY_NOT_FOUND`] and [`V2Error::NOT_DIR`].
-    pub fn get(&self, request: &V2Request) -> Done {
-        let path = clean(&request.path);
-        let root = File {
+    pub fn get(&self, request: &V2Request) -> V2Result {
+        let path = normalize_path(&request.path);
+        let root = TreeNode {
             dir: true,
-            ..File::default()
+            ..TreeNode::default()
         };
         let mut node = match self.find(&path)? {
-            Some(file) => file.shown(request.time),
-            None => root.shown(request.time),
+            Some(entry) => entry.to_v2_node(request.time),
+            None => root.to_v2_node(request.time),
         };
         if node.dir {
             node.nodes = self.tree.list(&path, request.recursive, request.time);
@@ -69,7 +69,7 @@ impl V2Store {
         if since == 0 {
             return Ok(None);
         }
-        let watched = clean(path);
+        let watched = normalize_path(path);
         let found = self
             .history
             .scan((&watched, recursive), since, self.index)?;
@@ -82,21 +82,23 @@ impl V2Store {
     /// The first change for a watch that waits: the one after the index `seen`, up to which the
     /// watch knows the store. A watch that began with an index in the future has seen everything
     /// before that.
-    pub fn next_event(&self, path: &str, recursive: bool, seen: u64) -> Option<V2Event> {
-        let watched = clean(path);
-        self.history.next((&watched, recursive), seen).cloned()
+    pub fn next_event(&self, path: &str, recursive: bool, after_index: u64) -> Option<V2Event> {
+        let watched = normalize_path(path);
+        self.history
+            .next_event((&watched, recursive), after_index)
+            .cloned()
     }
 
-    pub(crate) fn count_records(&mut self, count: u64) {
+    pub(crate) fn advance_index(&mut self, count: u64) {
         self.index += count;
     }
 
     pub(crate) fn apply(&mut self, request: &V2Request) -> V2Response {
-        let path = clean(&request.path);
+        let path = normalize_path(&request.path);
         let compares = request.prev_index > 0 || !request.prev_value.is_empty();
-        let done = match (request.method, request.prev_exist) {
+        let result = match (request.method, request.prev_exist) {
             (V2Method::Sync, _) => {
-                self.expire(request.time);
+                self.delete_expired(request.time);
                 return V2Response::Synced;
             }
             (V2Method::Get, _) => self.get(request),
@@ -111,10 +113,10 @@ impl V2Store {
             (V2Method::Delete, _) if compares => self.compare_and_delete(&path, request),
             (V2Method::Delete, _) => self.delete(&path, request),
         };
-        done.into()
+        result.into()
     }
 
-    fn error(&self, code: u64, cause: impl Into<String>) -> V2Error {
+    fn new_error(&self, code: u64, cause: impl Into<String>) -> V2Error {
         V2Error {
             code,
             cause: cause.into(),
@@ -123,30 +125,31 @@ impl V2Store {
     }
 
     /// The node at a path; `None` for the root.
-    fn find(&self, path: &str) -> Result<Option<&Arc<File>>, V2Error> {
+    fn find(&self, path: &str) -> Result<Option<&Arc<TreeNode>>, V2Error> {
         let mut found = None;
         let ends = path.match_indices('/').map(|(at, _)| at).skip(1);
         for end in ends.chain([path.len()]).filter(|end| *end > 0) {
-            let here = &path[..end];
-            if let Some(file) = self.tree.get(parent(here))
-                && !file.dir
+            let prefix = &path[..end];
+            if let Some(entry) = self.tree.get(parent_path(prefix))
+                && !entry.dir
             {
-                return Err(self.error(V2Error::NOT_DIR, &file.path));
+                return Err(self.new_error(V2Error::NOT_DIR, &entry.path));
             }
-            let file = self.tree.get(here);
-            found = Some(file.ok_or_else(|| self.error(V2Error::KEY_NOT_FOUND, here))?);
+            let entry = self.tree.get(prefix);
+            found = Some(entry.ok_or_else(|| self.new_error(V2Error::KEY_NOT_FOUND, prefix))?);
         }
         Ok(found)
     }
 
     /// The node at a path that is to be changed. The root cannot be.
-    fn find_to_change(&self, path: &str) -> Result<Arc<File>, V2Error> {
-        let file = self.find(path)?;
-        file.cloned()
-            .ok_or_else(|| self.error(V2Error::ROOT_READ_ONLY, "/"))
+    fn find_writable(&self, path: &str) -> Result<Arc<TreeNode>, V2Error> {
+        let entry = self.find(path)?;
+        entry
+            .cloned()
+            .ok_or_else(|| self.new_error(V2Error::ROOT_READ_ONLY, "/"))
     }
 
-    fn set(&mut self, path: &str, request: &V2Request) -> Done {
+    fn set(&mut self, path: &str, request: &V2Request) -> V2Result {
         match self.find(path) {
             Err(error) if error.code != V2Error::KEY_NOT_FOUND || request.refresh => Err(error),
             _ => self.create(path, V2Action::Set, request),
@@ -155,37 +158,37 @@ impl V2Store {
 
     /// Creates a file or a directory, with the directories that contain it. `Set` replaces a file
     /// that exists.
-    fn create(&mut self, path: &str, action: V2Action, request: &V2Request) -> Done {
+    fn create(&mut self, path: &str, action: V2Action, request: &V2Request) -> V2Result {
         if path.is_empty() {
-            return Err(self.error(V2Error::ROOT_READ_ONLY, "/"));
+            return Err(self.new_error(V2Error::ROOT_READ_ONLY, "/"));
         }
         let next = self.index + 1;
         let ends = path.match_indices('/').map(|(at, _)| at).skip(1);
         let mut missing = Vec::new();
         for dir in ends.map(|end| &path[..end]) {
             match self.tree.get(dir) {
-                Some(file) if !file.dir => return Err(self.error(V2Error::NOT_DIR, dir)),
+                Some(entry) if !entry.dir => return Err(self.new_error(V2Error::NOT_DIR, dir)),
                 Some(_) => {}
-                None => missing.push(File {
+                None => missing.push(TreeNode {
                     path: dir.to_owned(),
                     dir: true,
-                    created: next,
-                    modified: next,
-                    ..File::default()
+                    created_index: next,
+                    modified_index: next,
+                    ..TreeNode::default()
                 }),
             }
         }
-        let before = self.tree.get(path).cloned();
-        match &before {
+        let prev = self.tree.get(path).cloned();
+        match &prev {
             Some(_) if action == V2Action::Create => {
-                return Err(self.error(V2Error::NODE_EXIST, path));
+                return Err(self.new_error(V2Error::NODE_EXIST, path));
             }
-            Some(file) if file.dir => return Err(self.error(V2Error::NOT_FILE, path)),
+            Some(entry) if entry.dir => return Err(self.new_error(V2Error::NOT_FILE, path)),
             _ => {}
         }
-        let kept = before.as_ref().filter(|_| request.refresh);
+        let kept = prev.as_ref().filter(|_| request.refresh);
         let value = kept.map_or(&request.value, |kept| &kept.value);
-        let file = File {
+        let entry = TreeNode {
             path: path.to_owned(),
             value: if request.dir {
                 String::new()
@@ -194,124 +197,124 @@ impl V2Store {
             },
             dir: request.dir,
             expiration: request.expiration,
-            created: next,
-            modified: next,
+            created_index: next,
+            modified_index: next,
         };
-        let node = file.shown(request.time);
+        let node = entry.to_v2_node(request.time);
         for dir in missing {
             self.tree.insert(dir);
         }
-        self.tree.insert(file);
-        let prev_node = before.map(|before| before.shown(request.time));
+        self.tree.insert(entry);
+        let prev_node = prev.map(|prev| prev.to_v2_node(request.time));
         let refresh = request.refresh && action == V2Action::Set;
-        Ok(self.happened(action, node, prev_node, refresh, Vec::new()))
+        Ok(self.record_event(action, node, prev_node, refresh, Vec::new()))
     }
 
     /// etcd 3.5 refuses to update a directory with an internal message that is not meant for
     /// clients.
-    fn update(&mut self, path: &str, request: &V2Request) -> Done {
-        let file = self.find_to_change(path)?;
-        if file.dir && !request.value.is_empty() {
-            return Err(self.error(V2Error::NOT_FILE, path));
+    fn update(&mut self, path: &str, request: &V2Request) -> V2Result {
+        let entry = self.find_writable(path)?;
+        if entry.dir && !request.value.is_empty() {
+            return Err(self.new_error(V2Error::NOT_FILE, path));
         }
-        if file.dir {
+        if entry.dir {
             return Err(V2Error {
                 code: V2Error::RAFT_INTERNAL,
                 cause: format!("nodePath /1{path} : Not a file ()"),
                 index: 0,
             });
         }
-        Ok(self.write(V2Action::Update, &file, request))
+        Ok(self.update_node(V2Action::Update, &entry, request))
     }
 
-    fn compare_and_swap(&mut self, path: &str, request: &V2Request) -> Done {
-        let file = self.find_to_change(path)?;
-        self.compare(&file, request)?;
-        Ok(self.write(V2Action::CompareAndSwap, &file, request))
+    fn compare_and_swap(&mut self, path: &str, request: &V2Request) -> V2Result {
+        let entry = self.find_writable(path)?;
+        self.check_preconditions(&entry, request)?;
+        Ok(self.update_node(V2Action::CompareAndSwap, &entry, request))
     }
 
     /// Changes the value and the time to live of a file.
-    fn write(&mut self, action: V2Action, file: &File, request: &V2Request) -> V2Event {
+    fn update_node(&mut self, action: V2Action, entry: &TreeNode, request: &V2Request) -> V2Event {
         let value = if request.refresh {
-            &file.value
+            &entry.value
         } else {
             &request.value
         };
-        let written = File {
+        let written = TreeNode {
             value: value.clone(),
             expiration: request.expiration,
-            modified: self.index + 1,
-            ..file.clone()
+            modified_index: self.index + 1,
+            ..entry.clone()
         };
-        let node = written.shown(request.time);
+        let node = written.to_v2_node(request.time);
         self.tree.insert(written);
-        let prev_node = Some(file.shown(request.time));
-        self.happened(action, node, prev_node, request.refresh, Vec::new())
+        let prev_node = Some(entry.to_v2_node(request.time));
+        self.record_event(action, node, prev_node, request.refresh, Vec::new())
     }
 
-    fn delete(&mut self, path: &str, request: &V2Request) -> Done {
-        let file = self.find_to_change(path)?;
-        if file.dir && !request.dir && !request.recursive {
-            return Err(self.error(V2Error::NOT_FILE, path));
+    fn delete(&mut self, path: &str, request: &V2Request) -> V2Result {
+        let entry = self.find_writable(path)?;
+        if entry.dir && !request.dir && !request.recursive {
+            return Err(self.new_error(V2Error::NOT_FILE, path));
         }
-        if !request.recursive && !self.tree.below(path).is_empty() {
-            return Err(self.error(V2Error::DIR_NOT_EMPTY, path));
+        if !request.recursive && !self.tree.descendants(path).is_empty() {
+            return Err(self.new_error(V2Error::DIR_NOT_EMPTY, path));
         }
-        Ok(self.remove(V2Action::Delete, &file, request.time))
+        Ok(self.remove(V2Action::Delete, &entry, request.time))
     }
 
-    fn compare_and_delete(&mut self, path: &str, request: &V2Request) -> Done {
-        let Some(file) = self.find(path)?.cloned() else {
-            return Err(self.error(V2Error::NOT_FILE, path));
+    fn compare_and_delete(&mut self, path: &str, request: &V2Request) -> V2Result {
+        let Some(entry) = self.find(path)?.cloned() else {
+            return Err(self.new_error(V2Error::NOT_FILE, path));
         };
-        self.compare(&file, request)?;
-        Ok(self.remove(V2Action::CompareAndDelete, &file, request.time))
+        self.check_preconditions(&entry, request)?;
+        Ok(self.remove(V2Action::CompareAndDelete, &entry, request.time))
     }
 
     /// Compares a file with the expected value, the expected index of its last change, or both. A
     /// directory cannot be compared.
-    fn compare(&self, file: &File, request: &V2Request) -> Result<(), V2Error> {
-        if file.dir {
-            return Err(self.error(V2Error::NOT_FILE, &file.path));
+    fn check_preconditions(&self, entry: &TreeNode, request: &V2Request) -> Result<(), V2Error> {
+        if entry.dir {
+            return Err(self.new_error(V2Error::NOT_FILE, &entry.path));
         }
         let (value, index) = (&request.prev_value, request.prev_index);
-        let mut differs = Vec::new();
-        if !value.is_empty() && *value != file.value {
-            differs.push(format!("[{value} != {}]", file.value));
+        let mut mismatches = Vec::new();
+        if !value.is_empty() && *value != entry.value {
+            mismatches.push(format!("[{value} != {}]", entry.value));
         }
-        if index != 0 && index != file.modified {
-            differs.push(format!("[{index} != {}]", file.modified));
+        if index != 0 && index != entry.modified_index {
+            mismatches.push(format!("[{index} != {}]", entry.modified_index));
         }
-        match differs.is_empty() {
+        match mismatches.is_empty() {
             true => Ok(()),
-            false => Err(self.error(V2Error::TEST_FAILED, differs.join(" "))),
+            false => Err(self.new_error(V2Error::TEST_FAILED, mismatches.join(" "))),
         }
     }
 
     /// Removes the nodes that have expired, one after the other.
-    fn expire(&mut self, time: u64) {
-        while let Some(file) = self.tree.first_to_expire().cloned() {
-            if file.expiration > time {
+    fn delete_expired(&mut self, time: u64) {
+        while let Some(entry) = self.tree.first_to_expire().cloned() {
+            if entry.expiration > time {
                 break;
             }
-            self.remove(V2Action::Expire, &file, time);
+            self.remove(V2Action::Expire, &entry, time);
         }
     }
 
-    fn remove(&mut self, action: V2Action, file: &File, time: u64) -> V2Event {
-        let removed = self.tree.remove(&file.path);
+    fn remove(&mut self, action: V2Action, entry: &TreeNode, time: u64) -> V2Event {
+        let removed = self.tree.remove(&entry.path);
         let node = V2Node {
-            key: file.path.clone(),
-            dir: file.dir,
-            created_index: file.created,
+            key: entry.path.clone(),
+            dir: entry.dir,
+            created_index: entry.created_index,
             modified_index: self.index + 1,
             ..V2Node::default()
         };
-        self.happened(action, node, Some(file.shown(time)), false, removed)
+        self.record_event(action, node, Some(entry.to_v2_node(time)), false, removed)
     }
 
     /// Records a change, which gets the next index.
-    fn happened(
+    fn record_event(
         &mut self,
         action: V2Action,
         node: V2Node,
@@ -334,7 +337,7 @@ impl V2Store {
 
 /// Normalizes a path: one slash before each name and none at the end; empty for the root. `.` and
 /// `..` have their usual meaning.
-fn clean(path: &str) -> String {
+fn normalize_path(path: &str) -> String {
     let mut names = Vec::new();
     for name in path.split('/') {
         match name {

@@ -203,7 +203,7 @@ impl Server {
         if result.is_ok() {
             // etcd removes a member from its old store and remembers that it was there.
             let removes = matches!(change.changes[..], [ConfChangeStep::Remove(_)]);
-            self.store.count_v2_records(if removes { 2 } else { 1 });
+            self.store.advance_v2_index(if removes { 2 } else { 1 });
         }
         let added = match change.changes[..] {
             [ConfChangeStep::AddVoter(id) | ConfChangeStep::AddLearner(id)] => {
@@ -295,7 +295,7 @@ impl Server {
             Order::ClusterVersion => Arc::make_mut(&mut self.roster).has_version = true,
             Order::Request(_) => return,
         }
-        self.store.count_v2_records(1);
+        self.store.advance_v2_index(1);
     }
 
     /// Shortens the first election timeout of a process that has just started, if the others are there or if there are

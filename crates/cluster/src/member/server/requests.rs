@@ -72,7 +72,7 @@ impl Server {
             Call::LeaseTimeToLive(lease) if lease.keys => {
                 let is_known = !self.store.auth().status().enabled || !caller.user.is_empty();
                 require(is_known, ClientError::from(KvError::UserEmpty))?;
-                Ok(self.store.check_lease_keys(caller, lease.id)?)
+                Ok(self.store.check_lease_permission(caller, lease.id)?)
             }
             _ => Ok(()),
         }
@@ -98,7 +98,7 @@ impl Server {
         let Pending { call, caller, .. } = &**self.pending.get(&operation)?;
         Some(match &**call {
             Call::Store(request) => {
-                if let Err(error) = request.validate_and(
+                if let Err(error) = request.validate_with(
                     !self
                         .options
                         .behaviour()
@@ -143,7 +143,7 @@ impl Server {
         if behind > MAX_GAP && request.is_write() {
             return Some(ClientError::TooManyRequests);
         }
-        let cost = request.cost();
+        let cost = request.quota_cost();
         if cost > 0 && self.options.quota_bytes > 0 {
             let size = self.db_size() + cost;
             if size >= self.options.quota_bytes {

@@ -86,7 +86,7 @@ pub(in crate::member) fn restore(
     } else {
         2 * members + 1
     };
-    store.count_v2_records(records);
+    store.advance_v2_index(records);
     let published = !options.as_etcd;
     let roster = Roster::new(
         options.member_ids(),

@@ -48,7 +48,7 @@ impl Server {
         let range = KeyRange::new(&request.key, &request.range_end);
         let refused = if call.require_leader && self.node.leader().is_none() {
             Some(Err(ClientError::NoLeader))
-        } else if let Err(error) = self.store.check_range(caller, &range) {
+        } else if let Err(error) = self.store.check_read_permission(caller, &range) {
             Some(Ok(self.canceled(&error, 0)))
         } else if !range.is_point() && range.bounds().is_none() {
             Some(Ok(self.canceled(&EMPTY_RANGE, 0)))

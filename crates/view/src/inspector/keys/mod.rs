@@ -199,7 +199,7 @@ pub fn listing(world: &World, wanted: &Wanted) -> Vec<Bytes> {
     let deleted_too = wanted.filter != Filter::Present;
     let listed =
         |kv: &&KeyValue| (deleted_too || kv.version > 0) && begins_with(&kv.key, &wanted.prefix);
-    let all = stores(world).flat_map(|(_, store)| store.newest().filter(listed));
+    let all = stores(world).flat_map(|(_, store)| store.latest_versions().filter(listed));
     let mut keys: Vec<&Bytes> = all.map(|kv| &kv.key).collect();
     // Each store has its keys in order, so that little is left to sort.
     keys.shared_sort();

@@ -1,6 +1,6 @@
 //! The checks that etcd's documentation describes, written for the naive store.
 
-use super::naive::{KEYS, is_in};
+use super::naive::{KEYS, is_in_range};
 use quorum_kv::{KvError, LeaseId, PutRequest, Request, RequestOp, TxnRequest};
 
 /// Refuses empty keys, puts that say both what to keep and what to write instead, and transactions
@@ -12,9 +12,9 @@ pub fn validate(request: &Request) -> Result<(), KvError> {
         Request::Put(put) => validate_put(put),
         Request::Txn(txn) => {
             validate_txn(txn, 128)?;
-            let keeps = keeps_something(txn);
-            writes(&txn.success, keeps)?;
-            writes(&txn.failure, keeps).map(|_| ())
+            let include_open_ranges = ignores_value_or_lease(txn);
+            write_set(&txn.success, include_open_ranges)?;
+            write_set(&txn.failure, include_open_ranges).map(|_| ())
         }
         _ => Ok(()),
     }
@@ -29,10 +29,10 @@ fn validate_put(put: &PutRequest) -> Result<(), KvError> {
     }
 }
 
-fn validate_txn(txn: &TxnRequest, room: i64) -> Result<(), KvError> {
+fn validate_txn(txn: &TxnRequest, max_ops: i64) -> Result<(), KvError> {
     let lists = [txn.compare.len(), txn.success.len(), txn.failure.len()];
-    let room = room - *lists.iter().max().expect("three lists") as i64;
-    if room < 0 {
+    let max_ops = max_ops - *lists.iter().max().expect("three lists") as i64;
+    if max_ops < 0 {
         return Err(KvError::TooManyOps);
     }
     if txn.compare.iter().any(|compare| compare.key.is_empty()) {
@@ -40,7 +40,7 @@ fn validate_txn(txn: &TxnRequest, room: i64) -> Result<(), KvError> {
     }
     for op in txn.success.iter().chain(&txn.failure) {
         match op {
-            RequestOp::Txn(txn) => validate_txn(txn, room)?,
+            RequestOp::Txn(txn) => validate_txn(txn, max_ops)?,
             RequestOp::Put(put) => validate_put(put)?,
             RequestOp::Range(range) => validate(&Request::Range(range.clone()))?,
             RequestOp::DeleteRange(delete) => validate(&Request::DeleteRange(delete.clone()))?,
@@ -49,19 +49,19 @@ fn validate_txn(txn: &TxnRequest, room: i64) -> Result<(), KvError> {
     Ok(())
 }
 
-fn keeps_something(txn: &TxnRequest) -> bool {
+fn ignores_value_or_lease(txn: &TxnRequest) -> bool {
     let mut ops = txn.success.iter().chain(&txn.failure);
     ops.any(|op| match op {
         RequestOp::Put(put) => put.ignore_value || put.ignore_lease,
-        RequestOp::Txn(txn) => keeps_something(txn),
+        RequestOp::Txn(txn) => ignores_value_or_lease(txn),
         _ => false,
     })
 }
 
 /// The keys that are put and those that are deleted, as sets of bits.
-fn writes(ops: &[RequestOp], keeps: bool) -> Result<(u32, u32), KvError> {
+fn write_set(ops: &[RequestOp], include_open_ranges: bool) -> Result<(u32, u32), KvError> {
     let bits = |first: &[u8], end: &[u8]| {
-        let inside = |(_, key): &(usize, &&str)| is_in(key.as_bytes(), first, end);
+        let inside = |(_, key): &(usize, &&str)| is_in_range(key.as_bytes(), first, end);
         let inside = KEYS.iter().enumerate().filter(inside);
         inside.fold(0u32, |bits, (at, _)| bits | 1 << at)
     };
@@ -70,15 +70,15 @@ fn writes(ops: &[RequestOp], keeps: bool) -> Result<(u32, u32), KvError> {
         // etcd treats a range without an end as one that ends before it begins. Where it would then
         // panic when it carries out the rest, Quorum refuses the request.
         if let RequestOp::DeleteRange(delete) = op
-            && (keeps || delete.range_end[..] != [0])
+            && (include_open_ranges || delete.range_end[..] != [0])
         {
             deletes |= bits(&delete.key, &delete.range_end);
         }
     }
     for op in ops {
         if let RequestOp::Txn(txn) = op {
-            let (then_puts, then_deletes) = writes(&txn.success, keeps)?;
-            let (else_puts, else_deletes) = writes(&txn.failure, keeps)?;
+            let (then_puts, then_deletes) = write_set(&txn.success, include_open_ranges)?;
+            let (else_puts, else_deletes) = write_set(&txn.failure, include_open_ranges)?;
             let either = then_puts | else_puts;
             if either & (puts | deletes) != 0 {
                 return Err(KvError::DuplicateKey);

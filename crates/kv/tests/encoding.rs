@@ -10,30 +10,30 @@ use rand::{RngExt, SeedableRng};
 use rand_pcg::Pcg64Mcg;
 
 /// A store that contains something of every kind.
-fn full() -> Store {
+fn populated_store() -> Store {
     let mut store = Store::default();
-    let lease = grant(&mut store, -7, 60);
+    let lease = grant_lease(&mut store, -7, 60);
     put(&mut store, "a", "1");
     put(&mut store, "a", "2");
-    did(&mut store, super::compaction::compact(2));
+    apply_ok(&mut store, super::compaction::compact(2));
     let leased = quorum_kv::PutRequest {
         lease,
-        ..put_with("b", "3")
+        ..put_request("b", "3")
     };
-    did(&mut store, Request::Put(leased));
-    delete(&mut store, del("a", ""));
+    apply_ok(&mut store, Request::Put(leased));
+    delete(&mut store, delete_request("a", ""));
     let user = UserAddRequest {
         name: "root".into(),
         password: Some(u64::MAX),
     };
-    did(&mut store, Request::Auth(AuthRequest::UserAdd(user)));
+    apply_ok(&mut store, Request::Auth(AuthRequest::UserAdd(user)));
     let alarm = AlarmRequest {
         action: AlarmAction::Activate,
         member: u64::MAX,
         alarm: AlarmType::NoSpace,
     };
-    did(&mut store, Request::Alarm(alarm));
-    store.count_v2_records(7);
+    apply_ok(&mut store, Request::Alarm(alarm));
+    store.advance_v2_index(7);
     for method in [V2Method::Put, V2Method::Post, V2Method::Delete] {
         let request = V2Request {
             method,
@@ -42,15 +42,15 @@ fn full() -> Store {
             expiration: 5_000_000,
             ..V2Request::default()
         };
-        did(&mut store, Request::V2(request));
+        apply_ok(&mut store, Request::V2(request));
     }
     store
 }
 
 #[test]
-fn a_snapshot_holds_the_whole_store() {
+fn snapshot_round_trips() {
     assert_eq!(Store::restore(&[]), Ok(Store::default()));
-    let store = full();
+    let store = populated_store();
     let restored = Store::restore(&store.save()).unwrap();
     assert_eq!(restored, store);
     assert_eq!(restored.save(), store.save());
@@ -60,8 +60,8 @@ fn a_snapshot_holds_the_whole_store() {
 }
 
 #[test]
-fn stores_that_differ_in_anything_are_not_equal() {
-    let store = full();
+fn any_change_makes_stores_unequal() {
+    let store = populated_store();
     let changes = [
         Request::put("b", "3"),
         super::compaction::compact(4),
@@ -89,21 +89,21 @@ fn stores_that_differ_in_anything_are_not_equal() {
 }
 
 #[test]
-fn bytes_that_no_store_wrote_give_an_error() {
-    let bytes = full().save();
+fn corrupt_snapshot_is_rejected_or_usable() {
+    let bytes = populated_store().save();
     assert!(Store::restore(&bytes[..bytes.len() - 1]).is_err());
     assert!(Store::restore(&[&bytes[..], &[0]].concat()).is_err());
     let mut random = Pcg64Mcg::seed_from_u64(1);
     for _ in 0..100_000 {
-        let mut wrong = bytes.to_vec();
+        let mut corrupted = bytes.to_vec();
         for _ in 0..random.random_range(1..4) {
-            let at = random.random_range(0..wrong.len());
-            wrong[at] = random.random();
+            let at = random.random_range(0..corrupted.len());
+            corrupted[at] = random.random();
         }
         // The result is an error, or a store that can be used.
-        if let Ok(mut store) = Store::restore(&wrong) {
+        if let Ok(mut store) = Store::restore(&corrupted) {
             let _ = store.apply(&Request::put("a", "1"));
-            let _ = store.apply(&Request::Range(everything()));
+            let _ = store.apply(&Request::Range(all_keys()));
             let _ = store.apply(&super::compaction::compact(3));
             let _ = store.watch(&Default::default(), 0);
             let _ = store.hash_kv(0);
@@ -113,29 +113,38 @@ fn bytes_that_no_store_wrote_give_an_error() {
 }
 
 /// A store at this revision with one version of a key, and nothing else.
-fn one_version(revision: u8, made: u8, version: &[u8]) -> Vec<u8> {
+fn encode_single_version_store(revision: u8, mod_revision: u8, version: &[u8]) -> Vec<u8> {
     let (uncompacted, one_entry) = (1, 1);
-    let start = [revision, uncompacted, one_entry, 1, b'k', 0, made, made];
+    let start = [
+        revision,
+        uncompacted,
+        one_entry,
+        1,
+        b'k',
+        0,
+        mod_revision,
+        mod_revision,
+    ];
     let (no_lease, nothing_else) = (0, [0, 0, 0, 1, 0, 0, 0, 0, 0]);
     let parts: [&[u8]; 4] = [&start, version, &[no_lease], &nothing_else];
     parts.concat()
 }
 
 #[test]
-fn versions_that_cannot_be_give_an_error() {
-    assert!(Store::restore(&one_version(3, 2, &[1])).is_ok());
-    assert!(Store::restore(&one_version(3, 4, &[1])).is_err());
-    assert!(Store::restore(&one_version(3, 0, &[1])).is_err());
-    assert!(Store::restore(&one_version(0, 0, &[0])).is_err());
-    let most = [0xff; 9].into_iter().chain([1]).collect::<Vec<u8>>();
-    assert!(Store::restore(&one_version(3, 2, &most)).is_err());
+fn restore_rejects_impossible_versions() {
+    assert!(Store::restore(&encode_single_version_store(3, 2, &[1])).is_ok());
+    assert!(Store::restore(&encode_single_version_store(3, 4, &[1])).is_err());
+    assert!(Store::restore(&encode_single_version_store(3, 0, &[1])).is_err());
+    assert!(Store::restore(&encode_single_version_store(0, 0, &[0])).is_err());
+    let max_varint = [0xff; 9].into_iter().chain([1]).collect::<Vec<u8>>();
+    assert!(Store::restore(&encode_single_version_store(3, 2, &max_varint)).is_err());
 }
 
 #[test]
-fn requests_are_read_as_they_were_written() {
+fn requests_round_trip() {
     let nested = TxnRequest {
         compare: vec![Compare::default()],
-        success: vec![RequestOp::Put(put_with("k", "v")), RequestOp::default()],
+        success: vec![RequestOp::Put(put_request("k", "v")), RequestOp::default()],
         failure: vec![RequestOp::Txn(TxnRequest::default())],
     };
     for request in [
@@ -154,13 +163,13 @@ fn requests_are_read_as_they_were_written() {
             assert!(Request::decode(&bytes[..end]).is_err(), "{request:?} {end}");
         }
     }
-    let answer = Response::default();
-    let by_serde = postcard::to_stdvec(&answer).unwrap();
-    assert_eq!(postcard::from_bytes(&by_serde), Ok(answer));
+    let response = Response::default();
+    let by_serde = postcard::to_stdvec(&response).unwrap();
+    assert_eq!(postcard::from_bytes(&by_serde), Ok(response));
 }
 
 #[test]
-fn numbers_have_64_bits() {
+fn decode_rejects_varints_over_64_bits() {
     let compaction = |last: u8| [&[4][..], &[0xff; 9], &[last, 0]].concat();
     assert_eq!(
         Request::decode(&compaction(1)),
@@ -171,7 +180,7 @@ fn numbers_have_64_bits() {
 }
 
 #[test]
-fn requests_that_lie_in_each_other_for_ever_are_refused() {
+fn decode_rejects_excessive_txn_nesting() {
     let mut request = TxnRequest::default();
     for _ in 0..200 {
         request = TxnRequest {
@@ -187,19 +196,19 @@ fn requests_that_lie_in_each_other_for_ever_are_refused() {
 }
 
 #[test]
-fn random_bytes_are_no_request_or_one_that_does_no_harm() {
+fn random_request_bytes_do_not_panic() {
     let mut random = Pcg64Mcg::seed_from_u64(2);
     for _ in 0..100_000 {
         let length = random.random_range(0..40);
         let bytes: Bytes = (0..length).map(|_| random.random_range(0..12u8)).collect();
         if let Ok(request) = Request::decode(&bytes) {
             let _ = request.validate();
-            let _ = full_enough().apply(&request);
+            let _ = store_with_one_key().apply(&request);
         }
     }
 }
 
-fn full_enough() -> Store {
+fn store_with_one_key() -> Store {
     let mut store = Store::default();
     put(&mut store, "a", "1");
     store
