@@ -5,7 +5,7 @@ use bytes::Bytes;
 use quorum_raft::{
     ConfState, Envelope, Node, NodeId, Options, Payload, PersistentState, Ready, Role,
 };
-use quorum_sim::stream;
+use quorum_sim::rng_stream;
 use std::collections::VecDeque;
 
 /// Raft nodes that replicate writes as fast as they can.
@@ -35,7 +35,7 @@ impl CoreLoad {
         let node = |id| {
             let (stored, rng) = (
                 PersistentState::new(conf.clone()),
-                stream(1, "load", [id, 0]),
+                rng_stream(1, "load", [id, 0]),
             );
             Node::new(NodeId(id), Options::default(), stored, rng).expect("an empty disk is valid")
         };

@@ -4,7 +4,7 @@ use super::profile::Profile;
 use quorum_cluster::WorldOptions;
 use quorum_raft::rules::{Rule, Rules};
 use quorum_raft::{Options, ReadMode};
-use quorum_sim::{DiskOptions, LinkOptions, stream};
+use quorum_sim::{DiskOptions, LinkOptions, rng_stream};
 use rand::RngExt;
 use rand_pcg::Pcg32;
 
@@ -57,7 +57,7 @@ impl Case {
 
     /// A random number generator for one `kind` of decision, independent of all others.
     pub(super) fn stream(&self, kind: &str) -> Pcg32 {
-        stream(self.seed, kind, [self.members as u64, self.profile as u64])
+        rng_stream(self.seed, kind, [self.members as u64, self.profile as u64])
     }
 }
 

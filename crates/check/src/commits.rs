@@ -84,7 +84,7 @@ impl Commits {
     /// Checks the leaders of later terms: they may have been elected before this commit was
     /// noticed.
     fn expect_in_later_leaders(&self, report: &mut Report, index: Index, commit: Commit) {
-        for (&term, leader) in self.elected.from(&commit.in_term.next()) {
+        for (&term, leader) in self.elected.iter_from(&commit.in_term.next()) {
             let lacks = leader.end.index < index;
             report.expect(Property::LeaderCompleteness, !lacks, || {
                 let lacks = Claim::Lacks {

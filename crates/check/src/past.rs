@@ -175,7 +175,10 @@ impl Past {
         let state = Arc::make_mut(&mut self.state);
         self.blind |= !state.carry_out(input, revision, &mut |key, record| {
             *leased |= record.is_some_and(|record| record.lease != 0);
-            let known = last.from(key).next().filter(|(known, _)| *known == key);
+            let known = last
+                .iter_from(key)
+                .next()
+                .filter(|(known, _)| *known == key);
             let earlier = list.iter().rfind(|change| change.key == *key);
             let before = known.map_or(0, |(_, last)| *last);
             list.push(Change {
@@ -193,7 +196,7 @@ impl Past {
 
     /// All keys of a span, as they were after a revision.
     pub fn at(&self, span: &Span, revision: u64) -> Vec<(Bytes, Print)> {
-        let keys = self.last.from(&span.start);
+        let keys = self.last.iter_from(&span.start);
         let keys = keys.take_while(|(key, _)| span.contains(key));
         let found = keys.filter_map(|(key, last)| {
             let mut last = *last;

@@ -18,7 +18,7 @@ impl ClockRate {
     pub const FASTEST: ClockRate = ClockRate(9_000_000);
 
     /// The millionths of a microsecond by which this clock advances in a microsecond of the world.
-    fn parts(self) -> i128 {
+    fn speed_ppm(self) -> i128 {
         MILLION + i128::from(self.clamp(Self::SLOWEST, Self::FASTEST).0)
     }
 }
@@ -32,12 +32,12 @@ impl ClockRate {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Clock {
     /// When the rate was last changed or the clock was last set.
-    since: SimTime,
+    anchor_time: SimTime,
     /// What the clock would have shown then if it could go back, in millionths of a microsecond.
-    parts: i128,
+    anchor_reading_ps: i128,
     /// The highest value that the clock had shown by then, in microseconds. It stands still until
     /// it is past that.
-    shown: u64,
+    max_reading_us: u64,
     rate: ClockRate,
 }
 
@@ -50,13 +50,16 @@ impl Clock {
     /// is what it showed at the change.
     pub fn read(&self, now: SimTime) -> u64 {
         // The common case needs no wide arithmetic.
-        if self.rate == ClockRate(0) && self.parts == 0 && self.since == SimTime::ZERO {
+        if self.rate == ClockRate(0)
+            && self.anchor_reading_ps == 0
+            && self.anchor_time == SimTime::ZERO
+        {
             return now.0;
         }
-        let micros = self.parts_at(now).div_euclid(MILLION);
+        let micros = self.raw_reading_ps(now).div_euclid(MILLION);
         u64::try_from(micros)
             .unwrap_or(if micros < 0 { 0 } else { u64::MAX })
-            .max(self.shown)
+            .max(self.max_reading_us)
     }
 
     /// How far the clock is ahead of the time of the world, in microseconds; negative if it is
@@ -68,19 +71,22 @@ impl Clock {
 
     /// The first moment at which the clock shows at least this many microseconds. If it has done so
     /// already: about when that was, as if it had always run at its present rate.
-    pub fn when(&self, reading: u64) -> SimTime {
-        if self.rate == ClockRate(0) && self.parts == 0 && self.since == SimTime::ZERO {
+    pub fn time_of_reading(&self, reading: u64) -> SimTime {
+        if self.rate == ClockRate(0)
+            && self.anchor_reading_ps == 0
+            && self.anchor_time == SimTime::ZERO
+        {
             return SimTime(reading);
         }
-        let missing = i128::from(reading) * MILLION - self.parts;
+        let missing = i128::from(reading) * MILLION - self.anchor_reading_ps;
         // Rounded up, since the clock shows less a moment earlier.
-        let wait = -(-missing).div_euclid(self.rate.parts());
-        let at = i128::from(self.since.0) + wait;
+        let wait = -(-missing).div_euclid(self.rate.speed_ppm());
+        let at = i128::from(self.anchor_time.0) + wait;
         SimTime(u64::try_from(at).unwrap_or(if at < 0 { 0 } else { u64::MAX }))
     }
 
     pub fn set_rate(&mut self, now: SimTime, rate: ClockRate) {
-        self.settle(now);
+        self.reanchor(now);
         self.rate = rate;
     }
 
@@ -88,19 +94,19 @@ impl Clock {
     /// that is set back stands still until the difference is made up, since no process ever sees
     /// its monotonic clock go back.
     pub fn jump(&mut self, now: SimTime, by_us: i64) {
-        self.settle(now);
-        self.parts += i128::from(by_us) * MILLION;
+        self.reanchor(now);
+        self.anchor_reading_ps += i128::from(by_us) * MILLION;
     }
 
     /// Makes `now` the moment to count from.
-    fn settle(&mut self, now: SimTime) {
-        self.shown = self.read(now);
-        self.parts = self.parts_at(now);
-        self.since = self.since.max(now);
+    fn reanchor(&mut self, now: SimTime) {
+        self.max_reading_us = self.read(now);
+        self.anchor_reading_ps = self.raw_reading_ps(now);
+        self.anchor_time = self.anchor_time.max(now);
     }
 
-    fn parts_at(&self, now: SimTime) -> i128 {
-        self.parts + i128::from(now.since(self.since)) * self.rate.parts()
+    fn raw_reading_ps(&self, now: SimTime) -> i128 {
+        self.anchor_reading_ps + i128::from(now.since(self.anchor_time)) * self.rate.speed_ppm()
     }
 }
 
@@ -109,10 +115,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_good_clock_shows_the_time() {
+    fn default_clock_reads_simulated_time() {
         let clock = Clock::default();
         assert_eq!(clock.read(SimTime(1_234)), 1_234);
-        assert_eq!(clock.when(1_234), SimTime(1_234));
+        assert_eq!(clock.time_of_reading(1_234), SimTime(1_234));
         assert_eq!(clock.offset(SimTime(1_234)), 0);
     }
 
@@ -137,13 +143,13 @@ mod tests {
     }
 
     #[test]
-    fn when_is_the_first_moment_that_shows_the_reading() {
+    fn time_of_reading_is_earliest_time_with_reading() {
         for rate in [-900_000, -500_001, -3, 0, 7, 333_333, 9_000_000] {
             let mut clock = Clock::default();
             clock.set_rate(SimTime(10), ClockRate(rate));
             clock.jump(SimTime(20), 5);
             for reading in 30..200 {
-                let at = clock.when(reading);
+                let at = clock.time_of_reading(reading);
                 assert!(clock.read(at) >= reading, "rate {rate}, reading {reading}");
                 if at > SimTime(20) {
                     assert!(clock.read(SimTime(at.0 - 1)) < reading);
@@ -153,14 +159,14 @@ mod tests {
     }
 
     #[test]
-    fn a_clock_never_goes_back() {
+    fn clock_is_monotonic() {
         let mut clock = Clock::default();
         clock.set_rate(SimTime(0), ClockRate(100_000));
         clock.jump(SimTime(1_000), -600);
         assert_eq!(clock.read(SimTime(1_000)), 1_100, "it stands still");
         assert_eq!(clock.read(SimTime(1_500)), 1_100);
         assert_eq!(clock.read(SimTime(2_000)), 1_600, "until it is made up");
-        assert_eq!(clock.read(clock.when(1_101)), 1_101);
+        assert_eq!(clock.read(clock.time_of_reading(1_101)), 1_101);
         clock.jump(SimTime(2_000), i64::MIN);
         clock.jump(SimTime(2_001), i64::MIN);
         assert_eq!(clock.read(SimTime(9_000)), 1_600);
@@ -173,12 +179,15 @@ mod tests {
     }
 
     #[test]
-    fn a_jump_forward_skips_readings() {
+    fn forward_jump_skips_readings() {
         let mut clock = Clock::default();
         clock.jump(SimTime(100), 50);
         assert_eq!(clock.read(SimTime(100)), 150);
         assert_eq!(clock.offset(SimTime(100)), 50);
-        assert_eq!(clock.when(200), SimTime(150));
-        assert!(clock.when(120) <= SimTime(100), "it has passed already");
+        assert_eq!(clock.time_of_reading(200), SimTime(150));
+        assert!(
+            clock.time_of_reading(120) <= SimTime(100),
+            "it has passed already"
+        );
     }
 }

@@ -1,8 +1,8 @@
 //! A disk: writes take time, become durable in order, and are lost if the power fails before.
 
-use super::random::duration;
+use super::random::jittered_duration;
 use super::time::SimTime;
-use super::wal::{Damage, Wal, WalEnd};
+use super::wal::{Corruption, Wal, WalEnd};
 use rand::Rng;
 use rand_pcg::Pcg32;
 use serde::Serialize;
@@ -22,10 +22,10 @@ pub struct DiskOptions {
 
 /// A record on its way to the disk.
 #[derive(Clone, Debug)]
-struct Unsynced<R, D> {
+struct UnsyncedWrite<R, D> {
     record: R,
     /// The receipt, which the writer gets back when the record is durable.
-    done: D,
+    completion: D,
     times: WriteTimes,
 }
 
@@ -44,10 +44,10 @@ pub struct Disk<R, D> {
     options: DiskOptions,
     rng: Pcg32,
     durable: Wal<R>,
-    unsynced: VecDeque<Unsynced<R, D>>,
+    unsynced: VecDeque<UnsyncedWrite<R, D>>,
     busy_until: SimTime,
     /// Since when the disk has been stalled.
-    stalled: Option<SimTime>,
+    stalled_since: Option<SimTime>,
 }
 
 impl<R: Clone, D> Disk<R, D> {
@@ -59,7 +59,7 @@ impl<R: Clone, D> Disk<R, D> {
             durable: Wal::default(),
             unsynced: VecDeque::new(),
             busy_until: SimTime::ZERO,
-            stalled: None,
+            stalled_since: None,
         }
     }
 
@@ -70,19 +70,19 @@ impl<R: Clone, D> Disk<R, D> {
 
     /// Accepts a record and returns when it will be durable, if the disk does not stall.
     /// [`Disk::sync`] must be called then. Records are written and synced one after the other.
-    pub fn write(&mut self, now: SimTime, record: R, done: D) -> WriteTimes {
+    pub fn write(&mut self, now: SimTime, record: R, completion: D) -> WriteTimes {
         // A stalled disk is still at the moment at which it stalled.
-        let now = self.stalled.unwrap_or(now);
-        let sync = duration(&mut self.rng, self.options.sync_us, self.options.jitter_us);
+        let now = self.stalled_since.unwrap_or(now);
+        let sync = jittered_duration(&mut self.rng, self.options.sync_us, self.options.jitter_us);
         let written = self.busy_until.max(now).after(self.options.write_us);
         let times = WriteTimes {
             written,
             synced: written.after(sync),
         };
         self.busy_until = times.synced;
-        self.unsynced.push_back(Unsynced {
+        self.unsynced.push_back(UnsyncedWrite {
             record,
-            done,
+            completion,
             times,
         });
         times
@@ -90,7 +90,7 @@ impl<R: Clone, D> Disk<R, D> {
 
     /// When the next record will be durable; `None` if there is none, or if the disk is stalled.
     pub fn next_sync(&self) -> Option<SimTime> {
-        match self.stalled {
+        match self.stalled_since {
             None => Some(self.unsynced.front()?.times.synced),
             Some(_) => None,
         }
@@ -101,8 +101,10 @@ impl<R: Clone, D> Disk<R, D> {
         if self.next_sync()? > now {
             return None;
         }
-        let Unsynced { record, done, .. } = self.unsynced.pop_front()?;
-        Some((self.durable.push(record), done))
+        let UnsyncedWrite {
+            record, completion, ..
+        } = self.unsynced.pop_front()?;
+        Some((self.durable.push(record), completion))
     }
 
     /// The number of records that are not durable yet.
@@ -111,24 +113,24 @@ impl<R: Clone, D> Disk<R, D> {
     }
 
     /// The number of records that are written, but not durable yet.
-    pub fn written(&self, now: SimTime) -> usize {
-        let now = self.stalled.unwrap_or(now);
+    pub fn written_unsynced_count(&self, now: SimTime) -> usize {
+        let now = self.stalled_since.unwrap_or(now);
         let written = self.unsynced.iter();
         written.filter(|item| item.times.written <= now).count()
     }
 
     pub fn is_stalled(&self) -> bool {
-        self.stalled.is_some()
+        self.stalled_since.is_some()
     }
 
     /// Stalls the disk, if it is not stalled already. Records that it has accepted wait.
     pub fn stall(&mut self, now: SimTime) {
-        self.stalled.get_or_insert(now);
+        self.stalled_since.get_or_insert(now);
     }
 
     /// Lets a stalled disk go on where it stopped.
     pub fn resume(&mut self, now: SimTime) {
-        if let Some(since) = self.stalled.take() {
+        if let Some(since) = self.stalled_since.take() {
             let pause = now.since(since);
             for item in &mut self.unsynced {
                 item.times.written = item.times.written.after(pause);
@@ -159,12 +161,12 @@ impl<R: Clone, D> Disk<R, D> {
     /// The power fails: everything that is not durable is lost. Returns the number of lost records.
     /// A stalled disk stays stalled.
     pub fn crash(&mut self, now: SimTime) -> usize {
-        self.busy_until = self.stalled.unwrap_or(now);
+        self.busy_until = self.stalled_since.unwrap_or(now);
         std::mem::take(&mut self.unsynced).len()
     }
 
     /// Replaces the contents of the disk by another log.
-    pub fn put_back(&mut self, now: SimTime, durable: Wal<R>) {
+    pub fn restore_wal(&mut self, now: SimTime, durable: Wal<R>) {
         self.crash(now);
         self.durable = durable;
     }
@@ -185,7 +187,7 @@ impl<R: Clone + Serialize + DeserializeOwned, D> Disk<R, D> {
     /// Like [`Disk::crash`], but the power fails in the middle of the oldest record that is not
     /// durable: its first half is on the disk. Returns the number of lost records, including that
     /// one. If nothing is being written, this is a plain crash.
-    pub fn crash_torn(&mut self, now: SimTime) -> usize {
+    pub fn crash_with_torn_write(&mut self, now: SimTime) -> usize {
         if let Some(torn) = self.unsynced.front() {
             self.durable.push_torn(&torn.record);
         }
@@ -196,24 +198,24 @@ impl<R: Clone + Serialize + DeserializeOwned, D> Disk<R, D> {
     ///
     /// # Errors
     /// The first record that was changed after it was written.
-    pub fn read(&self, each: impl FnMut(&R)) -> Result<WalEnd, Damage> {
-        self.durable.read(each)
+    pub fn read(&self, visit: impl FnMut(&R)) -> Result<WalEnd, Corruption> {
+        self.durable.read(visit)
     }
 
     /// Cuts off the last bytes of the log.
-    pub fn cut_off(&mut self, bytes: usize) {
-        self.durable.cut_off(bytes);
+    pub fn truncate_tail_bytes(&mut self, bytes: usize) {
+        self.durable.truncate_tail_bytes(bytes);
     }
 
     /// Cuts off a last record that is torn. Returns `false` if there is none.
-    pub fn repair(&mut self) -> bool {
-        self.durable.repair()
+    pub fn repair_torn_tail(&mut self) -> bool {
+        self.durable.repair_torn_tail()
     }
 
     /// Flips a random bit of a durable record. Returns `false` if there is no such record.
-    pub fn damage(&mut self, record: u64) -> bool {
+    pub fn corrupt_record(&mut self, record: u64) -> bool {
         let bit = self.rng.next_u32();
-        self.durable.flip(record, bit.into())
+        self.durable.flip_bit(record, bit.into())
     }
 }
 
@@ -231,14 +233,14 @@ mod tests {
         Disk::new(OPTIONS, Pcg32::new(1, 1))
     }
 
-    fn contents(disk: &Disk<char, u8>) -> String {
+    fn durable_contents(disk: &Disk<char, u8>) -> String {
         let mut text = String::new();
         disk.read(|record| text.push(*record)).unwrap();
         text
     }
 
     #[test]
-    fn records_become_durable_one_after_the_other() {
+    fn records_become_durable_in_order() {
         let mut disk = disk();
         let first = disk.write(SimTime(100), 'a', 1);
         let second = disk.write(SimTime(100), 'b', 2);
@@ -250,21 +252,21 @@ mod tests {
         assert_eq!(disk.sync(SimTime(first.synced.0 - 1)), None, "too early");
         assert_eq!(disk.sync(first.synced), Some((&'a', 1)));
         assert_eq!(disk.sync(first.synced), None);
-        assert_eq!((disk.unsynced(), &contents(&disk)[..]), (1, "a"));
+        assert_eq!((disk.unsynced(), &durable_contents(&disk)[..]), (1, "a"));
     }
 
     #[test]
-    fn written_is_not_durable() {
+    fn crash_loses_written_but_unsynced_record() {
         let mut disk = disk();
         disk.write(SimTime(0), 'a', 1);
-        assert_eq!(disk.written(SimTime(2)), 0);
-        assert_eq!(disk.written(SimTime(3)), 1);
+        assert_eq!(disk.written_unsynced_count(SimTime(2)), 0);
+        assert_eq!(disk.written_unsynced_count(SimTime(3)), 1);
         assert_eq!(disk.crash(SimTime(4)), 1);
-        assert_eq!(contents(&disk), "");
+        assert_eq!(durable_contents(&disk), "");
     }
 
     #[test]
-    fn a_crash_loses_what_is_not_synced_and_nothing_else() {
+    fn crash_loses_only_unsynced_records() {
         let mut disk = disk();
         let first = disk.write(SimTime(0), 'a', 1).synced;
         disk.write(SimTime(0), 'b', 2);
@@ -274,11 +276,11 @@ mod tests {
         let next = disk.write(first, 'c', 3);
         assert_eq!(next.written, first.after(3), "the queue is gone too");
         disk.sync(next.synced);
-        assert_eq!(contents(&disk), "ac");
+        assert_eq!(durable_contents(&disk), "ac");
     }
 
     #[test]
-    fn a_stall_shifts_everything_by_its_length() {
+    fn stall_delays_syncs_by_its_duration() {
         for written_during_the_stall in [false, true] {
             let (mut plain, mut stalled) = (disk(), disk());
             let expected = [
@@ -294,7 +296,11 @@ mod tests {
             stalled.stall(SimTime(50));
             assert_eq!(stalled.next_sync(), None);
             assert_eq!(stalled.sync(SimTime(999)), None);
-            assert_eq!(stalled.written(SimTime(999)), 1, "as it was at 6");
+            assert_eq!(
+                stalled.written_unsynced_count(SimTime(999)),
+                1,
+                "as it was at 6"
+            );
             if written_during_the_stall {
                 stalled.write(SimTime(70), 'b', 2);
             }
@@ -309,7 +315,7 @@ mod tests {
     }
 
     #[test]
-    fn a_write_to_an_idle_disk_that_stands_still_begins_when_it_goes_on() {
+    fn write_to_stalled_idle_disk_starts_on_resume() {
         for crashes in [false, true] {
             let mut disk = disk();
             disk.stall(SimTime(10));
@@ -324,32 +330,32 @@ mod tests {
     }
 
     #[test]
-    fn a_torn_record_is_cut_off_and_nothing_durable_with_it() {
+    fn repair_removes_only_torn_record() {
         let mut disk = disk();
         let first = disk.write(SimTime(0), 'a', 1).synced;
         disk.sync(first);
         disk.write(first, 'b', 2);
         disk.write(first, 'c', 3);
-        assert_eq!(disk.crash_torn(first.after(1)), 2);
+        assert_eq!(disk.crash_with_torn_write(first.after(1)), 2);
         assert_eq!(disk.read(|_| ()), Ok(WalEnd::Torn));
-        assert!(disk.repair() && !disk.repair());
-        assert_eq!(contents(&disk), "a");
-        assert_eq!(disk.crash_torn(first), 0);
-        assert!(!disk.repair(), "nothing was being written");
+        assert!(disk.repair_torn_tail() && !disk.repair_torn_tail());
+        assert_eq!(durable_contents(&disk), "a");
+        assert_eq!(disk.crash_with_torn_write(first), 0);
+        assert!(!disk.repair_torn_tail(), "nothing was being written");
     }
 
     #[test]
-    fn damage_is_found_and_a_wiped_disk_is_empty() {
+    fn read_detects_corruption_and_wipe_empties_disk() {
         let mut disk = disk();
         for record in ['a', 'b'] {
             let times = disk.write(SimTime(0), record, 0);
             disk.sync(times.synced);
         }
-        assert!(!disk.damage(3));
-        assert!(disk.damage(1));
+        assert!(!disk.corrupt_record(3));
+        assert!(disk.corrupt_record(1));
         assert_eq!(disk.read(|_| ()).unwrap_err().record, 1);
         disk.wipe(SimTime(99));
-        assert_eq!(contents(&disk), "");
+        assert_eq!(durable_contents(&disk), "");
         assert!(disk.durable().is_empty());
     }
 }

@@ -22,7 +22,7 @@ pub trait Change<S>: Copy {
 #[derive(Clone, Debug)]
 pub struct Layered<S, C> {
     base: S,
-    now: S,
+    current: S,
     layers: Vec<(FaultId, C)>,
 }
 
@@ -31,46 +31,46 @@ impl<S: Copy, C: Change<S>> Layered<S, C> {
     pub fn new(base: S) -> Self {
         Layered {
             base,
-            now: base,
+            current: base,
             layers: Vec::new(),
         }
     }
 
     /// The settings that are in force.
-    pub fn now(&self) -> &S {
-        &self.now
+    pub fn current(&self) -> &S {
+        &self.current
     }
 
     /// Changes a setting permanently.
     pub fn set(&mut self, change: C) {
-        self.layers.retain(|(_, above)| !above.same_setting(change));
+        self.layers.retain(|(_, layer)| !layer.same_setting(change));
         change.apply(&mut self.base);
-        self.settle();
+        self.recompute();
     }
 
-    /// Changes a setting until [`Layered::lift`].
+    /// Changes a setting until [`Layered::remove_fault`].
     pub fn add(&mut self, fault: FaultId, change: C) {
         self.layers.push((fault, change));
-        self.settle();
+        self.recompute();
     }
 
     /// Undoes what a fault changed. Returns `false` if nothing of that was left.
-    pub fn lift(&mut self, fault: FaultId) -> bool {
+    pub fn remove_fault(&mut self, fault: FaultId) -> bool {
         let before = self.layers.len();
-        self.layers.retain(|(above, _)| *above != fault);
-        self.settle();
+        self.layers.retain(|(id, _)| *id != fault);
+        self.recompute();
         self.layers.len() < before
     }
 
     /// Returns whether a change by this fault is still there.
     pub fn contains(&self, fault: FaultId) -> bool {
-        self.layers.iter().any(|(above, _)| *above == fault)
+        self.layers.iter().any(|(id, _)| *id == fault)
     }
 
-    fn settle(&mut self) {
-        self.now = self.base;
+    fn recompute(&mut self) {
+        self.current = self.base;
         for (_, change) in &self.layers {
-            change.apply(&mut self.now);
+            change.apply(&mut self.current);
         }
     }
 }
@@ -80,16 +80,16 @@ mod tests {
     use super::*;
 
     #[derive(Clone, Copy)]
-    enum Set {
+    enum PairChange {
         Left(u8),
         Right(u8),
     }
 
-    impl Change<(u8, u8)> for Set {
+    impl Change<(u8, u8)> for PairChange {
         fn apply(self, settings: &mut (u8, u8)) {
             match self {
-                Set::Left(value) => settings.0 = value,
-                Set::Right(value) => settings.1 = value,
+                PairChange::Left(value) => settings.0 = value,
+                PairChange::Right(value) => settings.1 = value,
             }
         }
 
@@ -99,33 +99,33 @@ mod tests {
     }
 
     #[test]
-    fn changes_for_a_while_may_end_in_any_order() {
+    fn temporary_changes_end_in_any_order() {
         for first_ends_first in [true, false] {
             let mut settings = Layered::new((1, 1));
-            settings.add(FaultId(1), Set::Left(2));
-            settings.add(FaultId(2), Set::Left(3));
-            assert_eq!(*settings.now(), (3, 1));
+            settings.add(FaultId(1), PairChange::Left(2));
+            settings.add(FaultId(2), PairChange::Left(3));
+            assert_eq!(*settings.current(), (3, 1));
             let (one, other, between) = match first_ends_first {
                 true => (FaultId(1), FaultId(2), (3, 1)),
                 false => (FaultId(2), FaultId(1), (2, 1)),
             };
-            assert!(settings.lift(one));
-            assert_eq!(*settings.now(), between);
-            assert!(settings.contains(other) && settings.lift(other));
-            assert_eq!(*settings.now(), (1, 1));
-            assert!(!settings.lift(other), "it has ended");
+            assert!(settings.remove_fault(one));
+            assert_eq!(*settings.current(), between);
+            assert!(settings.contains(other) && settings.remove_fault(other));
+            assert_eq!(*settings.current(), (1, 1));
+            assert!(!settings.remove_fault(other), "it has ended");
         }
     }
 
     #[test]
-    fn a_change_for_good_ends_those_for_a_while_of_the_same_setting_only() {
+    fn permanent_change_drops_only_same_setting_layers() {
         let mut settings = Layered::new((1, 1));
-        settings.add(FaultId(1), Set::Left(2));
-        settings.add(FaultId(2), Set::Right(2));
-        settings.set(Set::Left(5));
-        assert_eq!(*settings.now(), (5, 2));
-        assert!(!settings.lift(FaultId(1)));
-        assert!(settings.lift(FaultId(2)));
-        assert_eq!(*settings.now(), (5, 1));
+        settings.add(FaultId(1), PairChange::Left(2));
+        settings.add(FaultId(2), PairChange::Right(2));
+        settings.set(PairChange::Left(5));
+        assert_eq!(*settings.current(), (5, 2));
+        assert!(!settings.remove_fault(FaultId(1)));
+        assert!(settings.remove_fault(FaultId(2)));
+        assert_eq!(*settings.current(), (5, 1));
     }
 }

@@ -24,9 +24,11 @@ pub use clock::{Clock, ClockRate};
 pub use disk::{Disk, DiskOptions, WriteTimes};
 pub use layers::{Change, FaultId, Layered};
 pub use link::{Link, LinkChange, LinkOptions, LinkSettings, LinkVerdict, PPM};
-pub use network::{Departure, Flight, FlightId, HeldBy, Hold, Network};
+pub use network::{Flight, FlightId, HeldBy, Hold, Network, SendResult};
 pub use queue::{EventKey, EventQueue};
-pub use random::stream;
+pub use random::rng_stream;
 pub use small_map::SmallMap;
 pub use time::SimTime;
-pub use wal::{Damage, Wal, WalEnd};
+pub use wal::{Corruption, Wal, WalEnd};
+
+pub use deprecated::*;

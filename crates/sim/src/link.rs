@@ -1,7 +1,7 @@
 //! A directed link, with its delays and losses.
 
 use super::layers::{Change, Layered};
-use super::random::duration;
+use super::random::jittered_duration;
 use super::time::SimTime;
 use rand::RngExt;
 use rand_pcg::Pcg32;
@@ -92,70 +92,70 @@ pub enum LinkVerdict {
 #[derive(Clone, Debug)]
 pub struct Link {
     pub(super) settings: Layered<LinkSettings, LinkChange>,
-    usual: LinkOptions,
+    default_options: LinkOptions,
     rng: Pcg32,
 }
 
 impl Link {
     /// An open link, with a random stream of its own.
-    pub(super) fn new(usual: LinkOptions, rng: Pcg32) -> Link {
+    pub(super) fn new(default_options: LinkOptions, rng: Pcg32) -> Link {
         let settings = LinkSettings {
-            options: usual,
+            options: default_options,
             ..LinkSettings::default()
         };
         Link {
             settings: Layered::new(settings),
-            usual,
+            default_options,
             rng,
         }
     }
 
     /// The settings that are in force now.
     pub fn settings(&self) -> &LinkSettings {
-        self.settings.now()
+        self.settings.current()
     }
 
     /// The options with which the link was created.
-    pub fn usual(&self) -> &LinkOptions {
-        &self.usual
+    pub fn default_options(&self) -> &LinkOptions {
+        &self.default_options
     }
 
     /// Returns whether the link is as it was when it was created.
-    pub fn is_usual(&self) -> bool {
+    pub fn has_default_settings(&self) -> bool {
         let settings = self.settings();
-        settings.options == self.usual && !settings.cut && !settings.held
+        settings.options == self.default_options && !settings.cut && !settings.held
     }
 
     /// When a message that is sent now comes to the end of the link. The delay is drawn at random.
-    pub(super) fn arrival(&mut self, now: SimTime) -> SimTime {
-        let options = self.settings.now().options;
-        let delay = duration(&mut self.rng, options.latency_us, options.jitter_us);
+    pub(super) fn sample_arrival_time(&mut self, now: SimTime) -> SimTime {
+        let options = self.settings.current().options;
+        let delay = jittered_duration(&mut self.rng, options.latency_us, options.jitter_us);
         now.after(delay)
     }
 
     /// Draws whether the message that is being sent is delivered twice.
-    pub(super) fn doubles(&mut self) -> bool {
-        let ppm = self.settings.now().options.duplicate_ppm;
-        ppm > 0 && self.happens(ppm)
+    pub(super) fn sample_duplication(&mut self) -> bool {
+        let ppm = self.settings.current().options.duplicate_ppm;
+        ppm > 0 && self.sample_probability(ppm)
     }
 
     /// Decides what becomes of a message at the end of the link. A random number is drawn only if
     /// nothing else decides.
-    pub(super) fn judge(&mut self) -> LinkVerdict {
-        let settings = self.settings.now();
+    pub(super) fn decide_delivery(&mut self) -> LinkVerdict {
+        let settings = self.settings.current();
         let loss = settings.options.loss_ppm;
         if settings.cut {
             LinkVerdict::Cut
         } else if settings.held {
             LinkVerdict::Held
-        } else if loss > 0 && self.happens(loss) {
+        } else if loss > 0 && self.sample_probability(loss) {
             LinkVerdict::Lost
         } else {
             LinkVerdict::Open
         }
     }
 
-    fn happens(&mut self, ppm: u32) -> bool {
+    fn sample_probability(&mut self, ppm: u32) -> bool {
         self.rng.random_range(0..PPM) < ppm
     }
 }

@@ -43,7 +43,7 @@ pub struct Flight<A, M> {
     /// What holds the message, if anything does.
     pub held: Option<Hold>,
     /// The index of its link.
-    link: usize,
+    link_index: usize,
 }
 
 impl<A, M> Flight<A, M> {
@@ -53,7 +53,7 @@ impl<A, M> Flight<A, M> {
     }
 
     /// Releases the message, which then goes the rest of its way.
-    fn go_on(&mut self, now: SimTime) {
+    fn release(&mut self, now: SimTime) {
         if let Some(hold) = self.held.take() {
             let pause = now.since(hold.since.min(self.arrives));
             let rest = self.arrives.since(hold.since);
@@ -65,7 +65,7 @@ impl<A, M> Flight<A, M> {
 
 /// The result of sending a message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Departure {
+pub struct SendResult {
     pub flight: FlightId,
     pub arrives: SimTime,
     /// The id of the copy and when it arrives, if the link delivers the message twice.
@@ -73,9 +73,9 @@ pub struct Departure {
 }
 
 /// The sender and the receiver of a link as one number, since every message looks up its link.
-type Ends = u128;
+type LinkKey = u128;
 
-fn ends_of<A: Into<u64>>(from: A, to: A) -> Ends {
+fn link_key<A: Into<u64>>(from: A, to: A) -> LinkKey {
     u128::from(from.into()) << 64 | u128::from(to.into())
 }
 
@@ -83,34 +83,34 @@ fn ends_of<A: Into<u64>>(from: A, to: A) -> Ends {
 /// the same order, and `M` is a message.
 ///
 /// The owner of the network schedules an event for the arrival of every message. When the event
-/// happens, it calls [`Network::land`] and takes the message. When a message is held or taken
+/// happens, it calls [`Network::handle_arrival`] and takes the message. When a message is held or taken
 /// before that, it cancels the event.
 #[derive(Clone, Debug)]
 pub struct Network<A, M> {
     /// In the order of their creation. A message knows its link by the index.
     links: Vec<Link>,
-    ends: SmallMap<Ends, ((A, A), usize)>,
+    sorted_link_indices: SmallMap<LinkKey, ((A, A), usize)>,
     /// The same indexes in a hash table, which is faster for a single link.
-    places: FxHashMap<Ends, usize>,
+    link_indices: FxHashMap<LinkKey, usize>,
     /// The messages on their way, in the order of sending. The first one has the id `first`, and
     /// messages that have arrived leave gaps. Ids are given in a row, so a message is found by its
     /// index.
-    flying: VecDeque<Option<Flight<A, M>>>,
-    first: u64,
+    in_flight: VecDeque<Option<Flight<A, M>>>,
+    first_flight_id: u64,
     /// Messages that are or were held. They may stay for long, and would keep the queue from
     /// getting shorter.
-    aside: SmallMap<FlightId, Flight<A, M>>,
+    held_flights: SmallMap<FlightId, Flight<A, M>>,
 }
 
 impl<A, M> Default for Network<A, M> {
     fn default() -> Self {
         Network {
             links: Vec::new(),
-            ends: SmallMap::default(),
-            places: FxHashMap::default(),
-            flying: VecDeque::new(),
-            first: 1,
-            aside: SmallMap::default(),
+            sorted_link_indices: SmallMap::default(),
+            link_indices: FxHashMap::default(),
+            in_flight: VecDeque::new(),
+            first_flight_id: 1,
+            held_flights: SmallMap::default(),
         }
     }
 }
@@ -121,12 +121,13 @@ impl<A: Copy + Into<u64>, M> Network<A, M> {
     /// Creates the link from `from` to `to`, with a random stream of its own.
     pub fn add_link(&mut self, from: A, to: A, options: LinkOptions, rng: Pcg32) {
         let link = Link::new(options, rng);
-        let ends = ends_of(from, to);
-        match self.ends.get(&ends) {
-            Some((_, place)) => self.links[*place] = link,
+        let key = link_key(from, to);
+        match self.sorted_link_indices.get(&key) {
+            Some((_, index)) => self.links[*index] = link,
             None => {
-                self.ends.insert(ends, ((from, to), self.links.len()));
-                self.places.insert(ends, self.links.len());
+                self.sorted_link_indices
+                    .insert(key, ((from, to), self.links.len()));
+                self.link_indices.insert(key, self.links.len());
                 self.links.push(link);
             }
         }
@@ -134,20 +135,20 @@ impl<A: Copy + Into<u64>, M> Network<A, M> {
 
     /// The link from `from` to `to`, if there is one.
     pub fn link(&self, from: A, to: A) -> Option<&Link> {
-        let place = self.places.get(&ends_of(from, to))?;
-        Some(&self.links[*place])
+        let index = self.link_indices.get(&link_key(from, to))?;
+        Some(&self.links[*index])
     }
 
     /// All links, in the order of their addresses.
     pub fn links(&self) -> impl Iterator<Item = ((A, A), &Link)> {
-        let ends = self.ends.values();
-        ends.map(|(ends, place)| (*ends, &self.links[*place]))
+        let ends = self.sorted_link_indices.values();
+        ends.map(|(ends, index)| (*ends, &self.links[*index]))
     }
 
     /// Changes a link permanently, or until the fault ends.
-    pub fn change(&mut self, ends: (A, A), change: LinkChange, fault: Option<FaultId>) {
-        if let Some((_, place)) = self.ends.get(&ends_of(ends.0, ends.1)) {
-            let settings = &mut self.links[*place].settings;
+    pub fn change_link(&mut self, ends: (A, A), change: LinkChange, fault: Option<FaultId>) {
+        if let Some((_, index)) = self.sorted_link_indices.get(&link_key(ends.0, ends.1)) {
+            let settings = &mut self.links[*index].settings;
             match fault {
                 Some(fault) => settings.add(fault, change),
                 None => settings.set(change),
@@ -161,8 +162,11 @@ impl<A: Copy + Into<u64>, M> Network<A, M> {
     }
 
     /// Undoes what a fault changed on any link. Returns `false` if nothing of that was left.
-    pub fn lift(&mut self, fault: FaultId) -> bool {
-        let lifted = self.links.iter_mut().map(|link| link.settings.lift(fault));
+    pub fn remove_fault(&mut self, fault: FaultId) -> bool {
+        let lifted = self
+            .links
+            .iter_mut()
+            .map(|link| link.settings.remove_fault(fault));
         lifted.fold(false, |any, lifted| any | lifted)
     }
 }
@@ -171,11 +175,13 @@ impl<A: Copy + Into<u64>, M> Network<A, M> {
 
 impl<A: Copy + Into<u64>, M: Clone> Network<A, M> {
     /// Sends a message. Returns `None` if there is no such link.
-    pub fn send(&mut self, now: SimTime, from: A, to: A, payload: M) -> Option<Departure> {
-        let place = *self.places.get(&ends_of(from, to))?;
-        let link = &mut self.links[place];
-        let arrives = link.arrival(now);
-        let copy_arrives = link.doubles().then(|| link.arrival(now));
+    pub fn send(&mut self, now: SimTime, from: A, to: A, payload: M) -> Option<SendResult> {
+        let link_index = *self.link_indices.get(&link_key(from, to))?;
+        let link = &mut self.links[link_index];
+        let arrives = link.sample_arrival_time(now);
+        let copy_arrives = link
+            .sample_duplication()
+            .then(|| link.sample_arrival_time(now));
         let copied = copy_arrives.map(|arrives| (arrives, payload.clone()));
         let flight = |arrives, payload| Flight {
             from,
@@ -185,12 +191,12 @@ impl<A: Copy + Into<u64>, M: Clone> Network<A, M> {
             arrives,
             payload,
             held: None,
-            link: place,
+            link_index,
         };
-        let original = self.depart(flight(arrives, payload));
-        let copy =
-            copied.map(|(arrives, payload)| (self.depart(flight(arrives, payload)), arrives));
-        Some(Departure {
+        let original = self.enqueue_flight(flight(arrives, payload));
+        let copy = copied
+            .map(|(arrives, payload)| (self.enqueue_flight(flight(arrives, payload)), arrives));
+        Some(SendResult {
             flight: original,
             arrives,
             copy,
@@ -201,19 +207,19 @@ impl<A: Copy + Into<u64>, M: Clone> Network<A, M> {
     /// message is not on its way.
     pub fn duplicate(&mut self, now: SimTime, id: FlightId) -> Option<(FlightId, SimTime)> {
         let mut copy = self.flight(id)?.clone();
-        let arrives = self.links[copy.link].arrival(now);
+        let arrives = self.links[copy.link_index].sample_arrival_time(now);
         (copy.sent, copy.departs, copy.arrives) = (now, now, arrives);
         copy.held = None;
-        Some((self.depart(copy), arrives))
+        Some((self.enqueue_flight(copy), arrives))
     }
 
     #[inline]
-    fn depart(&mut self, flight: Flight<A, M>) -> FlightId {
+    fn enqueue_flight(&mut self, flight: Flight<A, M>) -> FlightId {
         let id = self.next_id();
         // First the place, and then the message in it, which so need not be moved.
-        self.flying.push_back(None);
-        if let Some(place) = self.flying.back_mut() {
-            *place = Some(flight);
+        self.in_flight.push_back(None);
+        if let Some(slot) = self.in_flight.back_mut() {
+            *slot = Some(flight);
         }
         id
     }
@@ -221,41 +227,44 @@ impl<A: Copy + Into<u64>, M: Clone> Network<A, M> {
     /// Decides what becomes of a message at the end of its way. If its link holds it, it waits
     /// there; otherwise the caller must take it off the network. Returns `None` if the message is
     /// not on its way.
-    pub fn land(&mut self, now: SimTime, id: FlightId) -> Option<LinkVerdict> {
-        let link = self.flight(id)?.link;
-        let verdict = self.links[link].judge();
+    pub fn handle_arrival(&mut self, now: SimTime, id: FlightId) -> Option<LinkVerdict> {
+        let link = self.flight(id)?.link_index;
+        let verdict = self.links[link].decide_delivery();
         if verdict == LinkVerdict::Held {
-            self.put_aside(now, id, HeldBy::Link);
+            self.mark_held(now, id, HeldBy::Link);
         }
         Some(verdict)
     }
 
     /// Takes a message off the network. Returns `None` if it is not on its way.
     pub fn take(&mut self, id: FlightId) -> Option<Flight<A, M>> {
-        let Some(place) = self.place(id).filter(|place| self.flying[*place].is_some()) else {
-            return self.aside.remove(&id);
+        let Some(index) = self
+            .queue_index(id)
+            .filter(|index| self.in_flight[*index].is_some())
+        else {
+            return self.held_flights.remove(&id);
         };
-        let flight = self.flying[place].take();
-        while let Some(None) = self.flying.front() {
-            self.flying.pop_front();
-            self.first += 1;
+        let flight = self.in_flight[index].take();
+        while let Some(None) = self.in_flight.front() {
+            self.in_flight.pop_front();
+            self.first_flight_id += 1;
         }
         flight
     }
 
     /// Holds a message wherever it is.
     pub fn hold(&mut self, now: SimTime, id: FlightId) {
-        self.put_aside(now, id, HeldBy::Hand);
+        self.mark_held(now, id, HeldBy::Hand);
     }
 
     /// Releases a message that is held itself. It goes the rest of its way; returns when it will
     /// arrive. `None` if the message is not held itself.
     pub fn release(&mut self, now: SimTime, id: FlightId) -> Option<SimTime> {
-        let flight = self.aside.get_mut(&id)?;
+        let flight = self.held_flights.get_mut(&id)?;
         if !flight.is_held_by(HeldBy::Hand) {
             return None;
         }
-        flight.go_on(now);
+        flight.release(now);
         Some(flight.arrives)
     }
 
@@ -263,24 +272,24 @@ impl<A: Copy + Into<u64>, M: Clone> Network<A, M> {
     /// now. Returns them in the order in which they came there.
     pub fn release_all(&mut self, now: SimTime) -> Vec<FlightId> {
         let mut released = Vec::new();
-        for (id, flight) in self.aside.iter_mut() {
-            let held = self.links[flight.link].settings().held;
+        for (id, flight) in self.held_flights.iter_mut() {
+            let held = self.links[flight.link_index].settings().held;
             if let Some(hold) = flight.held
                 && hold.by == HeldBy::Link
                 && !held
             {
                 released.push((hold.since, *id));
-                flight.go_on(now);
+                flight.release(now);
             }
         }
         released.sort();
         released.into_iter().map(|(_, id)| id).collect()
     }
 
-    fn put_aside(&mut self, now: SimTime, id: FlightId, by: HeldBy) {
+    fn mark_held(&mut self, now: SimTime, id: FlightId, by: HeldBy) {
         if let Some(mut flight) = self.take(id) {
             flight.held = Some(Hold { by, since: now });
-            self.aside.insert(id, flight);
+            self.held_flights.insert(id, flight);
         }
     }
 }
@@ -288,27 +297,29 @@ impl<A: Copy + Into<u64>, M: Clone> Network<A, M> {
 impl<A, M> Network<A, M> {
     /// The id of the next message. Ids count up.
     pub fn next_id(&self) -> FlightId {
-        FlightId(self.first + self.flying.len() as u64)
+        FlightId(self.first_flight_id + self.in_flight.len() as u64)
     }
 
     /// `None` if the message is not on its way.
     pub fn flight(&self, id: FlightId) -> Option<&Flight<A, M>> {
-        let flying = self.place(id).and_then(|place| self.flying[place].as_ref());
-        flying.or_else(|| self.aside.get(&id))
+        let in_flight = self
+            .queue_index(id)
+            .and_then(|index| self.in_flight[index].as_ref());
+        in_flight.or_else(|| self.held_flights.get(&id))
     }
 
     /// All messages that are on their way, in the order of sending, except that those that are or
     /// were held come first.
     pub fn flights(&self) -> impl Iterator<Item = (FlightId, &Flight<A, M>)> {
-        let aside = self.aside.iter().map(|(id, flight)| (*id, flight));
-        let flying = (self.first..).zip(&self.flying);
-        aside.chain(flying.filter_map(|(id, flight)| Some((FlightId(id), flight.as_ref()?))))
+        let held = self.held_flights.iter().map(|(id, flight)| (*id, flight));
+        let in_flight = (self.first_flight_id..).zip(&self.in_flight);
+        held.chain(in_flight.filter_map(|(id, flight)| Some((FlightId(id), flight.as_ref()?))))
     }
 
     /// The index in `flying` at which a message is or was.
-    fn place(&self, id: FlightId) -> Option<usize> {
-        let place = usize::try_from(id.0.checked_sub(self.first)?).ok()?;
-        (place < self.flying.len()).then_some(place)
+    fn queue_index(&self, id: FlightId) -> Option<usize> {
+        let index = usize::try_from(id.0.checked_sub(self.first_flight_id)?).ok()?;
+        (index < self.in_flight.len()).then_some(index)
     }
 }
 

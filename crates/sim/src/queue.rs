@@ -24,7 +24,7 @@ impl EventKey {
 }
 
 /// The number of sorted lists.
-const LANES: usize = 8;
+const LANE_COUNT: usize = 8;
 
 /// The time of the first event of an empty lane. (An event that is due at the last possible time is
 /// in the first lane, which is looked at when no other event is due before.)
@@ -35,27 +35,27 @@ const NEVER: SimTime = SimTime(u64::MAX);
 #[derive(Clone, Debug)]
 pub struct EventQueue<E> {
     /// Each lane is sorted by key.
-    lanes: [VecDeque<(EventKey, E)>; LANES],
+    lanes: [VecDeque<(EventKey, E)>; LANE_COUNT],
     /// The time of the first event of each lane; [`NEVER`] if it is empty. This is enough to find
     /// the next event: of two events of the same time, the one that was scheduled first is in the
     /// same lane or in one before, since the last time of a lane never falls.
-    fronts: [SimTime; LANES],
+    lane_front_times: [SimTime; LANE_COUNT],
     /// The time of the last event that each lane has ever had. No later event is in it. From lane
     /// to lane these times fall, since an event goes to the first lane where it fits.
-    backs: [SimTime; LANES],
+    lane_back_times: [SimTime; LANE_COUNT],
     /// The lane of the next event.
-    first: usize,
-    scheduled: u64,
+    earliest_lane: usize,
+    scheduled_count: u64,
 }
 
 impl<E> Default for EventQueue<E> {
     fn default() -> Self {
         EventQueue {
             lanes: Default::default(),
-            fronts: [NEVER; LANES],
-            backs: [SimTime::ZERO; LANES],
-            first: 0,
-            scheduled: 0,
+            lane_front_times: [NEVER; LANE_COUNT],
+            lane_back_times: [SimTime::ZERO; LANE_COUNT],
+            earliest_lane: 0,
+            scheduled_count: 0,
         }
     }
 }
@@ -64,19 +64,19 @@ impl<E> EventQueue<E> {
     /// Adds an event that is due at `time`.
     pub fn schedule(&mut self, time: SimTime, event: E) -> EventKey {
         let key = self.reserve(time);
-        let lane = self.lane_for(time);
+        let lane = self.lane_for_time(time);
         let events = &mut self.lanes[lane];
-        if self.backs[lane] <= time {
+        if self.lane_back_times[lane] <= time {
             events.push_back((key, event));
-            self.backs[lane] = time;
+            self.lane_back_times[lane] = time;
         } else {
-            let place = events.partition_point(|(other, _)| *other < key);
-            events.insert(place, (key, event));
+            let index = events.partition_point(|(other, _)| *other < key);
+            events.insert(index, (key, event));
         }
-        if time < self.fronts[lane] {
-            self.fronts[lane] = time;
-            if time < self.fronts[self.first] {
-                self.first = lane;
+        if time < self.lane_front_times[lane] {
+            self.lane_front_times[lane] = time;
+            if time < self.lane_front_times[self.earliest_lane] {
+                self.earliest_lane = lane;
             }
         }
         key
@@ -84,26 +84,30 @@ impl<E> EventQueue<E> {
 
     /// The lane for an event of this time: of those that do not end later, the one that ends last.
     /// If all of them end later, the last lane.
-    fn lane_for(&self, time: SimTime) -> usize {
+    fn lane_for_time(&self, time: SimTime) -> usize {
         // This is the first lane that does not end later.
-        let later = self.backs.iter().filter(|back| **back > time).count();
-        later.min(LANES - 1)
+        let later = self
+            .lane_back_times
+            .iter()
+            .filter(|back| **back > time)
+            .count();
+        later.min(LANE_COUNT - 1)
     }
 
     /// The key that an event would have if it were scheduled now. For events that are kept
     /// elsewhere.
     pub fn reserve(&mut self, time: SimTime) -> EventKey {
-        self.scheduled += 1;
-        EventKey(u128::from(time.0) << 64 | u128::from(self.scheduled))
+        self.scheduled_count += 1;
+        EventKey(u128::from(time.0) << 64 | u128::from(self.scheduled_count))
     }
 
     /// Removes the event for which `is_it` is true; `None` if there is none. All events are
     /// searched: this happens seldom, and so nobody has to remember the position of an event.
-    pub fn cancel(&mut self, is_it: &dyn Fn(&E) -> bool) -> Option<E> {
+    pub fn cancel(&mut self, predicate: &dyn Fn(&E) -> bool) -> Option<E> {
         for (lane, events) in self.lanes.iter_mut().enumerate() {
-            if let Some(place) = events.iter().position(|(_, event)| is_it(event)) {
-                let found = events.remove(place);
-                self.find_first(lane);
+            if let Some(index) = events.iter().position(|(_, event)| predicate(event)) {
+                let found = events.remove(index);
+                self.update_earliest_lane(lane);
                 return found.map(|(_, event)| event);
             }
         }
@@ -112,29 +116,29 @@ impl<E> EventQueue<E> {
 
     /// The next event, with its key.
     pub fn peek(&self) -> Option<(EventKey, &E)> {
-        let (key, event) = self.lanes[self.first].front()?;
+        let (key, event) = self.lanes[self.earliest_lane].front()?;
         Some((*key, event))
     }
 
     /// Takes the next event.
     pub fn pop(&mut self) -> Option<(SimTime, E)> {
-        let lane = self.first;
+        let lane = self.earliest_lane;
         let (key, event) = self.lanes[lane].pop_front()?;
-        self.find_first(lane);
+        self.update_earliest_lane(lane);
         Some((key.time(), event))
     }
 
     /// Finds the next event, after one of this lane was removed.
-    fn find_first(&mut self, changed: usize) {
+    fn update_earliest_lane(&mut self, changed: usize) {
         let front = self.lanes[changed].front();
-        self.fronts[changed] = front.map_or(NEVER, |(key, _)| key.time());
-        let (mut first, mut earliest) = (0, self.fronts[0]);
-        for (lane, front) in self.fronts.iter().enumerate() {
+        self.lane_front_times[changed] = front.map_or(NEVER, |(key, _)| key.time());
+        let (mut first, mut earliest) = (0, self.lane_front_times[0]);
+        for (lane, front) in self.lane_front_times.iter().enumerate() {
             if *front < earliest {
                 (first, earliest) = (lane, *front);
             }
         }
-        self.first = first;
+        self.earliest_lane = first;
     }
 }
 
@@ -144,7 +148,7 @@ mod tests {
     use std::collections::BTreeMap;
 
     #[test]
-    fn events_of_one_moment_come_in_the_order_of_scheduling() {
+    fn simultaneous_events_pop_in_scheduling_order() {
         let mut queue = EventQueue::default();
         queue.schedule(SimTime(5), 'b');
         queue.schedule(SimTime(5), 'c');
@@ -154,7 +158,7 @@ mod tests {
     }
 
     #[test]
-    fn a_cancelled_event_never_happens() {
+    fn cancelled_event_is_not_popped() {
         let mut queue = EventQueue::default();
         queue.schedule(SimTime(1), 'a');
         queue.schedule(SimTime(2), 'b');
@@ -165,7 +169,7 @@ mod tests {
     }
 
     #[test]
-    fn it_does_what_a_tree_does() {
+    fn matches_btree_map_model() {
         let (mut queue, mut tree) = (EventQueue::default(), BTreeMap::new());
         let mut now = 0;
         for number in 0u64..20_000 {

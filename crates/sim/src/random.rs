@@ -7,7 +7,7 @@ use xxhash_rust::xxh3::xxh3_64_with_seed;
 /// The random stream of a link, a disk, a member or something else, which is identified by its kind
 /// and its numbers. Streams do not influence each other, so one more draw in one of them changes no
 /// other.
-pub fn stream(seed: u64, kind: &str, numbers: [u64; 2]) -> Pcg32 {
+pub fn rng_stream(seed: u64, kind: &str, numbers: [u64; 2]) -> Pcg32 {
     let mut name = kind.as_bytes().to_vec();
     for number in numbers {
         name.extend(number.to_le_bytes());
@@ -18,7 +18,7 @@ pub fn stream(seed: u64, kind: &str, numbers: [u64; 2]) -> Pcg32 {
 }
 
 /// A random duration: the shortest one, or longer by up to `jitter`.
-pub(super) fn duration(rng: &mut impl Rng, shortest: u64, jitter: u64) -> u64 {
+pub(super) fn jittered_duration(rng: &mut impl Rng, shortest: u64, jitter: u64) -> u64 {
     match jitter {
         0 => shortest,
         _ => shortest.saturating_add(rng.random_range(0..=jitter)),
@@ -33,10 +33,10 @@ mod tests {
     #[test]
     fn streams_differ_by_seed_kind_and_numbers() {
         let firsts: BTreeSet<u32> = [
-            stream(1, "link", [1, 2]),
-            stream(2, "link", [1, 2]),
-            stream(1, "disk", [1, 2]),
-            stream(1, "link", [2, 1]),
+            rng_stream(1, "link", [1, 2]),
+            rng_stream(2, "link", [1, 2]),
+            rng_stream(1, "disk", [1, 2]),
+            rng_stream(1, "link", [2, 1]),
         ]
         .iter_mut()
         .map(|rng| rng.next_u32())
@@ -45,8 +45,8 @@ mod tests {
     }
 
     #[test]
-    fn a_stream_is_the_same_everywhere_and_for_ever() {
-        let mut rng = stream(42, "link", [1, 2]);
+    fn stream_matches_pinned_values() {
+        let mut rng = rng_stream(42, "link", [1, 2]);
         assert_eq!(
             [rng.next_u32(), rng.next_u32()],
             [298_228_092, 4_269_587_722]

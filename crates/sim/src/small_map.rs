@@ -17,37 +17,37 @@ impl<K, V> Default for SmallMap<K, V> {
 
 impl<K: Ord, V> SmallMap<K, V> {
     pub fn get(&self, key: &K) -> Option<&V> {
-        let place = self.place_of(key).ok()?;
-        Some(&self.items[place].1)
+        let index = self.binary_search(key).ok()?;
+        Some(&self.items[index].1)
     }
 
     pub fn get_mut(&mut self, key: &K) -> Option<&mut V> {
-        let place = self.place_of(key).ok()?;
-        Some(&mut self.items[place].1)
+        let index = self.binary_search(key).ok()?;
+        Some(&mut self.items[index].1)
     }
 
     pub fn insert(&mut self, key: K, value: V) {
-        match self.place_of(&key) {
-            Ok(place) => self.items[place].1 = value,
-            Err(place) => self.items.insert(place, (key, value)),
+        match self.binary_search(&key) {
+            Ok(index) => self.items[index].1 = value,
+            Err(index) => self.items.insert(index, (key, value)),
         }
     }
 
     /// The value of the key, which becomes `first` if there is none.
-    pub fn get_or_insert(&mut self, key: K, first: V) -> &mut V {
-        let place = match self.place_of(&key) {
-            Ok(place) => place,
-            Err(place) => {
-                self.items.insert(place, (key, first));
-                place
+    pub fn get_or_insert(&mut self, key: K, default: V) -> &mut V {
+        let index = match self.binary_search(&key) {
+            Ok(index) => index,
+            Err(index) => {
+                self.items.insert(index, (key, default));
+                index
             }
         };
-        &mut self.items[place].1
+        &mut self.items[index].1
     }
 
     pub fn remove(&mut self, key: &K) -> Option<V> {
-        let place = self.place_of(key).ok()?;
-        Some(self.items.remove(place).1)
+        let index = self.binary_search(key).ok()?;
+        Some(self.items.remove(index).1)
     }
 
     pub fn retain(&mut self, mut keep: impl FnMut(&K, &mut V) -> bool) {
@@ -68,7 +68,7 @@ impl<K: Ord, V> SmallMap<K, V> {
     }
 
     /// All entries from this key on, in order.
-    pub fn from(&self, key: &K) -> impl Iterator<Item = (&K, &V)> {
+    pub fn iter_from(&self, key: &K) -> impl Iterator<Item = (&K, &V)> {
         let start = self.items.partition_point(|(other, _)| other < key);
         self.items[start..].iter().map(|(key, value)| (key, value))
     }
@@ -90,7 +90,7 @@ impl<K: Ord, V> SmallMap<K, V> {
         self.items.iter_mut().map(|(_, value)| value)
     }
 
-    fn place_of(&self, key: &K) -> Result<usize, usize> {
+    fn binary_search(&self, key: &K) -> Result<usize, usize> {
         match self.items.last() {
             Some((last, _)) if last < key => Err(self.items.len()),
             _ => self.items.binary_search_by(|(other, _)| other.cmp(key)),
@@ -114,7 +114,7 @@ mod tests {
     use std::collections::BTreeMap;
 
     #[test]
-    fn it_does_what_a_tree_does() {
+    fn matches_btree_map_model() {
         let (mut map, mut tree) = (SmallMap::default(), BTreeMap::new());
         for step in 0u32..2_000 {
             let key = step.wrapping_mul(2_654_435_761) >> 26;
@@ -132,7 +132,7 @@ mod tests {
                 *tree.entry(next).or_insert(step),
             );
             assert_eq!(first, same);
-            assert!(map.from(&key).eq(tree.range(key..)));
+            assert!(map.iter_from(&key).eq(tree.range(key..)));
             assert_eq!(map.len(), tree.len());
         }
         assert!(!map.is_empty() && map.iter().eq(tree.iter()));

@@ -26,57 +26,57 @@ const CRC: Crc<u32, NoTable> = Crc::<u32, NoTable>::new(&CRC_32_ISCSI);
 
 /// The number of records that are dropped at a time. etcd deletes whole files, so its log keeps
 /// some records longer than needed, too.
-const FILE: usize = 32;
+const RECORDS_PER_SEGMENT: usize = 32;
 
 /// The size of a record's length and checksum, in bytes.
-const HEAD: usize = 8;
+const RECORD_HEADER_BYTES: usize = 8;
 
 /// A log of records of type `R`, numbered from 1.
 #[derive(Clone, Debug)]
 pub struct Wal<R> {
-    slots: SharedVec<Slot<R>>,
+    slots: SharedVec<RecordSlot<R>>,
     /// The number of the first record that is kept, from 1.
-    first: u64,
+    first_record_number: u64,
     /// The number of the next record.
-    next: u64,
+    next_record_number: u64,
 }
 
 /// A record in the log.
 #[derive(Clone, Debug)]
-enum Slot<R> {
+enum RecordSlot<R> {
     /// The record as it was written. Logs that hold the same share it.
-    Sound(Arc<R>),
+    Intact(Arc<R>),
     /// The bytes of a record that a fault has touched.
-    Raw(Box<Raw>),
+    Encoded(Box<EncodedRecord>),
 }
 
 #[derive(Clone, Debug)]
-struct Raw {
+struct EncodedRecord {
     /// The number of bytes that were to be written.
-    length: usize,
+    expected_len: usize,
     /// The checksum that was written in front of the bytes.
     checksum: u32,
     /// The bytes that are there.
     bytes: Vec<u8>,
 }
 
-impl<R: Serialize> Slot<R> {
+impl<R: Serialize> RecordSlot<R> {
     /// The bytes of the record, which are encoded unless a fault has done so.
-    fn raw(&self) -> Box<Raw> {
+    fn to_encoded(&self) -> Box<EncodedRecord> {
         match self {
-            Slot::Sound(record) => Raw::of(&**record),
-            Slot::Raw(raw) => raw.clone(),
+            RecordSlot::Intact(record) => EncodedRecord::from_record(&**record),
+            RecordSlot::Encoded(raw) => raw.clone(),
         }
     }
 }
 
-impl Raw {
+impl EncodedRecord {
     /// Encodes a record.
-    fn of<R: Serialize>(record: &R) -> Box<Raw> {
+    fn from_record<R: Serialize>(record: &R) -> Box<EncodedRecord> {
         let bytes = postcard::to_stdvec(record);
         let bytes = bytes.expect("a record has no part that cannot be encoded");
-        Box::new(Raw {
-            length: bytes.len(),
+        Box::new(EncodedRecord {
+            expected_len: bytes.len(),
             checksum: CRC.checksum(&bytes),
             bytes,
         })
@@ -84,14 +84,14 @@ impl Raw {
 
     /// Returns whether the power failed while the record was written.
     fn is_torn(&self) -> bool {
-        self.bytes.len() < self.length
+        self.bytes.len() < self.expected_len
     }
 }
 
 /// A record that was changed after it was written.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Error)]
 #[error("record {record}: expected: {expected:x} computed: {computed:x}")]
-pub struct Damage {
+pub struct Corruption {
     /// The number of the record, from 1.
     pub record: u64,
     /// The checksum that was written with the record.
@@ -113,39 +113,39 @@ impl<R> Default for Wal<R> {
     fn default() -> Self {
         Wal {
             slots: SharedVec::default(),
-            first: 1,
-            next: 1,
+            first_record_number: 1,
+            next_record_number: 1,
         }
     }
 }
 
 impl<R: Clone> Wal<R> {
     pub(super) fn push(&mut self, record: R) -> &R {
-        self.push_slot(Slot::Sound(Arc::new(record)));
+        self.push_slot(RecordSlot::Intact(Arc::new(record)));
         self.last().expect("a sound record was just added")
     }
 
-    fn push_slot(&mut self, slot: Slot<R>) {
+    fn push_slot(&mut self, slot: RecordSlot<R>) {
         self.slots.push(slot);
-        self.next += 1;
+        self.next_record_number += 1;
     }
 
     /// The newest record; `None` if there is none, or if a fault has touched it.
     pub fn last(&self) -> Option<&R> {
         match self.slots.last()? {
-            Slot::Sound(record) => Some(record),
-            Slot::Raw(_) => None,
+            RecordSlot::Intact(record) => Some(record),
+            RecordSlot::Encoded(_) => None,
         }
     }
 
     /// The number of the first record that is kept.
     pub fn first_number(&self) -> u64 {
-        self.first
+        self.first_record_number
     }
 
     /// The number of records that are kept.
     pub fn len(&self) -> u64 {
-        self.next - self.first
+        self.next_record_number - self.first_record_number
     }
 
     pub fn is_empty(&self) -> bool {
@@ -155,12 +155,13 @@ impl<R: Clone> Wal<R> {
     /// Drops the oldest records, up to the first one that is needed or that a fault has touched.
     pub fn purge(&mut self, mut needed: impl FnMut(&R) -> bool) {
         let unneeded = self.slots.iter().take_while(|slot| match slot {
-            Slot::Sound(record) => !needed(record),
-            Slot::Raw(_) => false,
+            RecordSlot::Intact(record) => !needed(record),
+            RecordSlot::Encoded(_) => false,
         });
-        let count = unneeded.count().min(self.slots.len().saturating_sub(1)) / FILE * FILE;
+        let count = unneeded.count().min(self.slots.len().saturating_sub(1)) / RECORDS_PER_SEGMENT
+            * RECORDS_PER_SEGMENT;
         self.slots.trim_front(count);
-        self.first += count as u64;
+        self.first_record_number += count as u64;
     }
 
     pub(super) fn wipe(&mut self) {
@@ -173,29 +174,29 @@ impl<R: Clone + PartialEq> Wal<R> {
     /// contents stay the same. `key` tells where to look: in most logs it rises from record to
     /// record. Only the end is looked at, back to the first record that is shared already.
     pub(super) fn share_with<K: Ord>(&mut self, other: &Wal<R>, key: impl Fn(&R) -> Option<K>) {
-        let sound = |slot: Option<&Slot<R>>| match slot? {
-            Slot::Sound(record) => Some((key(record)?, record.clone())),
-            Slot::Raw(_) => None,
+        let keyed_record = |slot: Option<&RecordSlot<R>>| match slot? {
+            RecordSlot::Intact(record) => Some((key(record)?, record.clone())),
+            RecordSlot::Encoded(_) => None,
         };
         let mut theirs = other.slots.len();
-        for place in (0..self.slots.len()).rev() {
-            let Some((own_key, own)) = sound(self.slots.get(place)) else {
+        for index in (0..self.slots.len()).rev() {
+            let Some((our_key, ours)) = keyed_record(self.slots.get(index)) else {
                 continue;
             };
             while let Some(before) = theirs.checked_sub(1) {
-                match sound(other.slots.get(before)) {
-                    Some((key, record)) if key == own_key => {
-                        if Arc::ptr_eq(&own, &record) {
+                match keyed_record(other.slots.get(before)) {
+                    Some((key, record)) if key == our_key => {
+                        if Arc::ptr_eq(&ours, &record) {
                             return;
                         }
-                        if own == record
-                            && let Some(slot) = self.slots.get_mut(place)
+                        if ours == record
+                            && let Some(slot) = self.slots.get_mut(index)
                         {
-                            *slot = Slot::Sound(record);
+                            *slot = RecordSlot::Intact(record);
                         }
                         break;
                     }
-                    Some((key, _)) if key < own_key => break,
+                    Some((key, _)) if key < our_key => break,
                     _ => theirs = before,
                 }
             }
@@ -208,24 +209,26 @@ impl<R: Clone + Serialize + DeserializeOwned> Wal<R> {
     ///
     /// # Errors
     /// The first record that was changed after it was written.
-    pub fn read(&self, mut each: impl FnMut(&R)) -> Result<WalEnd, Damage> {
-        for (record, slot) in (self.first..).zip(self.slots.iter()) {
+    pub fn read(&self, mut visit: impl FnMut(&R)) -> Result<WalEnd, Corruption> {
+        for (record, slot) in (self.first_record_number..).zip(self.slots.iter()) {
             match slot {
-                Slot::Sound(record) => each(record),
-                Slot::Raw(raw) if raw.is_torn() && record + 1 == self.next => {
+                RecordSlot::Intact(record) => visit(record),
+                RecordSlot::Encoded(raw)
+                    if raw.is_torn() && record + 1 == self.next_record_number =>
+                {
                     return Ok(WalEnd::Torn);
                 }
-                Slot::Raw(raw) => {
+                RecordSlot::Encoded(raw) => {
                     let computed = CRC.checksum(&raw.bytes);
-                    let damage = Damage {
+                    let corruption = Corruption {
                         record,
                         expected: raw.checksum,
                         computed,
                     };
                     if computed != raw.checksum {
-                        return Err(damage);
+                        return Err(corruption);
                     }
-                    each(&postcard::from_bytes(&raw.bytes).map_err(|_| damage)?);
+                    visit(&postcard::from_bytes(&raw.bytes).map_err(|_| corruption)?);
                 }
             }
         }
@@ -234,64 +237,64 @@ impl<R: Clone + Serialize + DeserializeOwned> Wal<R> {
 
     /// Adds the first half of a record, as if the power had failed while it was written.
     pub(super) fn push_torn(&mut self, record: &R) {
-        let mut torn = Raw::of(record);
-        torn.bytes.truncate(torn.length / 2);
-        self.push_slot(Slot::Raw(torn));
+        let mut torn = EncodedRecord::from_record(record);
+        torn.bytes.truncate(torn.expected_len / 2);
+        self.push_slot(RecordSlot::Encoded(torn));
     }
 
     /// Cuts off the last bytes: whole records, and a part of the one before them.
-    pub fn cut_off(&mut self, mut bytes: usize) {
+    pub fn truncate_tail_bytes(&mut self, mut bytes: usize) {
         while bytes > 0 && !self.is_empty() {
-            let Some(mut last) = self.slots.last().map(Slot::raw) else {
+            let Some(mut last) = self.slots.last().map(RecordSlot::to_encoded) else {
                 return;
             };
             self.slots.truncate(self.slots.len() - 1);
-            self.next -= 1;
-            let whole = last.bytes.len() + HEAD;
-            if bytes < whole {
+            self.next_record_number -= 1;
+            let record_size = last.bytes.len() + RECORD_HEADER_BYTES;
+            if bytes < record_size {
                 last.bytes.truncate(last.bytes.len().saturating_sub(bytes));
-                self.push_slot(Slot::Raw(last));
+                self.push_slot(RecordSlot::Encoded(last));
             }
-            bytes = bytes.saturating_sub(whole);
+            bytes = bytes.saturating_sub(record_size);
         }
     }
 
     /// Finds the first record whose bytes contain a text. Returns its number, counted back from the
     /// newest, which is 0.
-    pub fn find(&self, text: &[u8]) -> Option<u64> {
-        let holds = |slot: &Slot<R>| {
-            let raw = slot.raw();
+    pub fn find_record_containing(&self, text: &[u8]) -> Option<u64> {
+        let contains_text = |slot: &RecordSlot<R>| {
+            let raw = slot.to_encoded();
             let mut parts = raw.bytes.windows(text.len().max(1));
             parts.any(|part| part == text)
         };
-        let found = self.slots.iter().position(holds)?;
+        let found = self.slots.iter().position(contains_text)?;
         Some((self.slots.len() - 1 - found) as u64)
     }
 
     /// Cuts off a last record that is torn. Returns `false` if there is none.
-    pub(super) fn repair(&mut self) -> bool {
-        let torn = matches!(self.slots.last(), Some(Slot::Raw(raw)) if raw.is_torn());
+    pub(super) fn repair_torn_tail(&mut self) -> bool {
+        let torn = matches!(self.slots.last(), Some(RecordSlot::Encoded(raw)) if raw.is_torn());
         if torn {
             self.slots.truncate(self.slots.len() - 1);
-            self.next -= 1;
+            self.next_record_number -= 1;
         }
         torn
     }
 
     /// Flips one bit of a record. `bit` may be larger than the record, and is counted around then.
     /// Returns `false`, and changes nothing, if there is no such record.
-    pub(super) fn flip(&mut self, record: u64, bit: u64) -> bool {
-        let place = record.checked_sub(self.first);
-        let place = place.and_then(|place| usize::try_from(place).ok());
-        let Some(slot) = place.and_then(|place| self.slots.get_mut(place)) else {
+    pub(super) fn flip_bit(&mut self, record: u64, bit: u64) -> bool {
+        let index = record.checked_sub(self.first_record_number);
+        let index = index.and_then(|index| usize::try_from(index).ok());
+        let Some(slot) = index.and_then(|index| self.slots.get_mut(index)) else {
             return false;
         };
-        let mut raw = slot.raw();
+        let mut raw = slot.to_encoded();
         if !raw.bytes.is_empty() {
             let bit = bit % (raw.bytes.len() as u64 * 8);
             raw.bytes[(bit / 8) as usize] ^= 1 << (bit % 8);
         }
-        *slot = Slot::Raw(raw);
+        *slot = RecordSlot::Encoded(raw);
         true
     }
 }
@@ -308,14 +311,14 @@ mod tests {
         wal
     }
 
-    fn read(wal: &Wal<String>) -> (Vec<String>, Result<WalEnd, Damage>) {
+    fn read(wal: &Wal<String>) -> (Vec<String>, Result<WalEnd, Corruption>) {
         let mut records = Vec::new();
         let end = wal.read(|record| records.push(record.clone()));
         (records, end)
     }
 
     #[test]
-    fn records_are_read_in_the_order_of_writing() {
+    fn records_are_read_in_write_order() {
         let (records, end) = read(&wal(100));
         assert_eq!(records.len(), 100);
         assert_eq!(
@@ -326,45 +329,48 @@ mod tests {
     }
 
     #[test]
-    fn a_torn_last_record_does_not_count_and_is_cut_off() {
+    fn torn_last_record_is_skipped_and_repaired() {
         for before in [0, 1, 31, 32, 33] {
             let mut torn = wal(before);
             torn.push_torn(&"half".to_owned());
             assert_eq!(read(&torn).1, Ok(WalEnd::Torn));
             assert_eq!(read(&torn).0.len(), before as usize);
             assert_eq!(torn.last(), None);
-            assert!(torn.repair());
+            assert!(torn.repair_torn_tail());
             assert_eq!(read(&torn).1, Ok(WalEnd::Whole));
-            assert!(!torn.repair(), "whole records stay");
+            assert!(!torn.repair_torn_tail(), "whole records stay");
             assert_eq!(torn.len(), u64::from(before));
         }
     }
 
     #[test]
-    fn one_wrong_bit_anywhere_is_found_by_the_checksum() {
-        let bits = 8 * raw_length("record 1");
+    fn checksum_detects_any_single_bit_flip() {
+        let bits = 8 * encoded_len("record 1");
         for record in [1, 40, 80] {
             for bit in 0..bits {
-                let mut damaged = wal(80);
-                assert!(damaged.flip(record, bit));
-                let (records, end) = read(&damaged);
+                let mut corrupted = wal(80);
+                assert!(corrupted.flip_bit(record, bit));
+                let (records, end) = read(&corrupted);
                 assert_eq!(end.unwrap_err().record, record);
                 assert_eq!(records.len() as u64, record - 1);
-                assert!(!damaged.repair(), "damage is not taken for a torn end");
-                damaged.flip(record, bit);
-                assert_eq!(read(&damaged).1, Ok(WalEnd::Whole), "flipped back");
-                assert_eq!(read(&damaged).0, read(&wal(80)).0);
+                assert!(
+                    !corrupted.repair_torn_tail(),
+                    "damage is not taken for a torn end"
+                );
+                corrupted.flip_bit(record, bit);
+                assert_eq!(read(&corrupted).1, Ok(WalEnd::Whole), "flipped back");
+                assert_eq!(read(&corrupted).0, read(&wal(80)).0);
             }
         }
-        assert!(!wal(80).flip(81, 0) && !wal(80).flip(0, 0));
+        assert!(!wal(80).flip_bit(81, 0) && !wal(80).flip_bit(0, 0));
     }
 
-    fn raw_length(record: &str) -> u64 {
+    fn encoded_len(record: &str) -> u64 {
         postcard::to_stdvec(record).unwrap().len() as u64
     }
 
     #[test]
-    fn what_is_torn_further_back_is_damage() {
+    fn torn_record_before_tail_is_corruption() {
         let mut torn = wal(1);
         torn.push_torn(&"half".to_owned());
         torn.push("after".to_owned());
@@ -372,19 +378,19 @@ mod tests {
     }
 
     #[test]
-    fn old_chunks_are_forgotten_up_to_the_first_record_that_is_needed() {
+    fn purge_drops_segments_before_first_needed_record() {
         let mut wal = wal(100);
         wal.purge(|record| record == "record 70");
         assert_eq!(wal.first_number(), 65);
         assert_eq!(read(&wal).0[0], "record 65");
         assert_eq!(wal.len(), 36);
-        assert!(wal.flip(65, 3) && !wal.flip(64, 3));
+        assert!(wal.flip_bit(65, 3) && !wal.flip_bit(64, 3));
         wal.purge(|_| false);
         assert_eq!(read(&wal).1.unwrap_err().record, 65, "damage is kept");
     }
 
     #[test]
-    fn logs_share_the_records_that_they_have_in_common() {
+    fn share_with_deduplicates_common_records() {
         let shared = |one: &Wal<String>, other: &Wal<String>| {
             let records = |wal: &Wal<String>| -> Vec<_> {
                 let mut found = Vec::new();
@@ -393,8 +399,8 @@ mod tests {
                 found
             };
             let theirs = records(other);
-            let own = records(one).into_iter();
-            own.filter(|record| theirs.contains(record)).count()
+            let ours = records(one).into_iter();
+            ours.filter(|record| theirs.contains(record)).count()
         };
         let key = |record: &String| record.split(' ').nth(1)?.parse::<u32>().ok();
         let (first, mut second) = (wal(80), Wal::default());
@@ -412,7 +418,7 @@ mod tests {
             assert_eq!(shared(&second, &first), 67 + more);
         }
         assert_eq!(read(&second).0[..70], before.0);
-        second.flip(60, 7);
+        second.flip_bit(60, 7);
         second.share_with(&first, key);
         assert_eq!(read(&second).1.unwrap_err().record, 60, "damage is kept");
         assert_eq!(read(&first).1, Ok(WalEnd::Whole));

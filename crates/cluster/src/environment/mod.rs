@@ -19,7 +19,7 @@ use super::trace::{Fact, SharedPacket, TraceEvent};
 use bytes::Bytes;
 use quorum_raft::{Event, Index, NodeId};
 use quorum_sim::{
-    Departure, EventQueue, FlightId, LinkOptions, Network, SimTime, SmallMap, stream,
+    EventQueue, FlightId, LinkOptions, Network, SendResult, SimTime, SmallMap, rng_stream,
 };
 use std::sync::Arc;
 
@@ -71,7 +71,7 @@ impl Environment {
 
     pub(super) fn send(&mut self, from: Address, to: Address, packet: SharedPacket) {
         let sent = self.network.send(self.now, from, to, packet.clone());
-        let Some(Departure {
+        let Some(SendResult {
             flight,
             arrives,
             copy,
@@ -129,7 +129,7 @@ impl Environment {
             (outer, inner, "request link"),
             (inner, outer, "response link"),
         ] {
-            let rng = stream(self.seed, kind, name);
+            let rng = rng_stream(self.seed, kind, name);
             self.network.add_link(from, to, self.client_network, rng);
         }
     }

@@ -143,7 +143,7 @@ impl Member {
     pub(crate) fn put_back(&mut self, now: SimTime, directory: Directory) {
         self.owner = directory.owner;
         self.empty = directory.start;
-        self.disk.put_back(now, directory.log);
+        self.disk.restore_wal(now, directory.log);
         self.db_size = directory.db_size;
         self.commit = directory.commit;
         self.stored = self.read_disk().unwrap_or_else(|_| self.empty.clone());

@@ -142,7 +142,7 @@ impl Member {
     /// Undoes what a fault changed.
     pub(crate) fn lift(&mut self, fault: FaultId, out: &mut Effects) {
         let was_paused = self.settings().paused;
-        if self.settings.lift(fault) {
+        if self.settings.remove_fault(fault) {
             self.settle(was_paused, out);
         }
     }

@@ -9,7 +9,7 @@ use crate::trace::Fact;
 use quorum_raft::{
     ConfChange, ConfChangeStep, Entry, HardState, Index, Node, Payload, PersistentState,
 };
-use quorum_sim::{Damage, SimTime, stream};
+use quorum_sim::{Corruption, SimTime, rng_stream};
 use std::sync::Arc;
 
 /// The message of a member that was removed from the cluster.
@@ -34,7 +34,7 @@ impl Member {
         match self.open(&options, seed) {
             Err(error) => self.refuse(error, out),
             Ok(node) => {
-                if self.disk.repair() {
+                if self.disk.repair_torn_tail() {
                     out.note(|| Fact::Repaired { member });
                 }
                 if options.as_etcd && options.behaviour().startup_fast_forwards_election() {
@@ -81,7 +81,7 @@ impl Member {
             }
         })?;
         let stored = self.stored.clone();
-        let rng = stream(seed, "member", [self.id.0, self.starts]);
+        let rng = rng_stream(seed, "member", [self.id.0, self.starts]);
         let node = Node::new(self.id, options.raft.clone(), stored, rng);
         let node = node.map_err(|error| error.to_string())?;
         Ok(node.in_edition(options.edition))
@@ -98,7 +98,7 @@ impl Member {
         }
         let waiting = ended.map(|server| server.inbox);
         let lost_writes = match torn {
-            true => self.disk.crash_torn(out.now),
+            true => self.disk.crash_with_torn_write(out.now),
             false => self.disk.crash(out.now),
         };
         out.end(Effect::Note(Fact::Crashed {
@@ -181,12 +181,13 @@ impl Member {
     pub(crate) fn damage_disk(&mut self, back: u64) {
         let log = self.disk.durable();
         let newest = (log.first_number() + log.len()).saturating_sub(1);
-        self.disk.damage(newest.saturating_sub(back));
+        self.disk.corrupt_record(newest.saturating_sub(back));
     }
 
     /// Cuts off the last bytes of the log.
     pub(crate) fn cut_log(&mut self, bytes: usize) {
-        self.disk.cut_off(bytes.saturating_sub(COMMIT_RECORD));
+        self.disk
+            .truncate_tail_bytes(bytes.saturating_sub(COMMIT_RECORD));
         self.stored = self.read_disk().unwrap_or_else(|_| self.empty.clone());
     }
 
@@ -201,7 +202,7 @@ impl Member {
     ///
     /// # Errors
     /// The first damaged record.
-    pub fn read_disk(&self) -> Result<PersistentState, Damage> {
+    pub fn read_disk(&self) -> Result<PersistentState, Corruption> {
         let mut stored = self.empty.clone();
         self.disk.read(|record| record.write_to(&mut stored))?;
         Ok(stored)

@@ -27,7 +27,7 @@ use super::options::{TICK_US, WorldOptions};
 use super::trace::{Fact, Packet, SharedPacket, WaitReason};
 use inbox::Item;
 use quorum_raft::{Entry, Envelope, Index, Message, NodeId, PersistentState, Ready};
-use quorum_sim::{Clock, Disk, Flight, FlightId, Layered, SimTime, Wal, stream};
+use quorum_sim::{Clock, Disk, Flight, FlightId, Layered, SimTime, Wal, rng_stream};
 use std::sync::Arc;
 
 /// A member of the cluster, running or crashed.
@@ -83,7 +83,7 @@ impl Member {
             client_url: identity::usual_client_url(like).into(),
             started_at: SimTime::ZERO,
             removed: false,
-            disk: Disk::new(options.disk, stream(seed, "disk", [id.0, 0])),
+            disk: Disk::new(options.disk, rng_stream(seed, "disk", [id.0, 0])),
             settings: Layered::new(MemberSettings {
                 disk: options.disk,
                 ..MemberSettings::default()
@@ -169,7 +169,7 @@ impl Member {
 
     /// The settings that are in force now, including those of faults.
     pub fn settings(&self) -> &MemberSettings {
-        self.settings.now()
+        self.settings.current()
     }
 
     /// When the clock of its process reaches a tick, or about when it did. `None` if the member is
@@ -177,7 +177,7 @@ impl Member {
     pub fn time_of_tick(&self, tick: u64) -> Option<SimTime> {
         let since = self.server.as_ref()?.started;
         let reading = since.saturating_add(tick.saturating_mul(TICK_US));
-        Some(self.clock.when(reading))
+        Some(self.clock.time_of_reading(reading))
     }
 
     /// Shares memory with another member where both hold the same: the log in memory and on the

@@ -79,7 +79,7 @@ impl Record {
 mod tests {
     use super::*;
     use quorum_raft::{ConfState, NodeId, Payload, Term};
-    use quorum_sim::{Disk, DiskOptions, SimTime, stream};
+    use quorum_sim::{Disk, DiskOptions, SimTime, rng_stream};
 
     fn entry(index: u64, term: u64) -> Entry {
         Entry {
@@ -153,7 +153,7 @@ mod tests {
         for (last, kept) in [(compacting(90, 5), 3..40), (restored, 1..35)] {
             let empty = PersistentState::new(ConfState::from_voters([NodeId(1)]));
             let (mut expected, mut node) = (empty.clone(), HardState::default());
-            let mut disk = Disk::new(DiskOptions::default(), stream(1, "disk", [1, 0]));
+            let mut disk = Disk::new(DiskOptions::default(), rng_stream(1, "disk", [1, 0]));
             for write in writes(last) {
                 node = write.hard_state.unwrap_or(node);
                 expected.apply_write(&write);

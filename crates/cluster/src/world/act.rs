@@ -59,7 +59,7 @@ impl World {
             Action::At { action, time } => self.plan(*action, time),
             Action::Partition { groups } => self.partition(&groups, fault),
             Action::Heal => self.change_all_links(|_| vec![LinkChange::Cut(false)]),
-            Action::ResetNetwork => self.change_all_links(|link| as_usual(*link.usual())),
+            Action::ResetNetwork => self.change_all_links(|link| as_usual(*link.default_options())),
             other => match other.fault() {
                 Some(Fault::Member(id, MemberFault::Join)) => self.join(id),
                 Some(Fault::Member(id, MemberFault::Restart)) => self.restart(id),
@@ -162,9 +162,9 @@ impl World {
         for (from, to) in self.member_links() {
             let ends = (Address::Member(from), Address::Member(to));
             let network = &mut self.environment.network;
-            network.change(ends, LinkChange::Cut(false), None);
+            network.change_link(ends, LinkChange::Cut(false), None);
             if side(from) != side(to) {
-                network.change(ends, LinkChange::Cut(true), fault);
+                network.change_link(ends, LinkChange::Cut(true), fault);
             }
         }
         self.release_held();
@@ -177,7 +177,7 @@ impl World {
             {
                 self.environment.wire_client(client, member);
             }
-            self.environment.network.change(ends, change, fault);
+            self.environment.network.change_link(ends, change, fault);
         }
         self.release_held();
     }
@@ -189,7 +189,7 @@ impl World {
         let all: Vec<_> = links.map(|(ends, link)| (ends, changes(link))).collect();
         for (ends, changes) in all {
             for change in changes {
-                self.environment.network.change(ends, change, None);
+                self.environment.network.change_link(ends, change, None);
             }
         }
         self.release_held();

@@ -99,7 +99,7 @@ impl World {
                 require(is_cut, ActionError::NothingToHeal)
             }
             Action::ResetNetwork => {
-                let is_changed = self.links().any(|(_, link)| !link.is_usual());
+                let is_changed = self.links().any(|(_, link)| !link.has_default_settings());
                 require(is_changed, ActionError::NothingToReset)
             }
             _ => match action.fault() {

@@ -97,7 +97,7 @@ impl World {
                     Some(id) => self.with_member(id, |member, _| member.cut_log(bytes)),
                     None => {
                         if let Some(data) = self.shelf.get_mut(&cut.directory) {
-                            data.log.cut_off(bytes);
+                            data.log.truncate_tail_bytes(bytes);
                         }
                     }
                 }

@@ -14,7 +14,10 @@ use quorum_sim::{Flight, FlightId, LinkVerdict};
 impl World {
     /// Handles a message that has come to the end of its way.
     pub(super) fn land(&mut self, id: FlightId) {
-        let verdict = self.environment.network.land(self.environment.now, id);
+        let verdict = self
+            .environment
+            .network
+            .handle_arrival(self.environment.now, id);
         if verdict == Some(LinkVerdict::Held) {
             return self.note_held(id, WaitReason::LinkHeld);
         }

@@ -35,7 +35,7 @@ use clients::Stopped;
 use members::Members;
 use quorum_kv::Caller;
 use quorum_raft::{NodeId, Role};
-use quorum_sim::{EventKey, FaultId, Flight, FlightId, Link, SimTime, SmallMap, stream};
+use quorum_sim::{EventKey, FaultId, Flight, FlightId, Link, SimTime, SmallMap, rng_stream};
 use retry::Retry;
 use shop::Opened;
 use std::sync::Arc;
@@ -361,7 +361,7 @@ impl World {
             for to in ids.iter().copied().filter(|to| *to != from) {
                 let (outer, inner) = (Address::Member(from), Address::Member(to));
                 if self.environment.network.link(outer, inner).is_none() {
-                    let rng = stream(self.seed(), "member link", [from.0, to.0]);
+                    let rng = rng_stream(self.seed(), "member link", [from.0, to.0]);
                     let network = &mut self.environment.network;
                     network.add_link(outer, inner, self.options.network, rng);
                 }

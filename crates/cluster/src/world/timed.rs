@@ -167,7 +167,7 @@ impl World {
             }
             Action::Signal { client, .. } => self.signal(*client, Signal::Continue, None),
             _ => {
-                if self.environment.network.lift(id) {
+                if self.environment.network.remove_fault(id) {
                     self.mended_at = self.environment.now;
                     self.release_held();
                 }

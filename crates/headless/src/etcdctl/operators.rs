@@ -201,7 +201,10 @@ impl Console {
         let member = world.holder(directory).and_then(|id| world.member(id));
         let member =
             member.ok_or_else(|| format!("no member uses the data directory {directory}"))?;
-        let back = member.disk().durable().find(text.as_bytes());
+        let back = member
+            .disk()
+            .durable()
+            .find_record_containing(text.as_bytes());
         let back = back.ok_or_else(|| format!("{text} is not in the log"))?;
         let member = member.id();
         self.act(Action::DamageDisk { member, back })

@@ -172,7 +172,7 @@ pub fn usual(
         _ => matches!((from, to), (Address::Member(_), Address::Member(_))),
     });
     links.find_map(|(_, link)| {
-        let (now, start) = (link.settings().options, link.usual());
+        let (now, start) = (link.settings().options, link.default_options());
         changed(&|parameter| match parameter {
             Parameter::Latency => Some((now.latency_us, start.latency_us)),
             Parameter::Jitter => Some((now.jitter_us, start.jitter_us)),

@@ -361,7 +361,8 @@ pub fn are_reset(world: &World) -> bool {
     };
     let far = |(from, to)| region(from).zip(region(to)).is_some_and(|(a, b)| a != b);
     let mut links = world.links().filter(|(ends, _)| far(*ends)).peekable();
-    links.peek().is_some() && links.all(|(_, link)| link.settings().options == *link.usual())
+    links.peek().is_some()
+        && links.all(|(_, link)| link.settings().options == *link.default_options())
 }
 
 /// The actions that restore the distances between regions after the network was reset.

@@ -152,7 +152,7 @@ unblock() { in_network_of \"$2\" iptables --delete INPUT --source \"$1\" --jump 
             Some(Fault::Member(member, _)) => self.on_member(member, MemberFault::Restart, None),
             _ => {
                 for link in self.links.values_mut() {
-                    link.lift(fault);
+                    link.remove_fault(fault);
                 }
                 Some(self.tell())
             }
@@ -288,7 +288,7 @@ unblock() { in_network_of \"$2\" iptables --delete INPUT --source \"$1\" --jump 
             let mut options = None;
             for to in self.servers.iter().filter(|to| to.id != from.id) {
                 let ends = (from.id, to.id);
-                let now = self.links.get(&ends).map(|link| *link.now());
+                let now = self.links.get(&ends).map(|link| *link.current());
                 let now = now.unwrap_or_default();
                 let before = self.told.insert(ends, now).unwrap_or_default();
                 if now.cut != before.cut {

@@ -88,13 +88,16 @@ pub(crate) fn links(world: &World) -> Vec<LinkView> {
         let refused = refuses(from, to);
         (from, to, link, refused)
     });
-    let wrong = all.filter(|(.., link, refused)| *refused || !link.is_usual());
+    let wrong = all.filter(|(.., link, refused)| *refused || !link.has_default_settings());
     wrong
         .map(|(from, to, link, refused)| {
             let settings = link.settings();
             let options = &settings.options;
             let delay = (options.latency_us, options.jitter_us);
-            let usual = (link.usual().latency_us, link.usual().jitter_us);
+            let usual = (
+                link.default_options().latency_us,
+                link.default_options().jitter_us,
+            );
             let (loss, twice) = (options.loss_ppm, options.duplicate_ppm);
             let words = [
                 settings.cut.then(|| say!("state.cut").to_owned()),

@@ -47,7 +47,12 @@ fn a_crash_loses_what_is_written_and_not_synced() {
         let (mut session, f) = writing();
         let before = durable(&session, f);
         session.advance(MS);
-        assert_eq!(member(&session, f).disk().written(session.now()), 1);
+        assert_eq!(
+            member(&session, f)
+                .disk()
+                .written_unsynced_count(session.now()),
+            1
+        );
         act(
             &mut session,
             match torn {

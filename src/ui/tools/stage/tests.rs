@@ -113,7 +113,7 @@ fn links_between_groups_are_disturbed_each_way_by_itself_and_undone_at_once() {
     for fault in [Fault::Slow, Fault::Lossy] {
         stage.send(Message::Disturb(fault));
         let links = stage.run.session.world().links();
-        let changed = links.filter(|(_, link)| link.settings().options != *link.usual());
+        let changed = links.filter(|(_, link)| link.settings().options != *link.default_options());
         assert_eq!(changed.count(), 4);
         assert!(stage.run.session.undo());
     }

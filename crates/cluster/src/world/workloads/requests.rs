@@ -8,7 +8,7 @@ use quorum_kv::{
     Compare, CompareTarget, KvError, LeaseGrantRequest, LeaseId, PutRequest, RangeRequest, Request,
     RequestOp, ResponseBody, TxnRequest,
 };
-use quorum_sim::stream;
+use quorum_sim::rng_stream;
 use rand::RngExt;
 use rand_pcg::Pcg32;
 
@@ -40,7 +40,7 @@ impl Requests {
             workload,
             number,
             client,
-            rng: stream(seed, "load", [u64::from(client.0), number]),
+            rng: rng_stream(seed, "load", [u64::from(client.0), number]),
             made: 0,
             seen: vec![0; keys],
             lease: None,
