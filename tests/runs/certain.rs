@@ -2,7 +2,7 @@
 //! and all have to say the same.
 
 use quorum::chaos::{self, Case, Profile};
-use quorum::cluster::{Fact, OperationId, World};
+use quorum::cluster::{OperationId, TraceEventKind, World};
 use quorum::raft::rules::Rules;
 use quorum::raft::{Index, Term};
 use quorum::script::{Runner, SCENARIOS, Script, Verdict};
@@ -32,7 +32,7 @@ fn scripts_agree_in_each_step(name: &str, session: &Session) {
         let (step, time) = (world.steps(), world.now());
         let outage = session.chronicle().outage_at(Position { step, time });
         assert_eq!(
-            world.takes_writes(),
+            world.is_write_available(),
             outage.is_none(),
             "{name}, step {step}"
         );
@@ -466,7 +466,7 @@ fn in_random_runs_what_is_told_of_outages_and_lost_writes_stays_true() {
                 let fate = chronicle.fate_of(*id, Position { step, time });
                 let is_lost = *returned < time
                     && fate.map_or_else(
-                        || !world.is_under_way(*id),
+                        || !world.is_write_in_flight(*id),
                         |it| matches!(it, Fate::Gone(_)),
                     );
                 if is_lost {
@@ -482,7 +482,7 @@ fn in_random_runs_what_is_told_of_outages_and_lost_writes_stays_true() {
             });
         });
         for event in session.whole_trace().iter() {
-            if let Fact::Applied {
+            if let TraceEventKind::Applied {
                 operation: Some(id),
                 ..
             } = event.fact

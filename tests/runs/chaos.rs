@@ -6,8 +6,8 @@ use crate::support::storms::fingerprints;
 use clap::Parser;
 use quorum::chaos::{Case, Profile, Story, TimedAction, play, replay};
 use quorum::cluster::{
-    Action, Call, ClientId, Fact, Job, Links, NewMember, OperationId, Outcome, Program,
-    ProgramEvent, WorldOptions, member_id, usual_client_url,
+    Action, Call, ClientId, ClientSubcommand, Links, NewMember, OperationId, Outcome, Program,
+    ProgramEvent, TraceEventKind, WorldOptions, default_client_url, member_id,
 };
 use quorum::headless::{Arguments, execute};
 use quorum::kv::Request;
@@ -68,9 +68,9 @@ fn a_member_that_was_added_serves_again_after_a_restart() {
     let mut session = cluster(3, 1);
     let added = NodeId(4);
     let program = Program {
-        endpoints: vec![usual_client_url(NodeId(1))],
+        endpoints: vec![default_client_url(NodeId(1))],
         command_timeout_us: SECOND,
-        job: Job::Call(Call::MemberAdd(NewMember {
+        job: ClientSubcommand::Call(Call::MemberAdd(NewMember {
             peer_urls: vec!["http://127.0.0.1:42380".to_owned()],
             learner: false,
         })),
@@ -109,9 +109,9 @@ const OPERATOR: ClientId = ClientId(ClientId::COUNT - 2);
 
 fn remove(member: NodeId, asked: NodeId) -> Action {
     let program = Program {
-        endpoints: vec![usual_client_url(asked)],
+        endpoints: vec![default_client_url(asked)],
         command_timeout_us: 2_000_000,
-        job: Job::Call(Call::MemberRemove(member_id(member))),
+        job: ClientSubcommand::Call(Call::MemberRemove(member_id(member))),
         ..Program::default()
     };
     Action::Run {
@@ -216,14 +216,14 @@ fn chaos_has_generated_loads_watches_and_reads_that_may_be_stale() {
         play(&case, |facts| {
             for event in facts {
                 match &event.fact {
-                    Fact::Acted(action) => {
+                    TraceEventKind::Acted(action) => {
                         loads += usize::from(matches!(**action, Action::SetLoad { .. }));
                     }
-                    Fact::Ran { event, .. } => {
+                    TraceEventKind::Ran { event, .. } => {
                         let told = matches!(**event, ProgramEvent::Watched { .. });
                         watched += usize::from(told);
                     }
-                    Fact::Called { call, .. } => {
+                    TraceEventKind::Called { call, .. } => {
                         let request = call.request();
                         stale += usize::from(request.is_some_and(Request::is_serializable));
                         let put = |request: &&Request| matches!(request, Request::Put(put) if put.lease.is_some());

@@ -2,7 +2,7 @@
 
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
-use quorum::cluster::shop::{Controllers, Kubectl, MAX_PODS, MAX_WORKERS, pod_name};
+use quorum::cluster::kubernetes::{Controllers, Kubectl, MAX_PODS, MAX_WORKERS, pod_name};
 use quorum::cluster::{Action, ActionError, ClientId, Links, Signal, WorldOptions};
 use quorum::raft::NodeId;
 use quorum::script::{Runner, Script, Verdict};
@@ -25,7 +25,10 @@ fn kill(client: ClientId) -> Action {
 
 /// An action of a kind from 0 to 7. `which` chooses the member, the worker or the pod.
 fn action(session: &Session, kind: u8, which: u8, for_us: u64) -> Action {
-    let (options, shop) = (session.options(), session.world().shop().unwrap());
+    let (options, shop) = (
+        session.options(),
+        session.world().kubernetes_status().unwrap(),
+    );
     let member = NodeId(1 + u64::from(which) % options.members as u64);
     let worker = &shop.workers[usize::from(which) % shop.workers.len()];
     let kubectl = |command: Kubectl| Action::Run {
@@ -66,9 +69,9 @@ proptest! {
             let _ = session.act(action(&session, kind, which, for_us));
         }
         session.advance(12_000_000);
-        let shop = session.world().shop().unwrap();
+        let shop = session.world().kubernetes_status().unwrap();
         let wanted = shop.wanted.expect("it has opened") as usize;
-        let found = (shop.running(), shop.served(), shop.seen, shop.waiting(), shop.controllers);
+        let found = (shop.running_pods(), shop.served_customers(), shop.seen, shop.waiting_customers(), shop.controllers);
         prop_assert_eq!(found, (wanted, wanted, wanted, 0, Controllers::Act));
         prop_assert!(!session.checker().is_violated());
     }
@@ -77,17 +80,24 @@ proptest! {
 #[test]
 fn a_link_and_a_way_back_show_the_same_shop() {
     let mut session = played(include_str!("../scripts/shop-without-a-majority.quorum"));
-    let (end, shop) = (session.position(), session.world().shop());
+    let (end, shop) = (session.position(), session.world().kubernetes_status());
     let link = session.save().to_link().unwrap();
     let opened = Saved::from_text(&link).unwrap().replay().unwrap();
     assert_eq!(
-        (opened.position(), opened.world().shop()),
+        (opened.position(), opened.world().kubernetes_status()),
         (end, shop.clone())
     );
     session.seek(SimTime(8_000_000));
-    assert_eq!(session.world().shop().unwrap().waiting(), 2);
+    assert_eq!(
+        session
+            .world()
+            .kubernetes_status()
+            .unwrap()
+            .waiting_customers(),
+        2
+    );
     session.seek_position(end);
-    assert_eq!(session.world().shop(), shop);
+    assert_eq!(session.world().kubernetes_status(), shop);
 }
 
 #[test]

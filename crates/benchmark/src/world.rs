@@ -2,7 +2,7 @@
 
 use bytes::Bytes;
 use quorum_check::Checker;
-use quorum_cluster::{Action, ClientId, Fact, TraceEvent, World, WorldOptions};
+use quorum_cluster::{Action, ClientId, TraceEvent, TraceEventKind, World, WorldOptions};
 use quorum_kv::Request;
 use quorum_raft::NodeId;
 
@@ -89,8 +89,8 @@ impl WorldLoad {
         let mut returned = 0;
         for event in &self.facts {
             match event.fact {
-                Fact::Delivered { .. } => self.deliveries += 1,
-                Fact::Returned { .. } => returned += 1,
+                TraceEventKind::Delivered { .. } => self.deliveries += 1,
+                TraceEventKind::Returned { .. } => returned += 1,
                 _ => {}
             }
         }

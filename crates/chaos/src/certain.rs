@@ -1,7 +1,7 @@
 //! Tries to refute the rule that says when an entry is certain: nobody may consider an entry committed before it is
 //! certain, and no later leader may lack a certain one.
 
-use quorum_cluster::{Fact, TraceEvent, World};
+use quorum_cluster::{TraceEvent, TraceEventKind, World};
 use quorum_raft::rules::Rules;
 use quorum_raft::{Event, Index, NodeId, Role};
 use quorum_timeline::Certainty;
@@ -31,10 +31,10 @@ impl Refuter {
         }
         let (term, last) = self.certainty.last();
         facts.iter().find_map(|event| {
-            let Fact::Learned { member, event } = &event.fact else {
+            let TraceEventKind::Learned { member, event } = &event.fact else {
                 return None;
             };
-            let cluster = world.member(*member).map(|it| it.owner().cluster);
+            let cluster = world.member(*member).map(|it| it.data_dir_owner().cluster);
             if cluster != world.main_cluster() {
                 return None;
             }

@@ -4,7 +4,8 @@
 use super::case::Case;
 use bytes::Bytes;
 use quorum_cluster::{
-    Action, ClientId, Job, KeyChoice, Program, WatchRequest, Workload, World, usual_client_url,
+    Action, ClientId, ClientSubcommand, KeyChoice, Program, WatchRequest, Workload, World,
+    default_client_url,
 };
 use quorum_kv::{
     CompactionRequest, Compare, CompareTarget, DeleteRangeRequest, LeaseGrantRequest, LeaseId,
@@ -128,9 +129,9 @@ impl Clients {
             no_delete: self.rng.random_ratio(1, 8),
         };
         let program = Program {
-            endpoints: members.into_iter().map(usual_client_url).collect(),
+            endpoints: members.into_iter().map(default_client_url).collect(),
             command_timeout_us: Program::COMMAND_TIMEOUT_US,
-            job: Job::Watch(vec![request]),
+            job: ClientSubcommand::Watch(vec![request]),
             ..Program::default()
         };
         Action::Run {
@@ -142,9 +143,9 @@ impl Clients {
 
     /// Ends a watch. (If there is none, the action is impossible.)
     fn interrupt(&mut self, world: &World) -> Action {
-        let watches = |job: &Job| matches!(job, Job::Watch(_));
+        let watches = |job: &ClientSubcommand| matches!(job, ClientSubcommand::Watch(_));
         let running = world.programs().find(|it| watches(&it.program.job));
-        let run = running.map_or(world.next_run(), |running| running.run);
+        let run = running.map_or(world.next_process_id(), |running| running.run);
         Action::Interrupt { run }
     }
 

@@ -64,14 +64,14 @@ pub(super) fn may_be_wiped(world: &World, member: &Member) -> bool {
     let founds = |launch: &Launch| !launch.existing && launch.token == CLUSTER_TOKEN;
     let starts = |action: &Action| matches!(action, Action::Crash { member: id } | Action::TearWrite { member: id } if *id == member.id());
     let starts_by_itself = world.active_faults().any(|fault| starts(fault.action));
-    member.has_data() && member.launch().is_none_or(founds) && !starts_by_itself
+    member.has_data() && member.launch_config().is_none_or(founds) && !starts_by_itself
 }
 
 /// Starts a member that is down with flags of its own. It has data, so the flags for new clusters have no effect.
 pub(super) fn launch(rng: &mut Pcg32, world: &World) -> Option<Action> {
     let mut members = world.members();
     let down = members.find(|member| may_start(world, member) && member.has_data())?;
-    let usual = Launch::usual(down.machine(), world.options());
+    let usual = Launch::for_machine(down.machine(), world.options());
     // Lease-based reads need the same timeouts at all members.
     let has_leases = world.options().raft.read_mode == ReadMode::LeaseBased;
     let settings = match has_leases {
@@ -107,7 +107,7 @@ pub(super) fn launch_emptied(world: &World) -> Option<Action> {
         is_down && !member.has_data() && member.starts() > 0
     };
     let machine = world.members().find(is_emptied)?.machine();
-    let usual = Launch::usual(machine, world.options());
+    let usual = Launch::for_machine(machine, world.options());
     let launch = Box::new(Launch {
         existing: true,
         ..usual

@@ -117,7 +117,7 @@ impl fmt::Display for Stuck {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use quorum_cluster::{Claim, Evidence, Property};
+    use quorum_cluster::{Evidence, Observation, Property};
     use quorum_sim::{FlightId, SimTime};
 
     #[test]
@@ -126,7 +126,7 @@ mod tests {
             let seen = Evidence {
                 step: 1,
                 time: SimTime(1),
-                claim: Claim::NotUnderWay {
+                claim: Observation::NotUnderWay {
                     flight: FlightId(1),
                 },
             };

@@ -264,7 +264,10 @@ impl Faults {
 
     /// Does something to a single message in flight.
     fn one_message(&mut self, world: &World) -> Option<Action> {
-        let flights: Vec<FlightId> = world.flights().map(|(flight, _)| flight).collect();
+        let flights: Vec<FlightId> = world
+            .messages_in_flight()
+            .map(|(flight, _)| flight)
+            .collect();
         let flight = *flights.choose(&mut self.rng)?;
         let fault = match self.rng.random_range(0..5) {
             0 => MessageFault::Drop,

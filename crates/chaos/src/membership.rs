@@ -1,7 +1,8 @@
 //! Changes of the membership, drawn at random: an operator at work while everything else goes wrong.
 
 use quorum_cluster::{
-    Action, Call, ClientId, Job, NewMember, Program, World, member_id, usual_client_url,
+    Action, Call, ClientId, ClientSubcommand, NewMember, Program, World, default_client_url,
+    member_id,
 };
 use quorum_raft::{ConfState, NodeId};
 use rand::RngExt;
@@ -89,9 +90,9 @@ pub(super) fn change(kind: Change, rng: &mut Pcg32, world: &World) -> Option<Act
 /// Lets the operator send a call to the member `asked`.
 pub(super) fn operate(asked: NodeId, call: Call) -> Action {
     let program = Program {
-        endpoints: vec![usual_client_url(asked)],
+        endpoints: vec![default_client_url(asked)],
         command_timeout_us: PATIENCE_US,
-        job: Job::Call(call),
+        job: ClientSubcommand::Call(call),
         ..Program::default()
     };
     Action::Run {

@@ -43,7 +43,8 @@ pub(super) fn recover(run: &mut CheckedRun<'_>) -> Result<(), Stuck> {
     }
     // Requests of the storm may have been lost, and a leader refuses new ones while too many entries are uncommitted.
     // So the old requests have to end before new ones are sent.
-    let nobody_waits = |world: &World| world.waiting().next().is_none() && !is_busy(world);
+    let nobody_waits =
+        |world: &World| world.pending_operations().next().is_none() && !is_busy(world);
     let storm_is_over = run.wait(patience, nobody_waits);
     replace_lost(run, patience);
     // A request of the storm may add a member even now.
@@ -62,7 +63,7 @@ pub(super) fn recover(run: &mut CheckedRun<'_>) -> Result<(), Stuck> {
     let all_ended = run.wait(patience, nobody_waits);
     ask_everybody(run, |member| Request::put(KEY, member.to_string()));
     let all_ended = run.wait(patience, nobody_waits) && all_ended;
-    let requests = run.timed_out() + run.world.waiting().count();
+    let requests = run.timed_out() + run.world.pending_operations().count();
     if !storm_is_over || !all_ended || requests > 0 {
         return Err(Stuck::Unanswered { requests });
     }
@@ -95,7 +96,7 @@ fn heal(run: &mut CheckedRun<'_>) {
     // Members that have lost their data start last, when the others can tell them that they are known.
     members.shared_sort_by_key(|member| !member.has_data());
     let healed = members.into_iter().flat_map(|member| {
-        let remedies = MemberFault::remedies(DISK);
+        let remedies = MemberFault::recovery_steps(DISK);
         remedies.map(|remedy| remedy.action(member.id()))
     });
     let quick = Action::SetDelay {

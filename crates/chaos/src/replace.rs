@@ -3,7 +3,7 @@
 
 use super::membership::{conf, is_busy, operate};
 use super::run::CheckedRun;
-use quorum_cluster::{Action, Call, NewMember, World, member_id, usual_peer_url};
+use quorum_cluster::{Action, Call, NewMember, World, default_peer_url, member_id};
 use quorum_raft::NodeId;
 
 /// How often the operator tries: etcd adds no member before the others have been connected for a while.
@@ -20,7 +20,7 @@ pub(super) fn replace_lost(run: &mut CheckedRun<'_>, patience_us: u64) {
         let _ = run.act(Action::WipeDisk { member: lost });
         let members = size(&run.world);
         let add = Call::MemberAdd(NewMember {
-            peer_urls: vec![usual_peer_url(lost)],
+            peer_urls: vec![default_peer_url(lost)],
             learner: false,
         });
         if !insist(run, patience_us, add, |world| size(world) > members) {

@@ -5,8 +5,8 @@ use super::failure::Failure;
 use super::story::{Outcome, Story, TimedAction};
 use quorum_check::Checker;
 use quorum_cluster::{
-    self as cluster, Action, ActionError, ClientError, Fact, OperationId, TraceEvent, Violation,
-    World, WorldOptions,
+    self as cluster, Action, ActionError, ClientError, OperationId, TraceEvent, TraceEventKind,
+    Violation, World, WorldOptions,
 };
 use quorum_sim::SimTime;
 use quorum_timeline::{Moment, Operations, Position, RecordedAction, Recording, note};
@@ -106,7 +106,7 @@ impl<'a> CheckedRun<'a> {
         let facts = self.world.take_trace();
         (self.watch)(&facts);
         for event in &facts {
-            if let Fact::Called { operation, .. } = event.fact {
+            if let TraceEventKind::Called { operation, .. } = event.fact {
                 self.called = operation;
             }
         }
@@ -200,8 +200,8 @@ impl<'a> CheckedRun<'a> {
 }
 
 /// Whether an operation ended without an answer. Those before `from` do not count.
-fn is_timeout(fact: &Fact, from: OperationId) -> bool {
-    let Fact::Returned {
+fn is_timeout(fact: &TraceEventKind, from: OperationId) -> bool {
+    let TraceEventKind::Returned {
         operation,
         outcome: cluster::Outcome::Failed(error),
         ..

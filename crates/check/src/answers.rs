@@ -6,7 +6,7 @@
 //! out. (That answers hold the right values for their revision follows from State Machine Safety.)
 
 use super::report::{Moment, Report};
-use quorum_cluster::{Claim, OperationId, Property};
+use quorum_cluster::{Observation, OperationId, Property};
 use quorum_kv::Revision;
 use quorum_sim::SmallMap;
 
@@ -46,8 +46,8 @@ impl Shown {
         }
     }
 
-    fn claim(self) -> Claim {
-        Claim::Saw {
+    fn claim(self) -> Observation {
+        Observation::Saw {
             operation: self.operation,
             revision: self.revision,
         }

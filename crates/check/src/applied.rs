@@ -6,7 +6,7 @@
 
 use super::by_index::ByIndex;
 use super::report::{Moment, Report};
-use quorum_cluster::{Claim, Property, StateCopy};
+use quorum_cluster::{Observation, Property, StateSnapshot};
 use quorum_kv::{KeyValue, Revision, Store};
 use quorum_raft::{Index, NodeId, Snapshot, SnapshotData, SnapshotSource, Term};
 use quorum_sim::SmallMap;
@@ -60,7 +60,7 @@ impl Applied {
         index: Index,
         prefix: u64,
         revision: Revision,
-    ) -> Claim {
+    ) -> Observation {
         let here = First {
             prefix,
             revision,
@@ -96,7 +96,7 @@ impl Applied {
     /// The fingerprint of a member's snapshot. Only the keys that are new since its last snapshot are read: to read all
     /// of them each time would make long runs slow.
     fn digest(&mut self, member: NodeId, image: &SnapshotData, seed: u64) -> u64 {
-        let Some(state) = StateCopy::of(image) else {
+        let Some(state) = StateSnapshot::from_snapshot_data(image) else {
             return xxh3_64_with_seed(&image.bytes(), seed);
         };
         let store = state.store();
@@ -130,8 +130,8 @@ fn with_version(before: u64, version: &KeyValue) -> u64 {
 }
 
 impl First {
-    fn claim(&self, index: Index) -> Claim {
-        Claim::Applied {
+    fn claim(&self, index: Index) -> Observation {
+        Observation::Applied {
             member: self.member,
             index,
             prefix: self.prefix,
@@ -141,8 +141,8 @@ impl First {
 }
 
 impl Snapshotted {
-    fn claim(&self, member: NodeId, index: Index) -> Claim {
-        Claim::Snapshotted {
+    fn claim(&self, member: NodeId, index: Index) -> Observation {
+        Observation::Snapshotted {
             member,
             index,
             term: self.term,
@@ -236,7 +236,7 @@ mod tests {
             store.apply(&request).expect("there is room");
         };
         let image =
-            |store: &Store| SnapshotData::new(StateCopy::new(store.clone(), Arc::default()));
+            |store: &Store| SnapshotData::new(StateSnapshot::new(store.clone(), Arc::default()));
         let (mut right, mut wrong) = (Store::default(), Store::default());
         for number in 0..100 {
             put(&mut right, number);

@@ -9,7 +9,7 @@
 //! - the index up to which a leader knows a log to agree never falls while it leads.
 
 use super::report::{Moment, Report};
-use quorum_cluster::{Claim, Counter, Property};
+use quorum_cluster::{Counter, Observation, Property};
 use quorum_raft::NodeId;
 
 /// The last value of a number that must never decrease.
@@ -38,7 +38,7 @@ impl Monotonic {
         }
         let before = *self;
         report.expect(Property::NothingGoesBack, value >= before.value, || {
-            let claim = |value| Claim::Stands {
+            let claim = |value| Observation::Stands {
                 member,
                 counter,
                 value,

@@ -32,7 +32,7 @@ impl Clusters {
     /// Called when a process has started. Returns its cluster if that has just been founded beside the first one.
     pub fn meet(&mut self, id: NodeId, world: &World) -> Option<u64> {
         let member = world.member(id)?;
-        let cluster = member.owner().cluster;
+        let cluster = member.data_dir_owner().cluster;
         let is_first = |cluster| cluster == CLUSTER_ID || self.later.contains(&cluster);
         let is_known = is_first(cluster) || self.beside.contains(&cluster);
         let is_apart = world.options().behaviour().checks_clusters_separately();
@@ -40,8 +40,8 @@ impl Clusters {
             return None;
         }
         // A restored cluster begins with a snapshot.
-        let is_restored = member.stored().snapshot.index > Index(0);
-        let mut data = world.directories().into_iter();
+        let is_restored = member.persistent_state().snapshot.index > Index(0);
+        let mut data = world.data_dirs().into_iter();
         let is_beside = !is_restored && data.any(|(_, _, data)| is_first(data.owner.cluster));
         match is_beside {
             true => self.beside.push(cluster),
@@ -62,8 +62,10 @@ impl Clusters {
     #[inline]
     pub fn has(&self, member: &Member) -> bool {
         match self.own {
-            Some(own) => member.owner().cluster == own,
-            None => self.beside.is_empty() || !self.beside.contains(&member.owner().cluster),
+            Some(own) => member.data_dir_owner().cluster == own,
+            None => {
+                self.beside.is_empty() || !self.beside.contains(&member.data_dir_owner().cluster)
+            }
         }
     }
 }

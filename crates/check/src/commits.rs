@@ -8,7 +8,7 @@
 use super::by_index::ByIndex;
 use super::logs::LogEnd;
 use super::report::{Moment, Report};
-use quorum_cluster::{Claim, Evidence, Property};
+use quorum_cluster::{Evidence, Observation, Property};
 use quorum_raft::{Index, NodeId, Term};
 use quorum_sim::SmallMap;
 
@@ -87,7 +87,7 @@ impl Commits {
         for (&term, leader) in self.elected.iter_from(&commit.in_term.next()) {
             let lacks = leader.end.index < index;
             report.expect(Property::LeaderCompleteness, !lacks, || {
-                let lacks = Claim::Lacks {
+                let lacks = Observation::Lacks {
                     member: leader.member,
                     term,
                     index,
@@ -119,7 +119,7 @@ impl Commits {
         let there = term_at(index);
         let complete = index <= covered || there == Some(commit.entry_term);
         report.expect(Property::LeaderCompleteness, complete, || {
-            let lacks = Claim::Lacks {
+            let lacks = Observation::Lacks {
                 member,
                 term,
                 index,
@@ -143,8 +143,8 @@ impl Commits {
 }
 
 impl Commit {
-    fn claim(&self, index: Index) -> Claim {
-        Claim::Committed {
+    fn claim(&self, index: Index) -> Observation {
+        Observation::Committed {
             member: self.member,
             term: self.in_term,
             index,

@@ -9,7 +9,7 @@
 
 use super::quorum::overlap;
 use super::report::{Moment, Report};
-use quorum_cluster::{Claim, Property};
+use quorum_cluster::{Observation, Property};
 use quorum_raft::{ConfState, Index, NodeId};
 
 /// The configurations that have been in force so far.
@@ -71,7 +71,7 @@ impl Configurations {
         };
         let overlaps = newest.conf == *conf || overlap(&newest.conf, conf);
         report.expect(Property::QuorumsOverlap, overlaps, || {
-            let claim = |member, conf: &ConfState| Claim::InForce {
+            let claim = |member, conf: &ConfState| Observation::InForce {
                 member,
                 conf: conf.clone(),
             };

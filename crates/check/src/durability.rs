@@ -3,7 +3,7 @@
 
 use super::quorum::is_quorum;
 use super::report::Report;
-use quorum_cluster::{Claim, Evidence, Property};
+use quorum_cluster::{Evidence, Observation, Property};
 use quorum_raft::{ConfState, Entry, Index, NodeId, PersistentState, Term};
 
 /// The entry that a disk holds at the index.
@@ -52,14 +52,14 @@ pub(super) fn expect_on_quorum(
 pub(super) fn expect_on_disk(
     report: &mut Report,
     property: Property,
-    claim: Claim,
+    claim: Observation,
     member: NodeId,
     (index, term): (Index, Term),
     disk: &PersistentState,
 ) {
     let now = report.now();
     report.expect(property, has(disk, index, term), || {
-        let lacks = Claim::NotDurable {
+        let lacks = Observation::NotDurable {
             member,
             index,
             instead: term_on(disk, index),
@@ -84,12 +84,12 @@ pub(super) fn expect_still_needed(
     });
 }
 
-fn durable_on(index: Index, conf: &ConfState, holds: impl Fn(NodeId) -> bool) -> Claim {
+fn durable_on(index: Index, conf: &ConfState, holds: impl Fn(NodeId) -> bool) -> Observation {
     let mut members = [&conf.voters[..], &conf.voters_outgoing].concat();
     members.sort();
     members.dedup();
     members.retain(|id| holds(*id));
-    Claim::DurableOn {
+    Observation::DurableOn {
         index,
         members,
         conf: conf.clone(),
@@ -107,7 +107,7 @@ pub(super) fn expect_match(
     disk: &PersistentState,
 ) {
     if disk.hard_state.term <= term {
-        let claim = Claim::Matches {
+        let claim = Observation::Matches {
             leader,
             term,
             member,
@@ -143,7 +143,7 @@ mod tests {
     }
 
     fn committed() -> Evidence {
-        Moment::default().saw(Claim::Committed {
+        Moment::default().saw(Observation::Committed {
             member: NodeId(1),
             term: Term(2),
             index: Index(1),

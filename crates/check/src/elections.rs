@@ -1,7 +1,7 @@
 //! Election Safety: at most one leader in a term, over the whole history.
 
 use super::report::{Moment, Report};
-use quorum_cluster::{Claim, Property};
+use quorum_cluster::{Observation, Property};
 use quorum_raft::{NodeId, Term};
 use quorum_sim::SmallMap;
 
@@ -17,7 +17,7 @@ impl Elections {
         let now = report.now();
         let (first, seen) = *self.leaders.get_or_insert(term, (member, now));
         report.expect(Property::ElectionSafety, first == member, || {
-            let claim = |member| Claim::Leads { member, term };
+            let claim = |member| Observation::Leads { member, term };
             (seen.saw(claim(first)), claim(member))
         });
     }

@@ -8,7 +8,7 @@
 
 use super::by_index::ByIndex;
 use super::report::{Moment, Report};
-use quorum_cluster::{Claim, Property};
+use quorum_cluster::{Observation, Property};
 use quorum_raft::{Entry, Index, NodeId, Payload, Term};
 use quorum_sim::SmallMap;
 use xxhash_rust::xxh3::{xxh3_64, xxh3_64_with_seed};
@@ -65,8 +65,8 @@ impl Logs {
 }
 
 impl SeenEntry {
-    fn claim(&self, index: Index) -> Claim {
-        Claim::Holds {
+    fn claim(&self, index: Index) -> Observation {
+        Observation::Holds {
             member: self.member,
             index,
             term: self.term,
@@ -87,11 +87,11 @@ pub(super) fn leader_keeps(
 ) {
     let kept = there == Some(before.term);
     report.expect(Property::LeaderAppendOnly, kept, || {
-        let leads = Claim::Leads {
+        let leads = Observation::Leads {
             member: leader,
             term,
         };
-        let lacks = Claim::Lacks {
+        let lacks = Observation::Lacks {
             member: leader,
             term,
             index: before.index,

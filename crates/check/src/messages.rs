@@ -1,7 +1,7 @@
 //! No message arrives that was not sent.
 
 use super::report::Report;
-use quorum_cluster::{Address, Claim, Packet, Property};
+use quorum_cluster::{Address, Observation, Packet, Property};
 use quorum_sim::FlightId;
 use rustc_hash::FxHashMap;
 use std::sync::Arc;
@@ -39,10 +39,10 @@ impl Messages {
         let now = report.now();
         report.expect(Property::NothingUnsent, same, || {
             let earlier = match sent {
-                Some(_) => Claim::SentOtherwise { flight: id },
-                None => Claim::NotUnderWay { flight: id },
+                Some(_) => Observation::SentOtherwise { flight: id },
+                None => Observation::NotUnderWay { flight: id },
             };
-            (now.saw(earlier), Claim::Arrived { flight: id })
+            (now.saw(earlier), Observation::Arrived { flight: id })
         });
     }
 }

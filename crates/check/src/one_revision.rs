@@ -19,7 +19,7 @@ use super::past::{Past, Print};
 use super::report::Report;
 use super::spec::Span;
 use bytes::Bytes;
-use quorum_cluster::{Claim, OperationId, Property};
+use quorum_cluster::{Observation, OperationId, Property};
 use quorum_kv::{KeyValue, RangeRequest, RangeResponse, Revision};
 use quorum_raft::NodeId;
 use quorum_sim::SmallMap;
@@ -140,12 +140,12 @@ fn expect_state(
         let stood = there.iter().find(|(other, _)| *other == key);
         let read = found.kvs.iter().find(|kv| kv.key == key);
         let seen = past.changes(at).map(|changes| changes.seen);
-        let stood = Claim::Stood {
+        let stood = Observation::Stood {
             revision: at,
             key: key.clone(),
             print: stood.map(|(_, print)| (print.modified, print.value)),
         };
-        let read = Claim::Read {
+        let read = Observation::Read {
             operation: asked.operation,
             revision: at,
             key,

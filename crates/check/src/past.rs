@@ -251,7 +251,7 @@ impl Past {
         let mut past = Past::default();
         for (index, request) in (1..).zip(requests) {
             let command = Command {
-                order: quorum_cluster::Order::Request(request),
+                order: quorum_cluster::CommandKind::Request(request),
                 ..Command::default()
             };
             let entry = Entry {

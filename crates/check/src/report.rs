@@ -1,6 +1,6 @@
 //! What the checks have found so far, and how often each of them was made.
 
-use quorum_cluster::{Claim, Evidence, Loss, Property, Violation};
+use quorum_cluster::{Evidence, Observation, Property, RecoveryMethod, Violation};
 use quorum_sim::SimTime;
 
 /// The number of violations of each property that are reported in full; the rest is only counted. A
@@ -35,7 +35,7 @@ pub(super) struct Moment {
 
 impl Moment {
     /// A claim that was seen then.
-    pub fn saw(self, claim: Claim) -> Evidence {
+    pub fn saw(self, claim: Observation) -> Evidence {
         Evidence {
             step: self.step,
             time: self.time,
@@ -54,7 +54,7 @@ pub(super) struct Report {
     /// not count any more, except for what clients were told.
     begun_anew: bool,
     /// How that was done, which is the cause of what clients miss.
-    loss: Option<Loss>,
+    loss: Option<RecoveryMethod>,
 }
 
 impl Report {
@@ -70,7 +70,7 @@ impl Report {
 
     /// Called when a cluster is started anew, by `--force-new-cluster` or from a snapshot. Violations name the loss,
     /// except in runs that were recorded before they did.
-    pub fn begin_anew(&mut self, loss: Option<Loss>) {
+    pub fn begin_anew(&mut self, loss: Option<RecoveryMethod>) {
         self.begun_anew = true;
         self.loss = loss;
     }
@@ -82,13 +82,13 @@ impl Report {
         &mut self,
         property: Property,
         holds: bool,
-        contradiction: impl FnOnce() -> (Evidence, Claim),
+        contradiction: impl FnOnce() -> (Evidence, Observation),
     ) {
         self.holds(property);
         if !holds && self.is_broken(property) {
             let (earlier, mut claim) = contradiction();
             if let Some(loss) = self.loss {
-                claim = Claim::AfterLoss {
+                claim = Observation::AfterLoss {
                     loss,
                     claim: claim.into(),
                 };
@@ -168,7 +168,7 @@ mod tests {
     #[test]
     fn a_flood_of_violations_is_counted_and_reported_only_in_part() {
         let mut report = Report::default();
-        let claim = |value| Claim::Stands {
+        let claim = |value| Observation::Stands {
             member: NodeId(1),
             counter: Counter::Term,
             value,

@@ -1,7 +1,7 @@
 //! A member votes once in a term, even across restarts.
 
 use super::report::{Moment, Report};
-use quorum_cluster::{Claim, Property};
+use quorum_cluster::{Observation, Property};
 use quorum_raft::{NodeId, Term};
 use quorum_sim::SmallMap;
 
@@ -18,7 +18,7 @@ impl Votes {
         let now = report.now();
         let (first, seen) = *self.given.get_or_insert((term, member), (candidate, now));
         report.expect(Property::OneVotePerTerm, first == candidate, || {
-            let claim = |candidate| Claim::Voted {
+            let claim = |candidate| Observation::Voted {
                 member,
                 candidate,
                 term,

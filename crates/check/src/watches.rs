@@ -10,7 +10,8 @@ use super::report::{Moment, Report};
 use super::spec::Span;
 use bytes::Bytes;
 use quorum_cluster::{
-    Answer, AnswerBody, Claim, OperationId, Property, Question, RunId, WatchAnswer, WatchRequest,
+    CallResponse, CallResponseBody, Observation, OperationId, ProcessId, Property, RpcId,
+    WatchRequest, WatchResponse,
 };
 use quorum_kv::{Event, EventType};
 use std::sync::Arc;
@@ -20,12 +21,12 @@ use std::sync::Arc;
 pub(super) struct Watches {
     list: Vec<Watch>,
     /// The messages that programs have accepted in this step, and still have to report.
-    taken: Vec<(RunId, Arc<Answer>)>,
+    taken: Vec<(ProcessId, Arc<CallResponse>)>,
 }
 
 #[derive(Clone, Debug)]
 struct Watch {
-    question: Question,
+    question: RpcId,
     request: Arc<WatchRequest>,
     span: Span,
     /// Whether its program reports what it receives.
@@ -44,7 +45,7 @@ impl Watches {
         &mut self,
         report: &Report,
         operation: OperationId,
-        question: Question,
+        question: RpcId,
         request: &WatchRequest,
         told: bool,
     ) {
@@ -71,13 +72,13 @@ impl Watches {
         report: &mut Report,
         past: &Past,
         operation: OperationId,
-        answer: Option<&Arc<Answer>>,
+        answer: Option<&Arc<CallResponse>>,
     ) {
         let Some(place) = self.listening(operation) else {
             return;
         };
         if let Some(answer) = answer
-            && let AnswerBody::Watch(part) = &answer.body
+            && let CallResponseBody::Watch(part) = &answer.body
         {
             self.list[place].ends(report, past, operation, part);
         }
@@ -85,7 +86,7 @@ impl Watches {
     }
 
     /// Called when a program ends, and its watches with it.
-    pub fn ended(&mut self, run: RunId) {
+    pub fn ended(&mut self, run: ProcessId) {
         self.list.retain(|watch| watch.question.run != run);
     }
 
@@ -96,13 +97,14 @@ impl Watches {
         report: &mut Report,
         past: &Past,
         (operation, number): (OperationId, u64),
-        answer: &Arc<Answer>,
+        answer: &Arc<CallResponse>,
     ) {
         let Some(place) = self.listening(operation) else {
             return;
         };
         let watch = &mut self.list[place];
-        let (Some((_, parts)), AnswerBody::Watch(part)) = (&mut watch.stream, &answer.body) else {
+        let (Some((_, parts)), CallResponseBody::Watch(part)) = (&mut watch.stream, &answer.body)
+        else {
             return;
         };
         if number != *parts + 1 {
@@ -125,8 +127,8 @@ impl Watches {
     }
 
     /// Checks what a program reports to its user.
-    pub fn says(&mut self, report: &mut Report, run: RunId, answer: &Answer) {
-        let AnswerBody::Watch(part) = &answer.body else {
+    pub fn says(&mut self, report: &mut Report, run: ProcessId, answer: &CallResponse) {
+        let CallResponseBody::Watch(part) = &answer.body else {
             return;
         };
         // The watch may be one of another cluster.
@@ -134,7 +136,7 @@ impl Watches {
         if part.canceled.is_some() || !is_known {
             return;
         }
-        let of_run = |(other, _): &(RunId, Arc<Answer>)| *other == run;
+        let of_run = |(other, _): &(ProcessId, Arc<CallResponse>)| *other == run;
         let place = self.taken.iter().position(of_run);
         let taken = place.map(|place| self.taken.remove(place).1);
         let same = taken.as_deref() == Some(answer);
@@ -148,7 +150,7 @@ impl Watches {
         }
         for (run, answer) in std::mem::take(&mut self.taken) {
             // The program may have ended in the same step.
-            if let AnswerBody::Watch(part) = &answer.body
+            if let CallResponseBody::Watch(part) = &answer.body
                 && self.list.iter().any(|watch| watch.question.run == run)
             {
                 self.expect_said(report, run, false, &part.events);
@@ -171,7 +173,7 @@ impl Watches {
         self.list.iter().position(hears)
     }
 
-    fn expect_said(&self, report: &mut Report, run: RunId, same: bool, events: &[Event]) {
+    fn expect_said(&self, report: &mut Report, run: ProcessId, same: bool, events: &[Event]) {
         let of_run = |watch: &&Watch| watch.question.run == run;
         report.expect(Property::WholeWatches, same, || {
             let watch = self.list.iter().find(of_run);
@@ -180,11 +182,11 @@ impl Watches {
                 (operation.unwrap_or_default(), watch.next, watch.heard)
             });
             let revision = |event: &Event| event.kv.mod_revision.0;
-            let knows = Claim::Knows {
+            let knows = Observation::Knows {
                 operation,
                 before: next.unwrap_or_default(),
             };
-            let told = Claim::Told {
+            let told = Observation::Told {
                 operation,
                 revision: events.first().map_or(0, revision),
                 keys: events.iter().map(|event| event.kv.key.clone()).collect(),
@@ -216,7 +218,7 @@ impl Watch {
         report: &mut Report,
         past: &Past,
         operation: OperationId,
-        part: &WatchAnswer,
+        part: &WatchResponse,
         revision: u64,
     ) {
         let (Some(next), false) = (self.next, past.blind) else {
@@ -254,7 +256,7 @@ impl Watch {
                 .iter()
                 .filter(of)
                 .map(|event| event.kv.key.clone());
-            let claim = Claim::Told {
+            let claim = Observation::Told {
                 operation,
                 revision,
                 keys: keys.collect(),
@@ -263,11 +265,14 @@ impl Watch {
                 Some(changes) if revision >= next => {
                     let keys = self.wanted(past, revision).map(|change| change.key.clone());
                     let keys: Vec<Bytes> = keys.collect();
-                    (changes.seen.saw(Claim::Changed { revision, keys }), claim)
+                    (
+                        changes.seen.saw(Observation::Changed { revision, keys }),
+                        claim,
+                    )
                 }
                 _ => {
                     let before = next;
-                    (heard.saw(Claim::Knows { operation, before }), claim)
+                    (heard.saw(Observation::Knows { operation, before }), claim)
                 }
             }
         });
@@ -300,7 +305,7 @@ impl Watch {
         report: &mut Report,
         past: &Past,
         operation: OperationId,
-        part: &WatchAnswer,
+        part: &WatchResponse,
     ) {
         let forgotten = part.compact_revision;
         if forgotten == 0 || past.blind {
@@ -312,12 +317,12 @@ impl Watch {
         let heard = self.heard;
         report.expect(Property::WholeWatches, true_words, || {
             let before = next;
-            let told = Claim::Told {
+            let told = Observation::Told {
                 operation,
                 revision: forgotten,
                 keys: Vec::new(),
             };
-            (heard.saw(Claim::Knows { operation, before }), told)
+            (heard.saw(Observation::Knows { operation, before }), told)
         });
     }
 }

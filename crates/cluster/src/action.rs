@@ -6,9 +6,9 @@
 
 use super::address::Address;
 use super::client::ClientId;
-use super::data::DataChange;
+use super::data_change::DataChange;
 use super::launch::Launch;
-use super::program::{Input, Program, RunId};
+use super::program::{Input, ProcessId, Program};
 use super::workload::Workload;
 use quorum_kv::Request;
 use quorum_raft::NodeId;
@@ -44,14 +44,14 @@ pub enum Action {
     /// A running program receives input, such as one more line of `watch -i`.
     Feed {
         /// The program, by the number of its run.
-        run: RunId,
+        run: ProcessId,
         /// What it receives.
         input: Input,
     },
     /// A running program is interrupted, as with Ctrl-C.
     Interrupt {
         /// The program, by the number of its run.
-        run: RunId,
+        run: ProcessId,
     },
     /// The process of a member that was added to the cluster starts for the first time.
     Join {
@@ -322,12 +322,12 @@ pub enum Links {
 
 impl Links {
     /// The links between two actors, in both directions.
-    pub fn between(one: Address, other: Address) -> Links {
-        Links::List(vec![(one, other), (other, one)])
+    pub fn between(a: Address, b: Address) -> Links {
+        Links::List(vec![(a, b), (b, a)])
     }
 
     /// Returns whether the link from one member to another is among these.
-    pub fn has(&self, from: NodeId, to: NodeId) -> bool {
+    pub fn contains(&self, from: NodeId, to: NodeId) -> bool {
         match self {
             Links::BetweenMembers => true,
             Links::Of(id) => from == *id || to == *id,
@@ -356,7 +356,7 @@ impl Action {
     }
 
     /// The worker that this action crashes or restarts.
-    pub fn worker(&self) -> Option<ClientId> {
+    pub fn target_worker(&self) -> Option<ClientId> {
         match self {
             Action::RestartWorker { client }
             | Action::Signal {
@@ -377,7 +377,7 @@ impl Action {
                 signal: Signal::Stop,
                 ..
             } => true,
-            Action::Signal { .. } => self.worker().is_some(),
+            Action::Signal { .. } => self.target_worker().is_some(),
             _ => self.fault_row().is_some_and(|(_, can_end)| can_end),
         }
     }

@@ -3,9 +3,9 @@
 use super::action::{MAX_DELAY_US, MAX_JUMP_US};
 use super::address::Address;
 use super::client::ClientId;
-use super::program::{ProgramRefusal, RunId};
-use super::sentences::{phrase, sentences};
-use super::shop::{MAX_PODS, MAX_WORKERS};
+use super::kubernetes::{MAX_PODS, MAX_WORKERS};
+use super::localized_enums::{localized_enums, phrase};
+use super::program::{ProcessId, ProgramRefusal};
 use super::workload::WorkloadError;
 use quorum_base::Phrase;
 use quorum_kv::KvError;
@@ -13,7 +13,7 @@ use quorum_raft::NodeId;
 use quorum_sim::{ClockRate, FlightId, PPM, SimTime};
 use thiserror::Error;
 
-sentences! {
+localized_enums! {
     /// Why an action is impossible. A refused action changes nothing.
     ///
     /// Later versions may add variants, so match it with a `_` arm.
@@ -49,10 +49,10 @@ sentences! {
         /// The request breaks one of etcd's limits.
         Request(#[from] error: KvError) => Phrase::untranslated(error);
         /// There is no such program, or it has ended.
-        NoSuchRun(n: RunId) => phrase!("error.no-such-run",
+        NoSuchRun(n: ProcessId) => phrase!("error.no-such-run",
             "command {n} is not running", n);
         /// The program takes no more input.
-        ReadsNothing(n: RunId) => phrase!("error.reads-nothing",
+        ReadsNothing(n: ProcessId) => phrase!("error.reads-nothing",
             "command {n} is not accepting input", n);
         /// The program is too large.
         Program(#[from] error: ProgramRefusal) => error.phrase();
@@ -200,7 +200,7 @@ sentences! {
 
 impl ActionError {
     /// Returns whether the action will never be possible, whatever happens.
-    pub fn is_for_good(&self) -> bool {
+    pub fn is_permanent(&self) -> bool {
         use ActionError::*;
         match self {
             NoSuchMember(..) | NoSuchClient(_) | InTwoGroups(_) | OneSided | Request(_)
@@ -222,7 +222,7 @@ impl ActionError {
 }
 
 /// Refuses delays that are longer than [`MAX_DELAY_US`].
-pub(super) fn short_enough<const N: usize>(delays_us: [u64; N]) -> Result<(), ActionError> {
+pub(super) fn check_delays<const N: usize>(delays_us: [u64; N]) -> Result<(), ActionError> {
     match delays_us.into_iter().find(|us| *us > MAX_DELAY_US) {
         Some(us) => Err(ActionError::TooSlow(us)),
         None => Ok(()),

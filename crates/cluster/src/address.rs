@@ -51,7 +51,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn addresses_are_numbers_in_their_own_order() {
+    fn u64_conversion_preserves_order() {
         let members = [1, 2, 9, u64::MAX >> 1].map(|id| Address::Member(NodeId(id)));
         let clients = [0, 1, 255].map(|id| Address::Client(ClientId(id)));
         let all: Vec<Address> = members.into_iter().chain(clients).collect();
@@ -61,7 +61,7 @@ mod tests {
     }
 
     #[test]
-    fn addresses_have_the_names_that_sentences_use() {
+    fn display_shows_member_and_client_names() {
         let ends = [NodeId(2).into(), ClientId(1).into()];
         assert_eq!(
             ends.map(|end: Address| end.to_string()),

@@ -16,7 +16,7 @@ pub enum Call {
     /// A request that the store answers: keys, transactions, leases granted and revoked, users and
     /// roles, alarms, keys of the version 2 API.
     Store(Request),
-    /// A stream of events. It is answered by [`AnswerBody::Watch`]es until it is cancelled.
+    /// A stream of events. It is answered by [`CallResponseBody::Watch`]es until it is cancelled.
     Watch(WatchCall),
     /// Renews a lease: it gets its whole time to live again.
     LeaseKeepAlive(LeaseId),
@@ -146,11 +146,11 @@ serde_as_bytes!(Call);
 
 /// The answer to a [`Call`].
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
-pub struct Answer {
+pub struct CallResponse {
     /// The member that answers, with its revision and its term.
     pub header: Header,
     /// The content, which depends on the call.
-    pub body: AnswerBody,
+    pub body: CallResponseBody,
 }
 
 /// The beginning of every answer (etcd's `ResponseHeader`).
@@ -168,11 +168,11 @@ pub struct Header {
 
 /// The content of an answer, by the call that it belongs to.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
-pub enum AnswerBody {
+pub enum CallResponseBody {
     /// The answer to [`Call::Store`].
     Store(Response),
     /// A message of the stream that answers [`Call::Watch`].
-    Watch(Box<WatchAnswer>),
+    Watch(Box<WatchResponse>),
     /// The answer to [`Call::LeaseKeepAlive`].
     KeptAlive {
         /// The id of the lease.
@@ -226,7 +226,7 @@ pub enum AnswerBody {
 
 /// A message of a watch stream.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize)]
-pub struct WatchAnswer {
+pub struct WatchResponse {
     /// True in the first message: the watch is set up.
     pub created: bool,
     /// Why the stream has ended, in etcd's words; `None` while it goes on.
@@ -316,7 +316,7 @@ impl Call {
 
     /// Returns whether etcd's client library sends the call again when it may have been carried out
     /// already. That goes for reads and some writes (`repeatable` in clientv3).
-    pub(super) fn may_be_repeated(&self, behaviour: Behaviour) -> bool {
+    pub(super) fn is_repeatable(&self, behaviour: Behaviour) -> bool {
         let repeatable = match self {
             Call::Store(Request::Auth(request)) => matches!(
                 request,
@@ -338,11 +338,11 @@ impl Call {
     }
 }
 
-impl Answer {
+impl CallResponse {
     /// The response of the store, if the call was a request to it.
     pub fn response(&self) -> Option<&Response> {
         match &self.body {
-            AnswerBody::Store(response) => Some(response),
+            CallResponseBody::Store(response) => Some(response),
             _ => None,
         }
     }

@@ -1,6 +1,6 @@
 //! Clients: actors outside the cluster that send requests and wait for answers.
 
-use super::call::{Answer, Call};
+use super::call::{Call, CallResponse};
 use quorum_base::{Localize, Phrase, impl_localized_display, phrase};
 use quorum_kv::{KvError, Request};
 use quorum_raft::NodeId;
@@ -66,8 +66,8 @@ impl Operation {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub enum Outcome {
     /// The member answered. For a stream, this is the last answer before it ended.
-    Answered(Arc<Answer>),
-    /// The member refused, or the client's time limit ran out. Unless [`ClientError::is_certain`],
+    Answered(Arc<CallResponse>),
+    /// The member refused, or the client's time limit ran out. Unless [`ClientError::is_definite_failure`],
     /// a write may have happened all the same, or may still happen.
     Failed(ClientError),
 }
@@ -145,18 +145,18 @@ pub enum ClientError {
 
 impl ClientError {
     /// Returns whether a login failed because authentication is disabled.
-    pub(super) fn is_auth_off(self) -> bool {
+    pub(super) fn is_auth_disabled(self) -> bool {
         self == ClientError::Refused(KvError::AuthNotEnabled)
     }
 
     /// Returns whether the token is no longer valid, so that the client has to log in again.
-    pub(super) fn is_old_token(self) -> bool {
+    pub(super) fn is_stale_token(self) -> bool {
         let (invalid, old) = (KvError::InvalidAuthToken, KvError::AuthOldRevision);
         self == ClientError::Refused(invalid) || self == ClientError::Refused(old)
     }
 
     /// Returns whether the request was certainly not executed, and never will be.
-    pub fn is_certain(self) -> bool {
+    pub fn is_definite_failure(self) -> bool {
         !matches!(
             self,
             ClientError::DeadlineExceeded

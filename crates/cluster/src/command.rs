@@ -19,12 +19,12 @@ pub struct Command {
     /// The user on whose behalf the entry is applied.
     pub caller: Caller,
     /// What the entry does when it is applied.
-    pub order: Order,
+    pub order: CommandKind,
 }
 
 /// What a log entry does when it is applied.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub enum Order {
+pub enum CommandKind {
     /// A request to the store.
     Request(Request),
     /// A member has started, and announces its name and its client URLs.
@@ -51,7 +51,7 @@ pub struct Publish {
 
 /// The context of a membership change in the log.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
-pub(super) struct ChangeNote {
+pub(super) struct ConfChangeContext {
     /// The operation that asked for the change.
     pub operation: OperationId,
     /// The URLs at which a new member will be reached.
@@ -65,13 +65,13 @@ impl Codec for OperationId {
 }
 
 impl_enum_codec! {
-    Order { 0 => Request(it), 1 => Publish(it), 2 => MoveMember(it), 3 => ClusterVersion }
+    CommandKind { 0 => Request(it), 1 => Publish(it), 2 => MoveMember(it), 3 => ClusterVersion }
 }
 
 impl_struct_codec! {
     Command { operation, caller, order }
     Publish { member, start, name, client_urls }
-    ChangeNote { operation, peer_urls }
+    ConfChangeContext { operation, peer_urls }
 }
 
 impl Command {
@@ -88,7 +88,7 @@ impl Command {
     /// The request to the store, if the entry is one.
     pub fn request(&self) -> Option<&Request> {
         match &self.order {
-            Order::Request(request) => Some(request),
+            CommandKind::Request(request) => Some(request),
             _ => None,
         }
     }
@@ -96,10 +96,10 @@ impl Command {
 
 impl OperationId {
     /// The operation of a client that a log entry carries out; `None` if no client asked for it.
-    pub fn of(entry: &Payload) -> Option<OperationId> {
+    pub fn from_payload(entry: &Payload) -> Option<OperationId> {
         let operation = match entry {
             Payload::Command(data) => Command::decode(data)?.operation,
-            Payload::ConfChange(change) => ChangeNote::decode(&change.context)?.operation,
+            Payload::ConfChange(change) => ConfChangeContext::decode(&change.context)?.operation,
             Payload::Noop => return None,
         };
         (operation != OperationId::default()).then_some(operation)
@@ -112,16 +112,16 @@ impl OperationId {
         };
         entries
             .iter()
-            .any(|entry| OperationId::of(&entry.payload) == Some(self))
+            .any(|entry| OperationId::from_payload(&entry.payload) == Some(self))
     }
 }
 
-impl ChangeNote {
+impl ConfChangeContext {
     pub fn encode(self) -> Bytes {
         encode_owned(self).into()
     }
 
-    pub fn decode(data: &[u8]) -> Option<ChangeNote> {
+    pub fn decode(data: &[u8]) -> Option<ConfChangeContext> {
         decode(data).ok()
     }
 }

@@ -4,9 +4,9 @@
 //! it: the table below says which action each fault is, and is read in both directions.
 
 use super::action::{Action, Links};
-use super::data::{Certificates, DataChange, DataCopy};
-use super::identity::usual_name;
-use super::launch::{Launch, usual_data_dir};
+use super::data_change::{Certificates, DataChange, DataCopy};
+use super::identity::default_name;
+use super::launch::{Launch, default_data_dir};
 use super::options::WorldOptions;
 use quorum_raft::NodeId;
 use quorum_sim::{ClockRate, DiskOptions, FlightId, LinkChange};
@@ -115,9 +115,9 @@ pub enum MessageFault {
 
 /// Defines by a table the number of each fault in recordings, which [`Action`] it is, and whether it can end by itself.
 /// Numbers never change, and no other action has the same one. After the table of a noun come its variants that stand for
-/// an action of another kind. The actions that are no faults are named first: `World::check`, `World::perform` and
+/// an action of another kind. The actions that are no faults are named first: `World::check`, `World::execute_action` and
 /// `wire::action` of the timeline have a line for each of these. Each variant has to be somewhere, or this does not compile.
-macro_rules! faults {
+macro_rules! define_faults {
     (none { $($none:ident)+ } $($object:ident($of:ident: $id:ty = $blank:expr) $noun:ident {
         $($number:literal: $fault:ident $(($($value:ident),+))? => $action:ident, ends: $can_end:literal;)+
     } {
@@ -169,7 +169,7 @@ macro_rules! faults {
     };
 }
 
-faults! {
+define_faults! {
     none {
         Request Run Feed Interrupt SetLoad Signal Launch Data Partition Heal ResetNetwork During At
         OpenShop RestartWorker
@@ -194,19 +194,19 @@ faults! {
     } {
         Isolate => LinkFault::Cut.action(Links::Of(member));
         Rejoin => LinkFault::Mend.action(Links::Of(member));
-        StartAlone => start(member, Launch {
+        StartAlone => launch_action(member, Launch {
             force_new_cluster: true,
-            ..Launch::usual(member, &WorldOptions::default())
+            ..Launch::for_machine(member, &WorldOptions::default())
         });
-        StartExisting => start(member, Launch {
+        StartExisting => launch_action(member, Launch {
             existing: true,
-            ..Launch::usual(member, &WorldOptions::with_members(member.0 as usize))
+            ..Launch::for_machine(member, &WorldOptions::with_members(member.0 as usize))
         });
-        StartKubeadm => start(member, Launch::kubeadm());
-        Keep => copy(usual_data_dir(&usual_name(member)), kept_data_dir(member));
-        PutBack => copy(kept_data_dir(member), usual_data_dir(&usual_name(member)));
-        Expire => certify(member, true);
-        Renew => certify(member, false);
+        StartKubeadm => launch_action(member, Launch::kubeadm());
+        Keep => copy_dir_action(default_data_dir(&default_name(member)), backup_data_dir(member));
+        PutBack => copy_dir_action(backup_data_dir(member), default_data_dir(&default_name(member)));
+        Expire => certificates_action(member, true);
+        Renew => certificates_action(member, false);
     }
     Links(links: Links = Links::BetweenMembers) LinkFault {
         14: Cut => CutLinks, ends: true;
@@ -240,7 +240,7 @@ impl Fault {
 impl MemberFault {
     /// What makes a member healthy again, whatever of the table was done to it, with a disk this fast. A disk that was
     /// damaged or replaced stays so.
-    pub fn remedies(disk: DiskOptions) -> impl Iterator<Item = MemberFault> + Clone {
+    pub fn recovery_steps(disk: DiskOptions) -> impl Iterator<Item = MemberFault> + Clone {
         [
             MemberFault::Resume,
             MemberFault::Unstall,
@@ -253,7 +253,7 @@ impl MemberFault {
     }
 
     /// The words of scripts for the faults that need nothing but their members.
-    pub const WORDS: [(&str, MemberFault); 16] = [
+    pub const SCRIPT_KEYWORDS: [(&str, MemberFault); 16] = [
         ("start-existing", MemberFault::StartExisting),
         ("expire", MemberFault::Expire),
         ("renew", MemberFault::Renew),
@@ -292,24 +292,24 @@ impl From<LinkFault> for LinkChange {
 }
 
 /// The data directory into which `keep` copies that of a member.
-pub fn kept_data_dir(member: NodeId) -> String {
-    format!("{}.kept", usual_data_dir(&usual_name(member)))
+pub fn backup_data_dir(member: NodeId) -> String {
+    format!("{}.kept", default_data_dir(&default_name(member)))
 }
 
-fn start(machine: NodeId, launch: Launch) -> Action {
+fn launch_action(machine: NodeId, launch: Launch) -> Action {
     Action::Launch {
         machine,
         launch: Box::new(launch),
     }
 }
 
-fn copy(from: String, to: String) -> Action {
+fn copy_dir_action(from: String, to: String) -> Action {
     Action::Data {
         change: Box::new(DataChange::Copy(DataCopy { from, to })),
     }
 }
 
-fn certify(machine: NodeId, expired: bool) -> Action {
+fn certificates_action(machine: NodeId, expired: bool) -> Action {
     let machine = machine.0;
     Action::Data {
         change: Box::new(DataChange::Certificates(Certificates { machine, expired })),
@@ -322,8 +322,8 @@ mod tests {
     use quorum_sim::Change;
 
     #[test]
-    fn remedies_end_every_fault_of_a_member_that_can_end() {
-        let remedies = MemberFault::remedies(DiskOptions::default());
+    fn recovery_steps_undo_every_temporary_member_fault() {
+        let remedies = MemberFault::recovery_steps(DiskOptions::default());
         let mut ended = 0;
         for number in 0..100 {
             let Some(Fault::Member(member, fault)) = Fault::numbered(number) else {
@@ -339,7 +339,7 @@ mod tests {
                 let is_ended = remedies.clone().any(sets_back);
                 assert!(
                     is_ended,
-                    "add what ends {fault:?} to `MemberFault::remedies`"
+                    "add what ends {fault:?} to `MemberFault::recovery_steps`"
                 );
             }
         }

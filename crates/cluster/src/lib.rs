@@ -15,26 +15,26 @@ mod action;
 mod action_error;
 mod address;
 mod call;
-mod claim;
 mod client;
+mod client_runtime;
 mod command;
-mod data;
+mod command_cache;
+mod data_change;
 mod deprecated;
 mod endpoint;
 mod environment;
 mod fault;
 mod flags;
 mod identity;
+pub mod kubernetes;
 mod launch;
+mod localized_enums;
 mod member;
+mod observation;
 mod options;
 mod program;
-mod recent;
 mod require;
 mod retry;
-mod running;
-mod sentences;
-pub mod shop;
 mod trace;
 mod traced_reason;
 mod violation;
@@ -45,34 +45,37 @@ pub use action::{Action, Links, MAX_DELAY_US, MAX_JUMP_US, Signal};
 pub use action_error::ActionError;
 pub use address::Address;
 pub use call::{
-    Answer, AnswerBody, Call, Header, MemberUrls, NewMember, Status, TimeToLive, V2Wait,
-    WatchAnswer, WatchCall, WatchRequest,
+    Call, CallResponse, CallResponseBody, Header, MemberUrls, NewMember, Status, TimeToLive,
+    V2Wait, WatchCall, WatchRequest, WatchResponse,
 };
-pub use claim::{Claim, Counter, Loss};
 pub use client::{ClientError, ClientId, Operation, OperationId, Outcome};
-pub use command::{Command, Order, Publish};
-pub use data::{Certificates, DataChange, DataCopy, LogCut, Restore};
+pub use command::{Command, CommandKind, Publish};
+pub use data_change::{Certificates, DataChange, DataCopy, LogCut, Restore};
 #[expect(deprecated, reason = "released names, for programs that use them")]
 pub use deprecated::*;
-pub use endpoint::{Security, as_typed, secured};
-pub use fault::{Fault, LinkFault, MemberFault, MessageFault, kept_data_dir};
-pub use flags::{flags, launch_flags};
+pub use endpoint::{Security, strip_tls_prefix, with_tls_prefix};
+pub use fault::{Fault, LinkFault, MemberFault, MessageFault, backup_data_dir};
+pub use flags::{launch_flags, member_flags};
 pub use identity::{
-    CLUSTER_ID, MemberInfo, Owner, machine_listening_at, member_id, usual_client_url, usual_name,
-    usual_peer_url,
+    CLUSTER_ID, DataDirOwner, MemberInfo, default_client_url, default_name, default_peer_url,
+    machine_listening_at, member_id,
 };
 pub use launch::{
-    CLUSTER_TOKEN, InitialCluster, Launch, LaunchSettings, check_url, usual_data_dir,
+    CLUSTER_TOKEN, InitialCluster, Launch, LaunchSettings, check_url, default_data_dir,
 };
-pub use member::{Directory, Member, MemberSettings, Receipt, Record, Roster, Server, StateCopy};
+pub use member::{
+    ClusterMembership, Directory, Member, MemberSettings, Server, StateSnapshot, SyncCompletion,
+    WalRecord,
+};
+pub use observation::{Counter, Observation, RecoveryMethod};
 pub use options::{
     EDITION, MAX_DURATION_US, MAX_MEMBERS, TICK_US, WorldOptions, WorldOptionsError,
 };
 pub use program::{
-    Elect, End, Input, Job, Lock, Login, Program, ProgramError, ProgramEvent, ProgramRefusal,
-    Question, RunId, V2Failure, V2Job,
+    ClientSubcommand, Elect, Input, Lock, Login, ProcessId, Program, ProgramError, ProgramEvent,
+    ProgramExit, ProgramRefusal, RpcId, V2ClientSubcommand, V2Failure,
 };
-pub use trace::{Fact, LossReason, Packet, TraceEvent, Upstream, WaitReason};
+pub use trace::{LossReason, Packet, StreamRequest, TraceEvent, TraceEventKind, WaitReason};
 pub use violation::{Evidence, Property, Violation};
 pub use workload::{KeyChoice, Workload, WorkloadError};
 pub use world::{ActiveFault, RunningProgram, World};

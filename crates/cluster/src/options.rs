@@ -1,6 +1,6 @@
 //! The options of a world.
 
-use super::sentences::{phrase, sentences};
+use super::localized_enums::{localized_enums, phrase};
 use quorum_base::{Behaviour, Phrase};
 use quorum_raft::NodeId;
 use quorum_sim::{DiskOptions, LinkOptions};
@@ -91,7 +91,7 @@ impl Default for WorldOptions {
     }
 }
 
-sentences! {
+localized_enums! {
     /// Why options are refused.
     #[derive(Clone, PartialEq, Eq, Debug, Error)]
     pub enum WorldOptionsError {
@@ -207,7 +207,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn times_are_an_hour_at_most() {
+    fn durations_over_one_hour_are_rejected() {
         let check = |change: fn(&mut WorldOptions)| {
             let mut options = WorldOptions::default();
             change(&mut options);

@@ -6,27 +6,34 @@
 //! gives up when its time is over. What comes out are [`ProgramEvent`]s, in the trace as
 //! [`Fact::Ran`](super::Fact::Ran).
 
-use super::call::{Answer, Call, Header, MemberUrls, NewMember, V2Wait, WatchRequest};
+use super::call::{Call, CallResponse, Header, MemberUrls, NewMember, V2Wait, WatchRequest};
 use super::client::ClientError;
-use super::sentences::{named, phrase, sentences};
+use super::localized_enums::{impl_to_phrase_value, localized_enums, phrase};
 use bytes::Bytes;
 use quorum_base::codec::{decode, encode, impl_enum_codec, impl_struct_codec, serde_as_bytes};
 use quorum_kv::{DecodeError, LeaseId, Request};
 use serde::Serialize;
 
 /// The id of a run of a program, unique in a world and counted from 1.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize)]
-pub struct RunId(pub u64);
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub struct ProcessId(pub u64);
 
-named! {
-    RunId: id => id.0;
+/// Prints `RunId(1)`: the golden files of links and the output of `quorum-headless chaos` contain the released name.
+impl std::fmt::Debug for ProcessId {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.debug_tuple("RunId").field(&self.0).finish()
+    }
+}
+
+impl_to_phrase_value! {
+    ProcessId: id => id.0;
 }
 
 /// A question of a program. Several operations may be needed to answer it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize)]
-pub struct Question {
+pub struct RpcId {
     /// The run that asks.
-    pub run: RunId,
+    pub run: ProcessId,
     /// The number of the question in that run, from 1.
     pub number: u64,
 }
@@ -42,7 +49,7 @@ pub struct Program {
     /// the whole command). Some jobs ignore it.
     pub command_timeout_us: u64,
     /// What the command does.
-    pub job: Job,
+    pub job: ClientSubcommand,
 }
 
 /// A user with a password.
@@ -56,7 +63,7 @@ pub struct Login {
 
 /// What a command does.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
-pub enum Job {
+pub enum ClientSubcommand {
     /// One call to any endpoint. The event is [`ProgramEvent::Answered`].
     Call(Call),
     /// The same without the command timeout: `txn`, `snapshot save`, `lease list`, `lease
@@ -104,7 +111,7 @@ pub enum Job {
     AuthEnable,
     /// A command of the version 2 API. It first asks the endpoints for the members, and then the
     /// members for the answer. If none answers, it fails with [`ProgramError::Unavailable`].
-    V2(V2Job),
+    V2(V2ClientSubcommand),
 }
 
 /// A lock to wait for.
@@ -132,7 +139,7 @@ pub struct Elect {
 
 /// What a command of the version 2 API does.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
-pub enum V2Job {
+pub enum V2ClientSubcommand {
     /// One call: [`ProgramEvent::Answered`].
     Call(Call),
     /// Waits for the next change of a key: [`ProgramEvent::Answered`].
@@ -169,13 +176,13 @@ pub enum Input {
 }
 
 impl_enum_codec! {
-    Job {
+    ClientSubcommand {
         0 => Call(it), 1 => Patient(it), 2 => Each(it), 3 => EachMember(it), 4 => Health,
         5 => HealthOfMembers, 6 => Watch(it), 7 => KeepAlive(it), 8 => Lock(it), 9 => Elect(it),
         10 => Observe(it), 11 => MoveLeader(it), 12 => MemberAdd(it), 13 => Disarm,
         14 => UserDetail(it), 15 => AuthEnable, 16 => V2(it),
     }
-    V2Job {
+    V2ClientSubcommand {
         0 => Call(it), 1 => Watch(it), 2 => WatchForever(it), 3 => Members, 4 => ClusterHealth,
         5 => MemberAdd(it), 6 => MemberRemove(it), 7 => MemberUpdate(it),
     }
@@ -202,14 +209,14 @@ pub enum ProgramEvent {
         /// The endpoint, if the program asks each of them; otherwise empty.
         endpoint: String,
         /// The answer. For a watch: events, progress, or the end.
-        answer: Answer,
+        answer: CallResponse,
     },
     /// A watch has received a message: events, progress (no events), or its end.
     Watched {
         /// The number of the watch in the program, from 0.
         watch: u64,
-        /// The answer; its body is [`AnswerBody::Watch`](super::AnswerBody::Watch).
-        answer: Answer,
+        /// The answer; its body is [`CallResponseBody::Watch`](super::CallResponseBody::Watch).
+        answer: CallResponse,
     },
     /// An endpoint failed, and the program goes on with the next.
     Failed {
@@ -230,7 +237,7 @@ pub enum ProgramEvent {
     /// The program holds a lock.
     Locked {
         /// The answer to the last read of the program's own key.
-        answer: Answer,
+        answer: CallResponse,
         /// The key of this program, which stands for the lock.
         key: Bytes,
     },
@@ -258,12 +265,12 @@ pub enum ProgramEvent {
     /// None of the endpoints leads.
     NoLeaderEndpoint,
     /// The program has ended. This is its last event.
-    Ended(End),
+    Ended(ProgramExit),
 }
 
 /// How a program ended.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
-pub enum End {
+pub enum ProgramExit {
     /// The program did everything that it had to do. (Calls to single endpoints may have failed.)
     Done,
     /// The program gave up.
@@ -317,19 +324,19 @@ pub enum V2Failure {
     NoLeader,
 }
 
-sentences! {
+localized_enums! {
     /// Why a program is refused before it begins.
     #[derive(Clone, Copy, PartialEq, Eq, Debug, thiserror::Error)]
     pub enum ProgramRefusal {
         /// Too many endpoints or watches.
         TooMany(n: usize) => phrase!("error.program",
-            "a command cannot have more than {most} endpoints or watches (got {n})", most = Program::MAX_PARTS, n);
+            "a command cannot have more than {most} endpoints or watches (got {n})", most = Program::MAX_ENDPOINTS_OR_WATCHES, n);
     }
 }
 
 impl Program {
     /// The most endpoints of a program, and the most watches with which it can begin.
-    pub const MAX_PARTS: usize = 256;
+    pub const MAX_ENDPOINTS_OR_WATCHES: usize = 256;
 
     /// Checks the limits.
     ///
@@ -337,11 +344,13 @@ impl Program {
     /// The first limit that is exceeded.
     pub fn validate(&self) -> Result<(), ProgramRefusal> {
         let watches = match &self.job {
-            Job::Watch(watches) => watches.len(),
+            ClientSubcommand::Watch(watches) => watches.len(),
             _ => 0,
         };
         match self.endpoints.len().max(watches) {
-            count if count > Program::MAX_PARTS => Err(ProgramRefusal::TooMany(count)),
+            count if count > Program::MAX_ENDPOINTS_OR_WATCHES => {
+                Err(ProgramRefusal::TooMany(count))
+            }
             _ => Ok(()),
         }
     }
@@ -350,7 +359,7 @@ impl Program {
     pub const COMMAND_TIMEOUT_US: u64 = 5_000_000;
 
     /// A command with the default settings.
-    pub fn new(endpoints: Vec<String>, job: Job) -> Program {
+    pub fn new(endpoints: Vec<String>, job: ClientSubcommand) -> Program {
         Program {
             endpoints,
             user: None,
@@ -361,7 +370,7 @@ impl Program {
 
     /// A command that sends one request to the store.
     pub fn request(endpoints: Vec<String>, request: Request) -> Program {
-        Program::new(endpoints, Job::Call(Call::Store(request)))
+        Program::new(endpoints, ClientSubcommand::Call(Call::Store(request)))
     }
 
     /// Serializes the program.

@@ -1,6 +1,6 @@
 //! A condition as a result.
 
 /// Refuses something unless a condition is fulfilled.
-pub(super) fn require<E>(fulfilled: bool, error: E) -> Result<(), E> {
-    if fulfilled { Ok(()) } else { Err(error) }
+pub(super) fn require<E>(condition: bool, error: E) -> Result<(), E> {
+    if condition { Ok(()) } else { Err(error) }
 }

@@ -4,9 +4,9 @@
 
 use super::action::Action;
 use super::address::Address;
-use super::call::{Answer, Call};
+use super::call::{Call, CallResponse};
 use super::client::{ClientError, ClientId, OperationId, Outcome};
-use super::program::{ProgramEvent, Question, RunId};
+use super::program::{ProcessId, ProgramEvent, RpcId};
 use super::violation::Violation;
 use quorum_kv::{Caller, Revision};
 use quorum_raft::{Envelope, Event, Index, NodeId};
@@ -23,7 +23,7 @@ pub struct TraceEvent {
     /// One step can have many facts.
     pub step: u64,
     /// What happened.
-    pub fact: Fact,
+    pub fact: TraceEventKind,
 }
 
 /// What happened.
@@ -33,7 +33,7 @@ pub struct TraceEvent {
 ///
 /// Later versions may add variants, so match it with a `_` arm.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-pub enum Fact {
+pub enum TraceEventKind {
     /// An action from outside was carried out.
     Acted(Box<Action>),
     /// A member started, for the first time or again.
@@ -137,7 +137,7 @@ pub enum Fact {
         call: Arc<Call>,
         /// The question of a program to which the request belongs, perhaps not for the first time;
         /// `None` if no program asks.
-        question: Option<Question>,
+        question: Option<RpcId>,
     },
     /// A member holds a request, since it knows no leader.
     Held {
@@ -208,7 +208,7 @@ pub enum Fact {
         /// The client that runs the program.
         client: ClientId,
         /// The run of the program.
-        run: RunId,
+        run: ProcessId,
         /// The event.
         event: Box<ProgramEvent>,
     },
@@ -226,29 +226,32 @@ pub enum Fact {
     },
 }
 
-impl Fact {
+impl TraceEventKind {
     #[inline]
-    pub(super) fn delivered(flight: FlightId, landed: &Flight<Address, SharedPacket>) -> Fact {
-        Fact::Delivered {
+    pub(super) fn delivered(
+        flight: FlightId,
+        message: &Flight<Address, SharedPacket>,
+    ) -> TraceEventKind {
+        TraceEventKind::Delivered {
             flight,
-            from: landed.from,
-            to: landed.to,
-            sent: landed.sent,
-            packet: landed.payload.clone(),
+            from: message.from,
+            to: message.to,
+            sent: message.sent,
+            packet: message.payload.clone(),
         }
     }
 
     pub(super) fn lost(
         flight: FlightId,
-        lost: Flight<Address, SharedPacket>,
+        message: Flight<Address, SharedPacket>,
         reason: LossReason,
-    ) -> Fact {
-        Fact::Lost {
+    ) -> TraceEventKind {
+        TraceEventKind::Lost {
             flight,
-            from: lost.from,
-            to: lost.to,
-            sent: lost.sent,
-            packet: lost.payload,
+            from: message.from,
+            to: message.to,
+            sent: message.sent,
+            packet: message.payload,
             reason,
         }
     }
@@ -289,7 +292,7 @@ pub enum Packet {
         /// The operation that is answered.
         operation: OperationId,
         /// The answer, or an error in its place.
-        result: Result<Arc<Answer>, ClientError>,
+        result: Result<Arc<CallResponse>, ClientError>,
     },
     /// Member to client: a message of a stream.
     Streamed {
@@ -298,37 +301,37 @@ pub enum Packet {
         /// The number of the message in its stream, from 1, so that a lost one is noticed.
         number: u64,
         /// The content.
-        answer: Arc<Answer>,
+        answer: Arc<CallResponse>,
     },
     /// Client to member: a message about a stream that is under way.
     Upstream {
         /// The operation that began the stream.
         operation: OperationId,
         /// What the client wants.
-        note: Upstream,
+        note: StreamRequest,
     },
     /// Member to member: you were removed from the cluster.
     Removed,
     /// Client to member: a program opens a connection.
     Dial {
         /// The run of the program.
-        run: RunId,
+        run: ProcessId,
     },
     /// Member to client: the connection is open.
     Accepted {
         /// The run of the program.
-        run: RunId,
+        run: ProcessId,
     },
     /// The machine of a member to a client: no process listens here, or the one that did is gone.
     Closed {
         /// The run of the program.
-        run: RunId,
+        run: ProcessId,
     },
 }
 
 /// What a client wants of a stream.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize)]
-pub enum Upstream {
+pub enum StreamRequest {
     /// The member shall end the stream.
     Cancel,
     /// The member shall answer, if it is still there. The answer is a message without events that
@@ -340,7 +343,10 @@ pub enum Upstream {
 }
 
 impl Packet {
-    pub(super) fn response(operation: OperationId, result: Result<Answer, ClientError>) -> Packet {
+    pub(super) fn response(
+        operation: OperationId,
+        result: Result<CallResponse, ClientError>,
+    ) -> Packet {
         Packet::Response {
             operation,
             result: result.map(Arc::new),
@@ -348,7 +354,7 @@ impl Packet {
     }
 
     /// Returns whether it brings an operation to a member: from its client, or from a member that forwards it.
-    pub fn asks_for(&self, wanted: OperationId) -> bool {
+    pub fn carries_request(&self, wanted: OperationId) -> bool {
         match self {
             Packet::Request { operation, .. } => *operation == wanted,
             Packet::Raft(envelope) => wanted.is_proposed_in(envelope),
@@ -384,7 +390,11 @@ mod tests {
 
     /// Every step creates facts and moves them around, so rare and large ones are boxed.
     #[test]
-    fn facts_are_small() {
-        assert!(size_of::<Fact>() <= 72, "{}", size_of::<Fact>());
+    fn trace_event_kind_fits_in_72_bytes() {
+        assert!(
+            size_of::<TraceEventKind>() <= 72,
+            "{}",
+            size_of::<TraceEventKind>()
+        );
     }
 }

@@ -1,4 +1,4 @@
-//! The reason in [`Fact::Refused`](super::Fact::Refused).
+//! The reason in [`TraceEventKind::Refused`](super::TraceEventKind::Refused).
 //!
 //! The reason is part of the trace hash, which submissions are identified by, so it keeps the wording of the first
 //! release. Before you reword an [`ActionError`], add its current text here.
@@ -69,18 +69,18 @@ fn released_template(phrase: &Phrase) -> &'static str {
 
 #[cfg(test)]
 mod tests {
-    use super::super::{Action, Fact, World, WorldOptions};
+    use super::super::{Action, TraceEventKind, World, WorldOptions};
     use quorum_sim::SimTime;
 
     #[test]
-    fn refused_plan_is_traced_with_the_released_wording() {
+    fn rejected_scheduled_action_keeps_released_wording() {
         let mut world = World::new(WorldOptions::default(), 1).unwrap();
         let (action, time) = (Box::new(Action::Heal), SimTime(1));
         world.act(Action::At { action, time }).unwrap();
         world.advance_to(time);
-        let mut facts = world.take_trace().into_iter().map(|event| event.fact);
-        let reason = facts.find_map(|fact| match fact {
-            Fact::Refused { reason, .. } => Some(reason),
+        let mut kinds = world.take_trace().into_iter().map(|event| event.fact);
+        let reason = kinds.find_map(|kind| match kind {
+            TraceEventKind::Refused { reason, .. } => Some(reason),
             _ => None,
         });
         let released = "the network is whole; there is no cut to heal";

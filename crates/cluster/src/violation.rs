@@ -3,9 +3,9 @@
 //!
 //! Plain data. The crate `check` finds violations, and `timeline` puts them into the trace as
 //! [`Fact::Violated`](super::Fact::Violated). The words come from the `Display` of [`Violation`]
-//! and [`Claim`].
+//! and [`Observation`].
 
-use super::claim::Claim;
+use super::observation::Observation;
 use quorum_base::{Localize, Phrase, Value, phrase};
 use quorum_sim::SimTime;
 use serde::Serialize;
@@ -13,7 +13,7 @@ use std::fmt;
 
 /// Defines [`Property`] by a table: the name of each, for display, where it comes from, and what it demands, in one
 /// sentence.
-macro_rules! properties {
+macro_rules! define_properties {
     ($($property:ident => $name:literal, $origin:literal, $sentence:literal;)+) => {
         /// What must hold in every run in which all rules of Raft are in force.
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize)]
@@ -49,7 +49,7 @@ macro_rules! properties {
     };
 }
 
-properties! {
+define_properties! {
     ElectionSafety => "Election Safety", "paper §5.2, Figure 3",
         "At most one leader is elected in a term.";
     OneVotePerTerm => "One Vote per Term", "paper §5.2, Figure 2",
@@ -85,7 +85,7 @@ properties! {
 impl Property {
     /// The sentence that says that the property is violated, by two claims that contradict each
     /// other.
-    pub fn violated(self, earlier: Value, later: Value) -> Phrase {
+    pub fn violation_message(self, earlier: Value, later: Value) -> Phrase {
         phrase!(
             "claim.violated",
             "{property} is violated: {earlier}, but {later}",
@@ -116,8 +116,9 @@ pub struct Violation {
 /// Leaves out the steps and times, which the page shows beside the sentence.
 impl Localize for Violation {
     fn phrase(&self) -> Phrase {
-        let [earlier, later] = [&self.earlier, &self.later].map(|seen| seen.claim.phrase());
-        self.property.violated(earlier.into(), later.into())
+        let [earlier, later] = [&self.earlier, &self.later].map(|evidence| evidence.claim.phrase());
+        self.property
+            .violation_message(earlier.into(), later.into())
     }
 }
 
@@ -141,7 +142,7 @@ pub struct Evidence {
     /// The time of that step.
     pub time: SimTime,
     /// What was observed.
-    pub claim: Claim,
+    pub claim: Observation,
 }
 
 impl fmt::Display for Evidence {

@@ -1,6 +1,6 @@
 //! Workloads: requests that a client sends by itself, again and again.
 
-use super::sentences::{phrase, sentences};
+use super::localized_enums::{localized_enums, phrase};
 use quorum_base::codec::{
     Codec, Coder, DecodeError, decode, encode, impl_enum_codec, serde_as_bytes,
 };
@@ -60,7 +60,7 @@ impl Default for Workload {
     }
 }
 
-sentences! {
+localized_enums! {
     /// Why a workload is refused.
     #[derive(Clone, Copy, PartialEq, Eq, Debug, Error)]
     pub enum WorkloadError {

@@ -2,7 +2,7 @@
 
 use super::output::{Stop, exit, fail};
 use super::printer::{Printer, Subcommand};
-use quorum_cluster::{Answer, AnswerBody, Header};
+use quorum_cluster::{CallResponse, CallResponseBody, Header};
 use quorum_kv::{AuthResponse, ResponseBody};
 
 /// What `endpoint hashkv` prints of a store without keys: etcd's hash begins with the name of the bucket that they are in.
@@ -11,11 +11,11 @@ const HASH_OF_NOTHING: u32 = 1_084_519_789;
 
 impl Printer {
     /// Prints the answer to a call.
-    pub fn answered(&mut self, endpoint: &str, answer: &Answer) -> Result<(), Stop> {
+    pub fn answered(&mut self, endpoint: &str, answer: &CallResponse) -> Result<(), Stop> {
         let header = &answer.header;
         match (&answer.body, &mut self.subcommand) {
-            (AnswerBody::Store(response), _) => return self.stored(header, &response.body),
-            (AnswerBody::KeptAlive { id, ttl }, _) => {
+            (CallResponseBody::Store(response), _) => return self.stored(header, &response.body),
+            (CallResponseBody::KeptAlive { id, ttl }, _) => {
                 return match ttl {
                     1.. => self.kept_alive(header, *id, *ttl),
                     _ => fail(
@@ -25,7 +25,7 @@ impl Printer {
                 };
             }
             (
-                AnswerBody::TimeToLive {
+                CallResponseBody::TimeToLive {
                     id,
                     ttl,
                     granted_ttl,
@@ -33,15 +33,15 @@ impl Printer {
                 },
                 _,
             ) => return self.time_to_live(header, *id, *ttl, *granted_ttl, keys),
-            (AnswerBody::Leases(ids), _) => return self.leases(header, ids),
-            (AnswerBody::Members { member, members }, _) => {
+            (CallResponseBody::Leases(ids), _) => return self.leases(header, ids),
+            (CallResponseBody::Members { member, members }, _) => {
                 return self.members(header, member.as_deref(), members);
             }
-            (AnswerBody::Status(status), Subcommand::Status { rows, .. }) => {
+            (CallResponseBody::Status(status), Subcommand::Status { rows, .. }) => {
                 rows.push((endpoint.to_owned(), *header, status.clone()));
             }
             (
-                AnswerBody::HashKv {
+                CallResponseBody::HashKv {
                     hash,
                     compact_revision,
                 },
@@ -50,7 +50,7 @@ impl Printer {
                 let hash = hash ^ HASH_OF_NOTHING;
                 rows.push((endpoint.to_owned(), *header, hash, *compact_revision));
             }
-            (AnswerBody::Snapshot(bytes), Subcommand::Save { path, obstacle }) => {
+            (CallResponseBody::Snapshot(bytes), Subcommand::Save { path, obstacle }) => {
                 if let Some(why) = obstacle {
                     let message = format!(
                         "could not rename {path}.part to {path} (rename {path}.part {path}: {why})"
@@ -60,7 +60,7 @@ impl Printer {
                 self.out.line(&format!("Snapshot saved at {path}"));
                 self.snapshot = Some((path.clone(), bytes.clone(), header.member_id));
             }
-            (AnswerBody::Done, Subcommand::Defrag { .. }) => {
+            (CallResponseBody::Done, Subcommand::Defrag { .. }) => {
                 let said = format!("Finished defragmenting etcd member[{endpoint}]");
                 self.out.line(&said);
             }

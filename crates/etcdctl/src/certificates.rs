@@ -154,8 +154,8 @@ pub(super) fn kubeadm(
 mod tests {
     use crate::{LineResult, Shell, Stream};
     use quorum_cluster::{
-        Action, Certificates, ClientError, DataChange, End, Launch, ProgramError, ProgramEvent,
-        World, WorldOptions,
+        Action, Certificates, ClientError, DataChange, Launch, ProgramError, ProgramEvent,
+        ProgramExit, World, WorldOptions,
     };
     use quorum_raft::NodeId;
 
@@ -225,7 +225,7 @@ etcd-ca                 no date here   years           no
     #[test]
     fn the_log_of_the_client_says_that_a_certificate_has_expired() {
         let late = ProgramError::Call(ClientError::DeadlineExceeded);
-        let late = ProgramEvent::Ended(End::Failed(late));
+        let late = ProgramEvent::Ended(ProgramExit::Failed(late));
         let secured = "etcdctl --endpoints=https://127.0.0.1:2379 get a";
         for (expired, line, says) in [
             (true, secured, true),

@@ -157,8 +157,8 @@ impl Env {
     pub fn look_at(&mut self, world: &World) {
         self.world = Some(Arc::new(world.clone()));
         let running = world.members().filter_map(|member| {
-            let roster = member.server()?.roster();
-            Some((member.owner().member, roster.records()))
+            let roster = member.server()?.membership();
+            Some((member.data_dir_owner().member, roster.record_count()))
         });
         // A member that has stopped keeps its last number, since its files do not change.
         self.for_members.extend(running);
@@ -166,7 +166,7 @@ impl Env {
 
     /// The options of the cluster, if it has a shop.
     pub(crate) fn of_shop(&self) -> Option<&WorldOptions> {
-        let world = self.world.as_ref().filter(|world| world.has_shop())?;
+        let world = self.world.as_ref().filter(|world| world.has_kubernetes())?;
         Some(world.options())
     }
 
@@ -188,7 +188,7 @@ impl Env {
 
     /// The member that runs on a machine, or ran there last.
     pub(crate) fn on_machine(&self, machine: NodeId) -> Option<&Member> {
-        self.world.as_ref()?.on_machine(machine)
+        self.world.as_ref()?.member_on_machine(machine)
     }
 
     /// A copy for a command that starts long after the last look at the world, so that it tells no time of the past.
@@ -202,7 +202,7 @@ impl Env {
     /// What the clock of this machine shows; `None` if that is not known.
     pub(crate) fn time_of_day(&self) -> Option<Timestamp> {
         let passed = self.world.as_ref().map_or(0, |world| {
-            let member = world.on_machine(self.machine());
+            let member = world.member_on_machine(self.machine());
             member.map_or(world.now().0, |member| member.clock().read(world.now()))
         });
         (!self.is_stale).then(|| SIMULATION_START.saturating_add_unsigned(passed))
@@ -211,7 +211,7 @@ impl Env {
     /// Whether the certificates of a machine have expired.
     pub(crate) fn has_expired(&self, machine: NodeId) -> bool {
         let world = self.world.as_ref();
-        world.is_some_and(|world| world.has_expired(machine))
+        world.is_some_and(|world| world.has_expired_certificates(machine))
     }
 
     /// The manifest of etcd on this machine, in a Kubernetes cluster.
@@ -262,7 +262,7 @@ impl Env {
     /// The data directories: how the cluster calls each, whether a process has locked it, and its contents.
     fn data(&self) -> Vec<(String, bool, Directory)> {
         let world = self.world.as_ref();
-        world.map_or(Vec::new(), |world| world.directories())
+        world.map_or(Vec::new(), |world| world.data_dirs())
     }
 
     /// The data directory whose `member/snap/db` this is.

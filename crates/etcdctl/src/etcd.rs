@@ -4,7 +4,7 @@ use super::env::Env;
 use super::flags::{Kind, read_go};
 use super::go;
 use super::version::{BUILD, VERSION};
-use quorum_cluster::{Launch, check_url, machine_listening_at, usual_data_dir};
+use quorum_cluster::{Launch, check_url, default_data_dir, machine_listening_at};
 use quorum_raft::NodeId;
 use std::net::IpAddr;
 
@@ -199,7 +199,7 @@ pub(super) fn typed(words: &[String], env: &Env) -> Result<Typed, Exit> {
         return Err((1, format!("failed to verify flags: {why}")));
     }
     if launch.data_dir.is_empty() {
-        launch.data_dir = usual_data_dir(&launch.name);
+        launch.data_dir = default_data_dir(&launch.name);
     }
     launch.data_dir = env.name_of_data(&launch.data_dir);
     if launch.initial_cluster.is_empty() {

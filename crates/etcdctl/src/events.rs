@@ -5,7 +5,8 @@ use super::output::{Format, Stop, exit, fail};
 use super::printer::{Health, Printer, Spawn, Subcommand};
 use super::show;
 use quorum_cluster::{
-    Answer, AnswerBody, ClientError, End, Header, ProgramError, ProgramEvent, WatchAnswer, as_typed,
+    CallResponse, CallResponseBody, ClientError, Header, ProgramError, ProgramEvent, ProgramExit,
+    WatchResponse, strip_tls_prefix,
 };
 use quorum_kv::KvError;
 
@@ -26,17 +27,17 @@ impl Printer {
         match event {
             ProgramEvent::Ready => {}
             ProgramEvent::Answered { endpoint, answer } => {
-                return self.answered(as_typed(endpoint), answer);
+                return self.answered(strip_tls_prefix(endpoint), answer);
             }
             ProgramEvent::Watched { watch, answer } => {
-                if let AnswerBody::Watch(events) = &answer.body {
+                if let CallResponseBody::Watch(events) = &answer.body {
                     let number = usize::try_from(*watch).unwrap_or_default();
                     return self.watched(number, &answer.header, events);
                 }
             }
             ProgramEvent::Failed { endpoint, error } => {
                 let error = self.text_of(error);
-                self.failed(as_typed(endpoint), error);
+                self.failed(strip_tls_prefix(endpoint), error);
             }
             ProgramEvent::Health {
                 endpoint,
@@ -45,7 +46,7 @@ impl Printer {
             } => {
                 if let Subcommand::Health { rows, .. } = &mut self.subcommand {
                     rows.push(Health {
-                        endpoint: as_typed(endpoint).to_owned(),
+                        endpoint: strip_tls_prefix(endpoint).to_owned(),
                         took: go::duration(*took_us),
                         error: error.clone().unwrap_or_default(),
                     });
@@ -81,7 +82,12 @@ impl Printer {
         Ok(())
     }
 
-    fn watched(&mut self, number: usize, header: &Header, watch: &WatchAnswer) -> Result<(), Stop> {
+    fn watched(
+        &mut self,
+        number: usize,
+        header: &Header,
+        watch: &WatchResponse,
+    ) -> Result<(), Stop> {
         let Subcommand::Watch { commands, .. } = &self.subcommand else {
             return Ok(());
         };
@@ -119,7 +125,7 @@ impl Printer {
         self.out.error(&format!("Failed to {what} ({why})"));
     }
 
-    fn locked(&mut self, answer: &Answer, key: &[u8]) -> Result<(), Stop> {
+    fn locked(&mut self, answer: &CallResponse, key: &[u8]) -> Result<(), Stop> {
         let Subcommand::Lock { command, held } = &mut self.subcommand else {
             return Ok(());
         };
@@ -134,29 +140,29 @@ impl Printer {
             return Ok(());
         }
         match &answer.body {
-            AnswerBody::Store(response) => self.stored(&answer.header, &response.body),
+            CallResponseBody::Store(response) => self.stored(&answer.header, &response.body),
             _ => Ok(()),
         }
     }
 
     /// Prints the collected results when the program has ended, and decides on the exit code.
-    fn ended(&mut self, end: &End) -> Result<(), Stop> {
+    fn ended(&mut self, end: &ProgramExit) -> Result<(), Stop> {
         match (end, &mut self.subcommand) {
-            (End::Done, _) => self.finished(),
+            (ProgramExit::Done, _) => self.finished(),
             (
-                End::Interrupted,
+                ProgramExit::Interrupted,
                 Subcommand::Lock { held: true, .. }
                 | Subcommand::Elect { held: true, .. }
                 | Subcommand::Elect { listens: true, .. },
             ) => Ok(()),
-            (End::Interrupted, Subcommand::Lock { .. } | Subcommand::Elect { .. }) => {
+            (ProgramExit::Interrupted, Subcommand::Lock { .. } | Subcommand::Elect { .. }) => {
                 fail(exit::ERROR, "context canceled")
             }
-            (End::Interrupted, _) => Err(Stop::Exit(exit::KILLED)),
+            (ProgramExit::Interrupted, _) => Err(Stop::Exit(exit::KILLED)),
             // etcdctl logs in to each endpoint separately, so each of them gets its own row
             // with the error.
             (
-                End::Failed(error @ ProgramError::Login(_)),
+                ProgramExit::Failed(error @ ProgramError::Login(_)),
                 Subcommand::Health { endpoints, rows },
             ) => {
                 let failed = |endpoint: &String| Health {
@@ -167,7 +173,7 @@ impl Printer {
                 *rows = endpoints.iter().map(failed).collect();
                 self.finished()
             }
-            (End::Failed(error), _) => self.gave_up(error),
+            (ProgramExit::Failed(error), _) => self.gave_up(error),
         }
     }
 

@@ -1,7 +1,7 @@
 //! The file by which kubeadm has a member run: `/etc/kubernetes/manifests/etcd.yaml`.
 
 use quorum_base::SharedSort;
-use quorum_cluster::{World, flags};
+use quorum_cluster::{World, member_flags};
 use quorum_raft::NodeId;
 
 pub(super) const PATH: &str = "/etc/kubernetes/manifests/etcd.yaml";
@@ -24,9 +24,9 @@ const ALWAYS: [(&str, &str); 12] = [
 
 /// The manifest on a machine, with the flags of the member that runs there or ran there last.
 pub(super) fn manifest(world: &World, machine: NodeId) -> Option<String> {
-    let member = world.on_machine(machine)?;
+    let member = world.member_on_machine(machine)?;
     let data_dir = member.data_dir();
-    let own = flags(world, member.id())
+    let own = member_flags(world, member.id())
         .into_iter()
         .filter(|(flag, value)| {
             // kubeadm leaves these at etcd's defaults.

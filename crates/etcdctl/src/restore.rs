@@ -80,8 +80,8 @@ fn check_cluster(call: &Call, name: &str) -> Result<(), String> {
     let advertised = call.text("initial-advertise-peer-urls").split(',');
     let advertised: Vec<String> = advertised.map(|url| url.trim().to_owned()).collect();
     advertised.iter().try_for_each(|url| check_url(url))?;
-    let cluster = InitialCluster::read(call.text("initial-cluster"))?;
-    cluster.has(name)?;
-    cluster.advertises(name, &advertised)?;
+    let cluster = InitialCluster::parse(call.text("initial-cluster"))?;
+    cluster.check_has_member(name)?;
+    cluster.check_advertised_urls(name, &advertised)?;
     cluster.has_no_duplicates()
 }

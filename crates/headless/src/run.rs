@@ -113,7 +113,7 @@ impl<W: Write> Teller<'_, W> {
             let member = session.world().member(id);
             member.map_or(Term(0), |member| match member.server() {
                 Some(server) => server.node().term(),
-                None => member.stored().hard_state.term,
+                None => member.persistent_state().hard_state.term,
             })
         };
         let names = Names::of(session.world());

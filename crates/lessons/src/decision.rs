@@ -3,7 +3,7 @@
 
 use super::lesson::{Decision, Lesson, Moral, Step};
 use super::play::{Halo, PlayedStep, halos};
-use quorum_cluster::{Address, Fact, TraceEvent};
+use quorum_cluster::{Address, TraceEvent, TraceEventKind};
 use quorum_raft::NodeId;
 use quorum_raft::rules::Rule;
 use quorum_sim::SimTime;
@@ -145,7 +145,7 @@ impl Difference {
         let begins = |facts: &[&TraceEvent]| {
             let event = facts.get(same)?;
             let first = facts.partition_point(|before| before.step < event.step);
-            let arrives = matches!(facts[first].fact, Fact::Delivered { .. });
+            let arrives = matches!(facts[first].fact, TraceEventKind::Delivered { .. });
             Some(Difference {
                 time: event.time,
                 member: member(&event.fact),
@@ -172,14 +172,14 @@ impl Difference {
 }
 
 /// The member that does what a fact says.
-fn member(fact: &Fact) -> Option<NodeId> {
+fn member(fact: &TraceEventKind) -> Option<NodeId> {
     match fact {
-        Fact::Learned { member, .. }
-        | Fact::Wrote { member, .. }
-        | Fact::Synced { member, .. }
-        | Fact::Applied { member, .. }
-        | Fact::Held { member, .. }
-        | Fact::Sent {
+        TraceEventKind::Learned { member, .. }
+        | TraceEventKind::Wrote { member, .. }
+        | TraceEventKind::Synced { member, .. }
+        | TraceEventKind::Applied { member, .. }
+        | TraceEventKind::Held { member, .. }
+        | TraceEventKind::Sent {
             from: Address::Member(member),
             ..
         } => Some(*member),

@@ -90,7 +90,7 @@ fn try_moves(
 
 /// What a person could do now: to the members, to the network, and what the story does.
 fn possible(world: &World, place: &PlayedStep) -> Vec<Action> {
-    let ids: Vec<NodeId> = world.present().map(|member| member.id()).collect();
+    let ids: Vec<NodeId> = world.visible_members().map(|member| member.id()).collect();
     let mut actions = vec![Action::Heal];
     for (number, &member) in ids.iter().enumerate() {
         actions.extend([

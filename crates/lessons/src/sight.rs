@@ -46,7 +46,7 @@ fn hides(halo: &Halo, world: &World) -> Option<String> {
 fn entry(index: Index, world: &World) -> Option<String> {
     let is_saved = |member: &Member| match member.server().map(Server::node) {
         Some(node) => node.entry(index).map(|_| index <= node.persisted_index()),
-        None => member.stored().entry(index).map(|_| true),
+        None => member.persistent_state().entry(index).map(|_| true),
     };
     match world.members().filter_map(is_saved).max() {
         None => Some(format!("no member has entry {index} at this point")),
@@ -60,8 +60,8 @@ fn entry(index: Index, world: &World) -> Option<String> {
 
 fn messages(world: &World) -> Option<String> {
     let is_member = |address: Address| matches!(address, Address::Member(_));
-    let between =
-        { world.flights() }.filter(|(_, flight)| is_member(flight.from) && is_member(flight.to));
+    let between = { world.messages_in_flight() }
+        .filter(|(_, flight)| is_member(flight.from) && is_member(flight.to));
     let covered = between.map(|(_, flight)| {
         let whole = flight.arrives.since(flight.departs).max(1);
         100 * world.now().since(flight.departs) / whole

@@ -73,7 +73,7 @@ impl Fault {
             Fault::Links(fault, ends) => Ok(vec![fault.action(Links::List(ends.links(resolver)?))]),
             Fault::Messages(fault, ends) => {
                 let links = ends.links(resolver)?;
-                let flights = resolver.world.flights().filter(|(_, flight)| {
+                let flights = resolver.world.messages_in_flight().filter(|(_, flight)| {
                     let held = flight.is_held_by(HeldBy::Hand);
                     links.contains(&(flight.from, flight.to)) && suits(*fault, held)
                 });

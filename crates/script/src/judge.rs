@@ -95,7 +95,7 @@ impl Judge<'_> {
             Test::Stale(client) => Ok(self.is_stale(*client, false)),
             Test::LacksOwnWrite(client) => Ok(self.is_stale(*client, true)),
             Test::Awaited(request) => Ok(self.is_awaited(request)),
-            Test::CanWrite => Ok(self.moment.world().takes_writes()),
+            Test::CanWrite => Ok(self.moment.world().is_write_available()),
             Test::Shop(test) => shop::holds(self.moment.world(), *test),
         }
     }
@@ -423,7 +423,7 @@ fn revision(operation: &Operation) -> Option<Revision> {
 }
 
 /// The text that stands for an answer; `None` for a key without value.
-fn answer_text(answer: &cluster::Answer) -> Option<Vec<u8>> {
+fn answer_text(answer: &cluster::CallResponse) -> Option<Vec<u8>> {
     let Some(response) = answer.response() else {
         // Answers about maintenance and the membership have no response of the store.
         return Some(b"OK".to_vec());

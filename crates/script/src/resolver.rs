@@ -51,9 +51,9 @@ impl MemberResolver<'_> {
         {
             return (ids.clone(), ids);
         }
-        let removed = self.world.removed();
+        let removed = self.world.removed_members();
         ids.retain(|id| !removed.contains(id));
-        (ids, self.world.conf().voters)
+        (ids, self.world.conf_state().voters)
     }
 
     /// Resolves a target to a member.

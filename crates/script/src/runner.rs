@@ -7,9 +7,9 @@ use super::shop;
 use super::state::MemberState;
 use super::syntax::{Maintenance, Membership, Script, Statement, StatementKind};
 use quorum_cluster::{
-    Action, ActionError, Call, ClientId, DataChange, Job, MemberFault, NewMember, Program, Restore,
-    Security, WorldOptionsError, kept_data_dir, member_id, secured, usual_data_dir, usual_name,
-    usual_peer_url,
+    Action, ActionError, Call, ClientId, ClientSubcommand, DataChange, MemberFault, NewMember,
+    Program, Restore, Security, WorldOptionsError, backup_data_dir, default_data_dir, default_name,
+    default_peer_url, member_id, with_tls_prefix,
 };
 use quorum_kv::{CompactionRequest, Request};
 use quorum_raft::NodeId;
@@ -410,14 +410,17 @@ fn first_stage(kind: &StatementKind, now: SimTime) -> Stage {
 }
 
 /// The command with which a client asks for a change of the membership, and how it is typed.
-fn membership(resolver: &MemberResolver<'_>, change: &Membership) -> Result<(Job, String), Nobody> {
+fn membership(
+    resolver: &MemberResolver<'_>,
+    change: &Membership,
+) -> Result<(ClientSubcommand, String), Nobody> {
     let (call, typed) = match change {
         Membership::Add {
             member,
             learner,
             at,
         } => {
-            let url = at.clone().unwrap_or_else(|| usual_peer_url(*member));
+            let url = at.clone().unwrap_or_else(|| default_peer_url(*member));
             let peer_urls = vec![url];
             let learner = *learner;
             let call = Call::MemberAdd(NewMember { peer_urls, learner });
@@ -432,25 +435,34 @@ fn membership(resolver: &MemberResolver<'_>, change: &Membership) -> Result<(Job
             (Call::MemberPromote(id), format!("member promote {id:x}"))
         }
     };
-    Ok((Job::Call(call), typed))
+    Ok((ClientSubcommand::Call(call), typed))
 }
 
 /// The same for maintenance.
-fn maintenance(resolver: &MemberResolver<'_>, work: &Maintenance) -> Result<(Job, String), Nobody> {
+fn maintenance(
+    resolver: &MemberResolver<'_>,
+    work: &Maintenance,
+) -> Result<(ClientSubcommand, String), Nobody> {
     Ok(match work {
         Maintenance::Compact(revision) => {
             let request = Request::Compaction(CompactionRequest {
                 revision: i64::try_from(*revision).unwrap_or(i64::MAX),
                 physical: false,
             });
-            let job = Job::Call(Call::Store(request));
+            let job = ClientSubcommand::Call(Call::Store(request));
             (job, format!("etcdctl compact {revision}"))
         }
-        Maintenance::Defrag => (Job::Each(Call::Defragment), "etcdctl defrag".to_owned()),
-        Maintenance::Disarm => (Job::Disarm, "etcdctl alarm disarm".to_owned()),
+        Maintenance::Defrag => (
+            ClientSubcommand::Each(Call::Defragment),
+            "etcdctl defrag".to_owned(),
+        ),
+        Maintenance::Disarm => (ClientSubcommand::Disarm, "etcdctl alarm disarm".to_owned()),
         Maintenance::MoveLeader(target) => {
             let id = member_id(resolver.one(target)?);
-            (Job::MoveLeader(id), format!("etcdctl move-leader {id:x}"))
+            (
+                ClientSubcommand::MoveLeader(id),
+                format!("etcdctl move-leader {id:x}"),
+            )
         }
     })
 }
@@ -460,13 +472,13 @@ fn ask(
     resolver: &MemberResolver<'_>,
     client: ClientId,
     via: &Target,
-    job: Job,
+    job: ClientSubcommand,
     typed: String,
 ) -> Result<Action, Nobody> {
     let asked = resolver.world.member(resolver.one(via)?);
     // A client that asks has the right certificates, if it needs any.
     let endpoints = asked.map(|member| match member.client_url() {
-        url if url.starts_with("https") => secured(url, Security::Trusted),
+        url if url.starts_with("https") => with_tls_prefix(url, Security::Trusted),
         url => url.to_owned(),
     });
     let program = Program::new(endpoints.into_iter().collect(), job);
@@ -484,21 +496,21 @@ fn restore(
     from: &Target,
 ) -> Result<Vec<Action>, Nobody> {
     let from = resolver.one(from)?;
-    let kept = kept_data_dir(from);
-    let directories = resolver.world.directories();
+    let kept = backup_data_dir(from);
+    let directories = resolver.world.data_dirs();
     let kept = directories.iter().find(|(name, ..)| *name == kept);
     let (_, _, data) = kept
         .ok_or_else(|| format!("there is no disk image of infra{from}; create one with `keep`"))?;
     let snapshot = data.store(resolver.world.options()).save();
     let all = resolver.world.members().map(|member| {
         let id = member.id();
-        format!("{}={}", usual_name(id), usual_peer_url(id))
+        format!("{}={}", default_name(id), default_peer_url(id))
     });
     let initial_cluster = all.collect::<Vec<_>>().join(",");
     let made = resolver.members(members)?.into_iter().map(|member| {
-        let name = usual_name(member);
+        let name = default_name(member);
         let change = DataChange::Restore(Restore {
-            directory: usual_data_dir(&name),
+            directory: default_data_dir(&name),
             snapshot: snapshot.clone(),
             name,
             initial_cluster: initial_cluster.clone(),

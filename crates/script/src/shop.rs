@@ -2,7 +2,7 @@
 
 use super::error::list;
 use super::syntax::ShopTest;
-use quorum_cluster::shop::{Controllers, Kubectl, Shop};
+use quorum_cluster::kubernetes::{Controllers, Kubectl, KubernetesStatus};
 use quorum_cluster::{Action, ClientId, Signal, World};
 
 /// A `shop` that is planned for later has not opened yet.
@@ -29,11 +29,11 @@ pub(super) fn kubectl(world: &World, command: &Kubectl, typed: &str) -> Action {
 
 /// Whether a test holds, or why it cannot be judged.
 pub(super) fn holds(world: &World, test: ShopTest) -> Result<bool, String> {
-    let shop = world.shop().ok_or(NO_SHOP)?;
+    let shop = world.kubernetes_status().ok_or(NO_SHOP)?;
     Ok(match test {
-        ShopTest::PodsRun(pods) => shop.running() == pods,
-        ShopTest::CustomersAreServed(customers) => shop.served() == customers,
-        ShopTest::CustomersWait(customers) => shop.waiting() == customers,
+        ShopTest::PodsRun(pods) => shop.running_pods() == pods,
+        ShopTest::CustomersAreServed(customers) => shop.served_customers() == customers,
+        ShopTest::CustomersWait(customers) => shop.waiting_customers() == customers,
         ShopTest::WorkerRuns(client) => {
             let mut workers = shop.workers.iter();
             workers.any(|worker| worker.client == client && worker.runs)
@@ -44,16 +44,16 @@ pub(super) fn holds(world: &World, test: ShopTest) -> Result<bool, String> {
 
 /// How the shop is, in words.
 pub(super) fn seen(world: &World) -> String {
-    let Some(shop) = world.shop() else {
+    let Some(shop) = world.kubernetes_status() else {
         return NO_SHOP.to_owned();
     };
     let crashed = shop.workers.iter().filter(|worker| !worker.runs);
     let crashed: Vec<String> = crashed.map(|worker| worker.client.to_string()).collect();
     format!(
         "Pods running: {}, customers served: {}, waiting: {}, crashed: {}; the controllers {}",
-        shop.running(),
-        shop.served(),
-        shop.waiting(),
+        shop.running_pods(),
+        shop.served_customers(),
+        shop.waiting_customers(),
         list(&crashed, "and", "no worker"),
         if have_given_up(&shop) {
             "have given up"
@@ -63,7 +63,7 @@ pub(super) fn seen(world: &World) -> String {
     )
 }
 
-fn have_given_up(shop: &Shop) -> bool {
+fn have_given_up(shop: &KubernetesStatus) -> bool {
     matches!(
         shop.controllers,
         Controllers::HearNothing | Controllers::AreRefused

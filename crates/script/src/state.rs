@@ -27,12 +27,12 @@ impl<'a> MemberState<'a> {
     }
 
     pub(super) fn term(self) -> Term {
-        let stored = self.member.stored().hard_state.term;
+        let stored = self.member.persistent_state().hard_state.term;
         self.node().map_or(stored, Node::term)
     }
 
     pub(super) fn commit(self) -> Index {
-        let stored = self.member.stored().hard_state.commit;
+        let stored = self.member.persistent_state().hard_state.commit;
         self.node().map_or(stored, Node::commit_index)
     }
 
@@ -46,7 +46,7 @@ impl<'a> MemberState<'a> {
         match self.node() {
             Some(node) => node.persisted_index(),
             None => {
-                let stored = self.member.stored();
+                let stored = self.member.persistent_state();
                 let last = stored.entries.last().map(|entry| entry.index);
                 last.unwrap_or(stored.snapshot.index)
             }
@@ -62,7 +62,7 @@ impl<'a> MemberState<'a> {
     pub(super) fn entry(self, index: Index) -> Option<&'a Entry> {
         match self.node() {
             Some(node) => node.entry(index),
-            None => self.member.stored().entry(index),
+            None => self.member.persistent_state().entry(index),
         }
     }
 
@@ -78,7 +78,7 @@ impl<'a> MemberState<'a> {
         let first = match self.node() {
             Some(node) => node.first_index(),
             None => {
-                let first = self.member.stored().entries.first();
+                let first = self.member.persistent_state().entries.first();
                 first.map_or(Index(1), |entry| entry.index)
             }
         };

@@ -5,7 +5,7 @@ use super::faults::{Fault, Timing};
 use super::members::{Members, Target, Who};
 use super::number::Number;
 use bytes::Bytes;
-use quorum_cluster::shop::Kubectl;
+use quorum_cluster::kubernetes::Kubectl;
 use quorum_cluster::{ClientId, Signal, WorldOptions};
 use quorum_kv::Request;
 use quorum_raft::{Index, NodeId, Term};

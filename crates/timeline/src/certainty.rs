@@ -5,7 +5,7 @@
 //! if voters have stored it, or a later one, in the term of the leader that made it, and those who
 //! have not are too few to elect anybody.
 
-use quorum_cluster::{Fact, Member, TraceEvent, World};
+use quorum_cluster::{Member, TraceEvent, TraceEventKind, World};
 use quorum_raft::quorum::majority;
 use quorum_raft::{ConfState, Event, Index, NodeId, Payload, Role, Term};
 use std::ops::RangeInclusive;
@@ -58,7 +58,7 @@ impl Certainty {
         let mut certain = None;
         for event in news {
             match &event.fact {
-                Fact::Learned { member, event } => match event {
+                TraceEventKind::Learned { member, event } => match event {
                     Event::Accepted { .. } => self.accept(*member, world),
                     Event::Appended { first, last } => {
                         self.accept(*member, world);
@@ -71,12 +71,14 @@ impl Certainty {
                     | Event::ConfChanged { .. } => certain = self.change(world).or(certain),
                     _ => {}
                 },
-                Fact::Synced {
+                TraceEventKind::Synced {
                     member,
                     entries: Some(_),
                 } => certain = self.store(*member, world).or(certain),
-                Fact::Crashed { member, .. } => self.forget_unstored(*member),
-                Fact::Started { member } => certain = self.start(*member, world).or(certain),
+                TraceEventKind::Crashed { member, .. } => self.forget_unstored(*member),
+                TraceEventKind::Started { member } => {
+                    certain = self.start(*member, world).or(certain)
+                }
                 _ => {}
             }
         }
@@ -108,7 +110,7 @@ impl Certainty {
 
     /// Notes what has become durable. That may happen when the member has moved on to a later term.
     fn store(&mut self, id: NodeId, world: &World) -> Option<Certain> {
-        let stored = world.member(id)?.stored();
+        let stored = world.member(id)?.persistent_state();
         let last = stored.entries.last()?.index;
         let mut certain = None;
         for place in 0..self.copies.len() {
@@ -171,7 +173,7 @@ impl Certainty {
 
     /// Notes the configurations. When the last member has applied a change, more entries can be certain.
     fn change(&mut self, world: &World) -> Option<Certain> {
-        (self.conf, self.is_settled) = (world.conf(), world.is_settled());
+        (self.conf, self.is_settled) = (world.conf_state(), world.is_membership_stable());
         let latest = self.copies.iter().map(|copy| copy.term).max();
         self.decide(latest?)
     }
@@ -186,7 +188,7 @@ impl Certainty {
     fn start(&mut self, id: NodeId, world: &World) -> Option<Certain> {
         let has = |id: NodeId, (term, index): (Term, Index)| {
             world.member(id).is_some_and(|member| {
-                let stored = member.stored();
+                let stored = member.persistent_state();
                 let entry = stored.entry(index).map(|entry| entry.term);
                 entry.map_or(index <= stored.snapshot.index, |own| own == term)
             })
@@ -198,7 +200,7 @@ impl Certainty {
         let members: Vec<NodeId> = members.map(Member::id).collect();
         // What is committed on a disk was certain before, perhaps in another cluster.
         let committed = members.iter().filter_map(|id| {
-            let stored = world.member(*id)?.stored();
+            let stored = world.member(*id)?.persistent_state();
             let index = stored.hard_state.commit;
             Some((stored.entry(index)?.term, index, *id))
         });
@@ -225,7 +227,7 @@ impl Certainty {
 
     /// Returns whether a member belongs to the cluster that counts.
     fn counts(&self, member: &Member) -> bool {
-        Some(member.owner().cluster) == self.cluster
+        Some(member.data_dir_owner().cluster) == self.cluster
     }
 }
 

@@ -154,7 +154,7 @@ impl History {
         let steps = steps_of(&facts).map(LandmarkSet::of_step);
         last.landmarks = steps.fold(LandmarkSet::default(), LandmarkSet::and);
         last.facts = OnceLock::from(Arc::from(facts));
-        self.head.world.share();
+        self.head.world.share_memory();
         self.segments.push(Segment::new(&self.head));
         thin(&mut self.segments);
         self.tidy(self.segments.len() - 1);

@@ -1,6 +1,6 @@
 //! Steps that a user can jump to: the next commit, the previous election, …
 
-use quorum_cluster::{Fact, Packet, TraceEvent};
+use quorum_cluster::{Packet, TraceEvent, TraceEventKind};
 use quorum_raft::{Event, Role};
 
 /// A kind of step that a user may want to jump to.
@@ -33,24 +33,27 @@ impl Landmark {
 
     /// Returns whether a step with these facts has this landmark.
     pub(super) fn is(self, facts: &[TraceEvent]) -> bool {
-        let any = |is: fn(&Fact) -> bool| facts.iter().any(|event| is(&event.fact));
+        let any = |is: fn(&TraceEventKind) -> bool| facts.iter().any(|event| is(&event.fact));
         let learned = |is: fn(&Event) -> bool| {
             let mut facts = facts.iter().map(|event| &event.fact);
-            facts.any(|fact| matches!(fact, Fact::Learned { event, .. } if is(event)))
+            facts.any(|fact| matches!(fact, TraceEventKind::Learned { event, .. } if is(event)))
         };
         match self {
             Landmark::Step => true,
-            Landmark::Message => {
-                any(|fact| matches!(fact, Fact::Delivered { .. } | Fact::Lost { .. }))
-            }
+            Landmark::Message => any(|fact| {
+                matches!(
+                    fact,
+                    TraceEventKind::Delivered { .. } | TraceEventKind::Lost { .. }
+                )
+            }),
             Landmark::Commit => {
                 learned(|event| matches!(event, Event::Committed { .. })) && !any(is_from_leader)
             }
             Landmark::Election => learned(
                 |event| matches!(event, Event::RoleChanged { role, .. } if *role == Role::Leader),
             ),
-            Landmark::Action => any(|fact| matches!(fact, Fact::Acted(_))),
-            Landmark::Violation => any(|fact| matches!(fact, Fact::Violated(_))),
+            Landmark::Action => any(|fact| matches!(fact, TraceEventKind::Acted(_))),
+            Landmark::Violation => any(|fact| matches!(fact, TraceEventKind::Violated(_))),
         }
     }
 
@@ -60,8 +63,8 @@ impl Landmark {
 }
 
 /// Returns whether this is the delivery of a message from which followers learn the commit index.
-pub(super) fn is_from_leader(fact: &Fact) -> bool {
-    let Fact::Delivered { packet, .. } = fact else {
+pub(super) fn is_from_leader(fact: &TraceEventKind) -> bool {
+    let TraceEventKind::Delivered { packet, .. } = fact else {
         return false;
     };
     matches!(&**packet, Packet::Raft(envelope) if envelope.message.is_from_leader())

@@ -9,7 +9,7 @@ use super::recording::{RecordedAction, Recording};
 use super::saved::{Saved, SavedBranch};
 use super::session::{BranchError, BranchId, Session};
 use quorum_base::phrase;
-use quorum_cluster::{ActionError, WorldOptionsError, sentences};
+use quorum_cluster::{ActionError, WorldOptionsError, localized_enums};
 use quorum_sim::SimTime;
 use thiserror::Error;
 
@@ -26,7 +26,7 @@ pub const MAX_STEPS: u64 = 100_000_000;
 /// The latest time at which a saved session may end: after 100 days.
 pub const MAX_TIME: SimTime = SimTime(100 * 24 * 3_600 * 1_000_000);
 
-sentences! {
+localized_enums! {
     /// Why a saved session cannot be restored.
     #[derive(Clone, PartialEq, Eq, Debug, Error)]
     pub enum ReplayError {

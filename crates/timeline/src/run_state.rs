@@ -4,7 +4,7 @@ use super::certainty::{Certain, Certainty};
 use super::position::Position;
 use quorum_check::Checker;
 use quorum_cluster::{
-    Action, ActionError, Fact, Operation, TraceEvent, Violation, World, WorldOptions,
+    Action, ActionError, Operation, TraceEvent, TraceEventKind, Violation, World, WorldOptions,
     WorldOptionsError,
 };
 use rpds::VectorSync;
@@ -92,7 +92,7 @@ impl RunState {
             facts(TraceEvent {
                 time: self.world.now(),
                 step: self.world.steps(),
-                fact: Fact::Violated(Box::new(violation)),
+                fact: TraceEventKind::Violated(Box::new(violation)),
             });
         }
     }
@@ -102,7 +102,7 @@ impl RunState {
 /// facts.
 pub fn note(operations: &mut Operations, event: &TraceEvent) {
     match &event.fact {
-        Fact::Called {
+        TraceEventKind::Called {
             operation,
             client,
             member,
@@ -116,7 +116,7 @@ pub fn note(operations: &mut Operations, event: &TraceEvent) {
             called: event.time,
             returned: None,
         }),
-        Fact::Returned {
+        TraceEventKind::Returned {
             operation, outcome, ..
         } => {
             let place = usize::try_from(operation.0 - 1).unwrap_or(usize::MAX);

@@ -63,7 +63,7 @@ impl Segment {
     /// moment at which a checkpoint is cheap.
     pub fn is_full(&self, now: &RunState) -> bool {
         let steps = now.position().step - self.position().step;
-        steps >= SPACING && (now.world.is_level() || steps >= SPACING + PATIENCE_STEPS)
+        steps >= SPACING && (now.world.is_converged() || steps >= SPACING + PATIENCE_STEPS)
     }
 }
 

@@ -3,7 +3,8 @@
 
 use crate::support::sessions::{SECOND, cluster, run, session, session_without};
 use quorum_cluster::{
-    Action, ClientId, Fact, Job, Program, Property, Violation, WatchRequest, usual_client_url,
+    Action, ClientId, ClientSubcommand, Program, Property, TraceEventKind, Violation, WatchRequest,
+    default_client_url,
 };
 use quorum_kv::{DeleteRangeRequest, PutRequest, RangeRequest, Request, RequestOp, TxnRequest};
 use quorum_raft::NodeId;
@@ -15,7 +16,7 @@ fn violations(session: &Session) -> Vec<&Violation> {
         .trace()
         .iter()
         .filter_map(|event| match &event.fact {
-            Fact::Violated(violation) => Some(&**violation),
+            TraceEventKind::Violated(violation) => Some(&**violation),
             _ => None,
         });
     found.collect()
@@ -61,8 +62,8 @@ fn watch(session: &mut Session, members: &[NodeId]) {
         prev_kv: true,
         ..WatchRequest::default()
     };
-    let endpoints = members.iter().copied().map(usual_client_url).collect();
-    let program = Program::new(endpoints, Job::Watch(vec![request]));
+    let endpoints = members.iter().copied().map(default_client_url).collect();
+    let program = Program::new(endpoints, ClientSubcommand::Watch(vec![request]));
     run(session, ClientId(ClientId::COUNT - 1), program);
 }
 
@@ -110,7 +111,7 @@ fn without_a_majority_two_leaders_are_found_and_the_run_goes_on() {
     assert!(violation.later.step < session.steps(), "the run goes on");
     assert!(session.checker().is_violated(), "the verdict stays");
     let told = session.trace().iter().find(|event| match &event.fact {
-        Fact::Violated(found) => **found == violation,
+        TraceEventKind::Violated(found) => **found == violation,
         _ => false,
     });
     let told = told.expect("a violation is an event of the trace");

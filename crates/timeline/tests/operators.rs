@@ -6,9 +6,9 @@ use crate::support::sessions::{
 };
 use bytes::Bytes;
 use quorum_cluster::{
-    Action, Address, CLUSTER_TOKEN, Certificates, ClientId, DataChange, DataCopy, Fact, Job,
-    Launch, Links, Lock, Member, NewMember, Program, ProgramEvent, Restore, Signal, Violation,
-    WorldOptions, usual_peer_url,
+    Action, Address, CLUSTER_TOKEN, Certificates, ClientId, ClientSubcommand, DataChange, DataCopy,
+    Launch, Links, Lock, Member, NewMember, Program, ProgramEvent, Restore, Signal, TraceEventKind,
+    Violation, WorldOptions, default_peer_url,
 };
 use quorum_raft::NodeId;
 use quorum_timeline::Session;
@@ -58,7 +58,7 @@ fn the_survivor_goes_on_alone_and_the_others_join_anew() {
     act(&mut session, Action::Crash { member: survivor });
     let launch = Launch {
         force_new_cluster: true,
-        ..Launch::usual(survivor, session.options())
+        ..Launch::for_machine(survivor, session.options())
     };
     let launch = Box::new(launch);
     act(
@@ -73,7 +73,7 @@ fn the_survivor_goes_on_alone_and_the_others_join_anew() {
     assert_eq!(value(&session, survivor), "joe");
     for id in lost {
         let new = NewMember {
-            peer_urls: vec![usual_peer_url(id)],
+            peer_urls: vec![default_peer_url(id)],
             learner: false,
         };
         let url = session
@@ -85,12 +85,12 @@ fn the_survivor_goes_on_alone_and_the_others_join_anew() {
         let program = Program {
             endpoints: vec![url],
             command_timeout_us: SECOND,
-            job: Job::MemberAdd(new),
+            job: ClientSubcommand::MemberAdd(new),
             ..Program::default()
         };
         run(&mut session, ClientId(1), program);
         session.advance(SECOND);
-        let (added, _) = session.world().unstarted()[0];
+        let (added, _) = session.world().unstarted_members()[0];
         act(&mut session, Action::Join { member: added });
         session.advance(2 * SECOND);
         assert_eq!(value(&session, added), "joe");
@@ -152,7 +152,7 @@ fn what_a_forced_cluster_lacks_is_said_to_be_lost_by_that() {
     }
     let launch = Box::new(Launch {
         force_new_cluster: true,
-        ..Launch::usual(survivor, session.options())
+        ..Launch::for_machine(survivor, session.options())
     });
     let machine = survivor;
     act(&mut session, Action::Launch { machine, launch });
@@ -172,8 +172,8 @@ fn what_a_forced_cluster_lacks_is_said_to_be_lost_by_that() {
 #[test]
 fn what_cannot_be_restored_is_refused_and_nothing_has_changed() {
     let mut session = cluster(3, 8);
-    let before = session.world().directories().len();
-    let usual = Launch::usual(NodeId(1), session.options());
+    let before = session.world().data_dirs().len();
+    let usual = Launch::for_machine(NodeId(1), session.options());
     let good = Restore {
         directory: "new.etcd".to_owned(),
         name: usual.name,
@@ -205,10 +205,10 @@ fn what_cannot_be_restored_is_refused_and_nothing_has_changed() {
         let change = Box::new(DataChange::Restore(bad));
         assert!(session.act(Action::Data { change }).is_err());
     }
-    assert_eq!(session.world().directories().len(), before);
+    assert_eq!(session.world().data_dirs().len(), before);
     let change = Box::new(DataChange::Restore(good));
     act(&mut session, Action::Data { change });
-    assert_eq!(session.world().directories().len(), before + 1);
+    assert_eq!(session.world().data_dirs().len(), before + 1);
 }
 
 /// How locks are lost when a client's process is paused for long: it still believes that it holds the lock when another
@@ -225,13 +225,13 @@ fn a_client_that_stands_still_loses_its_lock_and_does_not_notice() {
     let program = || Program {
         endpoints: vec![url.clone()],
         command_timeout_us: SECOND,
-        job: Job::Lock(lock.clone()),
+        job: ClientSubcommand::Lock(lock.clone()),
         ..Program::default()
     };
     let holds = |session: &Session, client: ClientId| {
         let mut facts = session.whole_trace().iter();
         facts.any(|event| match &event.fact {
-            Fact::Ran {
+            TraceEventKind::Ran {
                 client: other,
                 event,
                 ..
@@ -273,12 +273,12 @@ fn with_old_certificates_nobody_connects_any_more() {
     let with_tls = |urls: Vec<String>| vec![urls[0].replace("http", "https")];
     for machine in [1, 2, 3].map(NodeId) {
         act(&mut session, Action::Crash { member: machine });
-        let usual = Launch::usual(machine, session.options());
+        let usual = Launch::for_machine(machine, session.options());
         let launch = Box::new(Launch {
             peer_urls: with_tls(usual.peer_urls),
             client_urls: with_tls(usual.client_urls),
             listen_client_urls: with_tls(usual.listen_client_urls),
-            ..Launch::usual(machine, session.options())
+            ..Launch::for_machine(machine, session.options())
         });
         act(&mut session, Action::Launch { machine, launch });
     }
@@ -331,7 +331,7 @@ fn a_member_that_has_forgotten_what_it_promised_is_caught() {
     );
     let launch = Box::new(Launch {
         existing: true,
-        ..Launch::usual(machine, session.options())
+        ..Launch::for_machine(machine, session.options())
     });
     act(&mut session, Action::Launch { machine, launch });
     assert!(member(&session, machine).server().is_some());
@@ -358,7 +358,7 @@ fn found(session: &mut Session, token: &str, snapshot: Option<Bytes>) {
     for machine in machines {
         let launch = Launch {
             token: token.to_owned(),
-            ..Launch::usual(machine, session.options())
+            ..Launch::for_machine(machine, session.options())
         };
         if let Some(snapshot) = snapshot.clone() {
             let restore = Restore {
@@ -423,7 +423,7 @@ fn what_was_sent_to_a_process_does_not_reach_the_next_one() {
     put(&mut session, l, "jane");
     session.advance(SECOND);
     let from_leader = |session: &Session| {
-        let mut flights = session.world().flights();
+        let mut flights = session.world().messages_in_flight();
         flights.any(|(_, flight)| flight.from == Address::Member(l))
     };
     while !from_leader(&session) {
@@ -459,7 +459,7 @@ fn a_cluster_that_is_founded_beside_another_is_not_compared_with_it() {
     put(&mut session, l, "joe");
     session.advance(SECOND);
     act(&mut session, Action::Crash { member: machine });
-    let usual = Launch::usual(machine, session.options());
+    let usual = Launch::for_machine(machine, session.options());
     let launch = Launch {
         data_dir: "default.etcd".to_owned(),
         initial_cluster: format!("default={}", usual.peer_urls[0]),
@@ -471,7 +471,7 @@ fn a_cluster_that_is_founded_beside_another_is_not_compared_with_it() {
         act(&mut session, Action::Launch { machine, launch });
         session.advance(2 * SECOND);
         assert_eq!(leader(&session), l);
-        assert_eq!(session.world().conf().voters.len(), 3);
+        assert_eq!(session.world().conf_state().voters.len(), 3);
         for to in [machine, l] {
             put(&mut session, to, value);
             session.advance(SECOND);
@@ -514,7 +514,7 @@ fn an_added_member_has_the_name_that_it_was_added_with() {
         let program = Box::new(Program {
             endpoints: vec![member(&session, leader(&session)).client_url().to_owned()],
             command_timeout_us: SECOND,
-            job: Job::MemberAdd(new),
+            job: ClientSubcommand::MemberAdd(new),
             ..Program::default()
         });
         let client = ClientId(0);
@@ -526,10 +526,13 @@ fn an_added_member_has_the_name_that_it_was_added_with() {
         act(&mut session, add);
         session.advance(SECOND);
         let added = NodeId(4);
-        assert_eq!(session.world().unstarted(), [(added, name.to_owned())]);
+        assert_eq!(
+            session.world().unstarted_members(),
+            [(added, name.to_owned())]
+        );
         act(&mut session, Action::Join { member: added });
         session.advance(SECOND);
-        let roster = session.world().roster();
+        let roster = session.world().membership();
         assert_eq!(roster[3].1.name, name, "{roster:?}");
         assert_eq!(member(&session, added).data_dir(), format!("{name}.etcd"));
     }

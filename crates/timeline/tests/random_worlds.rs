@@ -9,7 +9,7 @@ use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::{RngSeed, TestRunner};
-use quorum_cluster::{Action, ClientId, Fact, Packet, WorldOptions};
+use quorum_cluster::{Action, ClientId, Packet, TraceEventKind, WorldOptions};
 use quorum_kv::{Request, Store};
 use quorum_raft::{Entry, Event, Index, Message, NodeId, Role, Term, VoteVerdict};
 use quorum_timeline::Session;
@@ -162,7 +162,7 @@ impl Watch {
     fn facts(&mut self, session: &Session) {
         for event in session.trace().from_position(self.seen) {
             match &event.fact {
-                Fact::Learned {
+                TraceEventKind::Learned {
                     member,
                     event:
                         Event::RoleChanged {
@@ -178,7 +178,7 @@ impl Watch {
                     );
                     self.is_complete(session, *member);
                 }
-                Fact::Sent { packet, .. } => {
+                TraceEventKind::Sent { packet, .. } => {
                     if let Packet::Raft(envelope) = &**packet
                         && let (Message::VoteResponse { verdict }, Some(term)) =
                             (&envelope.message, envelope.term)
@@ -287,7 +287,7 @@ fn mend(session: &mut Session, watch: &mut Watch) {
         assert_eq!(first.node().last_index(), other.node().last_index());
         assert_eq!(first.node().commit_index(), other.node().commit_index());
     }
-    let waiting: Vec<_> = session.world().waiting().collect();
+    let waiting: Vec<_> = session.world().pending_operations().collect();
     assert!(
         waiting.is_empty(),
         "every client was told something: {waiting:?}"

@@ -3,7 +3,7 @@
 
 use crate::support::sessions::*;
 use quorum_cluster::{
-    Action, ClientError, ClientId, Fact, OperationId, Outcome, Packet, WorldOptions,
+    Action, ClientError, ClientId, OperationId, Outcome, Packet, TraceEventKind, WorldOptions,
 };
 use quorum_kv::{Request, ResponseBody};
 use quorum_raft::{Index, Message, NodeId, Role};
@@ -83,7 +83,7 @@ fn the_answer_comes_after_a_majority_has_stored_the_entry() {
         .trace()
         .iter()
         .find_map(|event| match event.fact {
-            Fact::Applied {
+            TraceEventKind::Applied {
                 index, operation, ..
             } if operation == Some(write) => Some(index),
             _ => None,
@@ -92,7 +92,12 @@ fn the_answer_comes_after_a_majority_has_stored_the_entry() {
     let copies = session
         .world()
         .members()
-        .filter(|m| m.stored().entries.iter().any(|e| e.index == index))
+        .filter(|m| {
+            m.persistent_state()
+                .entries
+                .iter()
+                .any(|e| e.index == index)
+        })
         .count();
     assert!(copies >= 3, "{copies} copies");
 }
@@ -176,7 +181,7 @@ fn a_write_without_a_leader_waits_for_one() {
         session
             .trace()
             .iter()
-            .any(|e| matches!(e.fact, Fact::Held { .. }))
+            .any(|e| matches!(e.fact, TraceEventKind::Held { .. }))
     );
     assert!(answered(&session, write));
 }
@@ -198,7 +203,7 @@ fn a_restarted_member_gives_its_reads_new_numbers() {
         .trace()
         .iter()
         .filter_map(|event| match &event.fact {
-            Fact::Sent { packet, .. } => match &**packet {
+            TraceEventKind::Sent { packet, .. } => match &**packet {
                 Packet::Raft(envelope) => match envelope.message {
                     Message::ReadIndexRequest { read } => Some(read.id),
                     _ => None,

@@ -94,7 +94,7 @@ impl Phase {
         };
         // Nobody waits for the commits of a workload, or for the lease renewals of the Kubernetes demo.
         let is_background =
-            has_workload(later) || later.has_shop() && self.tempo == Tempo::RealTime;
+            has_workload(later) || later.has_kubernetes() && self.tempo == Tempo::RealTime;
         !is_background && leaders(later).any(has_news)
     }
 }
@@ -139,8 +139,8 @@ pub(crate) fn has_workload(world: &World) -> bool {
 }
 
 fn tempo(world: &World, repeating: &[NodeId]) -> Tempo {
-    let (has_load, has_shop) = (has_workload(world), world.has_shop());
-    if has_load && world.takes_writes() {
+    let (has_load, has_shop) = (has_workload(world), world.has_kubernetes());
+    if has_load && world.is_write_available() {
         return Tempo::SlowMotion;
     }
     let matters = |ends: (Address, Address), packet: &Packet| match packet {
@@ -153,7 +153,7 @@ fn tempo(world: &World, repeating: &[NodeId]) -> Tempo {
         },
         _ => !has_load && !is_with_resident(ends),
     };
-    let moving = world.flights().map(|(_, flight)| flight);
+    let moving = world.messages_in_flight().map(|(_, flight)| flight);
     let moving = moving.filter(|it| it.held.is_none() && matters((it.from, it.to), &it.payload));
     let disks = world
         .members()
@@ -168,7 +168,9 @@ fn tempo(world: &World, repeating: &[NodeId]) -> Tempo {
     }
     // Once all members without a quorum ask for pre-votes, no timeout changes anything.
     let may_change = |node: &Node| node.role() != Role::PreCandidate || reaches_quorum(world, node);
-    if world.waiting().next().is_some() || !world.takes_writes() && nodes(world).any(may_change) {
+    if world.pending_operations().next().is_some()
+        || !world.is_write_available() && nodes(world).any(may_change)
+    {
         Tempo::RealTime
     } else {
         Tempo::Idle

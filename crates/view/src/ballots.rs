@@ -2,7 +2,7 @@
 
 use super::frame::BallotView;
 use super::packets::vote_of;
-use quorum_cluster::{Address, Fact, Packet, TraceEvent, World};
+use quorum_cluster::{Address, Packet, TraceEvent, TraceEventKind, World};
 use quorum_raft::{Ballot, Event, Node, NodeId, Role, VoteVerdict};
 use quorum_timeline::Session;
 
@@ -25,7 +25,7 @@ pub(super) fn ballots(session: &Session, node: &Node) -> Vec<(NodeId, BallotView
 fn winning(session: &Session, leader: &Node) -> Vec<(NodeId, Option<Ballot>)> {
     let since = session.now().0.saturating_sub(SHOWN_US);
     let became = |event: &TraceEvent, wanted: Role| match &event.fact {
-        Fact::Learned {
+        TraceEventKind::Learned {
             member,
             event: Event::RoleChanged { role, .. },
         } => *member == leader.id() && *role == wanted,
@@ -39,7 +39,7 @@ fn winning(session: &Session, leader: &Node) -> Vec<(NodeId, Option<Ballot>)> {
     let counted: Vec<(NodeId, Ballot)> = latest
         .take_while(|event| !became(event, Role::Candidate))
         .filter_map(|event| match &event.fact {
-            Fact::Learned {
+            TraceEventKind::Learned {
                 member,
                 event:
                     Event::VoteCounted {
@@ -77,7 +77,7 @@ fn ballot_view(
         None => {
             let ends = [Address::Member(candidate.id()), Address::Member(voter)];
             let pre = candidate.role() == Role::PreCandidate;
-            let in_flight = world.flights().any(|(_, flight)| {
+            let in_flight = world.messages_in_flight().any(|(_, flight)| {
                 let between = [flight.from, flight.to] == ends || [flight.to, flight.from] == ends;
                 let vote = match &*flight.payload {
                     Packet::Raft(envelope) => vote_of(&envelope.message),

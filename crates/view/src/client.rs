@@ -17,7 +17,7 @@ pub fn client_views(session: &Session) -> Vec<ClientView> {
     let world = session.world();
     for ((from, to), _) in world.links() {
         if let (Address::Client(id), Address::Member(member)) = (from, to)
-            && !id.is_of_shop()
+            && !id.is_kubernetes_client()
             && clients.last().is_none_or(|client| client.id != id)
         {
             clients.push(ClientView {
@@ -37,7 +37,7 @@ pub fn client_views(session: &Session) -> Vec<ClientView> {
         return clients;
     }
     let latest = session.operations().iter().rev();
-    let latest = latest.filter(|operation| !operation.client.is_of_shop());
+    let latest = latest.filter(|operation| !operation.client.is_kubernetes_client());
     for operation in latest.take(OPERATIONS_SEEN) {
         let mut found = clients.iter_mut();
         let Some(client) = found.find(|client| client.id == operation.client) else {
@@ -70,7 +70,7 @@ pub fn operation_view(operation: &Operation) -> OperationView {
             Some(Outcome::Answered(response)) => OutcomeView::Done(response_lines(response)),
             Some(Outcome::Failed(error)) => {
                 let message = format!("Error: {error}");
-                if error.is_certain() || !operation.call.is_write() {
+                if error.is_definite_failure() || !operation.call.is_write() {
                     OutcomeView::Failed(message)
                 } else {
                     OutcomeView::Unknown(message)

@@ -36,9 +36,13 @@ pub(crate) fn compose(session: &Session) -> Frame {
 pub(crate) fn compose_labelled(session: &Session, label: Labeller) -> Frame {
     let world = session.world();
     let groups = groups(world);
-    let last = world.present().map(last_index).max().unwrap_or_default();
-    let removed = world.removed();
-    let unstarted = world.unstarted();
+    let last = world
+        .visible_members()
+        .map(last_index)
+        .max()
+        .unwrap_or_default();
+    let removed = world.removed_members();
+    let unstarted = world.unstarted_members();
     let names = Names::of(world);
     let first = Index(last.0.saturating_sub(LOG_COLUMNS - 1).max(1));
     Frame {
@@ -50,7 +54,7 @@ pub(crate) fn compose_labelled(session: &Session, label: Labeller) -> Frame {
             ..vitals(world)
         },
         members: world
-            .present()
+            .visible_members()
             .map(|member| {
                 let mut view = member_view(world, member);
                 if removed.contains(&member.id()) {
@@ -67,7 +71,7 @@ pub(crate) fn compose_labelled(session: &Session, label: Labeller) -> Frame {
         unstarted,
         faults: machine::faults(world, &names),
         flights: world
-            .flights()
+            .messages_in_flight()
             .map(|flight| labelled_flight(flight, world, &names, label))
             .collect(),
         losses: labelled_losses(session, &names, label),
@@ -131,8 +135,8 @@ fn member_view(world: &World, member: &Member) -> MemberView {
         name: member.name(),
         address: address(member.client_url()),
         role: RoleView::Crashed,
-        term: member.stored().hard_state.term,
-        voted_for: member.stored().hard_state.vote,
+        term: member.persistent_state().hard_state.term,
+        voted_for: member.persistent_state().hard_state.vote,
         commit: member.commit_index(),
         synced: stored_index(member),
         revision: 1,
@@ -146,7 +150,11 @@ fn member_view(world: &World, member: &Member) -> MemberView {
     }
     let last = last_index(member);
     if last > Index(0) {
-        let stored = member.stored().entries.first().map(|entry| entry.index);
+        let stored = member
+            .persistent_state()
+            .entries
+            .first()
+            .map(|entry| entry.index);
         let first = match member.server() {
             Some(server) => server.node().first_index(),
             None => stored.unwrap_or(last),
@@ -180,7 +188,7 @@ fn fill_running(world: &World, member: &Member, server: &Server, view: &mut Memb
     view.keys = first_keys(server.store());
     // Without some rule, two may lead the same term.
     let newest = world
-        .leader_of(member.owner().cluster)
+        .leader_of(member.data_dir_owner().cluster)
         .and_then(Member::server);
     let is_replaced = newest.is_none_or(|newest| newest.node().term() > node.term());
     (view.role, view.note) = match node.role() {
@@ -200,7 +208,7 @@ fn fill_running(world: &World, member: &Member, server: &Server, view: &mut Memb
 
 pub(crate) fn timer(world: &World, member: &Member, server: &Server) -> Option<TimerView> {
     let timer = server.node().election_timer()?;
-    let started = server.ticked().saturating_sub(timer.elapsed);
+    let started = server.tick_count().saturating_sub(timer.elapsed);
     Some(TimerView {
         started: member.time_of_tick(started)?,
         fires: member.time_of_tick(started + timer.timeout)?,

@@ -6,7 +6,7 @@ use super::packets::{ends_of, flight_of};
 use super::shop::is_quiet;
 use super::wording::describe::lost;
 use super::wording::labels::MessageLabel;
-use quorum_cluster::{Address, Fact, Packet, TraceEvent, World};
+use quorum_cluster::{Address, Packet, TraceEvent, TraceEventKind, World};
 use quorum_sim::{Flight, FlightId, SimTime};
 use quorum_timeline::Session;
 use quorum_words::tell;
@@ -67,7 +67,7 @@ pub(super) fn labelled_losses(session: &Session, names: &Names, label: Labeller)
 }
 
 fn loss(event: &TraceEvent, world: &World, names: &Names, label: Labeller) -> Option<LossView> {
-    let Fact::Lost { sent, reason, .. } = &event.fact else {
+    let TraceEventKind::Lost { sent, reason, .. } = &event.fact else {
         return None;
     };
     let (ends, (id, packet)) = (ends_of(&event.fact)?, flight_of(&event.fact)?);

@@ -18,7 +18,7 @@ pub(crate) fn matrix(world: &World, (first, last): (Index, Index), names: &Names
     // Most members have the same entry at an index, and decoding it is the expensive part of a frame.
     let mut labels: Vec<Option<(&Entry, String)>> = (first.0..=last.0).map(|_| None).collect();
     let mut rows = Vec::new();
-    for member in world.present() {
+    for member in world.visible_members() {
         let cells = (first.0..=last.0).zip(&mut labels).map(|(index, known)| {
             cell(member, Index(index), |entry| match known {
                 Some((same, label)) if *same == entry => label.clone(),

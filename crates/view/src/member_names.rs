@@ -1,7 +1,7 @@
 //! What the members of a scene are called.
 
 use quorum_base::CollectByInsert;
-use quorum_cluster::{World, usual_name};
+use quorum_cluster::{World, default_name};
 use quorum_raft::NodeId;
 use std::collections::BTreeSet;
 
@@ -20,7 +20,7 @@ impl Names {
         let names = names.into_iter();
         Names(
             names
-                .filter(|(id, name)| *name != usual_name(*id))
+                .filter(|(id, name)| *name != default_name(*id))
                 .collect(),
         )
     }
@@ -28,14 +28,14 @@ impl Names {
     /// What etcd's tools call the members of a simulated cluster: by the names with which they were started.
     pub fn of(world: &World) -> Names {
         let started = world.members().map(|member| (member.id(), member.name()));
-        let added = world.unstarted().into_iter();
+        let added = world.unstarted_members().into_iter();
         Names::new(started.chain(added.map(|(id, _)| (id, UNSTARTED.to_owned()))))
     }
 
     /// `infra4`, or the name with which the member was started.
     pub fn member(&self, id: NodeId) -> String {
         let known = self.0.iter().find(|(known, _)| *known == id);
-        known.map_or_else(|| usual_name(id), |(_, name)| name.clone())
+        known.map_or_else(|| default_name(id), |(_, name)| name.clone())
     }
 
     /// `infra1, infra2`.

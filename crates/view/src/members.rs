@@ -1,7 +1,7 @@
 //! What several parts ask of a world's members: their terms and logs, who votes, and who reaches whom.
 
 use quorum_base::SharedSort;
-use quorum_cluster::{Fact, Member, Server, TraceEvent, World};
+use quorum_cluster::{Member, Server, TraceEvent, TraceEventKind, World};
 use quorum_kv::LeaseId;
 use quorum_raft::{Entry, Index, Node, NodeId, Role, Term};
 
@@ -11,7 +11,7 @@ pub(super) fn term_of(world: &World, id: NodeId) -> Term {
         .member(id)
         .map(|member| match member.server() {
             Some(server) => server.node().term(),
-            None => member.stored().hard_state.term,
+            None => member.persistent_state().hard_state.term,
         })
         .unwrap_or_default()
 }
@@ -21,7 +21,7 @@ pub(super) fn last_index(member: &Member) -> Index {
     match member.server() {
         Some(server) => server.node().last_index(),
         None => {
-            let stored = member.stored();
+            let stored = member.persistent_state();
             let last = stored.entries.last().map(|entry| entry.index);
             last.unwrap_or(stored.snapshot.index)
         }
@@ -46,7 +46,7 @@ pub(super) fn leading(world: &World) -> Option<&Node> {
 /// How many seconds a lease has left, by the leader's clock. Nobody else's counts.
 pub(super) fn lease_left(world: &World, id: LeaseId) -> Option<u64> {
     let leader = leader(world)?;
-    let ends = leader.time_of_tick(leader.server()?.lease_ends(id)?)?;
+    let ends = leader.time_of_tick(leader.server()?.lease_expiry_tick(id)?)?;
     Some(ends.since(world.now()).div_ceil(1_000_000))
 }
 
@@ -79,18 +79,20 @@ pub(super) fn unfinished_write<'a>(
     id: NodeId,
 ) -> Option<&'a TraceEvent> {
     let last = facts.find(|event| match event.fact {
-        Fact::Wrote { member, .. } | Fact::Synced { member, .. } => member == id,
-        Fact::Crashed { member, .. } => member == id,
+        TraceEventKind::Wrote { member, .. } | TraceEventKind::Synced { member, .. } => {
+            member == id
+        }
+        TraceEventKind::Crashed { member, .. } => member == id,
         _ => false,
     });
-    last.filter(|event| matches!(event.fact, Fact::Wrote { .. }))
+    last.filter(|event| matches!(event.fact, TraceEventKind::Wrote { .. }))
 }
 
 /// An entry of a member's log, in memory or, if it is crashed, on disk.
 pub(super) fn entry(member: &Member, index: Index) -> Option<&Entry> {
     match member.server() {
         Some(server) => server.node().entry(index),
-        None => member.stored().entry(index),
+        None => member.persistent_state().entry(index),
     }
 }
 
@@ -102,13 +104,13 @@ pub(super) fn stored_index(member: &Member) -> Index {
 
 /// The voters, even those that do not run or have never been started.
 pub(super) fn voters(world: &World) -> Vec<NodeId> {
-    world.conf().voters
+    world.conf_state().voters
 }
 
 /// The members that reach each other both ways, directly or through others; the largest side
 /// first.
 pub(super) fn groups(world: &World) -> Vec<Vec<NodeId>> {
-    let mut left: Vec<NodeId> = world.present().map(Member::id).collect();
+    let mut left: Vec<NodeId> = world.visible_members().map(Member::id).collect();
     let mut groups = Vec::new();
     while !left.is_empty() {
         let mut group = vec![left.remove(0)];

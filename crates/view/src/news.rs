@@ -9,7 +9,9 @@ use super::reach::reaches_quorum;
 use super::shop;
 use super::wording::describe::Fill::{Member as Name, Word};
 use super::wording::describe::{NEWS_US, Words};
-use quorum_cluster::{Address, ClientId, Fact, Member, OperationId, Packet, TraceEvent, World};
+use quorum_cluster::{
+    Address, ClientId, Member, OperationId, Packet, TraceEvent, TraceEventKind, World,
+};
 use quorum_raft::quorum::majority;
 use quorum_raft::{Ballot, Event, Index, Message, Node, NodeId, Role};
 use quorum_sim::Flight;
@@ -51,9 +53,9 @@ fn no_quorum(world: &World) -> Option<Vec<Span>> {
     Some(vec![Span::Text(sentence)])
 }
 
-fn is_cause_or_result(fact: &Fact) -> bool {
+fn is_cause_or_result(fact: &TraceEventKind) -> bool {
     match fact {
-        Fact::Learned { event, .. } => {
+        TraceEventKind::Learned { event, .. } => {
             matches!(event, Event::RoleChanged { role, .. } if *role == Role::Follower)
         }
         _ => is_rare(fact),
@@ -61,17 +63,19 @@ fn is_cause_or_result(fact: &Fact) -> bool {
 }
 
 /// Whether a fact is more than the routine of a shop.
-fn is_of_interest(fact: &Fact) -> bool {
+fn is_of_interest(fact: &TraceEventKind) -> bool {
     match fact {
-        Fact::Called { client, .. } | Fact::Returned { client, .. } => !client.is_resident(),
+        TraceEventKind::Called { client, .. } | TraceEventKind::Returned { client, .. } => {
+            !client.is_kube_component()
+        }
         _ => !ends_of(fact).is_some_and(shop::is_with_resident),
     }
 }
 
 /// Whether a fact changes what a shop can expect.
-fn is_turn(fact: &Fact) -> bool {
+fn is_turn(fact: &TraceEventKind) -> bool {
     match fact {
-        Fact::Learned { event, .. } => matches!(
+        TraceEventKind::Learned { event, .. } => matches!(
             event,
             Event::RoleChanged {
                 role: Role::Leader,
@@ -83,12 +87,15 @@ fn is_turn(fact: &Fact) -> bool {
 }
 
 /// Whether a fact is rare, however many requests there are.
-fn is_rare(fact: &Fact) -> bool {
+fn is_rare(fact: &TraceEventKind) -> bool {
     match fact {
-        Fact::Learned { event, .. } => matches!(event, Event::RoleChanged { .. }),
+        TraceEventKind::Learned { event, .. } => matches!(event, Event::RoleChanged { .. }),
         _ => matches!(
             fact,
-            Fact::Acted(_) | Fact::Crashed { .. } | Fact::Violated(_) | Fact::FailedToStart { .. }
+            TraceEventKind::Acted(_)
+                | TraceEventKind::Crashed { .. }
+                | TraceEventKind::Violated(_)
+                | TraceEventKind::FailedToStart { .. }
         ),
     }
 }
@@ -119,11 +126,11 @@ pub(super) fn recent_events(session: &Session, names: &Names) -> Vec<RecentEvent
 
 /// Whether a fact would only hide the others: sent messages, since their delivery is listed, heartbeats, and what the
 /// programs of a shop ask and hear.
-fn is_routine(fact: &Fact) -> bool {
+fn is_routine(fact: &TraceEventKind) -> bool {
     match fact {
-        Fact::Sent { .. } => true,
+        TraceEventKind::Sent { .. } => true,
         _ if !is_of_interest(fact) => true,
-        Fact::Delivered { packet, .. } | Fact::Lost { packet, .. } => {
+        TraceEventKind::Delivered { packet, .. } | TraceEventKind::Lost { packet, .. } => {
             matches!(&**packet, Packet::Raft(envelope) if matches!(
                 envelope.message,
                 Message::Heartbeat { .. } | Message::HeartbeatResponse { .. }
@@ -135,7 +142,11 @@ fn is_routine(fact: &Fact) -> bool {
 
 /// The first major fact of the latest step that has one, if it is fresh; a violation, or that a member refuses to
 /// start, before all others.
-fn news(session: &Session, names: &Names, is_told: fn(&Fact) -> bool) -> Option<Vec<Span>> {
+fn news(
+    session: &Session,
+    names: &Names,
+    is_told: fn(&TraceEventKind) -> bool,
+) -> Option<Vec<Span>> {
     let since = session.now().0.saturating_sub(NEWS_US);
     let fresh = session
         .trace()
@@ -151,7 +162,10 @@ fn news(session: &Session, names: &Names, is_told: fn(&Fact) -> bool) -> Option<
             news = Some((event.step, sentence));
         }
         // The result of an action matters more than the action.
-        if matches!(event.fact, Fact::Violated(_) | Fact::FailedToStart { .. }) {
+        if matches!(
+            event.fact,
+            TraceEventKind::Violated(_) | TraceEventKind::FailedToStart { .. }
+        ) {
             break;
         }
     }
@@ -161,14 +175,14 @@ fn news(session: &Session, names: &Names, is_told: fn(&Fact) -> bool) -> Option<
 /// A major fact in words.
 fn headline(session: &Session, event: &TraceEvent, names: &Names) -> Option<Vec<Span>> {
     let world = session.world();
-    if let Fact::Learned {
+    if let TraceEventKind::Learned {
         member,
         event: Event::Committed { index },
     } = &event.fact
     {
         return committed(world, *member, *index, names);
     }
-    if let Fact::Violated(violation) = &event.fact {
+    if let TraceEventKind::Violated(violation) = &event.fact {
         return Some(vec![Span::Text(in_words(session, violation, names))]);
     }
     names
@@ -257,7 +271,7 @@ fn unheard(session: &Session) -> usize {
     let writes = entries
         .into_iter()
         .flatten()
-        .filter_map(|entry| OperationId::of(&entry.payload));
+        .filter_map(|entry| OperationId::from_payload(&entry.payload));
     // A leader that was replaced has other entries at these places.
     let fates = writes.map(|write| chronicle.fate_of(write, session.position()));
     fates
@@ -273,7 +287,7 @@ fn waiting(world: &World, names: &Names) -> Vec<Span> {
         let it = ("member", Name(leader.id()));
         let is_heard =
             |(_, flight): (_, &Flight<_, _>)| flight.from == Address::Member(leader.id());
-        if leader.awaits_disk() && !world.flights().any(is_heard) {
+        if leader.awaits_disk() && !world.messages_in_flight().any(is_heard) {
             words.say(key!("why.awaits-disk"), &[it]);
             return words.spans;
         }

@@ -1,6 +1,6 @@
 //! Which message a fact or an entry is about.
 
-use quorum_cluster::{Address, Fact, OperationId, Packet, TraceEvent, World};
+use quorum_cluster::{Address, OperationId, Packet, TraceEvent, TraceEventKind, World};
 use quorum_raft::{Event, Message, NodeId, Role, Term};
 use quorum_sim::FlightId;
 use quorum_timeline::Position;
@@ -15,25 +15,25 @@ pub(super) fn at(event: &TraceEvent) -> Position {
 }
 
 /// The message that a fact is about.
-pub(super) fn flight_of(fact: &Fact) -> Option<(FlightId, &Arc<Packet>)> {
+pub(super) fn flight_of(fact: &TraceEventKind) -> Option<(FlightId, &Arc<Packet>)> {
     match fact {
-        Fact::Sent { flight, packet, .. }
-        | Fact::Delivered { flight, packet, .. }
-        | Fact::Lost { flight, packet, .. }
-        | Fact::Duplicated { flight, packet, .. }
-        | Fact::Waiting { flight, packet, .. } => Some((*flight, packet)),
+        TraceEventKind::Sent { flight, packet, .. }
+        | TraceEventKind::Delivered { flight, packet, .. }
+        | TraceEventKind::Lost { flight, packet, .. }
+        | TraceEventKind::Duplicated { flight, packet, .. }
+        | TraceEventKind::Waiting { flight, packet, .. } => Some((*flight, packet)),
         _ => None,
     }
 }
 
 /// The sender and the receiver of the message that a fact is about.
-pub(super) fn ends_of(fact: &Fact) -> Option<(Address, Address)> {
+pub(super) fn ends_of(fact: &TraceEventKind) -> Option<(Address, Address)> {
     match fact {
-        Fact::Sent { from, to, .. }
-        | Fact::Delivered { from, to, .. }
-        | Fact::Lost { from, to, .. }
-        | Fact::Duplicated { from, to, .. }
-        | Fact::Waiting { from, to, .. } => Some((*from, *to)),
+        TraceEventKind::Sent { from, to, .. }
+        | TraceEventKind::Delivered { from, to, .. }
+        | TraceEventKind::Lost { from, to, .. }
+        | TraceEventKind::Duplicated { from, to, .. }
+        | TraceEventKind::Waiting { from, to, .. } => Some((*from, *to)),
         _ => None,
     }
 }
@@ -43,7 +43,7 @@ pub(super) fn ends_of(fact: &Fact) -> Option<(Address, Address)> {
 pub(super) fn carries(packet: &Packet, id: OperationId) -> bool {
     match packet {
         Packet::Response { operation, .. } => *operation == id,
-        _ => packet.asks_for(id),
+        _ => packet.carries_request(id),
     }
 }
 
@@ -96,8 +96,8 @@ pub(crate) struct CastVote {
 
 impl CastVote {
     /// Returns the vote that a fact reports. A vote for oneself has no event of its own: it is part of becoming a candidate.
-    pub fn of(fact: &Fact) -> Option<CastVote> {
-        let Fact::Learned { member, event } = fact else {
+    pub fn of(fact: &TraceEventKind) -> Option<CastVote> {
+        let TraceEventKind::Learned { member, event } = fact else {
             return None;
         };
         let (candidate, term) = match *event {

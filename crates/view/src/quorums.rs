@@ -31,10 +31,15 @@ fn bit(place: usize) -> Set {
 /// For each voter: itself and all with whom it could decide. Empty for those that do not run.
 fn circles(world: &World, voters: &[NodeId]) -> Vec<Set> {
     let awake = |id: NodeId| world.member(id).is_some_and(is_awake);
-    let cluster = |id| world.member(id).map(|member| member.owner().cluster);
+    let cluster = |id| {
+        world
+            .member(id)
+            .map(|member| member.data_dir_owner().cluster)
+    };
     let both_ways = |one: NodeId, other: NodeId| {
         let connected = world.connected(one, other) && world.connected(other, one);
-        one == other || connected && world.trust(one, other) && cluster(one) == cluster(other)
+        one == other
+            || connected && world.has_tls_trust(one, other) && cluster(one) == cluster(other)
     };
     let circle = |centre: &NodeId| {
         let others = voters.iter().enumerate();

@@ -196,7 +196,7 @@ mod tests {
         session.act(Action::Crash { member: machine }).unwrap();
         let launch = Launch {
             name: "blue".to_owned(),
-            ..Launch::usual(machine, session.world().options())
+            ..Launch::for_machine(machine, session.world().options())
         };
         let launch = Box::new(launch);
         session.act(Action::Launch { machine, launch }).unwrap();

@@ -1,6 +1,6 @@
 //! What is shown of a shop.
 
-use quorum_cluster::shop::{Controllers, Kubectl, Resource, Times};
+use quorum_cluster::kubernetes::{Controllers, Kubectl, Resource, Timings};
 use quorum_cluster::{Action, ClientId, WorldOptions};
 use quorum_kv::Request;
 use quorum_raft::NodeId;
@@ -71,14 +71,22 @@ const WORKER3: Target = Target::Client(ClientId::worker(3));
 fn a_shop_opens_with_every_preset_and_an_election_does_not_disturb_it() {
     for preset in Preset::ALL {
         let mut session = opened(preset.with_members(5));
-        assert_eq!(session.world().shop().unwrap().served(), 6, "{preset:?}");
+        assert_eq!(
+            session
+                .world()
+                .kubernetes_status()
+                .unwrap()
+                .served_customers(),
+            6,
+            "{preset:?}"
+        );
         let member = session.world().leader().unwrap().id();
         session.act(Action::Crash { member }).unwrap();
         for _ in 0..100 {
-            session.advance(Times::of(session.options()).silent_us / 50);
-            let shop = session.world().shop().unwrap();
+            session.advance(Timings::from_options(session.options()).silent_us / 50);
+            let shop = session.world().kubernetes_status().unwrap();
             assert_eq!(
-                (shop.served(), shop.controllers),
+                (shop.served_customers(), shop.controllers),
                 (6, Controllers::Act),
                 "{preset:?}"
             );
@@ -143,7 +151,14 @@ fn the_words_follow_the_shop_through_the_loss_of_the_majority() {
     );
     assert!(read(session, 2_000)[0].starts_with("worker3 no longer gets traffic"));
     assert_eq!(idle_us(session.world()), Some(3_000_000));
-    while session.world().shop().unwrap().served() < 6 && session.step() {}
+    while session
+        .world()
+        .kubernetes_status()
+        .unwrap()
+        .served_customers()
+        < 6
+        && session.step()
+    {}
     assert_eq!(
         read(session, 20)[0],
         "The controllers have created 2 new Pods."

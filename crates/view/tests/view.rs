@@ -1,7 +1,7 @@
 //! What the page shows of a run.
 
 use crate::support::sessions::*;
-use quorum_cluster::{Action, ClientId, Launch, usual_peer_url};
+use quorum_cluster::{Action, ClientId, Launch, default_peer_url};
 use quorum_kv::Request;
 use quorum_raft::NodeId;
 use quorum_timeline::Session;
@@ -411,10 +411,10 @@ fn replies_are_told_apart_from_requests() {
 /// to it.
 fn found_another(session: &mut Session, machine: NodeId) {
     act(session, Action::Crash { member: machine });
-    let usual = Launch::usual(machine, session.options());
+    let usual = Launch::for_machine(machine, session.options());
     let launch = Launch {
         data_dir: "other.etcd".to_owned(),
-        initial_cluster: format!("{}={}", usual.name, usual_peer_url(machine)),
+        initial_cluster: format!("{}={}", usual.name, default_peer_url(machine)),
         token: "other".to_owned(),
         ..usual
     };
@@ -422,7 +422,7 @@ fn found_another(session: &mut Session, machine: NodeId) {
     act(session, Action::Launch { machine, launch });
     for _ in 0..5 {
         session.advance(3 * SECOND);
-        let member = session.world().on_machine(machine).unwrap().id();
+        let member = session.world().member_on_machine(machine).unwrap().id();
         put(session, member, "alone");
         session.advance(SECOND);
         act(session, Action::Crash { member });
@@ -439,7 +439,7 @@ fn the_figures_are_those_of_the_cluster_in_which_most_members_are() {
     let other = followers(&session)[0];
     found_another(&mut session, other);
     let after = frame(&session);
-    let alone = session.world().on_machine(other).unwrap().id();
+    let alone = session.world().member_on_machine(other).unwrap().id();
     let alone = after.members.iter().find(|view| view.id == alone).unwrap();
     assert!(alone.term > before.term && alone.revision > before.revision);
     assert_eq!(alone.role, RoleView::Leader);

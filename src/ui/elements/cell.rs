@@ -1,6 +1,6 @@
 //! What the cell of a log entry says.
 
-use crate::cluster::shop::is_lease;
+use crate::cluster::kubernetes::is_lease_key;
 use crate::view::{CellState, LogCell};
 use crate::words::{Key, key, say, tell};
 
@@ -28,7 +28,7 @@ pub fn cell_state(state: CellState) -> &'static str {
 /// dot, so that the other writes of a shop are seen.
 fn short(label: &str) -> &str {
     match label.split_once('=') {
-        Some((key, _)) if is_lease(key.as_bytes()) => "·",
+        Some((key, _)) if is_lease_key(key.as_bytes()) => "·",
         Some((_, value)) if label.len() > 8 && !value.is_empty() => value,
         _ => label,
     }

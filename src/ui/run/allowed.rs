@@ -34,7 +34,7 @@ impl Permission {
             | Action::Interrupt { .. }
             | Action::SetLoad { .. } => Permission::Write,
             Action::Crash { .. } | Action::Restart { .. } => Permission::Crash,
-            _ if action.worker().is_some() => Permission::Crash,
+            _ if action.target_worker().is_some() => Permission::Crash,
             Action::Partition { .. }
             | Action::Heal
             | Action::CutLinks { .. }

@@ -129,7 +129,7 @@ impl Run {
             self.wakes = None;
             return self.playback.hurry_through(idle_us);
         }
-        let is_busy = has_load || world.flights().next().is_some();
+        let is_busy = has_load || world.messages_in_flight().next().is_some();
         let quiet = world.next_time().filter(|_| !is_busy);
         let quiet_us = quiet.map_or(0, |next| next.since(self.session.now()));
         self.playback.hurry(quiet_us);

@@ -2,7 +2,7 @@
 
 use super::Checker;
 use quorum_cluster::{
-    Call, Job, OperationId, Outcome, Packet, ProgramEvent, Question, RunId, World,
+    Call, ClientSubcommand, OperationId, Outcome, Packet, ProcessId, ProgramEvent, RpcId, World,
 };
 use quorum_kv::{Request, ResponseBody};
 use quorum_raft::NodeId;
@@ -16,7 +16,7 @@ impl Checker {
         operation: OperationId,
         member: NodeId,
         call: &Arc<Call>,
-        question: Option<Question>,
+        question: Option<RpcId>,
         world: &World,
     ) {
         match &**call {
@@ -33,7 +33,8 @@ impl Checker {
             Call::Watch(watch) => {
                 if let Some(question) = question {
                     let running = world.program(question.run);
-                    let told = running.is_some_and(|it| matches!(it.job, Job::Watch(_)));
+                    let told =
+                        running.is_some_and(|it| matches!(it.job, ClientSubcommand::Watch(_)));
                     self.watches
                         .called(&self.report, operation, question, &watch.request, told);
                 }
@@ -65,7 +66,7 @@ impl Checker {
                 self.answers.failed(operation);
                 self.one_revision.returned(report, past, operation, None);
                 self.watches.returned(report, past, operation, None);
-                let never = error.is_certain();
+                let never = error.is_definite_failure();
                 self.histories.failed(report, operation, never);
             }
         }
@@ -86,7 +87,7 @@ impl Checker {
     }
 
     /// Called when a program reports an event.
-    pub(super) fn ran(&mut self, run: RunId, event: &ProgramEvent) {
+    pub(super) fn ran(&mut self, run: ProcessId, event: &ProgramEvent) {
         match event {
             ProgramEvent::Watched { answer, .. } => {
                 self.watches.says(&mut self.report, run, answer);

@@ -16,7 +16,7 @@ impl Checker {
         let Some(member) = world.member(seen.id) else {
             return;
         };
-        let disk = member.stored();
+        let disk = member.persistent_state();
         seen.term.reset(disk.hard_state.term.0, now);
         seen.commit.reset(0, now);
         seen.applied.reset(0, now);
@@ -29,7 +29,7 @@ impl Checker {
         let applied = disk.applied.max(disk.snapshot.index);
         seen.prefix = (applied, self.applied.prefix_at(applied));
         // The disk may have been wiped, or replaced by an older one.
-        let is_first = member.owner().cluster == CLUSTER_ID;
+        let is_first = member.data_dir_owner().cluster == CLUSTER_ID;
         if is_first && world.options().behaviour().checks_durability_on_start() {
             self.expect_committed_is_needed(world);
         }
@@ -39,7 +39,7 @@ impl Checker {
     #[inline(never)]
     pub(super) fn synced(&mut self, place: usize, entries: Option<(Index, Index)>, world: &World) {
         let id = self.members[place].id;
-        let Some(disk) = world.member(id).map(|member| member.stored()) else {
+        let Some(disk) = world.member(id).map(|member| member.persistent_state()) else {
             return;
         };
         let (seen, report) = (&mut self.members[place], &mut self.report);
@@ -91,9 +91,9 @@ pub(super) fn holds(
     index: Index,
     term: Term,
 ) -> bool {
-    world
-        .member(id)
-        .is_some_and(|member| is_gone(clusters, member) || has(member.stored(), index, term))
+    world.member(id).is_some_and(|member| {
+        is_gone(clusters, member) || has(member.persistent_state(), index, term)
+    })
 }
 
 /// Returns whether a member has lost all its data and does not run, or has gone to another cluster.

@@ -159,7 +159,7 @@ impl Checker {
         let disk = world
             .member(member)
             .filter(|member| !is_gone(&self.clusters, member));
-        let disk = disk.map(|member| member.stored());
+        let disk = disk.map(|member| member.persistent_state());
         if let (Some(disk), Some(entry_term)) = (disk, node.term_at(index)) {
             let leader = (seen.id, *term);
             expect_match(report, leader, member, (index, entry_term), disk);
@@ -182,7 +182,7 @@ impl Checker {
         let in_memory = member
             .server()
             .and_then(|server| server.node().entry(index));
-        let entry = in_memory.or_else(|| entry_on(member.stored(), index));
+        let entry = in_memory.or_else(|| entry_on(member.persistent_state(), index));
         if self.past.is_new(index) {
             let now = self.report.now();
             let fate = self.past.takes_in(now, index, entry, revision);
@@ -199,7 +199,7 @@ impl Checker {
         seen.prefix = (index, prefix);
         let (id, report) = (seen.id, &mut self.report);
         let claim = self.applied.applies(report, id, index, prefix, revision);
-        let (property, disk) = (Property::CommittedIsDurable, member.stored());
+        let (property, disk) = (Property::CommittedIsDurable, member.persistent_state());
         expect_on_disk(report, property, claim, id, (index, entry.term), disk);
     }
 }

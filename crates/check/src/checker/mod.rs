@@ -26,7 +26,8 @@ use super::votes::Votes;
 use super::watches::Watches;
 use disks::end_of;
 use quorum_cluster::{
-    Action, Address, DataChange, Fact, Loss, Packet, Property, TraceEvent, Violation, World,
+    Action, Address, DataChange, Packet, Property, RecoveryMethod, TraceEvent, TraceEventKind,
+    Violation, World,
 };
 use quorum_raft::{ConfState, Index, NodeId, Term};
 use quorum_sim::{FlightId, SmallMap};
@@ -150,9 +151,9 @@ impl Checker {
     }
 
     /// Handles one fact. The frequent ones come first.
-    fn see(&mut self, fact: &Fact, world: &World, step: &mut Step) {
+    fn see(&mut self, fact: &TraceEventKind, world: &World, step: &mut Step) {
         match fact {
-            Fact::Sent {
+            TraceEventKind::Sent {
                 flight,
                 from,
                 to,
@@ -167,7 +168,7 @@ impl Checker {
                     self.says(place, envelope);
                 }
             }
-            Fact::Delivered {
+            TraceEventKind::Delivered {
                 flight,
                 from,
                 to,
@@ -187,18 +188,18 @@ impl Checker {
                     (_, Address::Client(_)) => self.streamed(packet),
                 }
             }
-            Fact::Learned { member, event } => {
+            TraceEventKind::Learned { member, event } => {
                 if let Some(place) = self.touch(*member, world, step) {
                     self.learned(place, event);
                 }
             }
-            Fact::Synced { member, entries } => {
+            TraceEventKind::Synced { member, entries } => {
                 if let Some(place) = self.touch(*member, world, step) {
                     step.synced = true;
                     self.synced(place, *entries, world);
                 }
             }
-            Fact::Applied {
+            TraceEventKind::Applied {
                 member,
                 index,
                 operation,
@@ -208,10 +209,10 @@ impl Checker {
                     self.applies(place, (*index, *operation), *revision, world);
                 }
             }
-            Fact::Wrote { member, .. } | Fact::Held { member, .. } => {
+            TraceEventKind::Wrote { member, .. } | TraceEventKind::Held { member, .. } => {
                 self.touch(*member, world, step);
             }
-            Fact::Called {
+            TraceEventKind::Called {
                 operation,
                 member,
                 call,
@@ -220,24 +221,24 @@ impl Checker {
             } if self.clusters.may_have(*member, world) => {
                 self.called(*operation, *member, call, *question, world);
             }
-            Fact::Returned {
+            TraceEventKind::Returned {
                 operation, outcome, ..
             } => self.returned(*operation, outcome),
-            Fact::Duplicated {
+            TraceEventKind::Duplicated {
                 flight,
                 from,
                 to,
                 packet,
                 ..
             } => self.begins(*flight, (*from, *to), packet),
-            Fact::Lost {
+            TraceEventKind::Lost {
                 flight,
                 from,
                 to,
                 packet,
                 ..
             } => self.ends(*flight, (*from, *to), packet),
-            Fact::Started { member } => {
+            TraceEventKind::Started { member } => {
                 if let Some(cluster) = self.clusters.meet(*member, world) {
                     self.beside.push(Checker {
                         clusters: Clusters::only(cluster),
@@ -250,13 +251,13 @@ impl Checker {
                     self.histories.by_log = true;
                 }
             }
-            Fact::Crashed { member, .. } => {
+            TraceEventKind::Crashed { member, .. } => {
                 if let Some(place) = self.touch(*member, world, step) {
                     self.members[place].leads = None;
                 }
             }
-            Fact::Ran { run, event, .. } => self.ran(*run, event),
-            Fact::Acted(action) => {
+            TraceEventKind::Ran { run, event, .. } => self.ran(*run, event),
+            TraceEventKind::Acted(action) => {
                 if let Some(loss) = loss_by(action) {
                     let is_named = world
                         .options()
@@ -316,7 +317,7 @@ impl Checker {
     fn place_of(&mut self, id: NodeId, world: &World) -> usize {
         let known = self.members.iter().position(|seen| seen.id == id);
         known.unwrap_or_else(|| {
-            let disk = world.member(id).map(|member| member.stored());
+            let disk = world.member(id).map(|member| member.persistent_state());
             self.members.push(SeenMember {
                 id,
                 stored_end: disk.map(end_of).unwrap_or_default(),
@@ -328,11 +329,11 @@ impl Checker {
 }
 
 /// Whether and how an operator gives up what the members had agreed on.
-fn loss_by(action: &Action) -> Option<Loss> {
+fn loss_by(action: &Action) -> Option<RecoveryMethod> {
     match action {
-        Action::Launch { launch, .. } => launch.force_new_cluster.then_some(Loss::Forced),
+        Action::Launch { launch, .. } => launch.force_new_cluster.then_some(RecoveryMethod::Forced),
         Action::Data { change } => {
-            matches!(**change, DataChange::Restore(_)).then_some(Loss::Restored)
+            matches!(**change, DataChange::Restore(_)).then_some(RecoveryMethod::Restored)
         }
         _ => None,
     }
@@ -341,7 +342,7 @@ fn loss_by(action: &Action) -> Option<Loss> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use quorum_cluster::{Claim, Counter, WorldOptions};
+    use quorum_cluster::{Counter, Observation, WorldOptions};
     use quorum_kv::Revision;
 
     #[test]
@@ -357,7 +358,7 @@ mod tests {
     #[test]
     fn what_is_found_in_another_cluster_counts_too() {
         const PROPERTY: Property = Property::NothingGoesBack;
-        let claim = |value| Claim::Stands {
+        let claim = |value| Observation::Stands {
             member: NodeId(1),
             counter: Counter::Term,
             value,

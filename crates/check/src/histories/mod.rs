@@ -12,7 +12,7 @@ mod translate;
 use super::linear::{CheckError, Fate, KeyGroup, Partition};
 use super::report::{Moment, Report};
 use super::spec::Input;
-use quorum_cluster::{Call, Claim, OperationId, Property};
+use quorum_cluster::{Call, Observation, OperationId, Property};
 use quorum_kv::Response;
 use quorum_sim::SmallMap;
 use std::collections::VecDeque;
@@ -148,10 +148,10 @@ impl Histories {
                     .find_map(|id| self.moment_of(*id));
                 let ids = |ids: Vec<u64>| ids.into_iter().map(OperationId).collect();
                 report.expect(Property::Linearizability, false, || {
-                    let ordered = Claim::Ordered {
+                    let ordered = Observation::Ordered {
                         operations: ids(longest),
                     };
-                    let contradict = Claim::Contradict {
+                    let contradict = Observation::Contradict {
                         operations: ids(operations),
                     };
                     // Settled operations are in no order any more. But the last answer of all was

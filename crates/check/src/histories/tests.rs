@@ -115,7 +115,7 @@ fn the_evidence_names_the_operations() {
     run.one(4, get("a"), 2, found(&[kv("a", "1", (2, 2, 1))]));
     let violation = run.report.take().pop().expect("the second read is stale");
     assert_eq!(violation.property, Property::Linearizability);
-    let contradict = Claim::Contradict {
+    let contradict = Observation::Contradict {
         operations: vec![OperationId(3), OperationId(4)],
     };
     assert_eq!(

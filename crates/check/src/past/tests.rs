@@ -1,6 +1,6 @@
 use super::super::spec::{Compare, Relation, Target};
 use super::*;
-use quorum_cluster::{OperationId, Order};
+use quorum_cluster::{CommandKind, OperationId};
 use quorum_kv::{Caller, LeaseId};
 use quorum_raft::Term;
 
@@ -89,7 +89,7 @@ fn a_lease_that_ends_without_its_keys_makes_blind_unless_users_are_asked_for_the
             let command = Command {
                 operation: OperationId(0),
                 caller: Caller::default(),
-                order: Order::Request(request),
+                order: CommandKind::Request(request),
             };
             let payload = Payload::Command(command.encode());
             let (term, index) = (Term(1), Index(index));

@@ -88,7 +88,7 @@ struct Trial {
     parts: u64,
 }
 
-const RUN: RunId = RunId(1);
+const RUN: ProcessId = ProcessId(1);
 
 impl Trial {
     fn new(request: WatchRequest) -> Trial {
@@ -107,31 +107,31 @@ impl Trial {
     fn begins(&mut self, request: &WatchRequest) {
         self.operation += 1;
         self.parts = 0;
-        let question = Question {
+        let question = RpcId {
             run: RUN,
             number: 1,
         };
         let operation = OperationId(self.operation);
         self.watches
             .called(&self.report, operation, question, request, true);
-        let created = WatchAnswer {
+        let created = WatchResponse {
             created: true,
-            ..WatchAnswer::default()
+            ..WatchResponse::default()
         };
         self.part(created, 3, false);
     }
 
-    fn answer(part: WatchAnswer, revision: u64) -> Answer {
-        Answer {
+    fn answer(part: WatchResponse, revision: u64) -> CallResponse {
+        CallResponse {
             header: Header {
                 revision,
                 ..Header::default()
             },
-            body: AnswerBody::Watch(part.into()),
+            body: CallResponseBody::Watch(part.into()),
         }
     }
 
-    fn part(&mut self, part: WatchAnswer, revision: u64, said: bool) {
+    fn part(&mut self, part: WatchResponse, revision: u64, said: bool) {
         self.parts += 1;
         let answer = Arc::new(Trial::answer(part, revision));
         let number = (OperationId(self.operation), self.parts);
@@ -145,9 +145,9 @@ impl Trial {
 
     /// Events arrive, and the program reports them.
     fn told(&mut self, events: Vec<Event>) {
-        let part = WatchAnswer {
+        let part = WatchResponse {
             events,
-            ..WatchAnswer::default()
+            ..WatchResponse::default()
         };
         self.part(part, 6, true);
     }
@@ -288,7 +288,7 @@ fn that_nothing_happened_must_be_true() {
     let progress = |revision| {
         let mut trial = Trial::new(everything(2));
         trial.told(all()[0].clone());
-        trial.part(WatchAnswer::default(), revision, true);
+        trial.part(WatchResponse::default(), revision, true);
         trial.violated()
     };
     assert_eq!(progress(2), 0);
@@ -298,9 +298,9 @@ fn that_nothing_happened_must_be_true() {
 #[test]
 fn a_program_says_what_it_hears_and_nothing_else() {
     let mut trial = Trial::new(everything(2));
-    let part = |place: usize| WatchAnswer {
+    let part = |place: usize| WatchResponse {
         events: all()[place].clone(),
-        ..WatchAnswer::default()
+        ..WatchResponse::default()
     };
     trial.part(part(0), 6, false);
     assert_eq!(trial.violated(), 1, "it is silent");
@@ -316,9 +316,9 @@ fn a_program_says_what_it_hears_and_nothing_else() {
 fn a_copy_on_the_network_is_not_taken() {
     let mut trial = Trial::new(everything(2));
     trial.told(all()[0].clone());
-    let copy = WatchAnswer {
+    let copy = WatchResponse {
         events: all()[0].clone(),
-        ..WatchAnswer::default()
+        ..WatchResponse::default()
     };
     let number = (OperationId(trial.operation), trial.parts);
     let answer = Arc::new(Trial::answer(copy, 6));
@@ -335,10 +335,10 @@ fn compaction_ends_a_watch_only_when_it_wants_what_is_forgotten() {
     let canceled = |start, compact_revision| {
         let mut trial = Trial::new(everything(start));
         trial.past.forget(4);
-        let part = WatchAnswer {
+        let part = WatchResponse {
             canceled: Some("compacted".to_owned()),
             compact_revision,
-            ..WatchAnswer::default()
+            ..WatchResponse::default()
         };
         let answer = Arc::new(Trial::answer(part, 0));
         let operation = OperationId(trial.operation);

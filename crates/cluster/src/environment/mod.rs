@@ -1,21 +1,21 @@
 //! The environment of members and programs: the time, the network between them, the queue of future events, and the trace.
 //!
-//! A member that acts gets an [`Effects`] for what it wants to happen, a program an [`Outside`]. They see nothing else of
+//! A member that acts gets an [`Effects`] for what it wants to happen, a program an [`ProgramContext`]. They see nothing else of
 //! the world.
 
 mod event;
-mod outside;
+mod program_context;
 mod request_key;
 
-pub(super) use event::{Alarm, Effect, Pending, RunTimer};
-pub(super) use outside::Outside;
+pub(super) use event::{Effect, MemberTimer, ProcessTimer, ScheduledEvent};
+pub(super) use program_context::ProgramContext;
 pub(super) use request_key::RequestKey;
 
 use super::address::Address;
 use super::client::{ClientId, OperationId};
 use super::command::Command;
-use super::recent::RecentCommands;
-use super::trace::{Fact, SharedPacket, TraceEvent};
+use super::command_cache::CommandCache;
+use super::trace::{SharedPacket, TraceEvent, TraceEventKind};
 use bytes::Bytes;
 use quorum_raft::{Event, Index, NodeId};
 use quorum_sim::{
@@ -29,19 +29,19 @@ pub(super) struct Environment {
     pub(super) seed: u64,
     pub(super) now: SimTime,
     pub(super) steps: u64,
-    /// Future events. The first one always means something: see `World::drop_dead`.
-    pub(super) queue: EventQueue<Pending>,
+    /// Future events. The first one always means something: see `World::drop_stale_events`.
+    pub(super) queue: EventQueue<ScheduledEvent>,
     pub(super) network: Network<Address, SharedPacket>,
     /// What new links between clients and members are like.
     client_network: LinkOptions,
     /// Requests of which a copy is on its way, and whether one has arrived: TCP delivers a request once.
-    pub(super) copies: SmallMap<RequestKey, bool>,
+    pub(super) duplicate_requests: SmallMap<RequestKey, bool>,
     pub(super) trace: Vec<TraceEvent>,
     /// How many operations have begun.
-    operations: u64,
-    commands: RecentCommands,
+    operation_count: u64,
+    command_cache: CommandCache,
     /// Effects that wait until a member has acted, see [`Effects`]. Empty between steps.
-    rest: Vec<Effect>,
+    deferred_effects: Vec<Effect>,
 }
 
 impl Environment {
@@ -53,14 +53,14 @@ impl Environment {
         }
     }
 
-    pub(super) fn note(&mut self, fact: Fact) {
-        self.note_new(|| fact);
+    pub(super) fn emit(&mut self, kind: TraceEventKind) {
+        self.emit_with(|| kind);
     }
 
     /// Like `note`, for a fact that is built in place. Every message has several facts, and one that is built elsewhere
     /// has to be moved: a processor waits for that until it can read as a whole what it has just written in pieces.
     #[inline]
-    pub(super) fn note_new(&mut self, make: impl FnOnce() -> Fact) {
+    pub(super) fn emit_with(&mut self, make: impl FnOnce() -> TraceEventKind) {
         let (time, step) = (self.now, self.steps);
         self.trace.extend(std::iter::once_with(|| TraceEvent {
             time,
@@ -79,29 +79,29 @@ impl Environment {
         else {
             return;
         };
-        self.note_new(|| Fact::Sent {
+        self.emit_with(|| TraceEventKind::Sent {
             flight,
             from,
             to,
             arrives,
             packet,
         });
-        self.will_land(flight, arrives);
+        self.schedule_arrival(flight, arrives);
         if let Some((copy, _)) = copy {
-            self.copied(flight, copy);
+            self.schedule_duplicate(flight, copy);
         }
     }
 
     /// Called when the network has made a copy of a message.
-    pub(super) fn copied(&mut self, original: FlightId, copy: FlightId) {
+    pub(super) fn schedule_duplicate(&mut self, original: FlightId, copy: FlightId) {
         let Some(flight) = self.network.flight(copy) else {
             return;
         };
-        if let Some(key) = RequestKey::of(&flight.payload) {
-            self.copies.get_or_insert(key, false);
+        if let Some(key) = RequestKey::from_packet(&flight.payload) {
+            self.duplicate_requests.get_or_insert(key, false);
         }
         let arrives = flight.arrives;
-        self.note(Fact::Duplicated {
+        self.emit(TraceEventKind::Duplicated {
             original,
             flight: copy,
             from: flight.from,
@@ -109,44 +109,46 @@ impl Environment {
             arrives,
             packet: flight.payload.clone(),
         });
-        self.will_land(copy, arrives);
+        self.schedule_arrival(copy, arrives);
     }
 
     /// The id for an operation that begins now.
-    pub(super) fn next_operation(&mut self) -> OperationId {
-        self.operations += 1;
-        OperationId(self.operations)
+    pub(super) fn next_operation_id(&mut self) -> OperationId {
+        self.operation_count += 1;
+        OperationId(self.operation_count)
     }
 
     /// Creates the links between a client and a member, unless they exist.
-    pub(super) fn wire_client(&mut self, client: ClientId, member: NodeId) {
-        let (outer, inner) = (Address::Client(client), Address::Member(member));
-        if self.network.link(outer, inner).is_some() {
+    pub(super) fn ensure_client_links(&mut self, client: ClientId, member: NodeId) {
+        let (client_address, member_address) = (Address::Client(client), Address::Member(member));
+        if self.network.link(client_address, member_address).is_some() {
             return;
         }
         let name = [u64::from(client.0), member.0];
         for (from, to, kind) in [
-            (outer, inner, "request link"),
-            (inner, outer, "response link"),
+            (client_address, member_address, "request link"),
+            (member_address, client_address, "response link"),
         ] {
             let rng = rng_stream(self.seed, kind, name);
             self.network.add_link(from, to, self.client_network, rng);
         }
     }
 
-    pub(super) fn will_land(&mut self, flight: FlightId, arrives: SimTime) {
-        self.queue.schedule(arrives, Pending::Land(flight));
+    pub(super) fn schedule_arrival(&mut self, flight: FlightId, arrives: SimTime) {
+        self.queue
+            .schedule(arrives, ScheduledEvent::MessageArrival(flight));
     }
 
     /// Cancels the arrival of a message.
-    pub(super) fn will_not_land(&mut self, flight: FlightId) {
-        self.queue
-            .cancel(&|event| matches!(event, Pending::Land(other) if *other == flight));
+    pub(super) fn cancel_arrival(&mut self, flight: FlightId) {
+        self.queue.cancel(
+            &|event| matches!(event, ScheduledEvent::MessageArrival(other) if *other == flight),
+        );
     }
 
     /// Takes the effects that had to wait until a member had acted.
-    pub(super) fn take_rest(&mut self) -> Option<Vec<Effect>> {
-        (!self.rest.is_empty()).then(|| std::mem::take(&mut self.rest))
+    pub(super) fn take_deferred_effects(&mut self) -> Option<Vec<Effect>> {
+        (!self.deferred_effects.is_empty()).then(|| std::mem::take(&mut self.deferred_effects))
     }
 }
 
@@ -156,82 +158,95 @@ impl Environment {
 pub(super) struct Effects<'a> {
     pub(super) now: SimTime,
     environment: &'a mut Environment,
-    id: NodeId,
+    member_id: NodeId,
     /// The number of the member's process.
-    starts: u64,
+    incarnation: u64,
 }
 
 impl<'a> Effects<'a> {
-    pub(super) fn new(environment: &'a mut Environment, id: NodeId, starts: u64) -> Effects<'a> {
+    pub(super) fn new(
+        environment: &'a mut Environment,
+        id: NodeId,
+        incarnation: u64,
+    ) -> Effects<'a> {
         Effects {
             now: environment.now,
             environment,
-            id,
-            starts,
+            member_id: id,
+            incarnation,
         }
     }
 
     /// Called when the member has started again: its alarms belong to the new process from now on.
-    pub(super) fn started(&mut self, starts: u64) {
-        self.starts = starts;
+    pub(super) fn set_incarnation(&mut self, incarnation: u64) {
+        self.incarnation = incarnation;
     }
 
     /// Ends the process, or says that it has ended.
-    pub(super) fn end(&mut self, effect: Effect) {
-        self.environment.rest.push(effect);
+    pub(super) fn defer(&mut self, effect: Effect) {
+        self.environment.deferred_effects.push(effect);
     }
 
     /// Adds a fact to the trace, unless it is the end of a process.
     #[inline]
-    pub(super) fn note(&mut self, make: impl FnOnce() -> Fact) {
-        match self.environment.rest.is_empty() {
-            true => self.environment.note_new(make),
-            false => self.environment.rest.push(Effect::Note(make())),
+    pub(super) fn emit(&mut self, make: impl FnOnce() -> TraceEventKind) {
+        match self.environment.deferred_effects.is_empty() {
+            true => self.environment.emit_with(make),
+            false => self.environment.deferred_effects.push(Effect::Emit(make())),
         }
     }
 
     /// Calls the member at this time, unless it crashes before.
-    pub(super) fn alarm(&mut self, time: SimTime, alarm: Alarm) {
-        let called = Pending::Alarm(self.id, self.starts, alarm);
-        if self.environment.rest.is_empty() {
-            self.environment.queue.schedule(time, called);
+    pub(super) fn set_timer(&mut self, time: SimTime, timer: MemberTimer) {
+        let event = ScheduledEvent::MemberTimer(self.member_id, self.incarnation, timer);
+        if self.environment.deferred_effects.is_empty() {
+            self.environment.queue.schedule(time, event);
         } else {
-            self.environment.rest.push(Effect::Schedule(time, called));
+            self.environment
+                .deferred_effects
+                .push(Effect::Schedule(time, event));
         }
     }
 
-    /// Like [`Effects::note`], for everything that a member's node has learned. (To add the facts one by one would move
+    /// Like [`Effects::emit`], for everything that a member's node has learned. (To add the facts one by one would move
     /// each of them twice.)
     #[inline(never)]
-    pub(super) fn learned(&mut self, member: NodeId, events: &mut Vec<Event>) {
-        let facts = events
+    pub(super) fn emit_raft_events(&mut self, member: NodeId, events: &mut Vec<Event>) {
+        let kinds = events
             .drain(..)
-            .map(|event| Fact::Learned { member, event });
-        if !self.environment.rest.is_empty() {
-            return self.environment.rest.extend(facts.map(Effect::Note));
+            .map(|event| TraceEventKind::Learned { member, event });
+        if !self.environment.deferred_effects.is_empty() {
+            return self
+                .environment
+                .deferred_effects
+                .extend(kinds.map(Effect::Emit));
         }
         let (time, step) = (self.environment.now, self.environment.steps);
-        let facts = facts.map(|fact| TraceEvent { time, step, fact });
-        self.environment.trace.extend(facts);
+        let kinds = kinds.map(|kind| TraceEvent {
+            time,
+            step,
+            fact: kind,
+        });
+        self.environment.trace.extend(kinds);
     }
 
     #[inline]
     pub(super) fn send(&mut self, to: impl Into<Address>, packet: impl Into<SharedPacket>) {
-        match self.environment.rest.is_empty() {
+        match self.environment.deferred_effects.is_empty() {
             true => {
-                let from = Address::Member(self.id);
+                let from = Address::Member(self.member_id);
                 self.environment.send(from, to.into(), packet.into());
             }
             false => self
                 .environment
-                .rest
+                .deferred_effects
                 .push(Effect::Send(to.into(), packet.into())),
         }
     }
 
     /// Decodes the command of an entry; `None` if the data are no command.
-    pub(super) fn command(&mut self, index: Index, data: &Bytes) -> Option<Arc<Command>> {
-        self.environment.commands.read(index, data)
+    pub(super) fn decode_command(&mut self, index: Index, data: &Bytes) -> Option<Arc<Command>> {
+        self.environment.command_cache.get_or_decode(index, data)
     }
 }
 
@@ -241,65 +256,70 @@ mod tests {
     use crate::trace::Packet;
 
     #[test]
-    fn what_comes_after_the_end_of_a_process_waits_with_it() {
+    fn effects_after_process_exit_are_deferred() {
         let mut environment = Environment::default();
         let member = NodeId(1);
         let mut out = Effects::new(&mut environment, member, 1);
-        let (started, torn) = (Fact::Started { member }, Fact::Torn { member });
-        let crashed = Fact::Crashed {
+        let (started, torn) = (
+            TraceEventKind::Started { member },
+            TraceEventKind::Torn { member },
+        );
+        let crashed = TraceEventKind::Crashed {
             member,
             lost_writes: 0,
         };
-        out.note(|| started.clone());
-        out.end(Effect::Note(crashed.clone()));
-        out.note(|| torn.clone());
-        out.end(Effect::Leave);
+        out.emit(|| started.clone());
+        out.defer(Effect::Emit(crashed.clone()));
+        out.emit(|| torn.clone());
+        out.defer(Effect::ExitRemoved);
         out.send(NodeId(2), Packet::Removed);
-        let noted = |environment: &Environment| -> Vec<Fact> {
+        let emitted = |environment: &Environment| -> Vec<TraceEventKind> {
             let trace = environment.trace.iter();
             trace.map(|event| event.fact.clone()).collect()
         };
-        assert_eq!(noted(&environment), [started]);
-        let rest = environment.take_rest().unwrap();
-        let rest: Vec<Option<Fact>> = rest
+        assert_eq!(emitted(&environment), [started]);
+        let deferred = environment.take_deferred_effects().unwrap();
+        let deferred: Vec<Option<TraceEventKind>> = deferred
             .into_iter()
             .map(|effect| match effect {
-                Effect::Note(fact) => Some(fact),
+                Effect::Emit(kind) => Some(kind),
                 _ => None,
             })
             .collect();
         let waited = [Some(crashed), Some(torn), None, None];
-        assert_eq!(rest, waited);
-        assert!(environment.take_rest().is_none());
+        assert_eq!(deferred, waited);
+        assert!(environment.take_deferred_effects().is_none());
     }
 
     #[test]
-    fn the_process_that_runs_by_then_is_called() {
+    fn timer_belongs_to_current_incarnation() {
         let mut environment = Environment::default();
         let mut out = Effects::new(&mut environment, NodeId(1), 1);
         for start in [2, 3] {
-            out.started(start);
-            out.alarm(SimTime(start), Alarm::Synced);
+            out.set_incarnation(start);
+            out.set_timer(SimTime(start), MemberTimer::DiskSynced);
         }
-        let alarms = std::iter::from_fn(|| environment.queue.pop());
-        let called = alarms.map(|(time, event)| match event {
-            Pending::Alarm(NodeId(1), process, Alarm::Synced) => (time.0, process),
+        let timers = std::iter::from_fn(|| environment.queue.pop());
+        let called = timers.map(|(time, event)| match event {
+            ScheduledEvent::MemberTimer(NodeId(1), process, MemberTimer::DiskSynced) => {
+                (time.0, process)
+            }
             other => panic!("{other:?}"),
         });
         assert_eq!(called.collect::<Vec<_>>(), [(2, 2), (3, 3)]);
     }
 
     #[test]
-    fn the_other_message_of_the_same_moment_lands() {
+    fn cancel_arrival_keeps_simultaneous_messages() {
         let mut environment = Environment::default();
         for flight in 1..=3 {
-            environment.will_land(FlightId(flight), SimTime(5));
+            environment.schedule_arrival(FlightId(flight), SimTime(5));
         }
-        environment.will_not_land(FlightId(2));
-        environment.will_not_land(FlightId(4));
+        environment.cancel_arrival(FlightId(2));
+        environment.cancel_arrival(FlightId(4));
         let landings = std::iter::from_fn(|| environment.queue.pop());
         let landed = landings.map(|(_, event)| match event {
-            Pending::Land(flight) => flight.0,
+            ScheduledEvent::MessageArrival(flight) => flight.0,
             other => panic!("{other:?}"),
         });
         assert_eq!(landed.collect::<Vec<_>>(), [1, 3]);

@@ -11,27 +11,33 @@ use quorum_raft::{Envelope, Message, NodeId};
 pub(crate) struct RequestKey {
     operation: OperationId,
     /// The member that forwards it; `None` if a client sends it.
-    by: Option<NodeId>,
+    forwarded_by: Option<NodeId>,
 }
 
 impl RequestKey {
-    pub fn request(operation: OperationId) -> RequestKey {
-        let by = None;
-        RequestKey { operation, by }
+    pub fn from_client(operation: OperationId) -> RequestKey {
+        let forwarded_by = None;
+        RequestKey {
+            operation,
+            forwarded_by,
+        }
     }
 
-    pub fn of(packet: &Packet) -> Option<RequestKey> {
+    pub fn from_packet(packet: &Packet) -> Option<RequestKey> {
         match packet {
-            Packet::Request { operation, .. } => Some(RequestKey::request(*operation)),
+            Packet::Request { operation, .. } => Some(RequestKey::from_client(*operation)),
             Packet::Raft(Envelope {
                 from,
                 message: Message::Propose { entries },
                 ..
             }) => {
                 // Entries that no client asked for do no harm twice.
-                let operation = OperationId::of(&entries.first()?.payload)?;
-                let by = Some(*from);
-                Some(RequestKey { operation, by })
+                let operation = OperationId::from_payload(&entries.first()?.payload)?;
+                let forwarded_by = Some(*from);
+                Some(RequestKey {
+                    operation,
+                    forwarded_by,
+                })
             }
             _ => None,
         }

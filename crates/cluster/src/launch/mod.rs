@@ -1,13 +1,13 @@
 //! Starting a member as an operator does: the flags of `etcd`, and what it checks before it begins.
 
-mod initial;
+mod initial_cluster;
 mod urls;
 
-pub use initial::InitialCluster;
-pub(super) use initial::same;
+pub use initial_cluster::InitialCluster;
+pub(super) use initial_cluster::check_urls_equal;
 pub use urls::check_url;
 
-use super::identity::{machine_at, usual_client_url, usual_name, usual_peer_url};
+use super::identity::{default_client_url, default_name, default_peer_url, machine_by_peer_url};
 use super::options::WorldOptions;
 use quorum_base::codec::impl_struct_codec;
 use quorum_raft::NodeId;
@@ -64,23 +64,24 @@ impl_struct_codec! {
 }
 
 /// The data directory of a member that is started without `--data-dir`.
-pub fn usual_data_dir(name: &str) -> String {
+pub fn default_data_dir(name: &str) -> String {
     format!("{name}.etcd")
 }
 
 impl Launch {
     /// The flags of a machine's member in the first cluster of a world.
-    pub fn usual(machine: NodeId, options: &WorldOptions) -> Launch {
-        let first = options.member_ids();
-        let first = first.map(|id| format!("{}={}", usual_name(id), usual_peer_url(id)));
-        let name = usual_name(machine);
+    pub fn for_machine(machine: NodeId, options: &WorldOptions) -> Launch {
+        let initial_members = options.member_ids();
+        let initial_members =
+            initial_members.map(|id| format!("{}={}", default_name(id), default_peer_url(id)));
+        let name = default_name(machine);
         Launch {
-            data_dir: usual_data_dir(&name),
+            data_dir: default_data_dir(&name),
             name,
-            listen_client_urls: vec![usual_client_url(machine)],
-            client_urls: vec![usual_client_url(machine)],
-            peer_urls: vec![usual_peer_url(machine)],
-            initial_cluster: first.collect::<Vec<_>>().join(","),
+            listen_client_urls: vec![default_client_url(machine)],
+            client_urls: vec![default_client_url(machine)],
+            peer_urls: vec![default_peer_url(machine)],
+            initial_cluster: initial_members.collect::<Vec<_>>().join(","),
             token: CLUSTER_TOKEN.to_owned(),
             ..Launch::default()
         }
@@ -101,7 +102,7 @@ impl Launch {
 
     /// The machine to which the first peer URL belongs.
     pub fn machine(&self) -> Option<NodeId> {
-        machine_at(self.peer_urls.first()?)
+        machine_by_peer_url(self.peer_urls.first()?)
     }
 
     /// The flags with which kubeadm starts the only member of a control plane.
@@ -113,33 +114,33 @@ impl Launch {
     /// the cluster together, where kubeadm adds one after the other. Their names are short, so that the logs have room
     /// for them. Each machine has its data in `/var/lib/etcd`; here all directories need names of their own.
     pub fn control_plane(machine: NodeId, members: usize) -> Launch {
-        let secured = |url: String| url.replacen("http:", "https:", 1);
+        let to_https = |url: String| url.replacen("http:", "https:", 1);
         let name = |machine: NodeId| match members {
             1 => "controlplane".to_owned(),
             _ => format!("cp{machine}"),
         };
-        let all = (1..=members as u64).map(NodeId);
-        let all = all.map(|id| format!("{}={}", name(id), secured(usual_peer_url(id))));
-        let own = if machine.0 == 1 {
+        let peers = (1..=members as u64).map(NodeId);
+        let peers = peers.map(|id| format!("{}={}", name(id), to_https(default_peer_url(id))));
+        let suffix = if machine.0 == 1 {
             String::new()
         } else {
             machine.to_string()
         };
-        let client_urls = vec![secured(usual_client_url(machine))];
+        let client_urls = vec![to_https(default_client_url(machine))];
         Launch {
-            initial_cluster: all.collect::<Vec<_>>().join(","),
+            initial_cluster: peers.collect::<Vec<_>>().join(","),
             name: name(machine),
-            data_dir: format!("/var/lib/etcd{own}"),
+            data_dir: format!("/var/lib/etcd{suffix}"),
             listen_client_urls: client_urls.clone(),
             client_urls,
-            peer_urls: vec![secured(usual_peer_url(machine))],
+            peer_urls: vec![to_https(default_peer_url(machine))],
             token: "etcd-cluster".to_owned(),
             ..Launch::default()
         }
     }
 
     /// The options of the world, with the settings of this process.
-    pub(super) fn options(&self, world: &WorldOptions) -> WorldOptions {
+    pub(super) fn effective_options(&self, world: &WorldOptions) -> WorldOptions {
         let mut options = world.clone();
         let set = |option: &mut u64, value: u64| {
             if value > 0 {

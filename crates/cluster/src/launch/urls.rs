@@ -9,8 +9,8 @@ pub fn check_url(url: &str) -> Result<(), String> {
         Some(("", _)) => return Err(format!("parse {quoted}: missing protocol scheme")),
         Some((scheme, rest)) if is_scheme(scheme) => (scheme, rest),
         Some((before, _)) if !before.contains('/') => {
-            let why = "first path segment in URL cannot contain colon";
-            return Err(format!("parse {quoted}: {why}"));
+            let message = "first path segment in URL cannot contain colon";
+            return Err(format!("parse {quoted}: {message}"));
         }
         _ => ("", url),
     };
@@ -59,9 +59,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn urls_are_checked_as_etcd_does() {
+    fn invalid_urls_fail_with_etcd_messages() {
         assert_eq!(check_url("http://127.0.0.1:42380"), Ok(()));
-        for (url, why) in [
+        for (url, message) in [
             (
                 "127.0.0.1:42380",
                 "parse \"127.0.0.1:42380\": first path segment in URL cannot contain colon",
@@ -84,7 +84,7 @@ mod tests {
                 "parse \"http://host:x\": invalid port \":x\" after host",
             ),
         ] {
-            assert_eq!(check_url(url).unwrap_err(), why);
+            assert_eq!(check_url(url).unwrap_err(), message);
         }
     }
 }

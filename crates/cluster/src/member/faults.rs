@@ -2,8 +2,8 @@
 
 use super::{Member, Server};
 use crate::action::MAX_JUMP_US;
-use crate::action_error::{ActionError, short_enough};
-use crate::environment::{Alarm, Effects};
+use crate::action_error::{ActionError, check_delays};
+use crate::environment::{Effects, MemberTimer};
 use crate::fault::MemberFault;
 use crate::require::require;
 use quorum_raft::Role;
@@ -56,22 +56,22 @@ impl Change<MemberSettings> for MemberFault {
 
 impl Member {
     /// Checks whether this can be done to the member now.
-    pub(crate) fn check(&self, fault: MemberFault) -> Result<(), ActionError> {
+    pub(crate) fn validate_fault(&self, fault: MemberFault) -> Result<(), ActionError> {
         let id = self.id;
-        let (runs, settings) = (self.server().is_some(), self.settings());
+        let (is_running, settings) = (self.server().is_some(), self.settings());
         match fault {
-            MemberFault::Crash => require(runs, ActionError::AlreadyCrashed(id)),
-            MemberFault::Restart => require(!runs, ActionError::AlreadyRunning(id)),
-            MemberFault::Stop | MemberFault::Pause => self.awake().map(|_| ()),
+            MemberFault::Crash => require(is_running, ActionError::AlreadyCrashed(id)),
+            MemberFault::Restart => require(!is_running, ActionError::AlreadyRunning(id)),
+            MemberFault::Stop | MemberFault::Pause => self.require_unpaused_server().map(|_| ()),
             MemberFault::Resume => {
-                require(runs, ActionError::NotRunning(id))?;
+                require(is_running, ActionError::NotRunning(id))?;
                 require(settings.paused, ActionError::NotPaused(id))
             }
             MemberFault::TimeOut => {
-                let leads = self.awake()?.node().role() == Role::Leader;
-                require(!leads, ActionError::IsLeader(id))
+                let is_leader = self.require_unpaused_server()?.node().role() == Role::Leader;
+                require(!is_leader, ActionError::IsLeader(id))
             }
-            MemberFault::Slow(delay_us) => short_enough([delay_us]),
+            MemberFault::Slow(delay_us) => check_delays([delay_us]),
             MemberFault::ClockRate(rate) => {
                 let possible = (ClockRate::SLOWEST..=ClockRate::FASTEST).contains(&rate);
                 require(possible, ActionError::ClockRate(rate))
@@ -80,32 +80,32 @@ impl Member {
                 require(by_us.unsigned_abs() <= MAX_JUMP_US, ActionError::ClockJump)
             }
             MemberFault::Tear => {
-                require(runs, ActionError::NotRunning(id))?;
-                let writes = self.disk().unsynced() > 0;
-                require(writes, ActionError::NothingWritten(id))
+                require(is_running, ActionError::NotRunning(id))?;
+                let has_unsynced = self.disk().unsynced() > 0;
+                require(has_unsynced, ActionError::NothingWritten(id))
             }
-            MemberFault::Damage(back) => {
+            MemberFault::Damage(offset_from_end) => {
                 let (member, records) = (id, self.disk().durable().len());
                 require(
-                    back < records,
+                    offset_from_end < records,
                     ActionError::NoSuchRecord { member, records },
                 )
             }
             MemberFault::Wipe => {
-                require(!runs, ActionError::DiskInUse(id))?;
-                let full = !self.disk().durable().is_empty();
-                require(full, ActionError::DiskIsEmpty(id))
+                require(!is_running, ActionError::DiskInUse(id))?;
+                let has_records = !self.disk().durable().is_empty();
+                require(has_records, ActionError::DiskIsEmpty(id))
             }
             MemberFault::Stall => require(!settings.stalled, ActionError::DiskStalled(id)),
             MemberFault::Unstall => require(settings.stalled, ActionError::DiskNotStalled(id)),
-            MemberFault::Disk(disk) => short_enough([disk.write_us, disk.sync_us, disk.jitter_us]),
+            MemberFault::Disk(disk) => check_delays([disk.write_us, disk.sync_us, disk.jitter_us]),
             // Whatever else is done to a member is always possible.
             _ => Ok(()),
         }
     }
 
     /// The process, which must be running and not paused.
-    fn awake(&self) -> Result<&Server, ActionError> {
+    fn require_unpaused_server(&self) -> Result<&Server, ActionError> {
         let server = self.server.as_ref();
         let server = server.ok_or(ActionError::NotRunning(self.id))?;
         require(!self.settings().paused, ActionError::IsPaused(self.id))?;
@@ -113,80 +113,87 @@ impl Member {
     }
 
     /// Does something to the member. A setting changes permanently, or until the fault ends.
-    pub(crate) fn undergo(&mut self, what: MemberFault, fault: Option<FaultId>, out: &mut Effects) {
-        match what {
+    pub(crate) fn apply_fault(
+        &mut self,
+        fault: MemberFault,
+        fault_id: Option<FaultId>,
+        out: &mut Effects,
+    ) {
+        match fault {
             MemberFault::Crash => return self.crash(false, out),
             MemberFault::Tear => return self.crash(true, out),
             MemberFault::TimeOut => {
                 return self.with_server(out, |server, _| server.node.campaign());
             }
-            MemberFault::Damage(back) => return self.damage_disk(back),
+            MemberFault::Damage(offset_from_end) => {
+                return self.corrupt_wal_record(offset_from_end);
+            }
             MemberFault::Wipe => return self.wipe_disk(out.now),
             MemberFault::ClockJump(by_us) => {
                 self.clock.jump(out.now, by_us);
                 if !self.settings().paused {
-                    self.wake(out);
+                    self.advance_timers(out);
                 }
                 return;
             }
             _ => {}
         }
         let was_paused = self.settings().paused;
-        match fault {
-            Some(fault) => self.settings.add(fault, what),
-            None => self.settings.set(what),
+        match fault_id {
+            Some(fault_id) => self.settings.add(fault_id, fault),
+            None => self.settings.set(fault),
         }
-        self.settle(was_paused, out);
+        self.apply_settings(was_paused, out);
     }
 
     /// Undoes what a fault changed.
-    pub(crate) fn lift(&mut self, fault: FaultId, out: &mut Effects) {
+    pub(crate) fn revert_fault(&mut self, fault: FaultId, out: &mut Effects) {
         let was_paused = self.settings().paused;
         if self.settings.remove_fault(fault) {
-            self.settle(was_paused, out);
+            self.apply_settings(was_paused, out);
         }
     }
 
     /// Returns whether a change by this fault is still there.
-    pub(crate) fn contains(&self, fault: FaultId) -> bool {
+    pub(crate) fn has_fault(&self, fault: FaultId) -> bool {
         self.settings.contains(fault)
     }
 
     /// Makes the disk, the clock and the process follow the settings.
-    fn settle(&mut self, was_paused: bool, out: &mut Effects) {
+    fn apply_settings(&mut self, was_paused: bool, out: &mut Effects) {
         let settings = *self.settings();
         self.disk.set_options(settings.disk);
         if settings.stalled {
             self.disk.stall(out.now);
         } else if self.disk.is_stalled() {
             self.disk.resume(out.now);
-            self.await_sync(out);
+            self.schedule_sync_timer(out);
         }
         if settings.clock != self.clock.rate() {
             self.clock.set_rate(out.now, settings.clock);
         }
         if settings.paused {
             if let Some(server) = &mut self.server {
-                server.inbox.turn = None;
+                server.inbox.next_dequeue_at = None;
             }
         } else if was_paused {
             // The process first notices the time that has passed.
-            self.wake(out);
-            self.await_turn(out);
+            self.advance_timers(out);
+            self.schedule_inbox_processing(out);
         }
     }
 
     /// Sets an alarm for the time at which the process can handle the first item in its inbox.
-    pub(super) fn await_turn(&mut self, out: &mut Effects) {
+    pub(super) fn schedule_inbox_processing(&mut self, out: &mut Effects) {
         let settings = *self.settings();
         if let Some(server) = &mut self.server
             && !settings.paused
-            && server.inbox.turn.is_none()
+            && server.inbox.next_dequeue_at.is_none()
             && !server.inbox.items.is_empty()
         {
-            let turn = out.now.after(settings.delay_us);
-            server.inbox.turn = Some(turn);
-            out.alarm(turn, Alarm::TakeIn);
+            let dequeue_at = out.now.after(settings.delay_us);
+            server.inbox.next_dequeue_at = Some(dequeue_at);
+            out.set_timer(dequeue_at, MemberTimer::ProcessInbox);
         }
     }
 }

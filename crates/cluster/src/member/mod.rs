@@ -7,25 +7,25 @@
 mod directory;
 mod faults;
 mod inbox;
-mod life;
+mod lifecycle;
 mod record;
 mod server;
 
 pub use directory::Directory;
-pub(super) use directory::conf_at;
+pub(super) use directory::conf_state_at;
 pub use faults::MemberSettings;
-pub use record::{Receipt, Record};
-pub use server::{Roster, Server, StateCopy};
+pub use record::{SyncCompletion, WalRecord};
+pub use server::{ClusterMembership, Server, StateSnapshot};
 
 use super::address::Address;
 use super::client::OperationId;
-use super::environment::{Alarm, Effect, Effects};
+use super::environment::{Effect, Effects, MemberTimer};
 use super::fault::MemberFault;
-use super::identity::{self, Owner};
+use super::identity::{self, DataDirOwner};
 use super::launch::Launch;
 use super::options::{TICK_US, WorldOptions};
-use super::trace::{Fact, Packet, SharedPacket, WaitReason};
-use inbox::Item;
+use super::trace::{Packet, SharedPacket, TraceEventKind, WaitReason};
+use inbox::InboxItem;
 use quorum_raft::{Entry, Envelope, Index, Message, NodeId, PersistentState, Ready};
 use quorum_sim::{Clock, Disk, Flight, FlightId, Layered, SimTime, Wal, rng_stream};
 use std::sync::Arc;
@@ -36,23 +36,23 @@ pub struct Member {
     id: NodeId,
     /// The number of the machine that it runs on: that of the member whose usual addresses it has.
     machine: NodeId,
-    owner: Owner,
-    launch: Option<Arc<Launch>>,
+    data_dir_owner: DataDirOwner,
+    launch_config: Option<Arc<Launch>>,
     pub(super) name: Arc<str>,
     client_url: Arc<str>,
     /// When its process last started.
     pub(super) started_at: SimTime,
     /// The member was removed from the cluster, and knows it.
     removed: bool,
-    disk: Disk<Record, Receipt>,
+    disk: Disk<WalRecord, SyncCompletion>,
     settings: Layered<MemberSettings, MemberFault>,
     clock: Clock,
     /// The state that an empty disk stands for: the first configuration, and nothing else.
-    empty: PersistentState,
+    base_state: PersistentState,
     /// Whether the disk was replaced by an empty one since the process last ran.
-    replaced: bool,
+    disk_wiped: bool,
     /// The state that the durable records on the disk add up to.
-    stored: PersistentState,
+    persistent_state: PersistentState,
     failure: Option<Arc<str>>,
     /// The exit code that belongs to `failure`.
     exit_code: u8,
@@ -60,9 +60,9 @@ pub struct Member {
     /// The size of the database in bytes when the process ended, with its free space.
     db_size: u64,
     /// The commit index of the process when it ended. It gets written, but nobody waits for that.
-    commit: Index,
+    last_commit_index: Index,
     /// The applied index of the process when it ended.
-    applied: Index,
+    last_applied_index: Index,
     /// How many times the process has started.
     starts: u64,
     /// Empty between steps; kept to avoid allocations.
@@ -71,16 +71,21 @@ pub struct Member {
 
 impl Member {
     /// A member that was never started, with the usual addresses of the member `like`.
-    pub(super) fn idle(id: NodeId, like: NodeId, options: &WorldOptions, seed: u64) -> Member {
+    pub(super) fn new_unstarted(
+        id: NodeId,
+        machine: NodeId,
+        options: &WorldOptions,
+        seed: u64,
+    ) -> Member {
         let conf = quorum_raft::ConfState::from_voters(options.member_ids());
         let empty = PersistentState::new(conf);
         Member {
             id,
-            machine: like,
-            owner: Owner::usual(id),
-            launch: None,
-            name: identity::usual_name(like).into(),
-            client_url: identity::usual_client_url(like).into(),
+            machine,
+            data_dir_owner: DataDirOwner::in_initial_cluster(id),
+            launch_config: None,
+            name: identity::default_name(machine).into(),
+            client_url: identity::default_client_url(machine).into(),
             started_at: SimTime::ZERO,
             removed: false,
             disk: Disk::new(options.disk, rng_stream(seed, "disk", [id.0, 0])),
@@ -89,16 +94,16 @@ impl Member {
                 ..MemberSettings::default()
             }),
             clock: Clock::default(),
-            stored: empty.clone(),
-            empty,
+            persistent_state: empty.clone(),
+            base_state: empty,
             failure: None,
             exit_code: 0,
             server: None,
             db_size: 0,
-            commit: Index(0),
-            applied: Index(0),
+            last_commit_index: Index(0),
+            last_applied_index: Index(0),
             starts: 0,
-            replaced: false,
+            disk_wiped: false,
             ready: Ready::default(),
         }
     }
@@ -126,7 +131,7 @@ impl Member {
     /// Tells the process which members are connected to it, and since when.
     pub(super) fn set_peers(&mut self, peers: Vec<(NodeId, SimTime)>) {
         if let Some(server) = &mut self.server {
-            server.peers = peers;
+            server.connected_peers = peers;
         }
     }
 
@@ -136,8 +141,8 @@ impl Member {
     }
 
     /// The state that the durable records on its disk add up to, damaged or not.
-    pub fn stored(&self) -> &PersistentState {
-        &self.stored
+    pub fn persistent_state(&self) -> &PersistentState {
+        &self.persistent_state
     }
 
     /// Why the last process refused to start or ended by itself, in etcd's words; `None` if it did
@@ -158,7 +163,7 @@ impl Member {
     }
 
     /// The disk, with what is durable and what is still being written.
-    pub fn disk(&self) -> &Disk<Record, Receipt> {
+    pub fn disk(&self) -> &Disk<WalRecord, SyncCompletion> {
         &self.disk
     }
 
@@ -175,24 +180,24 @@ impl Member {
     /// When the clock of its process reaches a tick, or about when it did. `None` if the member is
     /// down.
     pub fn time_of_tick(&self, tick: u64) -> Option<SimTime> {
-        let since = self.server.as_ref()?.started;
-        let reading = since.saturating_add(tick.saturating_mul(TICK_US));
-        Some(self.clock.time_of_reading(reading))
+        let start_clock_us = self.server.as_ref()?.start_clock_us;
+        let clock_us = start_clock_us.saturating_add(tick.saturating_mul(TICK_US));
+        Some(self.clock.time_of_reading(clock_us))
     }
 
     /// Shares memory with another member where both hold the same: the log in memory and on the
     /// disk, and the store if it is equal.
-    pub(super) fn share_with(
+    pub(super) fn share_memory_with(
         &mut self,
-        (log, disk): (&PersistentState, &Wal<Record>),
+        (log, disk): (&PersistentState, &Wal<WalRecord>),
         store: Option<&quorum_kv::Store>,
     ) {
-        self.stored.share_log(log);
-        let key = |record: &Record| record.entries.last().map(|entry| entry.index);
+        self.persistent_state.share_log(log);
+        let key = |record: &WalRecord| record.entries.last().map(|entry| entry.index);
         self.disk.share_with(disk, key);
         if let Some(server) = &mut self.server {
             server.node.share_log(log);
-            server.share_store(store);
+            server.share_store_memory(store);
         }
     }
 
@@ -202,28 +207,28 @@ impl Member {
     }
 
     /// When the next timer of the process runs out; `None` if there is none, or while it is paused.
-    pub(super) fn next_timer(&self) -> Option<SimTime> {
+    pub(super) fn next_timer_deadline(&self) -> Option<SimTime> {
         let server = self.server.as_ref()?;
         if self.settings().paused {
             return None;
         }
         let timer = server.node.ticks_until_timer();
-        let timer = timer.map(|ticks| server.ticked().saturating_add(ticks));
-        let next = timer.into_iter().chain(server.look_at).min();
+        let timer = timer.map(|ticks| server.tick_count().saturating_add(ticks));
+        let next = timer.into_iter().chain(server.next_expiry_check_tick).min();
         self.time_of_tick(next?)
     }
 
     /// Lets the process notice that time has passed: a timer may have run out.
-    pub(super) fn wake(&mut self, out: &mut Effects) {
+    pub(super) fn advance_timers(&mut self, out: &mut Effects) {
         self.with_server(out, |_, _| ());
     }
 
     /// Why a message that arrives now has to wait; `None` if it is handled at once.
-    pub(super) fn keeps_waiting(&self) -> Option<WaitReason> {
+    pub(super) fn wait_reason(&self) -> Option<WaitReason> {
         let settings = self.settings();
         if settings.paused {
             Some(WaitReason::Paused)
-        } else if settings.delay_us > 0 || self.server.as_ref().is_some_and(|s| s.waiting() > 0) {
+        } else if settings.delay_us > 0 || self.server.as_ref().is_some_and(|s| s.inbox_len() > 0) {
             Some(WaitReason::Busy)
         } else {
             None
@@ -231,15 +236,17 @@ impl Member {
     }
 
     /// Handles a message.
-    pub(super) fn receive(&mut self, from: Address, packet: &Packet, out: &mut Effects) {
+    pub(super) fn handle_packet(&mut self, from: Address, packet: &Packet, out: &mut Effects) {
         self.with_server(out, |server, out| match packet {
-            Packet::Raft(envelope) if server.roster().was_removed(envelope.from) => {
-                server.send_away(from, out);
+            Packet::Raft(envelope) if server.membership().was_removed(envelope.from) => {
+                server.notify_removed_member(from, out);
             }
             Packet::Raft(envelope) => match envelope.message {
-                Message::Propose { .. } => server.node.step(server.passed_on(envelope.clone())),
-                _ => match server.has_lost(envelope) {
-                    Some(why) => out.end(Effect::Fail(why)),
+                Message::Propose { .. } => server
+                    .node
+                    .step(server.filter_forwarded_proposals(envelope.clone())),
+                _ => match server.detect_lost_log(envelope) {
+                    Some(reason) => out.defer(Effect::ExitWithError(reason)),
                     None => server.node.step(envelope),
                 },
             },
@@ -247,135 +254,141 @@ impl Member {
                 operation,
                 call,
                 caller,
-            } => server.accept(from, *operation, (call, caller), out),
+            } => server.handle_call(from, *operation, (call, caller), out),
             Packet::Response { operation, result } => {
                 // The leader has answered a call that was passed on to it.
-                let body = result.as_ref().map(|answer| answer.body.clone());
-                server.reply(*operation, body.map_err(|error| *error), out);
+                let body = result.as_ref().map(|response| response.body.clone());
+                server.respond(*operation, body.map_err(|error| *error), out);
             }
-            Packet::Upstream { operation, note } => server.upstream(from, *operation, *note, out),
-            Packet::Dial { run } if server.serving => {
-                out.send(from, Packet::Accepted { run: *run });
+            Packet::Upstream {
+                operation,
+                note: request,
+            } => server.handle_stream_request(from, *operation, *request, out),
+            Packet::Dial { run: process } if server.serving => {
+                out.send(from, Packet::Accepted { run: *process });
             }
-            Packet::Dial { run } => out.send(from, Packet::Closed { run: *run }),
-            Packet::Removed => out.end(Effect::Leave),
+            Packet::Dial { run: process } => out.send(from, Packet::Closed { run: *process }),
+            Packet::Removed => out.defer(Effect::ExitRemoved),
             Packet::Streamed { .. } | Packet::Accepted { .. } | Packet::Closed { .. } => {}
         });
     }
 
     /// Puts a message into the inbox, to be handled later.
-    pub(super) fn keep(
+    pub(super) fn enqueue_message(
         &mut self,
         id: FlightId,
         flight: Flight<Address, SharedPacket>,
         out: &mut Effects,
     ) {
-        self.queue_up(Item::Message(id, flight), out);
+        self.enqueue(InboxItem::Message(id, flight), out);
     }
 
     /// Handles an alarm that this member has set.
-    pub(super) fn alarm(&mut self, alarm: Alarm, out: &mut Effects) {
-        match alarm {
+    pub(super) fn handle_timer(&mut self, timer: MemberTimer, out: &mut Effects) {
+        match timer {
             // The disk goes on while the process is paused or slow.
-            Alarm::Synced => self.synced(out),
-            Alarm::TakeIn => self.take_in(out),
+            MemberTimer::DiskSynced => self.handle_disk_sync(out),
+            MemberTimer::ProcessInbox => self.process_next_inbox_item(out),
             _ => {
-                if self.keeps_waiting().is_some() {
-                    self.queue_up(Item::Alarm(alarm), out);
+                if self.wait_reason().is_some() {
+                    self.enqueue(InboxItem::Timer(timer), out);
                 } else {
-                    self.ring(alarm, out);
+                    self.fire_timer(timer, out);
                 }
             }
         }
     }
 
-    fn ring(&mut self, alarm: Alarm, out: &mut Effects) {
-        self.with_server(out, |server, out| match alarm {
-            Alarm::RequestTimedOut(operation) => server.time_out(operation, out),
-            Alarm::RetryRead(operation) => server.retry_read(operation, out),
-            Alarm::Leaderless(since) => server.end_leaderless(since, out),
-            Alarm::Advance(left) => server.advance(left, out),
-            Alarm::Introduce => server.introduce(out),
-            Alarm::Leave => server.take_leave(out),
-            Alarm::Stop => out.end(Effect::Stop),
-            Alarm::Synced | Alarm::TakeIn => {}
+    fn fire_timer(&mut self, timer: MemberTimer, out: &mut Effects) {
+        self.with_server(out, |server, out| match timer {
+            MemberTimer::RequestTimedOut(operation) => server.handle_call_timeout(operation, out),
+            MemberTimer::RetryReadIndex(operation) => server.retry_read(operation, out),
+            MemberTimer::NoLeaderTimeout(since) => server.cancel_leaderless_watches(since, out),
+            MemberTimer::AdvanceElectionTicks(checks_left) => {
+                server.maybe_advance_election_ticks(checks_left, out)
+            }
+            MemberTimer::RetryPublish => server.maybe_publish_attributes(out),
+            MemberTimer::ExitAfterRemoval => server.try_exit_after_removal(out),
+            MemberTimer::ShutdownTimeout => out.defer(Effect::Shutdown),
+            MemberTimer::DiskSynced | MemberTimer::ProcessInbox => {}
         });
     }
 
     /// Called when nobody waits for an answer any more: what was not proposed yet never will be.
-    pub(super) fn forget(&mut self, operation: OperationId) {
+    pub(super) fn cancel_call(&mut self, operation: OperationId) {
         if let Some(server) = &mut self.server {
-            server.forget(operation);
+            server.cancel_call(operation);
         }
     }
 
     /// Makes the oldest write durable, if its time has come.
-    fn synced(&mut self, out: &mut Effects) {
-        let Some((record, receipt)) = self.disk.sync(out.now) else {
+    fn handle_disk_sync(&mut self, out: &mut Effects) {
+        let Some((record, completion)) = self.disk.sync(out.now) else {
             return;
         };
-        out.note(|| Fact::Synced {
+        out.emit(|| TraceEventKind::Synced {
             member: self.id,
-            entries: range_of(&record.entries),
+            entries: index_range(&record.entries),
         });
-        record.write_to(&mut self.stored);
-        if let Some(superseded) = record.supersedes() {
-            self.disk.purge(|record| record.reaches_beyond(superseded));
+        record.apply_to(&mut self.persistent_state);
+        if let Some(superseded) = record.superseded_index() {
+            self.disk
+                .purge(|record| record.has_entries_after(superseded));
         }
-        self.await_sync(out);
-        if self.keeps_waiting().is_some() {
-            self.queue_up(Item::Receipt(receipt), out);
+        self.schedule_sync_timer(out);
+        if self.wait_reason().is_some() {
+            self.enqueue(InboxItem::SyncCompletion(completion), out);
         } else {
-            self.acknowledge(receipt, out);
+            self.complete_write(completion, out);
         }
     }
 
     /// Sets an alarm for the time at which the next write is durable.
-    fn await_sync(&self, out: &mut Effects) {
+    fn schedule_sync_timer(&self, out: &mut Effects) {
         if let Some(at) = self.disk.next_sync() {
-            out.alarm(at, Alarm::Synced);
+            out.set_timer(at, MemberTimer::DiskSynced);
         }
     }
 
     /// Tells the process that a write is durable.
-    fn acknowledge(&mut self, receipt: Receipt, out: &mut Effects) {
-        send_all(receipt.after_sync.into_iter(), out);
+    fn complete_write(&mut self, completion: SyncCompletion, out: &mut Effects) {
+        send_all(completion.after_sync.into_iter(), out);
         self.with_server(out, |server, out| {
-            server.node.report_persisted(receipt.done);
-            server.send_unwanted_away(out);
+            server.node.report_persisted(completion.done);
+            server.flush_removal_notices(out);
         });
     }
 
     /// Brings the clock of the process up to date, calls `act`, and carries out what follows from
     /// it.
-    fn with_server(&mut self, out: &mut Effects, act: impl FnOnce(&mut Server, &mut Effects)) {
+    fn with_server(&mut self, out: &mut Effects, action: impl FnOnce(&mut Server, &mut Effects)) {
         let Some(server) = &mut self.server else {
             return;
         };
-        server.catch_up(self.clock.read(out.now));
-        act(server, out);
-        self.pump(out);
-        self.end_if_due(out);
+        server.advance_clock(self.clock.read(out.now));
+        action(server, out);
+        self.process_ready(out);
+        self.maybe_finish_shutdown(out);
     }
 
     /// Carries out everything that the node asks for. The numbers are those of the duties at [`Ready`].
-    fn pump(&mut self, out: &mut Effects) {
+    fn process_ready(&mut self, out: &mut Effects) {
         while let Some(server) = &mut self.server
             && server.node.has_ready()
         {
             let ready = &mut self.ready;
             server.node.ready_into(ready);
-            out.learned(self.id, &mut ready.events);
+            out.emit_raft_events(self.id, &mut ready.events);
             // 3 to 5: the entries, the snapshot and the reads.
-            server.take_in(ready, out);
+            server.apply_ready(ready, out);
             // 1: the messages.
             send_all(ready.messages.drain(..), out);
             // 2: the write. `acknowledge` does the rest when the write is durable.
             if ready.write.is_some() {
-                self.write(out);
+                self.write_to_disk(out);
             }
             if let Some(server) = &mut self.server {
-                server.look_at_leader(out);
+                server.check_leader_change(out);
             }
         }
     }
@@ -383,22 +396,22 @@ impl Member {
     /// Hands the node's write to the disk. (Not inlined into the loop above: most messages need no
     /// write.)
     #[inline(never)]
-    fn write(&mut self, out: &mut Effects) {
+    fn write_to_disk(&mut self, out: &mut Effects) {
         let (Some(server), Some(write)) = (&self.server, self.ready.write.take()) else {
             return;
         };
-        let entries = range_of(&write.entries);
+        let entries = index_range(&write.entries);
         let idle = self.disk.unsynced() == 0;
-        let (record, receipt) = Record::of(write, server.node.hard_state());
-        let times = self.disk.write(out.now, record, receipt);
-        out.note(|| Fact::Wrote {
+        let (record, completion) = WalRecord::from_write(write, server.node.hard_state());
+        let times = self.disk.write(out.now, record, completion);
+        out.emit(|| TraceEventKind::Wrote {
             member: self.id,
             entries,
             written_at: times.written,
             synced_at: times.synced,
         });
         if idle {
-            self.await_sync(out);
+            self.schedule_sync_timer(out);
         }
     }
 }
@@ -410,6 +423,6 @@ fn send_all(envelopes: impl Iterator<Item = Envelope>, out: &mut Effects) {
 }
 
 /// The first and last index of these entries.
-fn range_of(entries: &[Entry]) -> Option<(Index, Index)> {
+fn index_range(entries: &[Entry]) -> Option<(Index, Index)> {
     Some((entries.first()?.index, entries.last()?.index))
 }

@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 /// A record of a member's write-ahead log: the part of a [`Write`] that is stored.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub struct Record {
+pub struct WalRecord {
     /// Replaces the stored hard state.
     pub hard_state: Option<HardState>,
     /// Replaces the stored snapshot and the whole log: a snapshot from the leader.
@@ -21,37 +21,37 @@ pub struct Record {
     pub compaction: Option<Box<Compaction>>,
 }
 
-/// What to do when a [`Record`] is durable.
+/// What to do when a [`WalRecord`] is durable.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Receipt {
+pub struct SyncCompletion {
     /// The messages to send.
     pub after_sync: Vec<Envelope>,
     /// The receipt to return to the node.
     pub done: WriteDone,
 }
 
-impl Record {
+impl WalRecord {
     /// Splits a write into what is stored and what is done afterwards. `hard_state` is the node's
     /// present one.
-    pub(super) fn of(write: Write, hard_state: HardState) -> (Record, Receipt) {
+    pub(super) fn from_write(write: Write, hard_state: HardState) -> (WalRecord, SyncCompletion) {
         // A record that makes older ones obsolete must repeat what only they say.
         let complete = write.compaction.is_some() || write.snapshot.is_some();
-        let record = Record {
+        let record = WalRecord {
             hard_state: write.hard_state.or(complete.then_some(hard_state)),
             snapshot: write.snapshot,
             entries: write.entries,
             compaction: write.compaction.map(Box::new),
         };
-        let receipt = Receipt {
+        let completion = SyncCompletion {
             after_sync: write.after_sync,
             done: write.done,
         };
-        (record, receipt)
+        (record, completion)
     }
 
     /// Applies the record to the state that the records before it add up to.
-    pub(super) fn write_to(&self, stored: &mut PersistentState) {
-        stored.apply_write_parts(
+    pub(super) fn apply_to(&self, state: &mut PersistentState) {
+        state.apply_write_parts(
             self.hard_state,
             self.snapshot.as_ref(),
             &self.entries,
@@ -61,7 +61,7 @@ impl Record {
 
     /// The index up to which this record makes older ones obsolete; `None` if it replaces nothing
     /// in the log.
-    pub(super) fn supersedes(&self) -> Option<Index> {
+    pub(super) fn superseded_index(&self) -> Option<Index> {
         match (&self.snapshot, &self.compaction) {
             (_, Some(compaction)) => Some(compaction.prev_index),
             (Some(snapshot), None) => Some(snapshot.index),
@@ -70,7 +70,7 @@ impl Record {
     }
 
     /// Returns whether the record holds an entry beyond this index.
-    pub(super) fn reaches_beyond(&self, index: Index) -> bool {
+    pub(super) fn has_entries_after(&self, index: Index) -> bool {
         self.entries.last().is_some_and(|entry| entry.index > index)
     }
 }
@@ -122,7 +122,7 @@ mod tests {
         })
     }
 
-    fn compacting(index: u64, tail: u64) -> Write {
+    fn compaction_write(index: u64, tail: u64) -> Write {
         Write {
             compaction: Some(Compaction {
                 snapshot: snapshot(index),
@@ -135,7 +135,7 @@ mod tests {
 
     /// A hundred writes with an entry each, some with a hard state, some replacing entries, then
     /// one that drops the beginning, then more.
-    fn writes(last: Write) -> Vec<Write> {
+    fn sample_writes(last: Write) -> Vec<Write> {
         let mut writes: Vec<Write> = (1..=100).map(|i| write(vec![entry(i, 1)])).collect();
         writes[40].hard_state = Some(hard_state(3));
         writes.push(write(vec![entry(99, 2), entry(100, 2), entry(101, 2)]));
@@ -145,27 +145,27 @@ mod tests {
     }
 
     #[test]
-    fn records_come_to_what_the_writes_come_to_whether_or_not_old_ones_are_forgotten() {
+    fn replay_matches_writes_after_purge() {
         let restored = Write {
             snapshot: Some(snapshot(101)),
             ..write(Vec::new())
         };
-        for (last, kept) in [(compacting(90, 5), 3..40), (restored, 1..35)] {
+        for (last, kept) in [(compaction_write(90, 5), 3..40), (restored, 1..35)] {
             let empty = PersistentState::new(ConfState::from_voters([NodeId(1)]));
             let (mut expected, mut node) = (empty.clone(), HardState::default());
             let mut disk = Disk::new(DiskOptions::default(), rng_stream(1, "disk", [1, 0]));
-            for write in writes(last) {
+            for write in sample_writes(last) {
                 node = write.hard_state.unwrap_or(node);
                 expected.apply_write(&write);
-                let (record, receipt) = Record::of(write, node);
-                disk.write(SimTime(0), record, receipt);
-                let superseded = disk.sync(SimTime(0)).unwrap().0.supersedes();
+                let (record, completion) = WalRecord::from_write(write, node);
+                disk.write(SimTime(0), record, completion);
+                let superseded = disk.sync(SimTime(0)).unwrap().0.superseded_index();
                 if let Some(index) = superseded {
-                    disk.purge(|record: &Record| record.reaches_beyond(index));
+                    disk.purge(|record: &WalRecord| record.has_entries_after(index));
                 }
             }
             let mut found = empty;
-            disk.read(|record| record.write_to(&mut found)).unwrap();
+            disk.read(|record| record.apply_to(&mut found)).unwrap();
             assert_eq!(found, expected);
             assert!(
                 kept.contains(&disk.durable().len()),
@@ -176,15 +176,15 @@ mod tests {
     }
 
     #[test]
-    fn every_record_is_read_back_as_it_was_written() {
-        let mut write = compacting(9, 2);
+    fn record_round_trips_through_serialization() {
+        let mut write = compaction_write(9, 2);
         write.hard_state = Some(hard_state(4));
         write.snapshot = Some(snapshot(5));
         let mut entries = vec![entry(1, 1), entry(2, 2)];
         entries[1].payload = Payload::ConfChange(Default::default());
         entries[0].payload = Payload::Noop;
         write.entries = entries.into();
-        let (record, _) = Record::of(write, hard_state(4));
+        let (record, _) = WalRecord::from_write(write, hard_state(4));
         let bytes = postcard::to_stdvec(&record).unwrap();
         assert_eq!(postcard::from_bytes(&bytes), Ok(record));
     }

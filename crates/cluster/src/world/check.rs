@@ -1,22 +1,22 @@
 //! Checks whether an action is possible.
 
 use super::super::action::{Action, Links};
-use super::super::action_error::{ActionError, short_enough};
+use super::super::action_error::{ActionError, check_delays};
 use super::super::address::Address;
 use super::super::client::ClientId;
-use super::super::data::DataChange;
+use super::super::data_change::DataChange;
 use super::super::fault::{Fault, LinkFault, MemberFault, MessageFault};
 use super::super::member::Member;
-use super::super::program::{Input, Job, RunId};
+use super::super::program::{ClientSubcommand, Input, ProcessId};
 use super::super::require::require;
-use super::runs::MAX_RUNS;
+use super::processes::MAX_PROCESSES;
 use super::{RunningProgram, World};
 use quorum_raft::NodeId;
 use quorum_sim::{Flight, FlightId, HeldBy, LinkSettings, PPM};
 use std::collections::BTreeSet;
 
 /// How many members there can be in the course of a run, those that were removed included.
-const MAX_EVER: usize = 60;
+const MAX_TOTAL_MEMBERS: usize = 60;
 
 impl World {
     /// Checks whether an action is possible now.
@@ -30,43 +30,46 @@ impl World {
                 member,
                 request,
             } => {
-                existing_client(*client)?;
-                self.check_awake(*client)?;
-                self.existing(*member)?;
+                require_client(*client)?;
+                self.check_not_paused(*client)?;
+                self.require_member(*member)?;
                 Ok(request.validate()?)
             }
             Action::Run {
                 client, program, ..
             } => {
                 match *client {
-                    ClientId::KUBECTL => self.check_of_shop(*client)?,
-                    client => existing_client(client)?,
+                    ClientId::KUBECTL => self.check_kubernetes_client(*client)?,
+                    client => require_client(client)?,
                 }
-                self.check_awake(*client)?;
+                self.check_not_paused(*client)?;
                 program.validate()?;
-                let room = self.programs().count() < MAX_RUNS;
-                require(room, ActionError::TooManyRuns(MAX_RUNS))
+                let has_capacity = self.programs().count() < MAX_PROCESSES;
+                require(has_capacity, ActionError::TooManyRuns(MAX_PROCESSES))
             }
-            Action::Feed { run, input } => {
-                let running = self.running_program(*run)?;
+            Action::Feed {
+                run: process,
+                input,
+            } => {
+                let running = self.running_program(*process)?;
                 if *input == Input::Exit {
                     return Ok(());
                 }
-                let reads = matches!(running.program.job, Job::Watch(_));
-                require(reads, ActionError::ReadsNothing(*run))?;
-                self.check_awake(running.client)
+                let reads = matches!(running.program.job, ClientSubcommand::Watch(_));
+                require(reads, ActionError::ReadsNothing(*process))?;
+                self.check_not_paused(running.client)
             }
-            Action::Interrupt { run } => {
-                let running = self.running_program(*run)?;
-                self.check_awake(running.client)
+            Action::Interrupt { run: process } => {
+                let running = self.running_program(*process)?;
+                self.check_not_paused(running.client)
             }
             Action::SetLoad { client, load } => {
-                existing_client(*client)?;
+                require_client(*client)?;
                 match load {
                     Some(workload) => {
-                        self.check_awake(*client)?;
+                        self.check_not_paused(*client)?;
                         for member in &workload.members {
-                            self.existing(*member)?;
+                            self.require_member(*member)?;
                         }
                         Ok(workload.validate()?)
                     }
@@ -77,23 +80,23 @@ impl World {
                 }
             }
             Action::Launch { machine, .. } => self.check_launch(*machine),
-            Action::Data { change } => self.check_data(change),
+            Action::Data { change } => self.check_data_change(change),
             Action::Signal { client, signal } => {
-                match client.is_of_shop() {
-                    true => self.check_of_shop(*client)?,
-                    false => existing_client(*client)?,
+                match client.is_kubernetes_client() {
+                    true => self.check_kubernetes_client(*client)?,
+                    false => require_client(*client)?,
                 }
                 self.check_signal(*client, *signal)
             }
-            Action::OpenShop { workers, pods } => self.check_opening(*workers, *pods),
-            Action::RestartWorker { client } => self.check_worker(*client, false),
+            Action::OpenShop { workers, pods } => self.check_start_kubernetes(*workers, *pods),
+            Action::RestartWorker { client } => self.check_worker_state(*client, false),
             Action::During { action, for_us } => {
                 require(action.can_end(), ActionError::CannotEnd)?;
                 require(*for_us > 0, ActionError::NoTime)?;
                 self.check(action)
             }
-            Action::At { action, time } => self.check_plan(action, *time),
-            Action::Partition { groups } => self.check_groups(groups),
+            Action::At { action, time } => self.check_scheduled_action(action, *time),
+            Action::Partition { groups } => self.check_partition(groups),
             Action::Heal => {
                 let is_cut = self.links().any(|(_, link)| link.settings().cut);
                 require(is_cut, ActionError::NothingToHeal)
@@ -104,9 +107,11 @@ impl World {
             }
             _ => match action.fault() {
                 Some(Fault::Member(member, MemberFault::Join)) => self.check_join(member),
-                Some(Fault::Member(member, fault)) => self.existing(member)?.check(fault),
-                Some(Fault::Links(links, fault)) => self.check_links(&links, fault),
-                Some(Fault::Message(flight, fault)) => self.check_message(flight, fault),
+                Some(Fault::Member(member, fault)) => {
+                    self.require_member(member)?.validate_fault(fault)
+                }
+                Some(Fault::Links(links, fault)) => self.check_link_fault(&links, fault),
+                Some(Fault::Message(flight, fault)) => self.check_message_fault(flight, fault),
                 None => unreachable!("what is no fault has a line above"),
             },
         }
@@ -118,54 +123,61 @@ impl World {
             self.member(member).is_none(),
             ActionError::HasStarted(member),
         )?;
-        let known = self.rosters().any(|roster| roster.get(member).is_some());
+        let known = self
+            .membership_views()
+            .any(|membership| membership.get(member).is_some());
         require(known, ActionError::NotAdded(member))?;
-        let room = self.members.len() < MAX_EVER;
-        require(room, ActionError::TooManyMembers(MAX_EVER))
+        let has_capacity = self.members.len() < MAX_TOTAL_MEMBERS;
+        require(has_capacity, ActionError::TooManyMembers(MAX_TOTAL_MEMBERS))
     }
 
     /// No process may be running on the machine.
     fn check_launch(&self, machine: NodeId) -> Result<(), ActionError> {
-        let runs = self
-            .on_machine(machine)
+        let is_running = self
+            .member_on_machine(machine)
             .is_some_and(|member| member.server().is_some());
-        require(!runs, ActionError::AlreadyRunning(machine))?;
-        let possible = (1..=MAX_EVER as u64).contains(&machine.0) && self.members.len() < MAX_EVER;
-        require(possible, ActionError::TooManyMembers(MAX_EVER))
+        require(!is_running, ActionError::AlreadyRunning(machine))?;
+        let possible = (1..=MAX_TOTAL_MEMBERS as u64).contains(&machine.0)
+            && self.members.len() < MAX_TOTAL_MEMBERS;
+        require(possible, ActionError::TooManyMembers(MAX_TOTAL_MEMBERS))
     }
 
-    fn check_data(&self, change: &DataChange) -> Result<(), ActionError> {
-        let there = |name: &String| {
-            let known = self.directory(name).is_some();
+    fn check_data_change(&self, change: &DataChange) -> Result<(), ActionError> {
+        let check_exists = |name: &String| {
+            let known = self.clone_data_dir(name).is_some();
             require(known, ActionError::NoSuchDirectory(name.clone()))
         };
-        let free = |name: &String| match self.user_of(name) {
+        let check_unused = |name: &String| match self.member_using_data_dir(name) {
             Some(member) => Err(ActionError::DiskInUse(member)),
             None => Ok(()),
         };
         match change {
-            DataChange::Copy(copy) => there(&copy.from).and_then(|()| free(&copy.to)),
-            DataChange::Remove(name) => there(name).and_then(|()| free(name)),
-            DataChange::CutLog(cut) => there(&cut.directory).and_then(|()| free(&cut.directory)),
+            DataChange::Copy(copy) => {
+                check_exists(&copy.from).and_then(|()| check_unused(&copy.to))
+            }
+            DataChange::Remove(name) => check_exists(name).and_then(|()| check_unused(name)),
+            DataChange::CutLog(cut) => {
+                check_exists(&cut.directory).and_then(|()| check_unused(&cut.directory))
+            }
             DataChange::Certificates(certificates) => {
                 let machine = NodeId(certificates.machine);
-                let member = self.on_machine(machine);
+                let member = self.member_on_machine(machine);
                 let speaks_tls =
                     member.is_some_and(|member| member.client_url().starts_with("https"));
                 require(speaks_tls, ActionError::NoCertificates(machine))?;
-                let changes = certificates.expired != self.has_expired(machine);
+                let changes = certificates.expired != self.has_expired_certificates(machine);
                 require(changes, ActionError::SameCertificates(machine))
             }
             DataChange::Restore(restore) => {
-                free(&restore.directory)?;
-                self.restored(restore)
+                check_unused(&restore.directory)?;
+                self.restore_data_dir(restore)
                     .map(|_| ())
                     .map_err(ActionError::CannotRestore)
             }
         }
     }
 
-    fn check_message(&self, id: FlightId, fault: MessageFault) -> Result<(), ActionError> {
+    fn check_message_fault(&self, id: FlightId, fault: MessageFault) -> Result<(), ActionError> {
         let flight = self.environment.network.flight(id);
         let flight = flight.ok_or(ActionError::NoSuchMessage(id))?;
         let held = flight.is_held_by(HeldBy::Hand);
@@ -179,8 +191,8 @@ impl World {
                 require(!cut, ActionError::LinkIsCut(from, to))?;
                 match to {
                     Address::Member(member) => {
-                        let runs = self.existing(member)?.server().is_some();
-                        require(runs, ActionError::NotRunning(member))
+                        let is_running = self.require_member(member)?.server().is_some();
+                        require(is_running, ActionError::NotRunning(member))
                     }
                     Address::Client(_) => Ok(()),
                 }
@@ -189,11 +201,11 @@ impl World {
     }
 
     /// Delays and shares have to be possible. Everything else has to make a difference to at least one of the links.
-    fn check_links(&self, links: &Links, fault: LinkFault) -> Result<(), ActionError> {
-        let ends = self.existing_links(links)?;
+    fn check_link_fault(&self, links: &Links, fault: LinkFault) -> Result<(), ActionError> {
+        let ends = self.require_links(links)?;
         let mut settings = ends.iter().map(|ends| self.link_settings(*ends));
         match fault {
-            LinkFault::Delay(latency_us, jitter_us) => short_enough([latency_us, jitter_us]),
+            LinkFault::Delay(latency_us, jitter_us) => check_delays([latency_us, jitter_us]),
             LinkFault::Lose(ppm) | LinkFault::Duplicate(ppm) => {
                 require(ppm <= PPM, ActionError::TooProbable(ppm))
             }
@@ -204,10 +216,10 @@ impl World {
         }
     }
 
-    fn check_groups(&self, groups: &[Vec<NodeId>]) -> Result<(), ActionError> {
+    fn check_partition(&self, groups: &[Vec<NodeId>]) -> Result<(), ActionError> {
         let mut named = BTreeSet::new();
         for id in groups.iter().flatten() {
-            self.existing(*id)?;
+            self.require_member(*id)?;
             require(named.insert(*id), ActionError::InTwoGroups(*id))?;
         }
         let rest = usize::from(named.len() < self.members.len());
@@ -215,28 +227,28 @@ impl World {
         require(sides >= 2, ActionError::OneSided)
     }
 
-    fn running_program(&self, run: RunId) -> Result<RunningProgram<'_>, ActionError> {
-        let running = self.programs().find(|running| running.run == run);
-        running.ok_or(ActionError::NoSuchRun(run))
+    fn running_program(&self, process: ProcessId) -> Result<RunningProgram<'_>, ActionError> {
+        let running = self.programs().find(|running| running.run == process);
+        running.ok_or(ActionError::NoSuchRun(process))
     }
 
-    fn existing(&self, id: NodeId) -> Result<&Member, ActionError> {
+    fn require_member(&self, id: NodeId) -> Result<&Member, ActionError> {
         self.member(id)
             .ok_or(ActionError::NoSuchMember(id, self.members.len()))
     }
 
     /// All of these links must be possible, and there must be at least one.
-    fn existing_links(&self, links: &Links) -> Result<Vec<(Address, Address)>, ActionError> {
+    fn require_links(&self, links: &Links) -> Result<Vec<(Address, Address)>, ActionError> {
         if let Links::Of(id) | Links::From(id) | Links::To(id) = links {
-            self.existing(*id)?;
+            self.require_member(*id)?;
         }
-        let ends = self.ends_of(links);
+        let ends = self.resolve_links(links);
         require(!ends.is_empty(), ActionError::NoLinks)?;
         for (from, to) in &ends {
             for end in [from, to] {
                 match end {
-                    Address::Member(id) => self.existing(*id).map(|_| ())?,
-                    Address::Client(id) => existing_client(*id)?,
+                    Address::Member(id) => self.require_member(*id).map(|_| ())?,
+                    Address::Client(id) => require_client(*id)?,
                 }
             }
             let member = matches!(from, Address::Member(_)) || matches!(to, Address::Member(_));
@@ -252,6 +264,6 @@ impl World {
     }
 }
 
-fn existing_client(id: ClientId) -> Result<(), ActionError> {
+fn require_client(id: ClientId) -> Result<(), ActionError> {
     require(id.0 < ClientId::COUNT, ActionError::NoSuchClient(id))
 }

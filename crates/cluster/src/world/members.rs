@@ -11,36 +11,36 @@ use std::ops::Index;
 /// The members in the order of their ids.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Members {
-    seats: Vec<Seat>,
+    slots: Vec<MemberSlot>,
     /// The timer that runs out first. Every step asks for it.
-    first: Option<(NodeId, EventKey)>,
+    earliest_timer: Option<(NodeId, EventKey)>,
 }
 
 /// A member, with the time at which the next timer of its node runs out.
 #[derive(Clone, Debug)]
-struct Seat {
+struct MemberSlot {
     member: Member,
     timer: Option<EventKey>,
 }
 
 impl Members {
     pub fn get(&self, id: NodeId) -> Option<&Member> {
-        let place = self.place_of(id)?;
-        Some(&self.seats[place].member)
+        let index = self.index_of(id)?;
+        Some(&self.slots[index].member)
     }
 
     pub fn get_mut(&mut self, id: NodeId) -> Option<&mut Member> {
-        let place = self.place_of(id)?;
-        Some(&mut self.seats[place].member)
+        let index = self.index_of(id)?;
+        Some(&mut self.slots[index].member)
     }
 
     /// All members, in the order of their ids.
     pub fn iter(&self) -> impl Iterator<Item = &Member> {
-        self.seats.iter().map(|seat| &seat.member)
+        self.slots.iter().map(|slot| &slot.member)
     }
 
     pub fn iter_mut(&mut self) -> impl Iterator<Item = &mut Member> {
-        self.seats.iter_mut().map(|seat| &mut seat.member)
+        self.slots.iter_mut().map(|slot| &mut slot.member)
     }
 
     pub fn ids(&self) -> impl Iterator<Item = NodeId> {
@@ -48,26 +48,26 @@ impl Members {
     }
 
     pub fn len(&self) -> usize {
-        self.seats.len()
+        self.slots.len()
     }
 
     /// Adds a member, whose id must be new.
     pub fn add(&mut self, member: Member) {
         let (id, timer) = (member.id(), None);
-        let place = self.ids().take_while(|other| *other < id).count();
-        self.seats.insert(place, Seat { member, timer });
+        let index = self.ids().take_while(|other| *other < id).count();
+        self.slots.insert(index, MemberSlot { member, timer });
     }
 
     /// The member whose timer runs out first.
-    pub fn first_timer(&self) -> Option<(NodeId, EventKey)> {
-        self.first
+    pub fn earliest_timer(&self) -> Option<(NodeId, EventKey)> {
+        self.earliest_timer
     }
 
     /// Notes that a member's timer has run out.
-    pub fn stop_timer(&mut self, id: NodeId) {
-        if let Some(place) = self.place_of(id) {
-            self.seats[place].timer = None;
-            self.find_first();
+    pub fn clear_timer(&mut self, id: NodeId) {
+        if let Some(index) = self.index_of(id) {
+            self.slots[index].timer = None;
+            self.update_earliest_timer();
         }
     }
 
@@ -79,34 +79,34 @@ impl Members {
         now: SimTime,
         reserve: impl FnOnce(SimTime) -> EventKey,
     ) {
-        let Some(place) = self.place_of(id) else {
+        let Some(index) = self.index_of(id) else {
             return;
         };
-        let Seat { member, timer } = &mut self.seats[place];
-        let at = member.next_timer().map(|at| at.max(now));
+        let MemberSlot { member, timer } = &mut self.slots[index];
+        let at = member.next_timer_deadline().map(|at| at.max(now));
         if at == timer.map(EventKey::time) {
             return;
         }
         *timer = at.map(reserve);
-        match (*timer, self.first) {
-            (Some(key), Some((_, first))) if key < first => self.first = Some((id, key)),
+        match (*timer, self.earliest_timer) {
+            (Some(key), Some((_, first))) if key < first => self.earliest_timer = Some((id, key)),
             // Most timers are postponed, and were not the first.
             (_, Some((first, _))) if first != id => {}
-            _ => self.find_first(),
+            _ => self.update_earliest_timer(),
         }
     }
 
-    fn find_first(&mut self) {
-        let timers = self.seats.iter();
-        let timers = timers.filter_map(|seat| Some((seat.member.id(), seat.timer?)));
-        self.first = timers.min_by_key(|(_, key)| *key);
+    fn update_earliest_timer(&mut self) {
+        let timers = self.slots.iter();
+        let timers = timers.filter_map(|slot| Some((slot.member.id(), slot.timer?)));
+        self.earliest_timer = timers.min_by_key(|(_, key)| *key);
     }
 
-    fn place_of(&self, id: NodeId) -> Option<usize> {
+    fn index_of(&self, id: NodeId) -> Option<usize> {
         // Ids count from 1, but a member that was added may never have been started.
-        let place = id.0.wrapping_sub(1) as usize;
-        match self.seats.get(place) {
-            Some(seat) if seat.member.id() == id => Some(place),
+        let index = id.0.wrapping_sub(1) as usize;
+        match self.slots.get(index) {
+            Some(slot) if slot.member.id() == id => Some(index),
             _ => self.ids().position(|other| other == id),
         }
     }
@@ -130,13 +130,13 @@ mod tests {
     use quorum_sim::EventQueue;
 
     #[test]
-    fn members_that_start_in_another_order_are_found_and_the_first_timer_of_all_is_known() {
+    fn out_of_order_adds_keep_lookup_and_timer_order() {
         let options = WorldOptions::with_members(3);
         let (mut members, mut queue) = (Members::default(), EventQueue::<()>::default());
         for id in [1, 2, 5, 4].map(NodeId) {
             let mut environment = Environment::default();
             let mut out = Effects::new(&mut environment, id, 1);
-            let mut member = Member::idle(id, id, &options, 1);
+            let mut member = Member::new_unstarted(id, id, &options, 1);
             member.start(&options, 1, &mut out);
             members.add(member);
             members.set_timer(id, SimTime::ZERO, |at| queue.reserve(at));
@@ -154,47 +154,47 @@ mod tests {
                 .all(|id| members.get(*id).is_none())
         );
         let timers = |members: &Members| -> Vec<_> {
-            let timers = members.seats.iter();
+            let timers = members.slots.iter();
             timers
-                .filter_map(|seat| Some((seat.timer?, seat.member.id())))
+                .filter_map(|slot| Some((slot.timer?, slot.member.id())))
                 .collect()
         };
         let mut left = timers(&members);
         left.sort();
         for (key, id) in left {
-            assert_eq!(members.first_timer(), Some((id, key)));
-            members.stop_timer(id);
+            assert_eq!(members.earliest_timer(), Some((id, key)));
+            members.clear_timer(id);
         }
         assert_eq!(
-            (members.first_timer(), timers(&members)),
+            (members.earliest_timer(), timers(&members)),
             (None, Vec::new())
         );
     }
 
     #[test]
-    fn the_first_timer_is_known_whoever_is_added_and_put_off() {
+    fn earliest_timer_tracks_adds_and_postponements() {
         let options = WorldOptions::with_members(5);
         for seed in 0..20 {
             let (mut members, mut queue) = (Members::default(), EventQueue::<()>::default());
             let first = |members: &Members| {
-                let timers = members.seats.iter();
-                let timers = timers.filter_map(|seat| Some((seat.member.id(), seat.timer?)));
+                let timers = members.slots.iter();
+                let timers = timers.filter_map(|slot| Some((slot.member.id(), slot.timer?)));
                 timers.min_by_key(|(_, key)| *key)
             };
             for id in options.member_ids() {
                 let mut environment = Environment::default();
                 let mut out = Effects::new(&mut environment, id, 1);
-                let mut member = Member::idle(id, id, &options, seed);
+                let mut member = Member::new_unstarted(id, id, &options, seed);
                 member.start(&options, seed, &mut out);
                 members.add(member);
                 members.set_timer(id, SimTime::ZERO, |at| queue.reserve(at));
-                assert_eq!(members.first_timer(), first(&members));
+                assert_eq!(members.earliest_timer(), first(&members));
             }
             for late in 1..10 {
-                let (id, key) = members.first_timer().unwrap();
+                let (id, key) = members.earliest_timer().unwrap();
                 let later = key.time().after(late * 1_000_000);
                 members.set_timer(id, later, |at| queue.reserve(at));
-                assert_eq!(members.first_timer(), first(&members));
+                assert_eq!(members.earliest_timer(), first(&members));
             }
         }
     }

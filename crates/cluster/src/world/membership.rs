@@ -1,19 +1,19 @@
 //! The membership of the cluster, as an observer sees it who knows all members.
 
 use super::World;
-use crate::member::{Member, Server, conf_at};
+use crate::member::{Member, Server, conf_state_at};
 use quorum_raft::{ConfState, Index, NodeId, Payload, Role};
 
 impl World {
     /// The configuration of the cluster: that of the leader; without a leader, that of the running
     /// member that has applied most; if none runs, the one on the disks.
-    pub fn conf(&self) -> ConfState {
-        match self.informed() {
+    pub fn conf_state(&self) -> ConfState {
+        match self.most_up_to_date_member() {
             Some((_, server)) => server.node().conf().clone(),
             None => {
-                let disks = self.members().map(Member::stored);
-                let furthest = disks.max_by_key(|stored| stored.hard_state.commit);
-                let conf = furthest.map(|stored| conf_at(stored, stored.hard_state.commit));
+                let disks = self.members().map(Member::persistent_state);
+                let furthest = disks.max_by_key(|state| state.hard_state.commit);
+                let conf = furthest.map(|state| conf_state_at(state, state.hard_state.commit));
                 conf.unwrap_or_default()
             }
         }
@@ -21,21 +21,21 @@ impl World {
 
     /// Returns whether all members go by the same configuration, and no change of it is in a log. A
     /// member that has not applied a change yet still campaigns by the old one.
-    pub fn is_settled(&self) -> bool {
-        let conf = self.conf();
+    pub fn is_membership_stable(&self) -> bool {
+        let conf = self.conf_state();
         let mut members = self.members().filter(|member| !member.was_removed());
         members.all(|member| match member.server() {
             Some(server) => {
                 let node = server.node();
-                let mut left = node.entries(node.applied_index().next()..);
+                let mut unapplied = node.entries(node.applied_index().next()..);
                 *node.conf() == conf
-                    && !left.any(|entry| matches!(entry.payload, Payload::ConfChange(_)))
+                    && !unapplied.any(|entry| matches!(entry.payload, Payload::ConfChange(_)))
             }
             None => {
-                let stored = member.stored();
-                [stored.hard_state.commit, Index(u64::MAX)]
+                let state = member.persistent_state();
+                [state.hard_state.commit, Index(u64::MAX)]
                     .into_iter()
-                    .all(|up_to| conf_at(stored, up_to) == conf)
+                    .all(|up_to| conf_state_at(state, up_to) == conf)
             }
         })
     }
@@ -50,14 +50,14 @@ impl World {
                 (running + runs, all + 1, term.max(latest))
             })
         };
-        let clusters = self.members().map(|member| member.owner().cluster);
+        let clusters = self.members().map(|member| member.data_dir_owner().cluster);
         clusters.max_by_key(weight)
     }
 
     /// The members whose data directories belong to a cluster.
     pub fn members_of(&self, cluster: u64) -> impl Iterator<Item = &Member> {
         let members = self.members();
-        members.filter(move |member| member.owner().cluster == cluster)
+        members.filter(move |member| member.data_dir_owner().cluster == cluster)
     }
 
     /// The leader that a majority of a cluster could follow: that of the highest term. (If the main cluster has no leader,
@@ -72,7 +72,7 @@ impl World {
     }
 
     /// The running member that knows the configuration best.
-    fn informed(&self) -> Option<(&Member, &Server)> {
+    fn most_up_to_date_member(&self) -> Option<(&Member, &Server)> {
         let applied = |member: &&Member| Some(member.server()?.node().applied_index());
         let best = self
             .leader()
@@ -81,19 +81,22 @@ impl World {
     }
 
     /// The members that were removed from the cluster, whether they know it or not.
-    pub fn removed(&self) -> Vec<NodeId> {
-        let conf = self.conf();
+    pub fn removed_members(&self) -> Vec<NodeId> {
+        let conf = self.conf_state();
         // A member of another cluster was not removed from this one.
-        let cluster = self.informed().map(|(member, _)| member.owner().cluster);
-        let is_here = |member: &&Member| cluster.is_none_or(|id| id == member.owner().cluster);
+        let cluster = self
+            .most_up_to_date_member()
+            .map(|(member, _)| member.data_dir_owner().cluster);
+        let is_in_cluster =
+            |member: &&Member| cluster.is_none_or(|id| id == member.data_dir_owner().cluster);
         let is_gone = |member: &&Member| member.was_removed() || !conf.is_member(member.id());
-        let gone = self.members().filter(is_here).filter(is_gone);
+        let gone = self.members().filter(is_in_cluster).filter(is_gone);
         gone.map(Member::id).collect()
     }
 
     /// The members to show: all except those that were removed and do not run.
-    pub fn present(&self) -> impl Iterator<Item = &Member> {
-        let removed = self.removed();
+    pub fn visible_members(&self) -> impl Iterator<Item = &Member> {
+        let removed = self.removed_members();
         let is_gone =
             move |member: &Member| member.server().is_none() && removed.contains(&member.id());
         self.members().filter(move |member| !is_gone(member))
@@ -103,11 +106,11 @@ impl World {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{Action, Launch, WorldOptions, usual_peer_url};
+    use crate::{Action, Launch, WorldOptions, default_peer_url};
     use quorum_sim::SimTime;
 
     #[test]
-    fn the_cluster_in_which_most_members_run_counts_even_without_a_leader() {
+    fn main_cluster_is_largest_even_without_leader() {
         let mut world = World::new(WorldOptions::with_members(5), 1).unwrap();
         world.advance_to(SimTime(1_000_000));
         let first = world.main_cluster().unwrap();
@@ -116,10 +119,10 @@ mod tests {
             world.leader_of(first).map(Member::id)
         );
         let machine = NodeId(5);
-        let usual = Launch::usual(machine, world.options());
+        let usual = Launch::for_machine(machine, world.options());
         let launch = Launch {
             data_dir: "other.etcd".to_owned(),
-            initial_cluster: format!("{}={}", usual.name, usual_peer_url(machine)),
+            initial_cluster: format!("{}={}", usual.name, default_peer_url(machine)),
             token: "other".to_owned(),
             ..usual
         };
@@ -132,6 +135,6 @@ mod tests {
         assert_eq!(world.main_cluster(), Some(first));
         assert!(world.leader_of(first).is_none(), "two of five are left");
         let alone = world.leader().unwrap();
-        assert!(alone.machine() == machine && alone.owner().cluster != first);
+        assert!(alone.machine() == machine && alone.data_dir_owner().cluster != first);
     }
 }

@@ -4,43 +4,43 @@
 //! the next event of the queue ([`World::step`]) or an action from outside ([`World::act`]), and
 //! each leaves its facts in the trace.
 
-mod act;
+mod actions;
+mod availability;
 mod check;
-mod clients;
+mod client_signals;
 mod connections;
-mod data;
+mod data_dirs;
+mod kubernetes;
 mod members;
 mod membership;
 mod messages;
+mod processes;
 mod retry;
-mod runs;
-mod shop;
-mod timed;
+mod timed_actions;
 mod workloads;
-mod writes;
 
-pub use runs::RunningProgram;
-pub use timed::ActiveFault;
+pub use processes::RunningProgram;
+pub use timed_actions::ActiveFault;
 
 use super::address::Address;
 use super::call::Call;
 use super::client::{ClientError, ClientId, Operation, OperationId, Outcome};
-use super::environment::{Alarm, Effect, Effects, Environment, Pending};
+use super::client_runtime::ClientProgram;
+use super::environment::{Effect, Effects, Environment, MemberTimer, ScheduledEvent};
 use super::member::{Directory, Member};
 use super::options::{WorldOptions, WorldOptionsError};
-use super::program::RunId;
-use super::running::ClientProgram;
-use super::trace::{Fact, Packet, SharedPacket, TraceEvent};
-use clients::Stopped;
+use super::program::ProcessId;
+use super::trace::{Packet, SharedPacket, TraceEvent, TraceEventKind};
+use client_signals::PausedClient;
+use kubernetes::KubernetesState;
 use members::Members;
 use quorum_kv::Caller;
 use quorum_raft::{NodeId, Role};
 use quorum_sim::{EventKey, FaultId, Flight, FlightId, Link, SimTime, SmallMap, rng_stream};
-use retry::Retry;
-use shop::Opened;
+use retry::RetryState;
 use std::sync::Arc;
-use timed::Timed;
-use workloads::Working;
+use timed_actions::TimedAction;
+use workloads::ActiveWorkload;
 
 /// A cluster, its clients and everything around them.
 #[derive(Debug)]
@@ -48,29 +48,29 @@ pub struct World {
     options: WorldOptions,
     environment: Environment,
     members: Members,
-    waiting: SmallMap<OperationId, Box<Operation>>,
+    pending_operations: SmallMap<OperationId, Box<Operation>>,
     /// Which of the waiting operations have failed, and are sent again.
-    retries: SmallMap<OperationId, Retry>,
-    runs: SmallMap<RunId, ClientProgram>,
-    run_count: u64,
-    workloads: SmallMap<ClientId, Working>,
+    retries: SmallMap<OperationId, RetryState>,
+    processes: SmallMap<ProcessId, ClientProgram>,
+    process_count: u64,
+    workloads: SmallMap<ClientId, ActiveWorkload>,
     workload_count: u64,
     /// The clients whose processes are stopped.
-    stopped: SmallMap<ClientId, Stopped>,
+    paused_clients: SmallMap<ClientId, PausedClient>,
     /// When a link between members was last repaired, or a certificate renewed.
-    mended_at: SimTime,
+    last_healed_at: SimTime,
     /// Faults with a limited duration, and planned actions.
-    timed: SmallMap<FaultId, Timed>,
-    given: u64,
+    timed_actions: SmallMap<FaultId, TimedAction>,
+    fault_count: u64,
     /// Data directories that belong to no member, by name.
-    shelf: SmallMap<String, Directory>,
+    detached_data_dirs: SmallMap<String, Directory>,
     /// The machines whose certificates have expired, and since when.
-    expired: SmallMap<NodeId, SimTime>,
+    certs_expired_at: SmallMap<NodeId, SimTime>,
     /// Members whose process has ended, and the first message that was sent after the last time.
-    ended: SmallMap<NodeId, FlightId>,
+    first_message_after_exit: SmallMap<NodeId, FlightId>,
     /// The names with which `etcdctl` has added members, by their first peer URL.
-    added_names: SmallMap<String, String>,
-    shop: Option<Box<Opened>>,
+    added_member_names: SmallMap<String, String>,
+    kubernetes: Option<Box<KubernetesState>>,
 }
 
 // A derived `clone` is `#[inline]`, so each crate that calls it compiles its own copy, of 40 kB of Wasm. A page would load
@@ -82,21 +82,21 @@ impl Clone for World {
             options: self.options.clone(),
             environment: self.environment.clone(),
             members: self.members.clone(),
-            waiting: self.waiting.clone(),
+            pending_operations: self.pending_operations.clone(),
             retries: self.retries.clone(),
-            runs: self.runs.clone(),
-            run_count: self.run_count,
+            processes: self.processes.clone(),
+            process_count: self.process_count,
             workloads: self.workloads.clone(),
             workload_count: self.workload_count,
-            stopped: self.stopped.clone(),
-            mended_at: self.mended_at,
-            timed: self.timed.clone(),
-            given: self.given,
-            shelf: self.shelf.clone(),
-            expired: self.expired.clone(),
-            ended: self.ended.clone(),
-            added_names: self.added_names.clone(),
-            shop: self.shop.clone(),
+            paused_clients: self.paused_clients.clone(),
+            last_healed_at: self.last_healed_at,
+            timed_actions: self.timed_actions.clone(),
+            fault_count: self.fault_count,
+            detached_data_dirs: self.detached_data_dirs.clone(),
+            certs_expired_at: self.certs_expired_at.clone(),
+            first_message_after_exit: self.first_message_after_exit.clone(),
+            added_member_names: self.added_member_names.clone(),
+            kubernetes: self.kubernetes.clone(),
         }
     }
 }
@@ -111,28 +111,28 @@ impl World {
         let mut world = World {
             environment: Environment::new(seed, options.client_network),
             members: Members::default(),
-            waiting: SmallMap::default(),
+            pending_operations: SmallMap::default(),
             retries: SmallMap::default(),
-            runs: SmallMap::default(),
-            run_count: 0,
+            processes: SmallMap::default(),
+            process_count: 0,
             workloads: SmallMap::default(),
             workload_count: 0,
-            stopped: SmallMap::default(),
-            mended_at: SimTime::ZERO,
-            timed: SmallMap::default(),
-            given: 0,
-            shelf: SmallMap::default(),
-            expired: SmallMap::default(),
-            ended: SmallMap::default(),
-            added_names: SmallMap::default(),
-            shop: None,
+            paused_clients: SmallMap::default(),
+            last_healed_at: SimTime::ZERO,
+            timed_actions: SmallMap::default(),
+            fault_count: 0,
+            detached_data_dirs: SmallMap::default(),
+            certs_expired_at: SmallMap::default(),
+            first_message_after_exit: SmallMap::default(),
+            added_member_names: SmallMap::default(),
+            kubernetes: None,
             options,
         };
         let ids: Vec<NodeId> = world.options.member_ids().collect();
-        world.wire_members(&ids);
+        world.ensure_member_links(&ids);
         for id in ids {
-            world.seat(id, id);
-            world.start(id);
+            world.ensure_member(id, id);
+            world.start_member(id);
         }
         Ok(world)
     }
@@ -159,7 +159,7 @@ impl World {
 
     /// When the next event is due; `None` if nothing will happen without an action.
     pub fn next_time(&self) -> Option<SimTime> {
-        let timer = self.members.first_timer().map(|(_, key)| key);
+        let timer = self.members.earliest_timer().map(|(_, key)| key);
         let event = self.environment.queue.peek().map(|(key, _)| key);
         timer.into_iter().chain(event).min().map(EventKey::time)
     }
@@ -179,7 +179,8 @@ impl World {
     pub fn leader(&self) -> Option<&Member> {
         let size = |leader: &Member| {
             let of_cluster = |member: &&Member| {
-                member.server().is_some() && member.owner().cluster == leader.owner().cluster
+                member.server().is_some()
+                    && member.data_dir_owner().cluster == leader.data_dir_owner().cluster
             };
             self.members.iter().filter(of_cluster).count()
         };
@@ -196,7 +197,9 @@ impl World {
 
     /// All messages that are on their way, in the order in which they were sent, except that those
     /// that are or were held come first.
-    pub fn flights(&self) -> impl Iterator<Item = (FlightId, &Flight<Address, SharedPacket>)> {
+    pub fn messages_in_flight(
+        &self,
+    ) -> impl Iterator<Item = (FlightId, &Flight<Address, SharedPacket>)> {
         self.environment.network.flights()
     }
 
@@ -212,16 +215,18 @@ impl World {
     }
 
     /// The operations that wait for an answer, oldest first.
-    pub fn waiting(&self) -> impl Iterator<Item = &Operation> {
-        self.waiting.values().map(|operation| &**operation)
+    pub fn pending_operations(&self) -> impl Iterator<Item = &Operation> {
+        self.pending_operations
+            .values()
+            .map(|operation| &**operation)
     }
 
     /// Makes copies of the world cheaper: members share the memory of what they have in common.
     /// Nothing that can be seen changes.
-    pub fn share(&mut self) {
+    pub fn share_memory(&mut self) {
         let logs = self
             .members()
-            .map(|member| (member.stored(), member.disk()));
+            .map(|member| (member.persistent_state(), member.disk()));
         let longest = logs.max_by_key(|(log, _)| log.entries.last().map(|last| last.index));
         let servers = self.members().filter_map(Member::server);
         let newest = servers.max_by_key(|server| server.node().applied_index());
@@ -231,14 +236,14 @@ impl World {
         );
         if let Some((log, disk)) = log {
             for member in self.members.iter_mut() {
-                member.share_with((&log, &disk), store.as_ref());
+                member.share_memory_with((&log, &disk), store.as_ref());
             }
         }
     }
 
-    /// Returns whether all running members have applied the same entries, so that [`World::share`]
+    /// Returns whether all running members have applied the same entries, so that [`World::share_memory`]
     /// finds most.
-    pub fn is_level(&self) -> bool {
+    pub fn is_converged(&self) -> bool {
         let servers = self.members().filter_map(Member::server);
         let mut applied = servers.map(|server| server.node().applied_index());
         let first = applied.next();
@@ -252,67 +257,74 @@ impl World {
 
     /// Like [`World::take_trace`], for a caller that does this after every step: the facts replace
     /// the contents of the list, whose memory is used again.
-    pub fn swap_trace(&mut self, facts: &mut Vec<TraceEvent>) {
-        facts.clear();
-        std::mem::swap(&mut self.environment.trace, facts);
+    pub fn swap_trace(&mut self, events: &mut Vec<TraceEvent>) {
+        events.clear();
+        std::mem::swap(&mut self.environment.trace, events);
     }
 
     /// Runs the next event. Returns `false` if there is none: nothing will ever happen again
     /// without an action.
     pub fn step(&mut self) -> bool {
-        let timer = self.members.first_timer();
+        let timer = self.members.earliest_timer();
         let next = self.environment.queue.peek().map(|(key, _)| key);
         if let Some((id, key)) = timer
             && next.is_none_or(|next| key < next)
         {
             self.environment.now = key.time();
             self.environment.steps += 1;
-            self.members.stop_timer(id);
-            self.with_member(id, |member, out| member.wake(out));
+            self.members.clear_timer(id);
+            self.with_member(id, |member, out| member.advance_timers(out));
         } else if let Some((time, event)) = self.environment.queue.pop() {
             self.environment.now = time;
             self.environment.steps += 1;
-            self.happen(event);
+            self.handle_event(event);
         } else {
             return false;
         }
-        self.drop_dead();
+        self.drop_stale_events();
         true
     }
 
-    fn happen(&mut self, event: Pending) {
-        let Some(event) = self.put_off(event) else {
+    fn handle_event(&mut self, event: ScheduledEvent) {
+        let Some(event) = self.defer_if_paused(event) else {
             return;
         };
         match event {
-            Pending::Land(flight) => self.land(flight),
-            Pending::Alarm(id, starts, alarm) => {
-                if self.members[id].starts() == starts {
-                    if matches!(alarm, Alarm::Advance(_)) {
-                        self.tell_peers(id);
+            ScheduledEvent::MessageArrival(flight) => self.handle_arrival(flight),
+            ScheduledEvent::MemberTimer(id, incarnation, member_timer) => {
+                if self.members[id].starts() == incarnation {
+                    if matches!(member_timer, MemberTimer::AdvanceElectionTicks(_)) {
+                        self.update_active_peers(id);
                     }
-                    self.with_member(id, |member, out| member.alarm(alarm, out));
+                    self.with_member(id, |member, out| member.handle_timer(member_timer, out));
                 }
             }
-            Pending::ClientTimeout(operation) => {
+            ScheduledEvent::ClientTimeout(operation) => {
                 // The time limit travels with the call, so the member knows, too, when it is
                 // reached.
-                let asked = self.waiting.get(&operation).map(|asked| asked.member);
-                if let Some(member) = asked.and_then(|id| self.members.get_mut(id))
+                let target = self
+                    .pending_operations
+                    .get(&operation)
+                    .map(|target| target.member);
+                if let Some(member) = target.and_then(|id| self.members.get_mut(id))
                     && self.options.behaviour().expired_calls_are_forgotten()
                 {
-                    member.forget(operation);
+                    member.cancel_call(operation);
                 }
                 let outcome = Outcome::Failed(ClientError::DeadlineExceeded);
-                self.finish(operation, outcome);
+                self.finish_operation(operation, outcome);
             }
-            Pending::Retry(operation) => self.retry(operation),
-            Pending::Work(client, number) => self.work(client, number),
-            Pending::WorkRetry(client, number, turn) => self.retry_work(client, number, turn),
-            Pending::Run(run, timer) => {
-                self.with_run(run, |run, out| run.timer(out, timer));
+            ScheduledEvent::RetryRequest(operation) => self.retry_operation(operation),
+            ScheduledEvent::WorkloadRequest(client, number) => {
+                self.issue_workload_request(client, number)
             }
-            Pending::Timed(fault) => self.timed_event(fault),
+            ScheduledEvent::WorkloadRetry(client, number, turn) => {
+                self.retry_workload_request(client, number, turn)
+            }
+            ScheduledEvent::ProcessTimer(process, timer) => {
+                self.with_process(process, |process, out| process.handle_timer(out, timer));
+            }
+            ScheduledEvent::TimedAction(fault) => self.handle_timed_action(fault),
         }
     }
 
@@ -320,10 +332,12 @@ impl World {
     /// retries of operations that have ended. (To look for each when its operation ends would cost
     /// more.)
     #[inline]
-    fn drop_dead(&mut self) {
-        while let Some((_, Pending::ClientTimeout(operation) | Pending::Retry(operation))) =
-            self.environment.queue.peek()
-            && !self.is_waiting(*operation)
+    fn drop_stale_events(&mut self) {
+        while let Some((
+            _,
+            ScheduledEvent::ClientTimeout(operation) | ScheduledEvent::RetryRequest(operation),
+        )) = self.environment.queue.peek()
+            && !self.is_operation_pending(*operation)
         {
             self.environment.queue.pop();
         }
@@ -332,8 +346,8 @@ impl World {
     /// Returns whether an operation has not ended. (Not inlined into the loop above: every step
     /// goes through that, and seldom asks.)
     #[inline(never)]
-    fn is_waiting(&self, operation: OperationId) -> bool {
-        self.waiting.get(&operation).is_some()
+    fn is_operation_pending(&self, operation: OperationId) -> bool {
+        self.pending_operations.get(&operation).is_some()
     }
 
     /// Runs all events that are due until `time`, and stays there.
@@ -356,30 +370,30 @@ impl World {
     }
 
     /// Creates the links between all members.
-    fn wire_members(&mut self, ids: &[NodeId]) {
+    fn ensure_member_links(&mut self, ids: &[NodeId]) {
         for from in ids.iter().copied() {
             for to in ids.iter().copied().filter(|to| *to != from) {
-                let (outer, inner) = (Address::Member(from), Address::Member(to));
-                if self.environment.network.link(outer, inner).is_none() {
+                let (sender, receiver) = (Address::Member(from), Address::Member(to));
+                if self.environment.network.link(sender, receiver).is_none() {
                     let rng = rng_stream(self.seed(), "member link", [from.0, to.0]);
                     let network = &mut self.environment.network;
-                    network.add_link(outer, inner, self.options.network, rng);
+                    network.add_link(sender, receiver, self.options.network, rng);
                 }
             }
         }
     }
 
     /// Sends a request of a client.
-    fn call(
+    fn begin_operation(
         &mut self,
         client: ClientId,
         member: NodeId,
         call: Arc<Call>,
         deadline: SimTime,
     ) -> OperationId {
-        self.environment.wire_client(client, member);
-        let id = self.environment.next_operation();
-        self.note(Fact::Called {
+        self.environment.ensure_client_links(client, member);
+        let id = self.environment.next_operation_id();
+        self.emit(TraceEventKind::Called {
             operation: id,
             client,
             member,
@@ -388,7 +402,7 @@ impl World {
         });
         self.environment
             .queue
-            .schedule(deadline, Pending::ClientTimeout(id));
+            .schedule(deadline, ScheduledEvent::ClientTimeout(id));
         let packet = Packet::Request {
             operation: id,
             call: call.clone(),
@@ -402,28 +416,28 @@ impl World {
             called: self.environment.now,
             returned: None,
         });
-        self.waiting.insert(id, operation);
+        self.pending_operations.insert(id, operation);
         self.send(client, member, packet);
         id
     }
 
     /// Ends an operation for its client, unless it has ended before.
-    fn finish(&mut self, operation: OperationId, outcome: Outcome) {
-        let Some(ended) = self.waiting.remove(&operation) else {
+    fn finish_operation(&mut self, operation: OperationId, outcome: Outcome) {
+        let Some(ended) = self.pending_operations.remove(&operation) else {
             return;
         };
         self.retries.remove(&operation);
-        self.learn(&ended, &outcome);
-        self.note(Fact::Returned {
+        self.record_workload_outcome(&ended, &outcome);
+        self.emit(TraceEventKind::Returned {
             operation,
             client: ended.client,
             outcome: outcome.clone(),
         });
-        self.maybe_retry_work(&ended, &outcome);
+        self.maybe_retry_workload_request(&ended, &outcome);
     }
 
     /// Starts the process of a member.
-    fn start(&mut self, id: NodeId) {
+    fn start_member(&mut self, id: NodeId) {
         let (options, seed) = (self.options.clone(), self.seed());
         self.with_member(id, |member, out| {
             member.start(&options, seed, out);
@@ -435,15 +449,15 @@ impl World {
         if let Some(member) = self.members.get_mut(id) {
             let mut out = Effects::new(&mut self.environment, id, member.starts());
             act(member, &mut out);
-            self.finish_turn(id);
+            self.finish_member_step(id);
         }
     }
 
     /// Carries out the effects that had to wait, and sets the member's timer to when its node needs
     /// it.
-    fn finish_turn(&mut self, id: NodeId) {
-        if let Some(rest) = self.environment.take_rest() {
-            self.carry_out(id, rest);
+    fn finish_member_step(&mut self, id: NodeId) {
+        if let Some(deferred) = self.environment.take_deferred_effects() {
+            self.execute_effects(id, deferred);
         }
         let queue = &mut self.environment.queue;
         self.members
@@ -451,12 +465,12 @@ impl World {
     }
 
     /// Carries out the effects that had to wait until a member had acted.
-    fn carry_out(&mut self, id: NodeId, effects: Vec<Effect>) {
+    fn execute_effects(&mut self, id: NodeId, effects: Vec<Effect>) {
         for effect in effects {
             match effect {
-                Effect::Note(fact) => {
-                    let has_ended = matches!(fact, Fact::Crashed { .. });
-                    self.note(fact);
+                Effect::Emit(kind) => {
+                    let has_ended = matches!(kind, TraceEventKind::Crashed { .. });
+                    self.emit(kind);
                     if has_ended {
                         self.close_connections(id);
                     }
@@ -465,21 +479,23 @@ impl World {
                 Effect::Schedule(time, event) => {
                     self.environment.queue.schedule(time, event);
                 }
-                Effect::Leave => self.with_member(id, |member, out| member.leave(out)),
-                Effect::Stop => {
+                Effect::ExitRemoved => {
+                    self.with_member(id, |member, out| member.exit_after_removal(out))
+                }
+                Effect::Shutdown => {
                     if self.members[id].server().is_some() {
                         self.with_member(id, |member, out| member.crash(false, out));
                     }
                 }
-                Effect::Fail(why) => {
-                    self.with_member(id, |member, out| member.fail(why, out));
+                Effect::ExitWithError(reason) => {
+                    self.with_member(id, |member, out| member.exit_with_panic(reason, out));
                 }
             }
         }
     }
 
-    fn note(&mut self, fact: Fact) {
-        self.environment.note(fact);
+    fn emit(&mut self, kind: TraceEventKind) {
+        self.environment.emit(kind);
     }
 
     fn send(

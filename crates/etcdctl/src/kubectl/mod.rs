@@ -6,7 +6,7 @@ mod read;
 pub(crate) use read::Line;
 pub use read::read_kubectl;
 
-use quorum_cluster::shop::pod_number;
+use quorum_cluster::kubernetes::pod_number;
 
 /// The words that can follow these arguments. `keys`: those that etcd has.
 pub(crate) fn next_words(args: &[String], keys: &[String]) -> Vec<String> {

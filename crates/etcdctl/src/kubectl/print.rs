@@ -2,8 +2,10 @@
 
 use super::Line;
 use crate::output::{Output, Stop, exit};
-use quorum_cluster::shop::{Kubectl, Objects, Resource, pod_name};
-use quorum_cluster::{Answer, ClientError, ClientId, End, ProgramError, ProgramEvent};
+use quorum_cluster::kubernetes::{Kubectl, Objects, Resource, pod_name};
+use quorum_cluster::{
+    CallResponse, ClientError, ClientId, ProgramError, ProgramEvent, ProgramExit,
+};
 use quorum_kv::ResponseBody;
 
 type Row = Vec<String>;
@@ -19,20 +21,24 @@ impl Line {
                 Ok(()) => return Ok(()),
                 Err(error) => error,
             },
-            ProgramEvent::Ended(End::Done) => return Err(Stop::Exit(0)),
-            ProgramEvent::Ended(End::Interrupted) => return Err(Stop::Exit(exit::KILLED)),
-            ProgramEvent::Ended(End::Failed(ProgramError::Call(error))) => failure(*error),
-            ProgramEvent::Ended(End::Failed(_)) => failure(ClientError::ConnectionLost),
+            ProgramEvent::Ended(ProgramExit::Done) => return Err(Stop::Exit(0)),
+            ProgramEvent::Ended(ProgramExit::Interrupted) => return Err(Stop::Exit(exit::KILLED)),
+            ProgramEvent::Ended(ProgramExit::Failed(ProgramError::Call(error))) => failure(*error),
+            ProgramEvent::Ended(ProgramExit::Failed(_)) => failure(ClientError::ConnectionLost),
             _ => return Ok(()),
         };
         out.error(&error);
         Err(Stop::Exit(exit::ERROR))
     }
 
-    fn answered(&self, answer: &Answer, out: &mut Output) -> Result<(), String> {
+    fn answered(&self, answer: &CallResponse, out: &mut Output) -> Result<(), String> {
         match (&self.command, answer.response().map(|it| &it.body)) {
             (Kubectl::Get(resource), Some(ResponseBody::Range(range))) => {
-                return self.list(*resource, &Objects::of(&range.kvs, answer.revision()), out);
+                return self.list(
+                    *resource,
+                    &Objects::from_kvs(&range.kvs, answer.revision()),
+                    out,
+                );
             }
             (Kubectl::DeletePod(name), Some(ResponseBody::DeleteRange(done))) => match done.deleted
             {
@@ -105,7 +111,7 @@ fn nodes(objects: &Objects) -> Vec<Row> {
 }
 
 fn deployments(objects: &Objects) -> Vec<Row> {
-    let (pods, available) = (objects.pods.len(), objects.available().len());
+    let (pods, available) = (objects.pods.len(), objects.available_pods().len());
     let row = |wanted: u64| {
         let ready = format!("{available}/{wanted}");
         vec![

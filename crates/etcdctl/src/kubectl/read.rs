@@ -1,6 +1,6 @@
 //! Reads the arguments of `kubectl`.
 
-use quorum_cluster::shop::{Kubectl, MAX_PODS, Resource};
+use quorum_cluster::kubernetes::{Kubectl, MAX_PODS, Resource};
 
 /// What follows every error about something that real kubectl may know.
 const KNOWN: &str = "supported commands: get pods, get nodes, get deployments (each with -o wide), scale deployment shop --replicas=N, delete pod NAME";

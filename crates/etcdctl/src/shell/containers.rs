@@ -130,7 +130,7 @@ fn member_in<'a>(container: &str, env: &'a Env) -> Result<Option<&'a Member>, St
 
 /// The id of a member's container.
 fn id(member: &Member) -> String {
-    format!("{:012x}", member.owner().member >> 16)
+    format!("{:012x}", member.data_dir_owner().member >> 16)
 }
 
 /// Runs a subcommand other than `exec`, and returns its output. `ps` lists the container on the machine that the console

@@ -16,7 +16,7 @@ use crate::saved::SavedFile;
 use crate::utl;
 use crate::v2;
 use crate::v3;
-use quorum_cluster::{self as cluster, ClientError, End, ProgramError, ProgramEvent};
+use quorum_cluster::{self as cluster, ClientError, ProgramError, ProgramEvent, ProgramExit};
 use std::collections::VecDeque;
 use std::mem::take;
 use std::slice::from_ref;
@@ -387,7 +387,7 @@ impl Process {
                 error: Some(error),
                 ..
             } if *error == ClientError::DeadlineExceeded.to_string() => from_ref(endpoint),
-            ProgramEvent::Ended(End::Failed(error)) if is_late(error) => &self.endpoints,
+            ProgramEvent::Ended(ProgramExit::Failed(error)) if is_late(error) => &self.endpoints,
             _ => return false,
         };
         // Only requests with one answer are logged like this.

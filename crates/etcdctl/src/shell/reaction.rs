@@ -2,7 +2,9 @@
 
 use crate::output::{Output, Stream};
 use crate::saved::SavedFile;
-use quorum_cluster::{self as cluster, Action, ActionError, DataChange, Launch, Program, RunId};
+use quorum_cluster::{
+    self as cluster, Action, ActionError, DataChange, Launch, ProcessId, Program,
+};
 use quorum_raft::NodeId;
 use std::mem::take;
 
@@ -35,8 +37,8 @@ impl Reaction {
     /// `programs`: those that the command has started. The next one gets the id `next`.
     pub fn carry_out(
         &mut self,
-        programs: &mut Vec<RunId>,
-        mut next: RunId,
+        programs: &mut Vec<ProcessId>,
+        mut next: ProcessId,
         run: impl Fn(Program) -> Action,
         mut act: impl FnMut(Action) -> Result<(), ActionError>,
     ) -> Vec<ActionError> {

@@ -3,12 +3,12 @@
 use crate::go;
 use crate::output::Stop;
 use crate::printer::{Printer, Spawn};
-use quorum_cluster::{Header, WatchAnswer};
+use quorum_cluster::{Header, WatchResponse};
 use quorum_kv::{Event, EventType};
 use serde_json::{Value, json};
 
 impl Printer {
-    pub fn watch(&mut self, header: &Header, watch: &WatchAnswer) -> Result<(), Stop> {
+    pub fn watch(&mut self, header: &Header, watch: &WatchResponse) -> Result<(), Stop> {
         // If a watch was refused or lost, etcd's client only passes on the reason, without a header.
         let refused = watch.canceled.is_some() && watch.compact_revision == 0;
         let header = if refused { &Header::default() } else { header };
@@ -46,7 +46,7 @@ fn event_name(kind: EventType) -> &'static str {
 }
 
 /// The command of a watch, once for each event.
-pub(crate) fn spawns(command: &[String], header: &Header, watch: &WatchAnswer) -> Vec<Spawn> {
+pub(crate) fn spawns(command: &[String], header: &Header, watch: &WatchResponse) -> Vec<Spawn> {
     let spawn = |event: &Event| Spawn {
         words: command.to_vec(),
         env: vec![

@@ -7,7 +7,7 @@ use crate::command::{Call, Command, Step};
 use crate::flags::Flag;
 use crate::output::{Stop, exit, fail};
 use crate::printer::v2::V2Subcommand;
-use quorum_cluster::{self as cluster, V2Job, V2Wait};
+use quorum_cluster::{self as cluster, V2ClientSubcommand, V2Wait};
 use quorum_kv::{Request, V2Method, V2Request};
 
 pub(crate) static ROOT: Command = Command::new(
@@ -41,7 +41,7 @@ pub(crate) static ROOT: Command = Command::new(
     Command::new("cluster-health", "Check the cluster's health")
         .run(|call| {
             let subcommand = V2Subcommand::ClusterHealth(None);
-            job(call, V2Job::ClusterHealth, subcommand)
+            job(call, V2ClientSubcommand::ClusterHealth, subcommand)
         })
         .flags(&[Flag::off("forever", "repeat every 10 seconds").short('f')]),
     Command::new("mk <key> <value>", "Create a new key")
@@ -220,7 +220,7 @@ fn directory(call: &mut Call, prev_exist: Option<bool>) -> Result<Step, Stop> {
 
 fn write(call: &mut Call, request: V2Request, subcommand: V2Subcommand) -> Result<Step, Stop> {
     let request = cluster::Call::Store(Request::V2(request));
-    job(call, V2Job::Call(request), subcommand)
+    job(call, V2ClientSubcommand::Call(request), subcommand)
 }
 
 fn read(call: &mut Call, path: String, subcommand: V2Subcommand) -> Result<Step, Stop> {
@@ -235,7 +235,7 @@ fn read(call: &mut Call, path: String, subcommand: V2Subcommand) -> Result<Step,
     } else {
         cluster::Call::V2Get(request)
     };
-    job(call, V2Job::Call(request), subcommand)
+    job(call, V2ClientSubcommand::Call(request), subcommand)
 }
 
 fn watch(call: &mut Call, key: String, subcommand: V2Subcommand) -> Result<Step, Stop> {
@@ -247,5 +247,5 @@ fn watch(call: &mut Call, key: String, subcommand: V2Subcommand) -> Result<Step,
     };
     // Watches forever even without `--forever`: the printer ends the command at the first change that
     // is not one of a directory.
-    job(call, V2Job::WatchForever(wait), subcommand)
+    job(call, V2ClientSubcommand::WatchForever(wait), subcommand)
 }

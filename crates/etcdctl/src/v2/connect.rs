@@ -6,7 +6,7 @@ use crate::go;
 use crate::output::{Stop, exit, fail};
 use crate::printer::v2::{V2Printer, V2Subcommand};
 use crate::printer::{Printer, Subcommand};
-use quorum_cluster::{Job, Login, Program, V2Job};
+use quorum_cluster::{ClientSubcommand, Login, Program, V2ClientSubcommand};
 
 /// An error as the version 2 API prints it: with two spaces after `Error:`.
 pub(super) fn fail2<T>(code: u8, message: &str) -> Result<T, Stop> {
@@ -56,7 +56,11 @@ fn endpoints(call: &mut Call) -> Result<Vec<String>, Stop> {
 }
 
 /// Asks the cluster, and prints the answer as `subcommand` says.
-pub(super) fn job(call: &mut Call, job: V2Job, subcommand: V2Subcommand) -> Result<Step, Stop> {
+pub(super) fn job(
+    call: &mut Call,
+    job: V2ClientSubcommand,
+    subcommand: V2Subcommand,
+) -> Result<Step, Stop> {
     let endpoints = endpoints(call)?;
     let user = call.text("username").split_once(':');
     let user = user.map(|(name, password)| Login {
@@ -78,7 +82,7 @@ pub(super) fn job(call: &mut Call, job: V2Job, subcommand: V2Subcommand) -> Resu
     let program = Program {
         user,
         command_timeout_us: call.span("total-timeout"),
-        ..Program::new(endpoints, Job::V2(job))
+        ..Program::new(endpoints, ClientSubcommand::V2(job))
     };
     let printer = Printer {
         subcommand: Subcommand::V2(printer),

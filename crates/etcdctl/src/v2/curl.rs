@@ -6,7 +6,7 @@ use crate::output::Output;
 use crate::paths::absolute;
 use crate::printer::v2::HttpRequest;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
-use quorum_cluster::{self as cluster, MemberInfo, V2Job};
+use quorum_cluster::{self as cluster, MemberInfo, V2ClientSubcommand};
 use quorum_kv::{Request, V2Method, V2Request};
 use serde_json::json;
 use std::slice::from_ref;
@@ -36,28 +36,30 @@ fn print(out: &mut Output, endpoint: &str, (method, rest): &HttpRequest) {
 }
 
 /// The first request of a job after the one for the list of members.
-pub(super) fn request(job: &V2Job) -> HttpRequest {
+pub(super) fn request(job: &V2ClientSubcommand) -> HttpRequest {
     let get = |path: &str| ("GET", path.to_owned());
     let peers = |urls: &[String]| body(&written(&json!({ "peerURLs": urls })));
     match job {
-        V2Job::Call(cluster::Call::V2Get(request)) => keys(request, false),
-        V2Job::Call(cluster::Call::Store(Request::V2(request))) => keys(request, true),
-        V2Job::Watch(wait) | V2Job::WatchForever(wait) => {
+        V2ClientSubcommand::Call(cluster::Call::V2Get(request)) => keys(request, false),
+        V2ClientSubcommand::Call(cluster::Call::Store(Request::V2(request))) => keys(request, true),
+        V2ClientSubcommand::Watch(wait) | V2ClientSubcommand::WatchForever(wait) => {
             let (path, index) = (key_path(&wait.key), wait.index.unwrap_or(0));
             let recursive = wait.recursive;
             get(&format!(
                 "{path}?recursive={recursive}&wait=true&waitIndex={index}"
             ))
         }
-        V2Job::Members => get("/v2/members/leader"),
-        V2Job::ClusterHealth => get("/health"),
-        V2Job::MemberAdd(url) => ("POST", format!("/v2/members{}", peers(from_ref(url)))),
-        V2Job::MemberUpdate(urls) => {
+        V2ClientSubcommand::Members => get("/v2/members/leader"),
+        V2ClientSubcommand::ClusterHealth => get("/health"),
+        V2ClientSubcommand::MemberAdd(url) => {
+            ("POST", format!("/v2/members{}", peers(from_ref(url))))
+        }
+        V2ClientSubcommand::MemberUpdate(urls) => {
             let body = peers(&urls.peer_urls);
             ("PUT", format!("/v2/members/{:x}{body}", urls.id))
         }
-        V2Job::MemberRemove(id) => ("DELETE", format!("/v2/members/{id:x}")),
-        V2Job::Call(_) => get("/v2/members"),
+        V2ClientSubcommand::MemberRemove(id) => ("DELETE", format!("/v2/members/{id:x}")),
+        V2ClientSubcommand::Call(_) => get("/v2/members"),
     }
 }
 

@@ -11,7 +11,7 @@ use crate::printer::v2::{Checked, V2Printer, V2Subcommand};
 use crate::show::join_settings;
 use quorum_base::SharedSort;
 use quorum_cluster::{
-    AnswerBody, ClientError, End, MemberInfo, ProgramError, ProgramEvent, V2Failure,
+    CallResponseBody, ClientError, MemberInfo, ProgramError, ProgramEvent, ProgramExit, V2Failure,
 };
 use quorum_kv::{ResponseBody, V2Action, V2Event, V2Response};
 use serde_json::json;
@@ -32,20 +32,20 @@ impl V2Printer {
     pub fn see(&mut self, event: &ProgramEvent, out: &mut Output) -> Result<(), Stop> {
         match event {
             ProgramEvent::Answered { answer, .. } => match &answer.body {
-                AnswerBody::Store(response) => {
+                CallResponseBody::Store(response) => {
                     if let ResponseBody::V2(response) = &response.body {
                         return self.key_answer(response, out);
                     }
                 }
-                AnswerBody::V2(response) => return self.key_answer(response, out),
-                AnswerBody::Members { member, members } => {
+                CallResponseBody::V2(response) => return self.key_answer(response, out),
+                CallResponseBody::Members { member, members } => {
                     if let Some(request) = self.request.take() {
                         curl::after_sync(out, members, &request);
                     }
                     return self.members(member.as_deref(), members, out);
                 }
-                AnswerBody::Leader(leader) => self.list_members(leader.as_deref(), out),
-                AnswerBody::Health(healthy) => self.checked(Ok(*healthy), out),
+                CallResponseBody::Leader(leader) => self.list_members(leader.as_deref(), out),
+                CallResponseBody::Health(healthy) => self.checked(Ok(*healthy), out),
                 _ => {}
             },
             ProgramEvent::Failed { endpoint, error } => {
@@ -260,12 +260,13 @@ impl V2Printer {
         });
     }
 
-    fn ended(&mut self, end: &End, out: &mut Output) -> Result<(), Stop> {
+    fn ended(&mut self, end: &ProgramExit, out: &mut Output) -> Result<(), Stop> {
         match (end, &mut self.subcommand) {
-            (End::Failed(error), _) => return self.gave_up(error, out),
-            (End::Interrupted, V2Subcommand::Watch { .. } | V2Subcommand::ExecWatch(_)) => {}
-            (End::Interrupted, _) => return Err(Stop::Exit(exit::KILLED)),
-            (End::Done, V2Subcommand::ClusterHealth(Some(checked))) => {
+            (ProgramExit::Failed(error), _) => return self.gave_up(error, out),
+            (ProgramExit::Interrupted, V2Subcommand::Watch { .. } | V2Subcommand::ExecWatch(_)) => {
+            }
+            (ProgramExit::Interrupted, _) => return Err(Stop::Exit(exit::KILLED)),
+            (ProgramExit::Done, V2Subcommand::ClusterHealth(Some(checked))) => {
                 skip_unstarted(checked, out);
                 let all = checked.members.len();
                 out.line(match checked.healthy {
@@ -277,13 +278,13 @@ impl V2Printer {
                     return Err(Stop::Exit(NOT_HEALTHY));
                 }
             }
-            (End::Done, V2Subcommand::MemberRemove { typed, .. }) => {
+            (ProgramExit::Done, V2Subcommand::MemberRemove { typed, .. }) => {
                 out.line(&format!("Removed member {typed} from cluster"));
             }
-            (End::Done, V2Subcommand::MemberUpdate { typed }) => {
+            (ProgramExit::Done, V2Subcommand::MemberUpdate { typed }) => {
                 out.line(&format!("Updated member with ID {typed} in cluster"));
             }
-            (End::Done, _) => {}
+            (ProgramExit::Done, _) => {}
         }
         Ok(())
     }

@@ -5,11 +5,15 @@ use crate::command::{Call, Command, Step};
 use crate::go;
 use crate::output::Stop;
 use crate::printer::v2::V2Subcommand;
-use quorum_cluster::{MemberUrls, V2Job, check_url};
+use quorum_cluster::{MemberUrls, V2ClientSubcommand, check_url};
 
 pub(super) const MEMBER: Command = Command::new("member", "Manage cluster membership").sub(&[
     Command::new("list", "List the members").run(|call| match call.args() {
-        [] => job(call, V2Job::Members, V2Subcommand::Members(None)),
+        [] => job(
+            call,
+            V2ClientSubcommand::Members,
+            V2Subcommand::Members(None),
+        ),
         _ => say(call, "No arguments accepted"),
     }),
     Command::new(
@@ -30,7 +34,7 @@ fn add(call: &mut Call) -> Result<Step, Stop> {
         [_, url] if check_url(url.trim()).is_err() => say(call, BAD_REQUEST),
         [name, url] => {
             let (name, members) = (name.clone(), None);
-            let add = V2Job::MemberAdd(url.clone());
+            let add = V2ClientSubcommand::MemberAdd(url.clone());
             job(call, add, V2Subcommand::MemberAdd { name, members })
         }
         _ => say(call, "Provide a name and a single member peerURL"),
@@ -42,7 +46,7 @@ fn remove(call: &mut Call) -> Result<Step, Stop> {
         return say(call, "Provide a single member ID");
     };
     let (typed, known) = (typed.clone(), None);
-    let remove = V2Job::MemberRemove(member_id(&typed));
+    let remove = V2ClientSubcommand::MemberRemove(member_id(&typed));
     job(call, remove, V2Subcommand::MemberRemove { typed, known })
 }
 
@@ -56,7 +60,7 @@ fn update(call: &mut Call) -> Result<Step, Stop> {
         return say(call, BAD_REQUEST);
     }
     let (typed, id) = (typed.clone(), member_id(typed));
-    let update = V2Job::MemberUpdate(MemberUrls { id, peer_urls });
+    let update = V2ClientSubcommand::MemberUpdate(MemberUrls { id, peer_urls });
     job(call, update, V2Subcommand::MemberUpdate { typed })
 }
 

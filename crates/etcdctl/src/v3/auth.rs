@@ -5,7 +5,7 @@ use crate::command::{Call, Command, Step};
 use crate::flags::Flag;
 use crate::output::{Stop, exit, fail};
 use crate::printer::Subcommand;
-use quorum_cluster::{self as cluster, Job};
+use quorum_cluster::{self as cluster, ClientSubcommand};
 use quorum_kv::{
     AuthRequest, Credentials, Permission, PermissionType, Request, RolePermission, UserAddRequest,
     UserRole, password_digest,
@@ -16,7 +16,7 @@ pub(crate) const AUTH: Command = Command::new("auth <enable or disable>", "Manag
         Command::new("enable", "Enable authentication").run(|call| {
             exactly::<0>(call, "auth enable command does not accept any arguments")?;
             let subcommand = Subcommand::Said("Authentication Enabled".into());
-            timed(call, Job::AuthEnable, subcommand)
+            timed(call, ClientSubcommand::AuthEnable, subcommand)
         }),
         Command::new("disable", "Disable authentication").run(|call| {
             exactly::<0>(call, "auth disable command does not accept any arguments")?;
@@ -115,7 +115,7 @@ fn get_user(call: &mut Call) -> Result<Step, Stop> {
         name: name.clone(),
         roles: Vec::new(),
     };
-    connect(call)?.run(0, Job::UserDetail(name), subcommand)
+    connect(call)?.run(0, ClientSubcommand::UserDetail(name), subcommand)
 }
 
 fn change_password(call: &mut Call) -> Result<Step, Stop> {
@@ -257,6 +257,6 @@ fn read_password(call: &mut Call, name: &str) -> Result<String, Stop> {
 
 /// Sends a request about users or roles, without a time limit.
 fn request(call: &mut Call, request: AuthRequest, subcommand: Subcommand) -> Result<Step, Stop> {
-    let job = Job::Patient(cluster::Call::Store(Request::Auth(request)));
+    let job = ClientSubcommand::Patient(cluster::Call::Store(Request::Auth(request)));
     connect(call)?.run(0, job, subcommand)
 }

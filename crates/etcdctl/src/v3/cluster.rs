@@ -6,7 +6,7 @@ use crate::flags::Flag;
 use crate::go;
 use crate::output::{Stop, exit, fail};
 use crate::printer::Subcommand;
-use quorum_cluster::{self as cluster, Job, MemberUrls, NewMember, check_url};
+use quorum_cluster::{self as cluster, ClientSubcommand, MemberUrls, NewMember, check_url};
 use quorum_kv::{AlarmRequest, Request};
 
 pub(crate) const MEMBER: Command = Command::new("member <subcommand>", "Manage cluster membership")
@@ -28,7 +28,7 @@ pub(crate) const MEMBER: Command = Command::new("member <subcommand>", "Manage c
             .run(update)
             .flags(&[PEER_URLS]),
         Command::new("list", "List the members").run(|call| {
-            let job = Job::Call(cluster::Call::MemberList(true));
+            let job = ClientSubcommand::Call(cluster::Call::MemberList(true));
             timed(call, job, Subcommand::MemberList)
         }),
         Command::new("promote <memberID>", "Promote a learner to a voting member").run(|call| {
@@ -55,7 +55,7 @@ fn add(call: &mut Call) -> Result<Step, Stop> {
     let limit = call.span("command-timeout");
     let (client, urls, peer_urls) = located(call)?;
     let learner = call.on("learner");
-    let job = Job::MemberAdd(NewMember { peer_urls, learner });
+    let job = ClientSubcommand::MemberAdd(NewMember { peer_urls, learner });
     client.run(limit, job, Subcommand::MemberAdd { name, urls })
 }
 
@@ -63,7 +63,7 @@ fn update(call: &mut Call) -> Result<Step, Stop> {
     let id = member(call)?;
     let limit = call.span("command-timeout");
     let (client, _, peer_urls) = located(call)?;
-    let job = Job::Call(cluster::Call::MemberUpdate(MemberUrls { id, peer_urls }));
+    let job = ClientSubcommand::Call(cluster::Call::MemberUpdate(MemberUrls { id, peer_urls }));
     let done = "updated in";
     client.run(limit, job, Subcommand::MemberChange { id, done })
 }
@@ -76,7 +76,7 @@ fn change(
     done: &'static str,
 ) -> Result<Step, Stop> {
     let subcommand = Subcommand::MemberChange { id, done };
-    timed(call, Job::Call(request), subcommand)
+    timed(call, ClientSubcommand::Call(request), subcommand)
 }
 
 /// The id of a member, from the only argument.
@@ -113,13 +113,17 @@ pub(crate) const MOVE_LEADER: Command = Command::new(
     let endpoints = client.endpoints.clone();
     let limit = call.span("command-timeout");
     let subcommand = Subcommand::MoveLeader { target, endpoints };
-    client.run(limit, Job::MoveLeader(target), subcommand)
+    client.run(limit, ClientSubcommand::MoveLeader(target), subcommand)
 });
 
 pub(crate) const ALARM: Command = Command::new("alarm <subcommand>", "Manage alarms").sub(&[
     Command::new("disarm", "Disarm all alarms").run(|call| {
         exactly::<0>(call, "alarm disarm command accepts no arguments")?;
-        timed(call, Job::Disarm, Subcommand::Disarm(Vec::new()))
+        timed(
+            call,
+            ClientSubcommand::Disarm,
+            Subcommand::Disarm(Vec::new()),
+        )
     }),
     Command::new("list", "List all alarms").run(|call| {
         exactly::<0>(call, "alarm list command accepts no arguments")?;

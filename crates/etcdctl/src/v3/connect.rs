@@ -8,7 +8,7 @@ use crate::output::{Format, Stop, Stream, exit, fail};
 use crate::printer::{Printer, Subcommand};
 use bytes::Bytes;
 use quorum_base::SharedSort;
-use quorum_cluster::{self as cluster, Job, Login, Program, secured};
+use quorum_cluster::{self as cluster, ClientSubcommand, Login, Program, with_tls_prefix};
 use quorum_kv::{Request, prefix_end};
 
 pub(super) const GLOBAL: &[Flag] = &[
@@ -52,9 +52,14 @@ pub(super) struct Client {
 
 impl Client {
     /// Asks the cluster, and prints the answer as `subcommand` says.
-    pub fn run(self, timeout_us: u64, job: Job, subcommand: Subcommand) -> Result<Step, Stop> {
+    pub fn run(
+        self,
+        timeout_us: u64,
+        job: ClientSubcommand,
+        subcommand: Subcommand,
+    ) -> Result<Step, Stop> {
         let endpoints = self.endpoints.iter();
-        let endpoints = endpoints.map(|end| secured(end, self.trust.of(end)));
+        let endpoints = endpoints.map(|end| with_tls_prefix(end, self.trust.of(end)));
         let program = Program {
             endpoints: endpoints.collect(),
             user: self.user,
@@ -73,13 +78,17 @@ impl Client {
 
 /// Gives the cluster a job that has to be done within `--command-timeout`. As in etcdctl, the environment variable for
 /// that flag does not count here: it is read later, by [`connect`].
-pub(super) fn timed(call: &mut Call, job: Job, subcommand: Subcommand) -> Result<Step, Stop> {
+pub(super) fn timed(
+    call: &mut Call,
+    job: ClientSubcommand,
+    subcommand: Subcommand,
+) -> Result<Step, Stop> {
     let limit = call.span("command-timeout");
     connect(call)?.run(limit, job, subcommand)
 }
 
-pub(super) fn store(request: Request) -> Job {
-    Job::Call(cluster::Call::Store(request))
+pub(super) fn store(request: Request) -> ClientSubcommand {
+    ClientSubcommand::Call(cluster::Call::Store(request))
 }
 
 /// The arguments, if there are exactly `N` of them. Otherwise fails with the message `complaint`.

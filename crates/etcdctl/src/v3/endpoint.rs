@@ -8,7 +8,7 @@ use crate::output::{Stop, exit, fail};
 use crate::printer::Subcommand;
 use crate::show;
 use crate::utl;
-use quorum_cluster::{self as cluster, Job};
+use quorum_cluster::{self as cluster, ClientSubcommand};
 
 pub(crate) const ENDPOINT: Command = Command::new("endpoint <subcommand>", "Inspect endpoints")
     .persistent(&[CLUSTER])
@@ -59,9 +59,9 @@ fn health(call: &mut Call) -> Result<Step, Stop> {
         trust,
     };
     let job = if cluster {
-        Job::HealthOfMembers
+        ClientSubcommand::HealthOfMembers
     } else {
-        Job::Health
+        ClientSubcommand::Health
     };
     client.run(call.span("command-timeout"), job, subcommand)
 }
@@ -88,9 +88,9 @@ pub(crate) const DEFRAG: Command =
 fn each(call: &mut Call, request: cluster::Call, subcommand: Subcommand) -> Result<Step, Stop> {
     let client = connect(call)?;
     let job = if call.on("cluster") {
-        Job::EachMember(request)
+        ClientSubcommand::EachMember(request)
     } else {
-        Job::Each(request)
+        ClientSubcommand::Each(request)
     };
     client.run(call.span("command-timeout"), job, subcommand)
 }

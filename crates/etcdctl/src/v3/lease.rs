@@ -6,7 +6,7 @@ use crate::flags::Flag;
 use crate::go;
 use crate::output::{Stop, exit, fail};
 use crate::printer::Subcommand;
-use quorum_cluster::{self as cluster, Job, TimeToLive};
+use quorum_cluster::{self as cluster, ClientSubcommand, TimeToLive};
 use quorum_kv::{LeaseGrantRequest, LeaseId, Request};
 
 pub(crate) const LEASE: Command = Command::new(
@@ -37,12 +37,13 @@ pub(crate) const LEASE: Command = Command::new(
         let client = connect(call)?;
         let id = lease(&id)?;
         let keys = call.on("keys");
-        let job = Job::Patient(cluster::Call::LeaseTimeToLive(TimeToLive { id, keys }));
+        let job =
+            ClientSubcommand::Patient(cluster::Call::LeaseTimeToLive(TimeToLive { id, keys }));
         client.run(0, job, Subcommand::Lease { keys })
     })
     .flags(&[Flag::off("keys", "also list the attached keys")]),
     Command::new("list", "List all leases").run(|call| {
-        let job = Job::Patient(cluster::Call::LeaseList);
+        let job = ClientSubcommand::Patient(cluster::Call::LeaseList);
         connect(call)?.run(0, job, Subcommand::Lease { keys: false })
     }),
     Command::new(
@@ -54,10 +55,10 @@ pub(crate) const LEASE: Command = Command::new(
         let id = lease(&id)?;
         let client = connect(call)?;
         if call.on("once") {
-            let job = Job::Patient(cluster::Call::LeaseKeepAlive(id));
+            let job = ClientSubcommand::Patient(cluster::Call::LeaseKeepAlive(id));
             client.run(0, job, Subcommand::Lease { keys: false })
         } else {
-            client.run(0, Job::KeepAlive(id), Subcommand::KeepAlive)
+            client.run(0, ClientSubcommand::KeepAlive(id), Subcommand::KeepAlive)
         }
     })
     .flags(&[Flag::off("once", "renew the lease once and exit")]),
@@ -83,7 +84,7 @@ pub(crate) const LOCK: Command = Command::new(
     let (name, command) = (name.clone().into(), command.to_vec());
     let client = connect(call)?;
     let (ttl, hold, held) = (call.int("ttl"), true, false);
-    let job = Job::Lock(cluster::Lock { name, ttl, hold });
+    let job = ClientSubcommand::Lock(cluster::Lock { name, ttl, hold });
     client.run(0, job, Subcommand::Lock { command, held })
 })
 .flags(&[Flag::int("ttl", "seconds until a disconnected client's lock expires").default("10")]);
@@ -111,8 +112,8 @@ fn elect(call: &mut Call) -> Result<Step, Stop> {
     let client = connect(call)?;
     let (listens, held) = (call.on("listen"), false);
     let job = match (proposal, listens) {
-        (None, true) => Job::Observe(name),
-        (Some(proposal), false) => Job::Elect(cluster::Elect {
+        (None, true) => ClientSubcommand::Observe(name),
+        (Some(proposal), false) => ClientSubcommand::Elect(cluster::Elect {
             name,
             proposal,
             ttl: SESSION_TTL,

@@ -6,7 +6,7 @@ use crate::output::{Stop, exit, fail};
 use crate::printer::Subcommand;
 use crate::restore::{RESTORE_FLAGS, restore};
 use crate::utl::status;
-use quorum_cluster::{self as cluster, Job};
+use quorum_cluster::{self as cluster, ClientSubcommand};
 
 pub(crate) const SNAPSHOT: Command = Command::new("snapshot <subcommand>", "Manage snapshot files")
     .sub(&[
@@ -54,8 +54,8 @@ fn save(call: &mut Call) -> Result<Step, Stop> {
         false => None,
     };
     let job = match call.values.given("command-timeout") {
-        true => Job::Call(cluster::Call::Snapshot),
-        false => Job::Patient(cluster::Call::Snapshot),
+        true => ClientSubcommand::Call(cluster::Call::Snapshot),
+        false => ClientSubcommand::Patient(cluster::Call::Snapshot),
     };
     let limit = call.span("command-timeout");
     client.run(limit, job, Subcommand::Save { path, obstacle })

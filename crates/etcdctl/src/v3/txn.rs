@@ -10,7 +10,7 @@ use crate::go;
 use crate::help;
 use crate::output::{Stop, Stream, exit, fail};
 use crate::printer::Subcommand;
-use quorum_cluster::{self as cluster, Job};
+use quorum_cluster::{self as cluster, ClientSubcommand};
 use quorum_kv::{Request, RequestOp, TxnRequest};
 
 pub(crate) const TXN: Command = Command::new(
@@ -39,7 +39,7 @@ fn txn(call: &mut Call) -> Result<Step, Stop> {
     while let Some(line) = line(call)? {
         request.failure.push(operation(call, line)?);
     }
-    let job = Job::Patient(cluster::Call::Store(Request::Txn(request)));
+    let job = ClientSubcommand::Patient(cluster::Call::Store(Request::Txn(request)));
     client.run(call.span("command-timeout"), job, Subcommand::Plain)
 }
 

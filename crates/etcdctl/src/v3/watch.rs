@@ -8,7 +8,7 @@ use crate::flags::{Flag, Values};
 use crate::go;
 use crate::output::{Output, Stop, exit, fail};
 use crate::printer::Subcommand;
-use quorum_cluster::{Input, Job, WatchRequest};
+use quorum_cluster::{ClientSubcommand, Input, WatchRequest};
 
 pub(crate) const WATCH: Command = Command::new(
     "watch [options] [key or prefix] [range_end] [--] [command arg1 arg2 ...]",
@@ -51,7 +51,7 @@ fn watch(call: &mut Call) -> Result<Step, Stop> {
         commands: vec![command.to_vec()],
         interactive: false,
     };
-    client.run(0, Job::Watch(vec![request]), subcommand)
+    client.run(0, ClientSubcommand::Watch(vec![request]), subcommand)
 }
 
 fn interactive(call: &mut Call) -> Result<Step, Stop> {
@@ -76,7 +76,7 @@ fn interactive(call: &mut Call) -> Result<Step, Stop> {
         commands,
         interactive: true,
     };
-    let mut step = client.run(0, Job::Watch(watches), subcommand)?;
+    let mut step = client.run(0, ClientSubcommand::Watch(watches), subcommand)?;
     if let Step::Run(_, printer) = &mut step {
         printer.feed = feed;
     }

@@ -6,8 +6,9 @@ use super::console_command::{ConsoleCommand, show};
 use super::recorded::address;
 use super::session::{Item, Ran, Record, Typed};
 use quorum_cluster::{
-    Action, AnswerBody, CLUSTER_ID, ClientId, DataChange, Fact, Job, Program, ProgramEvent, RunId,
-    World, WorldOptions, member_id, usual_data_dir, usual_name,
+    Action, CLUSTER_ID, CallResponseBody, ClientId, ClientSubcommand, DataChange, ProcessId,
+    Program, ProgramEvent, TraceEventKind, World, WorldOptions, default_data_dir, default_name,
+    member_id,
 };
 use quorum_etcdctl::{LineResult, Output, Process, Reaction, Shell, is_set_up};
 use quorum_raft::NodeId;
@@ -31,7 +32,7 @@ pub(super) struct Console {
     /// The highest number of a member that ever ran.
     pub(super) ever: u64,
     /// The program that the console runs for itself, and whether it has ended.
-    chore: Option<(RunId, bool)>,
+    chore: Option<(ProcessId, bool)>,
     /// Machines whose process a directive has started, and that was running when it was last reported.
     pub(super) told: Vec<NodeId>,
     /// Whether this is a control plane that kubeadm has set up.
@@ -128,7 +129,7 @@ impl Console {
         self.found();
         for member in self.options.member_ids() {
             self.act(Action::Crash { member })?;
-            let change = DataChange::Remove(usual_data_dir(&usual_name(member))).into();
+            let change = DataChange::Remove(default_data_dir(&default_name(member))).into();
             self.act(Action::Data { change })?;
         }
         if self.kubernetes {
@@ -196,7 +197,7 @@ impl Console {
     fn hear(&mut self) {
         let mut facts: VecDeque<_> = self.world().take_trace().into();
         while let Some(event) = facts.pop_front() {
-            let Fact::Ran { run, event, .. } = event.fact else {
+            let TraceEventKind::Ran { run, event, .. } = event.fact else {
                 continue;
             };
             self.note_members(&event);
@@ -228,7 +229,7 @@ impl Console {
             return;
         };
         let mut members = vec![answer.header.member_id];
-        if let AnswerBody::Members {
+        if let CallResponseBody::Members {
             member,
             members: all,
         } = &answer.body
@@ -416,12 +417,12 @@ impl Console {
     }
 
     /// Gives a job to a member, and waits until it is done.
-    pub(super) fn chore(&mut self, member: NodeId, job: Job) -> bool {
+    pub(super) fn chore(&mut self, member: NodeId, job: ClientSubcommand) -> bool {
         let known = self.world().member(member);
         let machine = known.map_or(member, |member| member.machine());
         let endpoints = vec![address(machine.0)];
         let program = Program::new(endpoints, job);
-        let run = self.world().next_run();
+        let run = self.world().next_process_id();
         self.chore = Some((run, false));
         let action = Action::Run {
             client: JANITOR,

@@ -2,7 +2,7 @@
 
 use super::recorded::swap_token;
 use super::session::{Ran, lines};
-use quorum_cluster::{Action, ClientId, DataChange, RunId, World};
+use quorum_cluster::{Action, ClientId, DataChange, ProcessId, World};
 use quorum_etcdctl::{Output, Process, Reaction, Shell, Stream, was_killed};
 use quorum_sim::SimTime;
 use std::mem::take;
@@ -14,7 +14,7 @@ const TYPIST: ClientId = ClientId(0);
 pub(super) struct ConsoleCommand {
     pub ran: Ran,
     pub process: Box<Process>,
-    pub runs: Vec<RunId>,
+    pub runs: Vec<ProcessId>,
     pub output: Output,
     /// When it ends, if it only sleeps.
     pub wakes: Option<SimTime>,
@@ -51,13 +51,13 @@ impl ConsoleCommand {
             program: Box::new(program),
             typed: self.ran.line.clone(),
         };
-        let next = world.next_run();
+        let next = world.next_process_id();
         for why in reaction.carry_out(&mut self.runs, next, start, |action| world.act(action)) {
             self.fail(1, &why.to_string());
         }
         if let Some((machine, launch)) = reaction.launch {
             let started = world.act(Action::Launch { machine, launch });
-            let member = world.on_machine(machine);
+            let member = world.member_on_machine(machine);
             let failure = member.and_then(|member| Some((member.exit_code()?, member.failure()?)));
             match (started, failure) {
                 (Err(why), _) => self.fail(1, &why.to_string()),

@@ -4,7 +4,9 @@ use super::console::{Console, SECOND};
 use super::operators::number;
 use super::recorded::address;
 use super::session::{Record, Typed};
-use quorum_cluster::{Action, Job, Links, MemberInfo, member_id, usual_name, usual_peer_url};
+use quorum_cluster::{
+    Action, ClientSubcommand, Links, MemberInfo, default_name, default_peer_url, member_id,
+};
 use quorum_raft::NodeId;
 use std::time::Duration;
 
@@ -139,13 +141,13 @@ impl Console {
     /// The member that has the usual name or address of a number. Its id can be another number if members were added
     /// and removed before.
     fn numbered(&mut self, usual: NodeId) -> NodeId {
-        let (name, url) = (usual_name(usual), usual_peer_url(usual));
+        let (name, url) = (default_name(usual), default_peer_url(usual));
         let world = self.world();
         let goes_by = |info: &MemberInfo| match info.name.as_str() {
             "" => info.peer_urls.contains(&url),
             other => other == name,
         };
-        let roster = world.roster();
+        let roster = world.membership();
         let listed = roster.iter().find(|(_, info)| goes_by(info));
         let ever = || world.members().find(|member| member.name() == name);
         let found = listed.map(|(id, _)| *id).or_else(|| Some(ever()?.id()));
@@ -172,7 +174,7 @@ impl Console {
             }
             // Only the leader can be asked to hand over.
             if let Some(leader) = self.leader() {
-                self.chore(leader, Job::MoveLeader(member_id(member)));
+                self.chore(leader, ClientSubcommand::MoveLeader(member_id(member)));
             }
             self.wait(2, |console| console.leads(member));
         }

@@ -3,7 +3,9 @@
 use super::console::{Console, SECOND};
 use super::recorded::{TOKEN, swap_token};
 use super::session::{Ran, Record};
-use quorum_cluster::{Action, DataChange, DataCopy, Launch, LogCut, usual_data_dir, usual_name};
+use quorum_cluster::{
+    Action, DataChange, DataCopy, Launch, LogCut, default_data_dir, default_name,
+};
 use quorum_etcdctl::read_flags;
 use quorum_raft::NodeId;
 
@@ -54,7 +56,7 @@ impl Console {
             true => Launch::kubeadm(),
             false => Launch {
                 token: TOKEN.to_owned(),
-                ..Launch::usual(machine, &self.options)
+                ..Launch::for_machine(machine, &self.options)
             },
         }
     }
@@ -88,7 +90,7 @@ impl Console {
             let world = console.world();
             let serves = |machine: &NodeId| {
                 let server = world
-                    .on_machine(*machine)
+                    .member_on_machine(*machine)
                     .and_then(|member| member.server());
                 server.is_none_or(|server| server.is_serving())
             };
@@ -116,13 +118,13 @@ impl Console {
     /// Says what has become of a process that was started.
     fn state_of(&mut self, machine: NodeId) -> String {
         let world = self.world();
-        let Some(member) = world.on_machine(machine) else {
+        let Some(member) = world.member_on_machine(machine) else {
             return exited(machine, 1, "");
         };
         if let Some(code) = member.exit_code() {
             return exited(machine, code, member.failure().unwrap_or_default());
         }
-        match world.complaint(member.id()) {
+        match world.not_serving_reason(member.id()) {
             None => format!("infra{machine} serves clients"),
             Some(why) => format!("! infra{machine} does not serve clients: {why}"),
         }
@@ -133,7 +135,7 @@ impl Console {
         let mut news = Vec::new();
         for machine in std::mem::take(&mut self.told) {
             let world = self.world();
-            let member = world.on_machine(machine);
+            let member = world.member_on_machine(machine);
             match member.and_then(|member| member.exit_code()) {
                 Some(_) => news.push(state(String::new(), vec![self.state_of(machine)])),
                 None => self.told.push(machine),
@@ -145,7 +147,10 @@ impl Console {
     /// Shuts down the process of a machine in an orderly way.
     pub(super) fn stop(&mut self, which: &str) -> Result<(), String> {
         let machine = number(which)?;
-        let found = self.world().on_machine(machine).map(|member| member.id());
+        let found = self
+            .world()
+            .member_on_machine(machine)
+            .map(|member| member.id());
         let member = found.ok_or_else(|| format!("{which} is not a member number"))?;
         self.act(Action::Stop { member })?;
         self.wait(15, |console| {
@@ -167,7 +172,7 @@ impl Console {
                 // A directory that does not exist needs no wiping.
                 if !self
                     .world()
-                    .directories()
+                    .data_dirs()
                     .iter()
                     .any(|(name, ..)| *name == directory)
                 {
@@ -198,7 +203,9 @@ impl Console {
     /// Flips a bit of this text in a write-ahead log.
     fn flip(&mut self, directory: &str, text: &str) -> Result<(), String> {
         let world = self.world();
-        let member = world.holder(directory).and_then(|id| world.member(id));
+        let member = world
+            .data_dir_holder(directory)
+            .and_then(|id| world.member(id));
         let member =
             member.ok_or_else(|| format!("no member uses the data directory {directory}"))?;
         let back = member
@@ -213,9 +220,9 @@ impl Console {
     fn directory_of(&mut self, machine: NodeId) -> String {
         let known = self
             .world()
-            .on_machine(machine)
+            .member_on_machine(machine)
             .map(|member| member.data_dir());
-        known.unwrap_or_else(|| usual_data_dir(&usual_name(machine)))
+        known.unwrap_or_else(|| default_data_dir(&default_name(machine)))
     }
 }
 

@@ -1,6 +1,6 @@
 //! Addresses and tokens as the recorded sessions have them.
 
-use quorum_cluster::{CLUSTER_TOKEN, usual_client_url};
+use quorum_cluster::{CLUSTER_TOKEN, default_client_url};
 use quorum_raft::NodeId;
 
 /// The cluster token in the recorded sessions. It stands for the token of the world's first cluster.
@@ -8,7 +8,7 @@ pub(super) const TOKEN: &str = "etcd-cluster-2";
 
 /// Where clients reach a member, as `@endpoint` names it.
 pub(super) fn address(number: u64) -> String {
-    let url = usual_client_url(NodeId(number));
+    let url = default_client_url(NodeId(number));
     url.strip_prefix("http://").unwrap_or(&url).to_owned()
 }
 

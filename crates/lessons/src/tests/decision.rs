@@ -5,7 +5,7 @@ use crate::{
     Forward, Guide, GuideEvent, Halo, Lesson, Phase, Proof, afterwords, check_file, compare,
     compare_decisions, play,
 };
-use quorum_cluster::{Address, Fact};
+use quorum_cluster::{Address, TraceEventKind};
 use quorum_raft::rules::Rule;
 use quorum_raft::{Index, NodeId, Role};
 use quorum_timeline::Session;
@@ -127,7 +127,7 @@ fn time_stands_just_before_the_message_that_the_member_decides_about() {
     assert_eq!(decision.member, NodeId(3));
     assert!(matches!(
         arrival.fact,
-        Fact::Delivered {
+        TraceEventKind::Delivered {
             from: Address::Member(NodeId(5)),
             ..
         }

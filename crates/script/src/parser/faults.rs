@@ -36,7 +36,9 @@ const OF_MESSAGES: [(&str, MessageFault); 5] = [
 
 /// All words that begin a statement about a fault.
 pub(super) fn verbs() -> impl Iterator<Item = &'static str> {
-    let members_only = MemberFault::WORDS.into_iter().map(|(word, _)| word);
+    let members_only = MemberFault::SCRIPT_KEYWORDS
+        .into_iter()
+        .map(|(word, _)| word);
     members_only.chain(VERBS)
 }
 
@@ -49,7 +51,7 @@ pub(super) fn fault(
     known: &Context,
     verb: &'static str,
 ) -> Parsed<StatementKind> {
-    let mut members_only = MemberFault::WORDS.into_iter();
+    let mut members_only = MemberFault::SCRIPT_KEYWORDS.into_iter();
     let of_members = match verb {
         "slow" => Some(MemberFault::Slow(duration(cursor)?)),
         "clock" => Some(clock(cursor)?),

@@ -5,7 +5,7 @@ use super::super::syntax::{ShopTest, StatementKind, Test};
 use super::Context;
 use super::cursor::{Cursor, Parsed, is_digits, next_word, plain_number};
 use quorum_cluster::ClientId;
-use quorum_cluster::shop::{MAX_PODS, MAX_WORKERS};
+use quorum_cluster::kubernetes::{MAX_PODS, MAX_WORKERS};
 use quorum_etcdctl::read_kubectl;
 
 const OPEN_ONE: &str = "start it first: shop 3 workers 6 pods";

@@ -66,7 +66,7 @@ impl CertainEntries {
         };
         let mut new: Vec<Batch> = Vec::new();
         let mut index = certain.index;
-        while let Some(entry) = member.stored().entry(index) {
+        while let Some(entry) = member.persistent_state().entry(index) {
             let fate = self.fate((index, entry.term), at, at);
             if !certain.is_new_log && matches!(fate, Fate::Certain(_)) {
                 break;

@@ -18,7 +18,7 @@ use super::landmark::is_from_leader;
 use super::position::Position;
 use super::run_state::{Operations, RunState};
 use certain::CertainEntries;
-use quorum_cluster::{Address, Fact, OperationId, TraceEvent, World};
+use quorum_cluster::{Address, OperationId, TraceEvent, TraceEventKind, World};
 use quorum_raft::{Event, Index, NodeId, Role, Term};
 use quorum_sim::SimTime;
 use std::ops::RangeInclusive;
@@ -195,10 +195,10 @@ impl Chronicle {
     pub(super) fn see(&mut self, event: &TraceEvent) {
         let at = Position::after(event);
         match &event.fact {
-            Fact::Crashed { member, .. } => self.mark(at, Happening::Crashed(*member)),
-            Fact::Started { member } => self.mark(at, Happening::Restarted(*member)),
-            Fact::Violated(_) => self.mark(at, Happening::Violated),
-            Fact::Learned { member, event } => match event {
+            TraceEventKind::Crashed { member, .. } => self.mark(at, Happening::Crashed(*member)),
+            TraceEventKind::Started { member } => self.mark(at, Happening::Restarted(*member)),
+            TraceEventKind::Violated(_) => self.mark(at, Happening::Violated),
+            TraceEventKind::Learned { member, event } => match event {
                 Event::RoleChanged { role, term, .. } => {
                     self.look = true;
                     if *role == Role::Leader {
@@ -215,19 +215,21 @@ impl Chronicle {
                 }
                 _ => {}
             },
-            Fact::Wrote { .. } | Fact::Synced { .. } if self.is_strained => {
+            TraceEventKind::Wrote { .. } | TraceEventKind::Synced { .. } if self.is_strained => {
                 self.look_for_outage = true;
             }
             // Members raise alarms without being asked.
-            Fact::Applied { operation, .. } => {
+            TraceEventKind::Applied { operation, .. } => {
                 let own = operation.unwrap_or_default() == OperationId::default();
                 self.look_for_outage |= own || self.is_strained;
             }
-            Fact::Called { call, .. } => self.called(at, call),
-            Fact::Returned {
+            TraceEventKind::Called { call, .. } => self.called(at, call),
+            TraceEventKind::Returned {
                 operation, outcome, ..
             } => self.returned(at, *operation, outcome),
-            Fact::Acted(_) | Fact::Ended { .. } | Fact::FailedToStart { .. } => self.look = true,
+            TraceEventKind::Acted(_)
+            | TraceEventKind::Ended { .. }
+            | TraceEventKind::FailedToStart { .. } => self.look = true,
             fact => self.told |= is_from_leader(fact),
         }
     }
@@ -281,7 +283,7 @@ impl Chronicle {
             };
             let term = match server {
                 Some(server) => server.node().term(),
-                None => member.stored().hard_state.term,
+                None => member.persistent_state().hard_state.term,
             };
             let id = member.id();
             if self.lanes.get(place).is_none_or(|lane| lane.member != id) {
@@ -305,7 +307,7 @@ impl Chronicle {
     }
 
     fn look_for_absent(&mut self, at: Position, world: &World) {
-        let present: Vec<NodeId> = world.present().map(|member| member.id()).collect();
+        let present: Vec<NodeId> = world.visible_members().map(|member| member.id()).collect();
         for absence in self.absences.iter_mut().filter(|it| it.to.is_none()) {
             if present.contains(&absence.member) {
                 absence.to = Some(at);

@@ -5,7 +5,7 @@ use crate::position::Position;
 use quorum_cluster::World;
 use quorum_sim::SimTime;
 
-/// A time in which nobody could write: see [`World::takes_writes`].
+/// A time in which nobody could write: see [`World::is_write_available`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Outage {
     pub from: Position,
@@ -42,7 +42,7 @@ impl Chronicle {
     }
 
     pub(super) fn look_for_outage(&mut self, at: Position, world: &World) {
-        let takes_writes = world.takes_writes();
+        let takes_writes = world.is_write_available();
         self.is_strained = !takes_writes || world.members().any(|it| it.settings().stalled);
         let last = self.outages.last_mut().filter(|last| last.to.is_none());
         match (last, takes_writes) {

@@ -82,7 +82,7 @@ impl Request {
         self.returned = Some(at);
         // Reads change nothing, so nobody has to wonder whether one was carried out.
         let is_unknown =
-            |error: ClientError| self.kind == RequestKind::Write && !error.is_certain();
+            |error: ClientError| self.kind == RequestKind::Write && !error.is_definite_failure();
         self.end = match outcome {
             Outcome::Answered(_) => RequestEnd::Answered,
             Outcome::Failed(error) if is_unknown(*error) => RequestEnd::Unknown,
@@ -183,7 +183,7 @@ impl Chronicle {
         let server = world.member(leader).and_then(|member| member.server());
         let entries = server.map(|server| server.node().entries(new));
         for entry in entries.into_iter().flatten() {
-            let write = OperationId::of(&entry.payload);
+            let write = OperationId::from_payload(&entry.payload);
             if let Some(request) = write.and_then(|id| self.requests.get_mut(place_of(id))) {
                 request.entry = Some((entry.index, entry.term, at));
             }

@@ -5,7 +5,7 @@ use super::near::NearbyCheckpoints;
 use crate::history::History;
 use crate::position::Position;
 use quorum_base::phrase;
-use quorum_cluster::sentences;
+use quorum_cluster::localized_enums;
 use quorum_sim::{SimTime, SmallMap};
 use thiserror::Error;
 
@@ -31,7 +31,7 @@ pub struct BranchInfo {
     pub actions: usize,
 }
 
-sentences! {
+localized_enums! {
     /// Why a branch cannot be switched to, renamed or deleted. Nothing has changed.
     #[derive(Clone, PartialEq, Eq, Debug, Error)]
     pub enum BranchError {

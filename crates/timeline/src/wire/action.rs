@@ -6,7 +6,7 @@ use super::links::{client, links};
 use bytes::Bytes;
 use quorum_base::codec::{Codec, decode, encode};
 use quorum_cluster::{
-    Action, ClientId, Fault, Input, LinkFault, MAX_MEMBERS, MemberFault, RunId, Signal,
+    Action, ClientId, Fault, Input, LinkFault, MAX_MEMBERS, MemberFault, ProcessId, Signal,
 };
 use quorum_kv::{DeleteRangeRequest, PutRequest, RangeRequest, Request};
 use quorum_raft::NodeId;
@@ -57,8 +57,8 @@ numbered! {
     12 => At { action: Box::new(Action::Heal), time: SimTime::ZERO },
     13 => ResetNetwork {},
     38 => Run { client: ClientId(0), program: Box::default(), typed: String::new() },
-    39 => Feed { run: RunId(0), input: Input::default() },
-    40 => Interrupt { run: RunId(0) },
+    39 => Feed { run: ProcessId(0), input: Input::default() },
+    40 => Interrupt { run: ProcessId(0) },
     42 => SetLoad { client: ClientId(0), load: None },
     44 => Launch { machine: NodeId(0), launch: Box::default() },
     45 => Data { change: Box::default() },

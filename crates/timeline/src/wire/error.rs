@@ -2,10 +2,10 @@
 
 use super::MAX_LINK;
 use quorum_base::{Phrase, phrase};
-use quorum_cluster::sentences;
+use quorum_cluster::localized_enums;
 use thiserror::Error;
 
-sentences! {
+localized_enums! {
     /// Why a text cannot be opened as a session, or a session cannot be made into a link. Nothing has changed.
     #[derive(Clone, PartialEq, Eq, Debug, Error)]
     pub enum OpenError {

@@ -3,8 +3,8 @@
 use super::{Etcd, answer, value};
 use crate::support::sessions::SECOND;
 use quorum_cluster::{
-    Action, Answer, AnswerBody, Call, EDITION, Elect, End, Job, Links, Lock, ProgramEvent, RunId,
-    TimeToLive, WorldOptions,
+    Action, Call, CallResponse, CallResponseBody, ClientSubcommand, EDITION, Elect, Links, Lock,
+    ProcessId, ProgramEvent, ProgramExit, TimeToLive, WorldOptions,
 };
 use quorum_kv::{LeaseGrantRequest, LeaseId, PutRequest, Request, ResponseBody};
 use quorum_raft::NodeId;
@@ -37,7 +37,7 @@ fn left(etcd: &mut Etcd, id: LeaseId) -> (i64, usize) {
         .unwrap()
         .body
     {
-        AnswerBody::TimeToLive { ttl, keys, .. } => (ttl, keys.len()),
+        CallResponseBody::TimeToLive { ttl, keys, .. } => (ttl, keys.len()),
         other => panic!("{other:?}"),
     }
 }
@@ -77,7 +77,7 @@ fn a_lease_that_is_kept_alive_through_any_member_lives_until_it_is_revoked() {
     let mut etcd = Etcd::new();
     let (id, _) = grant(&mut etcd, 3);
     put_with(&mut etcd, "a", id);
-    let run = etcd.begin(&[2], Job::KeepAlive(id));
+    let run = etcd.begin(&[2], ClientSubcommand::KeepAlive(id));
     etcd.pass(10 * SECOND);
     assert_eq!(etcd.get(&[1], "a"), Ok(Some("v".to_owned())));
     etcd.call(&[1], Call::Store(Request::LeaseRevoke(id)))
@@ -89,7 +89,7 @@ fn a_lease_that_is_kept_alive_through_any_member_lives_until_it_is_revoked() {
         said[said.len() - 2..],
         [
             ProgramEvent::LeaseGone { id },
-            ProgramEvent::Ended(End::Done)
+            ProgramEvent::Ended(ProgramExit::Done)
         ]
     );
 }
@@ -107,7 +107,7 @@ fn a_new_leader_gives_leases_their_whole_time_anew() {
 }
 
 /// What a keep-alive program reports: the time to live, or `None` when the lease is gone.
-fn kept(etcd: &Etcd, run: RunId) -> Vec<Option<i64>> {
+fn kept(etcd: &Etcd, run: ProcessId) -> Vec<Option<i64>> {
     let said = etcd.said(run).into_iter();
     let kept = said.filter_map(|event| match event {
         ProgramEvent::KeptAlive { ttl, .. } => Some(Some(ttl)),
@@ -149,7 +149,7 @@ fn over_while_cut_off(edition: u64) -> (Etcd, LeaseId) {
 #[test]
 fn a_lease_whose_end_is_asked_for_is_not_kept_alive_before_it_is_known_what_becomes_of_it() {
     let (mut etcd, id) = over_while_cut_off(EDITION);
-    let run = etcd.begin(&[1], Job::KeepAlive(id));
+    let run = etcd.begin(&[1], ClientSubcommand::KeepAlive(id));
     etcd.pass(SECOND / 10);
     assert_eq!(kept(&etcd, run), [], "the leader has asked for the end");
     mend(&mut etcd);
@@ -162,7 +162,7 @@ fn a_lease_whose_end_is_asked_for_is_not_kept_alive_before_it_is_known_what_beco
 #[test]
 fn a_lease_whose_end_was_not_committed_lives_on_under_the_next_leader() {
     let (mut etcd, id) = over_while_cut_off(EDITION);
-    let run = etcd.begin(&[1], Job::KeepAlive(id));
+    let run = etcd.begin(&[1], ClientSubcommand::KeepAlive(id));
     etcd.pass(5 * SECOND / 2);
     assert_ne!(etcd.leader(), Some(1));
     assert_eq!(kept(&etcd, run), [], "who is cut off cannot tell");
@@ -175,21 +175,21 @@ fn a_lease_whose_end_was_not_committed_lives_on_under_the_next_leader() {
 #[test]
 fn runs_of_the_first_edition_keep_a_lease_alive_whose_end_is_asked_for() {
     let (mut etcd, id) = over_while_cut_off(0);
-    let run = etcd.begin(&[1], Job::KeepAlive(id));
+    let run = etcd.begin(&[1], ClientSubcommand::KeepAlive(id));
     etcd.pass(SECOND / 10);
     assert_eq!(kept(&etcd, run), [Some(2)]);
 }
 
 /// The leader crashes as soon as a client has its lease. The others have the grant in their logs,
 /// but do not know yet that it is committed.
-fn granted_with_the_last_breath(edition: u64) -> (Etcd, RunId) {
+fn granted_with_the_last_breath(edition: u64) -> (Etcd, ProcessId) {
     let mut etcd = Etcd::with(WorldOptions {
         edition,
         ..WorldOptions::etcd()
     });
     let (ttl, id) = (10, LeaseId(77));
     let grant = Request::LeaseGrant(LeaseGrantRequest { ttl, id });
-    let run = etcd.begin(&[1], Job::Call(Call::Store(grant)));
+    let run = etcd.begin(&[1], ClientSubcommand::Call(Call::Store(grant)));
     let applied = |etcd: &Etcd, member| {
         let server = etcd.world.member(NodeId(member)).and_then(|m| m.server());
         server.is_some_and(|server| server.store().lease(id).is_some())
@@ -207,7 +207,7 @@ fn granted_with_the_last_breath(edition: u64) -> (Etcd, RunId) {
     });
     etcd.pass(3 * SECOND);
     // The program waits for a leader.
-    let run = etcd.begin(&[2], Job::KeepAlive(id));
+    let run = etcd.begin(&[2], ClientSubcommand::KeepAlive(id));
     etcd.pass(SECOND / 100);
     mend(&mut etcd);
     etcd.pass(5 * SECOND);
@@ -235,7 +235,7 @@ fn a_lease_is_asked_for_again_when_the_member_dies_and_a_key_is_not() {
         });
         // The leader is cut off, so the entry cannot be committed before it crashes.
         cut_off_leader(&mut etcd);
-        let run = etcd.begin(&[1, 2, 3], Job::Patient(call));
+        let run = etcd.begin(&[1, 2, 3], ClientSubcommand::Patient(call));
         etcd.pass(SECOND / 10);
         etcd.crash(1);
         mend(&mut etcd);
@@ -271,11 +271,11 @@ fn the_list_begins_with_the_lease_that_ends_first() {
     let leases = [500, 100, 300].map(|ttl| grant(&mut etcd, ttl).0);
     let answer = etcd.call(&[1], Call::LeaseList).unwrap();
     let wanted = vec![leases[1], leases[2], leases[0]];
-    assert_eq!(answer.body, AnswerBody::Leases(wanted));
+    assert_eq!(answer.body, CallResponseBody::Leases(wanted));
 }
 
-fn lock(hold: bool) -> Job {
-    Job::Lock(Lock {
+fn lock(hold: bool) -> ClientSubcommand {
+    ClientSubcommand::Lock(Lock {
         name: "m".into(),
         ttl: 60,
         hold,
@@ -298,7 +298,7 @@ fn a_lock_is_held_by_one_and_then_by_the_next() {
     etcd.interrupt(first);
     etcd.pass(SECOND);
     assert!(held(&etcd, second));
-    let ended = ProgramEvent::Ended(End::Interrupted);
+    let ended = ProgramEvent::Ended(ProgramExit::Interrupted);
     assert_eq!(etcd.said(first).last(), Some(&ended));
 }
 
@@ -309,7 +309,7 @@ fn a_lock_for_a_command_is_released_at_once() {
     let [
         ProgramEvent::Ready,
         ProgramEvent::Locked { key, .. },
-        ProgramEvent::Ended(End::Done),
+        ProgramEvent::Ended(ProgramExit::Done),
     ] = &said[..]
     else {
         panic!("{said:?}");
@@ -326,7 +326,7 @@ fn a_lock_for_a_command_is_released_at_once() {
 fn whoever_waits_for_an_office_gets_it_when_it_is_free_and_observers_hear_of_it() {
     let mut etcd = Etcd::new();
     let elect = |proposal: &'static str| {
-        Job::Elect(Elect {
+        ClientSubcommand::Elect(Elect {
             name: "job".into(),
             proposal: proposal.into(),
             ttl: 60,
@@ -334,7 +334,7 @@ fn whoever_waits_for_an_office_gets_it_when_it_is_free_and_observers_hear_of_it(
     };
     let alice = etcd.begin(&[1], elect("alice"));
     etcd.pass(SECOND);
-    let listen = etcd.begin(&[3], Job::Observe("job".into()));
+    let listen = etcd.begin(&[3], ClientSubcommand::Observe("job".into()));
     etcd.pass(SECOND);
     let bob = etcd.begin(&[2], elect("bob"));
     etcd.pass(SECOND);
@@ -345,7 +345,7 @@ fn whoever_waits_for_an_office_gets_it_when_it_is_free_and_observers_hear_of_it(
             _ => None,
         });
         answers
-            .map(|answer: Answer| value(&answer).unwrap())
+            .map(|answer: CallResponse| value(&answer).unwrap())
             .collect::<Vec<_>>()
     };
     assert_eq!(answers(&etcd, alice), ["alice"]);

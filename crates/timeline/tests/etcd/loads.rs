@@ -3,7 +3,8 @@
 use super::Etcd;
 use crate::support::sessions::SECOND;
 use quorum_cluster::{
-    Action, Call, ClientError, ClientId, Fact, KeyChoice, Outcome, Workload, WorkloadError,
+    Action, Call, ClientError, ClientId, KeyChoice, Outcome, TraceEventKind, Workload,
+    WorkloadError,
 };
 use quorum_kv::{Request, ResponseBody};
 use std::collections::{BTreeMap, BTreeSet};
@@ -20,7 +21,7 @@ fn at_work(load: Workload, seconds: u64) -> Etcd {
 
 fn requests(etcd: &Etcd) -> Vec<Request> {
     let calls = etcd.facts.iter().filter_map(|event| match &event.fact {
-        Fact::Called { call, .. } => call.request().cloned(),
+        TraceEventKind::Called { call, .. } => call.request().cloned(),
         _ => None,
     });
     calls.collect()
@@ -60,8 +61,8 @@ fn some_swaps_succeed_since_the_client_knows_what_it_saw() {
         ..Workload::default()
     };
     let etcd = at_work(load, 10);
-    let succeeded = |event: &&Fact| match event {
-        Fact::Returned {
+    let succeeded = |event: &&TraceEventKind| match event {
+        TraceEventKind::Returned {
             outcome: Outcome::Answered(answer),
             ..
         } => matches!(
@@ -176,10 +177,10 @@ fn a_load_reads_what_may_be_stale_and_puts_with_leases_that_end() {
     assert!(leased > 150, "{leased}");
     // Half of the leases are revoked after use, the others expire.
     assert!(granted >= 15 && (granted / 3..=granted / 2).contains(&revoked));
-    let failed = |fact: &Fact| {
+    let failed = |fact: &TraceEventKind| {
         matches!(
             fact,
-            Fact::Returned {
+            TraceEventKind::Returned {
                 outcome: Outcome::Failed(_),
                 ..
             }
@@ -215,7 +216,9 @@ fn what_loads_learned_later_is_written_only_where_it_says_something() {
 fn a_load_asks_the_members_in_turn() {
     let etcd = at_work(Workload::default(), 3);
     let members = etcd.facts.iter().filter_map(|event| match &event.fact {
-        Fact::Called { call, member, .. } if matches!(**call, Call::Store(_)) => Some(member.0),
+        TraceEventKind::Called { call, member, .. } if matches!(**call, Call::Store(_)) => {
+            Some(member.0)
+        }
         _ => None,
     });
     let members: Vec<u64> = members.take(6).collect();
@@ -227,7 +230,7 @@ fn operations(etcd: &Etcd) -> Vec<(u64, bool, Option<Outcome>)> {
     let mut operations = BTreeMap::new();
     for event in &etcd.facts {
         match &event.fact {
-            Fact::Called {
+            TraceEventKind::Called {
                 operation,
                 member,
                 call,
@@ -235,7 +238,7 @@ fn operations(etcd: &Etcd) -> Vec<(u64, bool, Option<Outcome>)> {
             } => {
                 operations.insert(*operation, (member.0, call.is_write(), None));
             }
-            Fact::Returned {
+            TraceEventKind::Returned {
                 operation, outcome, ..
             } => operations.get_mut(operation).unwrap().2 = Some(outcome.clone()),
             _ => {}
@@ -334,23 +337,26 @@ fn a_write_that_reached_nobody_goes_to_the_next_member() {
         ..Workload::default()
     };
     let mut etcd = at_work(load, 5);
-    while etcd.world.waiting().count() > 0 {
+    while etcd.world.pending_operations().count() > 0 {
         etcd.pass(SECOND / 1_000);
     }
     etcd.crash(3);
     etcd.pass(20 * SECOND);
     let count = |is: fn(&Outcome) -> bool| {
         let facts = etcd.facts.iter().filter(|event| match &event.fact {
-            Fact::Returned { outcome, .. } => is(outcome),
+            TraceEventKind::Returned { outcome, .. } => is(outcome),
             _ => false,
         });
         facts.count()
     };
     let refused = Outcome::Failed(ClientError::ConnectionRefused);
     assert!(etcd.facts.iter().any(|event| {
-        matches!(&event.fact, Fact::Returned { outcome, .. } if *outcome == refused)
+        matches!(&event.fact, TraceEventKind::Returned { outcome, .. } if *outcome == refused)
     }));
     let writes: BTreeSet<Vec<u8>> = requests(&etcd).iter().map(Request::encode).collect();
     let answered = count(|outcome| matches!(outcome, Outcome::Answered(_)));
-    assert_eq!(answered + etcd.world.waiting().count(), writes.len());
+    assert_eq!(
+        answered + etcd.world.pending_operations().count(),
+        writes.len()
+    );
 }

@@ -3,8 +3,8 @@
 use super::{Etcd, answer, endpoints, value};
 use crate::support::sessions::SECOND;
 use quorum_cluster::{
-    Action, Answer, AnswerBody, Call, ClientError, EDITION, End, Job, Login, Program, ProgramError,
-    ProgramEvent, WatchRequest, WorldOptions,
+    Action, Call, CallResponse, CallResponseBody, ClientError, ClientSubcommand, EDITION, Login,
+    Program, ProgramError, ProgramEvent, ProgramExit, WatchRequest, WorldOptions,
 };
 use quorum_kv::{
     AuthRequest, Credentials, KvError, LeaseGrantRequest, LeaseId, Permission, PutRequest, Request,
@@ -13,7 +13,10 @@ use quorum_kv::{
 use quorum_raft::NodeId;
 
 fn auth(etcd: &mut Etcd, request: AuthRequest) {
-    let (said, _) = etcd.run(&[1], Job::Patient(Call::Store(Request::Auth(request))));
+    let (said, _) = etcd.run(
+        &[1],
+        ClientSubcommand::Patient(Call::Store(Request::Auth(request))),
+    );
     answer(&said).unwrap();
 }
 
@@ -22,7 +25,7 @@ fn as_user(
     user: &str,
     password: &str,
     request: Request,
-) -> Result<Answer, ProgramError> {
+) -> Result<CallResponse, ProgramError> {
     let mut program = Program::request(endpoints(&[2]), request);
     program.user = Some(Login {
         name: user.to_owned(),
@@ -30,7 +33,7 @@ fn as_user(
     });
     let (said, _) = etcd.run_program(program);
     match said.last() {
-        Some(ProgramEvent::Ended(End::Failed(error))) => Err(error.clone()),
+        Some(ProgramEvent::Ended(ProgramExit::Failed(error))) => Err(error.clone()),
         _ => Ok(answer(&said).unwrap()),
     }
 }
@@ -63,7 +66,7 @@ fn protected(edition: u64) -> Etcd {
         &mut etcd,
         AuthRequest::UserGrantRole(UserRole { user, role }),
     );
-    let (said, _) = etcd.run(&[1], Job::AuthEnable);
+    let (said, _) = etcd.run(&[1], ClientSubcommand::AuthEnable);
     answer(&said).unwrap();
     etcd
 }
@@ -143,7 +146,7 @@ fn a_member_that_is_behind_lets_nobody_in_before_it_has_caught_up() {
     etcd.pass(3 * SECOND);
     assert!(answer(&etcd.said(bob)).is_ok());
     let failed = ClientError::Refused(KvError::AuthFailed);
-    let end = End::Failed(ProgramError::Login(failed));
+    let end = ProgramExit::Failed(ProgramError::Login(failed));
     assert_eq!(etcd.said(root), [ProgramEvent::Ended(end)]);
 }
 
@@ -164,7 +167,7 @@ fn a_user_and_its_roles_are_asked_for_in_a_row() {
             AuthRequest::UserGrantRole(UserRole { user, role }),
         );
     }
-    let (said, _) = etcd.run(&[1], Job::UserDetail(name));
+    let (said, _) = etcd.run(&[1], ClientSubcommand::UserDetail(name));
     assert_eq!(said.len(), 4, "the user, two roles, the end");
 }
 
@@ -177,7 +180,7 @@ fn a_watch_that_begins_again_logs_in_again() {
             key: "foo".into(),
             ..WatchRequest::default()
         };
-        let mut program = Program::new(endpoints(&[2, 3]), Job::Watch(vec![request]));
+        let mut program = Program::new(endpoints(&[2, 3]), ClientSubcommand::Watch(vec![request]));
         program.user = Some(Login {
             name: "alice".to_owned(),
             password: "secret".to_owned(),
@@ -201,7 +204,7 @@ fn a_watch_that_begins_again_logs_in_again() {
         let said = etcd.said(run);
         let told = said.iter().filter_map(|event| match event {
             ProgramEvent::Watched { answer, .. } => match &answer.body {
-                AnswerBody::Watch(part) => Some((part.events.len(), part.canceled.clone())),
+                CallResponseBody::Watch(part) => Some((part.events.len(), part.canceled.clone())),
                 other => panic!("{other:?}"),
             },
             _ => None,

@@ -3,8 +3,9 @@
 use super::{Etcd, answer, endpoints};
 use crate::support::sessions::SECOND;
 use quorum_cluster::{
-    Action, ActionError, AnswerBody, Call, ClientError, EDITION, End, Fact, Job, MemberInfo,
-    MemberUrls, NewMember, ProgramError, ProgramEvent, WorldOptions, member_id,
+    Action, ActionError, Call, CallResponseBody, ClientError, ClientSubcommand, EDITION,
+    MemberInfo, MemberUrls, NewMember, ProgramError, ProgramEvent, ProgramExit, TraceEventKind,
+    WorldOptions, member_id,
 };
 use quorum_kv::{CompactionRequest, Request};
 use quorum_raft::NodeId;
@@ -16,14 +17,14 @@ fn add(etcd: &mut Etcd, port: u64, learner: bool) -> Result<MemberInfo, String> 
     };
     let answer = etcd.call(&[1], Call::MemberAdd(new))?;
     match answer.body {
-        AnswerBody::Members { member, .. } => Ok(*member.unwrap()),
+        CallResponseBody::Members { member, .. } => Ok(*member.unwrap()),
         other => panic!("{other:?}"),
     }
 }
 
 fn list(etcd: &mut Etcd) -> Vec<MemberInfo> {
     match etcd.call(&[1], Call::MemberList(true)).unwrap().body {
-        AnswerBody::Members { members, .. } => members,
+        CallResponseBody::Members { members, .. } => members,
         other => panic!("{other:?}"),
     }
 }
@@ -176,7 +177,7 @@ fn agrees(etcd: &Etcd) -> bool {
         .all(|server| {
             let conf = server.node().conf();
             let listed = |learners: bool| -> Vec<NodeId> {
-                let members = server.roster().members();
+                let members = server.membership().members();
                 let of = members.filter(|(_, info)| info.is_learner == learners);
                 of.map(|(id, _)| id).collect()
             };
@@ -190,7 +191,7 @@ fn two_members_that_are_added_at_once_are_two() {
         let mut etcd = Etcd::new();
         let new = |port: u64, learner| {
             let peer_urls = vec![format!("http://127.0.0.1:{port}")];
-            Job::Call(Call::MemberAdd(NewMember { peer_urls, learner }))
+            ClientSubcommand::Call(Call::MemberAdd(NewMember { peer_urls, learner }))
         };
         etcd.begin(&[2], new(42380, false));
         etcd.pass(apart * 200);
@@ -208,7 +209,7 @@ fn there_is_one_learner_even_if_two_are_added_at_once() {
             let peer_urls = vec![format!("http://127.0.0.1:{port}")];
             let learner = true;
             let new = NewMember { peer_urls, learner };
-            etcd.begin(&[member], Job::Call(Call::MemberAdd(new)));
+            etcd.begin(&[member], ClientSubcommand::Call(Call::MemberAdd(new)));
             etcd.pass(apart * 200);
         }
         etcd.pass(8 * SECOND);
@@ -296,7 +297,7 @@ fn the_list_of_members_needs_a_quorum_and_the_status_does_not() {
         etcd.call(&[1], Call::MemberList(true)).unwrap_err(),
         "context deadline exceeded"
     );
-    let AnswerBody::Status(status) = etcd.call(&[1], Call::Status).unwrap().body else {
+    let CallResponseBody::Status(status) = etcd.call(&[1], Call::Status).unwrap().body else {
         panic!();
     };
     assert_eq!(
@@ -309,24 +310,24 @@ fn the_list_of_members_needs_a_quorum_and_the_status_does_not() {
 fn the_leadership_moves_through_the_leaders_endpoint() {
     let mut etcd = Etcd::new();
     let to = |member| member_id(NodeId(member));
-    let (said, _) = etcd.run(&[1, 2, 3], Job::MoveLeader(to(2)));
+    let (said, _) = etcd.run(&[1, 2, 3], ClientSubcommand::MoveLeader(to(2)));
     let moved = ProgramEvent::Moved {
         from: to(1),
         to: to(2),
     };
-    assert_eq!(said, [moved, ProgramEvent::Ended(End::Done)]);
+    assert_eq!(said, [moved, ProgramEvent::Ended(ProgramExit::Done)]);
     assert_eq!(etcd.leader(), Some(2));
-    let (said, _) = etcd.run(&[1], Job::MoveLeader(to(3)));
+    let (said, _) = etcd.run(&[1], ClientSubcommand::MoveLeader(to(3)));
     assert_eq!(said[0], ProgramEvent::NoLeaderEndpoint);
-    let (said, _) = etcd.run(&[2], Job::MoveLeader(0x1234));
+    let (said, _) = etcd.run(&[2], ClientSubcommand::MoveLeader(0x1234));
     assert_eq!(
         answer(&said).unwrap_err(),
         "etcdserver: bad leader transferee"
     );
-    let (said, _) = etcd.run(&[2], Job::MoveLeader(to(2)));
+    let (said, _) = etcd.run(&[2], ClientSubcommand::MoveLeader(to(2)));
     assert!(matches!(said[0], ProgramEvent::Moved { .. }));
     etcd.crash(3);
-    let (said, took) = etcd.run(&[3, 2], Job::MoveLeader(to(1)));
+    let (said, took) = etcd.run(&[3, 2], ClientSubcommand::MoveLeader(to(1)));
     assert_eq!(answer(&said).unwrap_err(), "context deadline exceeded");
     assert_eq!(took, 5);
 }
@@ -337,7 +338,7 @@ fn the_dead_are_asked_one_after_the_other_and_their_health_at_once() {
     etcd.crash(2);
     etcd.crash(3);
     etcd.pass(4 * SECOND);
-    let (said, took) = etcd.run(&[1, 2, 3], Job::Each(Call::Status));
+    let (said, took) = etcd.run(&[1, 2, 3], ClientSubcommand::Each(Call::Status));
     let [
         ProgramEvent::Answered { endpoint, .. },
         ProgramEvent::Failed { error, .. },
@@ -350,7 +351,7 @@ fn the_dead_are_asked_one_after_the_other_and_their_health_at_once() {
     assert_eq!(*endpoint, endpoints(&[1])[0]);
     assert_eq!(*error, ProgramError::Call(ClientError::DeadlineExceeded));
     assert_eq!(took, 10);
-    let (said, took) = etcd.run(&[1, 2, 3], Job::Health);
+    let (said, took) = etcd.run(&[1, 2, 3], ClientSubcommand::Health);
     let sick = |event: &&ProgramEvent| matches!(event, ProgramEvent::Health { error: Some(words), .. } if words == "context deadline exceeded");
     assert_eq!((said.iter().filter(sick).count(), took), (3, 5));
 }
@@ -359,9 +360,9 @@ fn the_dead_are_asked_one_after_the_other_and_their_health_at_once() {
 fn health_takes_as_long_as_its_read() {
     let mut etcd = Etcd::new();
     let begun = etcd.world.now();
-    etcd.run(&[2], Job::Health);
+    etcd.run(&[2], ClientSubcommand::Health);
     let told = etcd.facts.iter().rev().find_map(|event| match &event.fact {
-        Fact::Ran { event: said, .. } => match **said {
+        TraceEventKind::Ran { event: said, .. } => match **said {
             ProgramEvent::Health { took_us, .. } => Some((event.time.since(begun), took_us)),
             _ => None,
         },
@@ -385,12 +386,12 @@ fn health_tells_the_alarms() {
             .map(|_| ()),
         Ok(())
     );
-    let (said, _) = etcd.run(&[2], Job::HealthOfMembers);
+    let (said, _) = etcd.run(&[2], ClientSubcommand::HealthOfMembers);
     let sick = |event: &&ProgramEvent| matches!(event, ProgramEvent::Health { error: Some(words), .. } if words == "Active Alarm(s): NOSPACE ");
     assert_eq!(said.iter().filter(sick).count(), 3);
-    let (said, _) = etcd.run(&[1], Job::Disarm);
+    let (said, _) = etcd.run(&[1], ClientSubcommand::Disarm);
     assert_eq!(said.len(), 2);
-    let (said, _) = etcd.run(&[1], Job::Health);
+    let (said, _) = etcd.run(&[1], ClientSubcommand::Health);
     assert!(matches!(said[0], ProgramEvent::Health { error: None, .. }));
     assert_eq!(etcd.put(&[1], "k", "v").unwrap_err(), words);
 }
@@ -402,7 +403,7 @@ fn the_flags_of_a_member_are_those_that_would_start_it() {
     etcd.act(Action::Join { member: NodeId(4) });
     etcd.pass(2 * SECOND);
     let line = |etcd: &Etcd, member| {
-        let flags = quorum_cluster::flags(&etcd.world, NodeId(member)).into_iter();
+        let flags = quorum_cluster::member_flags(&etcd.world, NodeId(member)).into_iter();
         let words = flags.map(|(flag, value)| format!("{flag} {value}"));
         words.collect::<Vec<_>>().join("\n")
     };
@@ -432,7 +433,7 @@ fn what_compaction_frees_stays_part_of_the_database_over_a_restart_until_it_is_d
     options.raft.compaction_distance = 1;
     let mut etcd = Etcd::with(options);
     let sizes = |etcd: &mut Etcd| match etcd.call(&[2], Call::Status).unwrap().body {
-        AnswerBody::Status(status) => (status.db_size, status.db_size_in_use),
+        CallResponseBody::Status(status) => (status.db_size, status.db_size_in_use),
         other => panic!("{other:?}"),
     };
     for _ in 0..20 {

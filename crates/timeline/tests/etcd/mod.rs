@@ -13,8 +13,8 @@ mod watches;
 
 use crate::support::sessions::SECOND;
 use quorum_cluster::{
-    Action, Answer, AnswerBody, Call, ClientId, End, Fact, Job, Program, ProgramEvent, RunId,
-    TraceEvent, World, WorldOptions, usual_client_url,
+    Action, Call, CallResponse, CallResponseBody, ClientId, ClientSubcommand, ProcessId, Program,
+    ProgramEvent, ProgramExit, TraceEvent, TraceEventKind, World, WorldOptions, default_client_url,
 };
 use quorum_kv::{Request, ResponseBody};
 use quorum_raft::NodeId;
@@ -68,12 +68,12 @@ impl Etcd {
     }
 
     /// Starts a program that has these members as its endpoints.
-    pub fn begin(&mut self, members: &[u64], job: Job) -> RunId {
+    pub fn begin(&mut self, members: &[u64], job: ClientSubcommand) -> ProcessId {
         self.begin_program(Program::new(endpoints(members), job))
     }
 
-    pub fn begin_program(&mut self, program: Program) -> RunId {
-        let run = self.world.next_run();
+    pub fn begin_program(&mut self, program: Program) -> ProcessId {
+        let run = self.world.next_process_id();
         self.act(Action::Run {
             client: ClientId(0),
             program: Box::new(program),
@@ -82,9 +82,9 @@ impl Etcd {
         run
     }
 
-    pub fn said(&self, run: RunId) -> Vec<ProgramEvent> {
+    pub fn said(&self, run: ProcessId) -> Vec<ProgramEvent> {
         let events = self.facts.iter().filter_map(|event| match &event.fact {
-            Fact::Ran { run: of, event, .. } if *of == run => Some((**event).clone()),
+            TraceEventKind::Ran { run: of, event, .. } if *of == run => Some((**event).clone()),
             _ => None,
         });
         events.collect()
@@ -108,13 +108,13 @@ impl Etcd {
         (self.said(run), (took + SECOND / 2) / SECOND)
     }
 
-    pub fn run(&mut self, members: &[u64], job: Job) -> (Vec<ProgramEvent>, u64) {
+    pub fn run(&mut self, members: &[u64], job: ClientSubcommand) -> (Vec<ProgramEvent>, u64) {
         self.run_program(Program::new(endpoints(members), job))
     }
 
     /// Makes one call, and returns the answer or the error message.
-    pub fn call(&mut self, members: &[u64], call: Call) -> Result<Answer, String> {
-        let (said, _) = self.run(members, Job::Call(call));
+    pub fn call(&mut self, members: &[u64], call: Call) -> Result<CallResponse, String> {
+        let (said, _) = self.run(members, ClientSubcommand::Call(call));
         answer(&said)
     }
 
@@ -142,29 +142,29 @@ impl Etcd {
         Ok(value(&answer))
     }
 
-    pub fn interrupt(&mut self, run: RunId) {
+    pub fn interrupt(&mut self, run: ProcessId) {
         self.act(Action::Interrupt { run });
     }
 }
 
 /// The answer to a program that makes one call, or the error message.
-pub fn answer(said: &[ProgramEvent]) -> Result<Answer, String> {
+pub fn answer(said: &[ProgramEvent]) -> Result<CallResponse, String> {
     match said {
         [
             ProgramEvent::Answered { answer, .. },
-            ProgramEvent::Ended(End::Done),
+            ProgramEvent::Ended(ProgramExit::Done),
         ] => Ok(answer.clone()),
         [
             ..,
-            ProgramEvent::Ended(End::Failed(quorum_cluster::ProgramError::Call(error))),
+            ProgramEvent::Ended(ProgramExit::Failed(quorum_cluster::ProgramError::Call(error))),
         ] => Err(error.to_string()),
         other => panic!("{other:?}"),
     }
 }
 
 /// The value of the first key in an answer.
-pub fn value(answer: &Answer) -> Option<String> {
-    let AnswerBody::Store(response) = &answer.body else {
+pub fn value(answer: &CallResponse) -> Option<String> {
+    let CallResponseBody::Store(response) = &answer.body else {
         panic!("{answer:?}");
     };
     let ResponseBody::Range(range) = &response.body else {
@@ -175,6 +175,6 @@ pub fn value(answer: &Answer) -> Option<String> {
 }
 
 pub fn endpoints(members: &[u64]) -> Vec<String> {
-    let url = |member: &u64| usual_client_url(NodeId(*member)).replace("http://", "");
+    let url = |member: &u64| default_client_url(NodeId(*member)).replace("http://", "");
     members.iter().map(url).collect()
 }

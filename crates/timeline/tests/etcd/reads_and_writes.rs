@@ -2,7 +2,7 @@
 
 use super::{Etcd, answer, endpoints};
 use crate::support::sessions::SECOND;
-use quorum_cluster::{Action, Call, ClientId, Job, Program, Workload};
+use quorum_cluster::{Action, Call, ClientId, ClientSubcommand, Program, Workload};
 use quorum_kv::Request;
 use quorum_raft::NodeId;
 use quorum_sim::DiskOptions;
@@ -37,7 +37,7 @@ fn without_anybody_a_client_gives_up_after_its_own_time() {
         Request::put("k", "v"),
         Request::get("k", true),
     ] {
-        let (said, took) = etcd.run(&[1, 2, 3], Job::Call(Call::Store(call)));
+        let (said, took) = etcd.run(&[1, 2, 3], ClientSubcommand::Call(Call::Store(call)));
         assert_eq!(answer(&said).unwrap_err(), "context deadline exceeded");
         assert_eq!(took, 5);
     }
@@ -163,7 +163,10 @@ fn a_member_that_has_5000_entries_to_apply_takes_no_more_writes() {
             ..Workload::default()
         }),
     });
-    let early = etcd.begin(&[2], Job::Call(Call::Store(Request::put("a", "1"))));
+    let early = etcd.begin(
+        &[2],
+        ClientSubcommand::Call(Call::Store(Request::put("a", "1"))),
+    );
     etcd.pass(7 * SECOND);
     let early = answer(&etcd.said(early));
     assert_eq!(early.unwrap_err(), "context deadline exceeded");

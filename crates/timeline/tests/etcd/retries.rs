@@ -4,7 +4,8 @@
 use super::Etcd;
 use crate::support::sessions::SECOND;
 use quorum_cluster::{
-    Action, ClientError, ClientId, Fact, OperationId, Outcome, Packet, Workload, WorldOptions,
+    Action, ClientError, ClientId, OperationId, Outcome, Packet, TraceEventKind, Workload,
+    WorldOptions,
 };
 use quorum_kv::Request;
 use quorum_raft::NodeId;
@@ -18,7 +19,7 @@ fn ask(etcd: &mut Etcd, member: u64, request: Request) -> OperationId {
         member: NodeId(member),
         request,
     });
-    etcd.world.waiting().last().unwrap().id
+    etcd.world.pending_operations().last().unwrap().id
 }
 
 fn put(value: &'static str) -> Request {
@@ -32,7 +33,7 @@ fn get() -> Request {
 /// When the operation ended, and its outcome.
 fn end(etcd: &Etcd, id: OperationId) -> Option<(SimTime, Outcome)> {
     etcd.facts.iter().find_map(|event| match &event.fact {
-        Fact::Returned {
+        TraceEventKind::Returned {
             operation, outcome, ..
         } if *operation == id => Some((event.time, outcome.clone())),
         _ => None,
@@ -49,7 +50,7 @@ fn failure(etcd: &Etcd, id: OperationId) -> Option<ClientError> {
 /// The times at which the client sent the request.
 fn sent(etcd: &Etcd, id: OperationId) -> Vec<SimTime> {
     let times = etcd.facts.iter().filter_map(|event| match &event.fact {
-        Fact::Sent { packet, .. } => match **packet {
+        TraceEventKind::Sent { packet, .. } => match **packet {
             Packet::Request { operation, .. } if operation == id => Some(event.time),
             _ => None,
         },
@@ -68,7 +69,7 @@ fn version_at(etcd: &Etcd, member: u64) -> u64 {
 /// The answer that is in flight.
 fn answer(etcd: &Etcd, id: OperationId) -> FlightId {
     // Held messages come first.
-    let flights = etcd.world.flights();
+    let flights = etcd.world.messages_in_flight();
     let is =
         |packet: &Packet| matches!(packet, Packet::Response { operation, .. } if *operation == id);
     let answers = flights.filter(|(_, flight)| is(&flight.payload));
@@ -78,7 +79,12 @@ fn answer(etcd: &Etcd, id: OperationId) -> FlightId {
 
 /// Holds the message that was sent or copied last.
 fn hold_newest(etcd: &mut Etcd) -> FlightId {
-    let newest = etcd.world.flights().map(|(id, _)| id).max().unwrap();
+    let newest = etcd
+        .world
+        .messages_in_flight()
+        .map(|(id, _)| id)
+        .max()
+        .unwrap();
     etcd.act(Action::HoldMessage { flight: newest });
     newest
 }
@@ -91,7 +97,7 @@ fn a_write_that_reached_nobody_is_sent_when_the_member_is_back() {
     let id = ask(&mut etcd, 3, put("joe"));
     etcd.pass(SECOND / 2);
     assert_eq!(end(&etcd, id), None);
-    let next = etcd.world.next_try(id).unwrap();
+    let next = etcd.world.next_retry_time(id).unwrap();
     etcd.start(3);
     etcd.pass(4 * SECOND);
     assert!(matches!(end(&etcd, id), Some((_, Outcome::Answered(_)))));
@@ -105,7 +111,7 @@ fn a_member_that_is_not_there_is_tried_ever_more_rarely_until_the_time_is_over()
     etcd.crash(3);
     for request in [put("joe"), get()] {
         let id = ask(&mut etcd, 3, request);
-        let flight = etcd.world.flights().last().unwrap().0;
+        let flight = etcd.world.messages_in_flight().last().unwrap().0;
         etcd.act(Action::DuplicateMessage { flight });
         etcd.pass(10 * SECOND);
         assert_eq!(failure(&etcd, id), Some(ClientError::DeadlineExceeded));
@@ -115,7 +121,7 @@ fn a_member_that_is_not_there_is_tried_ever_more_rarely_until_the_time_is_over()
         assert_eq!(gaps.len(), 2, "{gaps:?}");
         assert!((SECOND..SECOND + 1_000).contains(&gaps[0]), "{gaps:?}");
         assert!((1_600_000..1_601_000).contains(&gaps[1]), "{gaps:?}");
-        assert_eq!(etcd.world.next_try(id), None);
+        assert_eq!(etcd.world.next_retry_time(id), None);
     }
 }
 
@@ -124,7 +130,7 @@ fn a_write_that_waits_to_be_sent_does_not_care_who_comes_and_goes() {
     let mut etcd = Etcd::new();
     etcd.crash(3);
     let id = ask(&mut etcd, 3, put("joe"));
-    let flight = etcd.world.flights().last().unwrap().0;
+    let flight = etcd.world.messages_in_flight().last().unwrap().0;
     etcd.act(Action::DuplicateMessage { flight });
     etcd.pass(SECOND / 10);
     etcd.start(3);
@@ -149,7 +155,7 @@ fn a_write_under_way_fails_at_once_when_the_process_is_gone_and_is_never_repeate
     etcd.pass(6 * SECOND);
     let (at, outcome) = end(&etcd, id).unwrap();
     assert_eq!(outcome, Outcome::Failed(ClientError::ConnectionLost));
-    assert!(!ClientError::ConnectionLost.is_certain());
+    assert!(!ClientError::ConnectionLost.is_definite_failure());
     assert!(at.since(crashed) < 1_000);
     assert_eq!(sent(&etcd, id).len(), 1);
 }
@@ -162,7 +168,7 @@ fn a_read_under_way_is_asked_again_when_the_process_is_back() {
         groups: vec![vec![NodeId(1), NodeId(2)], vec![NodeId(3)]],
     });
     let id = ask(&mut etcd, 3, get());
-    let flight = etcd.world.flights().last().unwrap().0;
+    let flight = etcd.world.messages_in_flight().last().unwrap().0;
     etcd.act(Action::DuplicateMessage { flight });
     etcd.pass(SECOND / 10);
     etcd.crash(3);
@@ -172,7 +178,8 @@ fn a_read_under_way_is_asked_again_when_the_process_is_back() {
     assert!(matches!(end(&etcd, id), Some((_, Outcome::Answered(_)))));
     assert!(sent(&etcd, id).len() > 1);
     let calls = etcd.facts.iter();
-    let calls = calls.filter(|event| matches!(event.fact, Fact::Called { client: CLIENT, .. }));
+    let calls =
+        calls.filter(|event| matches!(event.fact, TraceEventKind::Called { client: CLIENT, .. }));
     assert_eq!(calls.count(), 1, "for the person it is one request");
 }
 
@@ -184,7 +191,7 @@ fn a_read_that_the_change_of_leader_interrupts_is_asked_again() {
     etcd.pass(5 * SECOND);
     assert!(matches!(end(&etcd, id), Some((_, Outcome::Answered(_)))));
     let told = etcd.facts.iter().any(|event| match &event.fact {
-        Fact::Delivered { packet, .. } => matches!(
+        TraceEventKind::Delivered { packet, .. } => matches!(
             **packet,
             Packet::Response { operation, result: Err(ClientError::LeaderChanged) }
                 if operation == id
@@ -200,7 +207,7 @@ fn a_copy_of_a_write_that_comes_late_is_not_a_second_write() {
     etcd.crash(3);
     etcd.pass(SECOND);
     let id = ask(&mut etcd, 3, put("joe"));
-    let flight = etcd.world.flights().find(|(_, flight)| {
+    let flight = etcd.world.messages_in_flight().find(|(_, flight)| {
         matches!(*flight.payload, Packet::Request { operation, .. } if operation == id)
     });
     let flight = flight.unwrap().0;
@@ -243,7 +250,7 @@ fn a_refusal_that_is_heard_twice_is_not_a_second_write() {
 fn a_write_whose_copy_has_come_was_not_refused() {
     let mut etcd = Etcd::new();
     let id = ask(&mut etcd, 3, put("joe"));
-    let flight = etcd.world.flights().last().unwrap().0;
+    let flight = etcd.world.messages_in_flight().last().unwrap().0;
     etcd.act(Action::DuplicateMessage { flight });
     etcd.act(Action::HoldMessage { flight });
     etcd.pass(350);
@@ -270,11 +277,11 @@ fn a_copy_of_what_a_load_was_refused_does_not_come_later() {
         client: CLIENT,
         load: Some(load),
     });
-    while etcd.world.waiting().count() == 0 {
+    while etcd.world.pending_operations().count() == 0 {
         etcd.pass(50);
     }
-    let id = etcd.world.waiting().last().unwrap().id;
-    let flight = etcd.world.flights().last().unwrap().0;
+    let id = etcd.world.pending_operations().last().unwrap().id;
+    let flight = etcd.world.messages_in_flight().last().unwrap().0;
     etcd.act(Action::DuplicateMessage { flight });
     let copy = hold_newest(&mut etcd);
     etcd.pass(SECOND / 10);
@@ -284,7 +291,7 @@ fn a_copy_of_what_a_load_was_refused_does_not_come_later() {
     etcd.act(Action::ReleaseMessage { flight: copy });
     etcd.pass(SECOND);
     let applied = etcd.facts.iter().any(
-        |event| matches!(event.fact, Fact::Applied { operation, .. } if operation == Some(id)),
+        |event| matches!(event.fact, TraceEventKind::Applied { operation, .. } if operation == Some(id)),
     );
     assert!(!applied);
 }
@@ -301,7 +308,7 @@ fn runs_from_before_the_retries_are_what_they_were() {
     assert_eq!(failure(&etcd, id), Some(ClientError::DeadlineExceeded));
     assert_eq!(sent(&etcd, id).len(), 1);
     let answers = etcd.facts.iter().filter(|event| match &event.fact {
-        Fact::Sent { packet, .. } => {
+        TraceEventKind::Sent { packet, .. } => {
             matches!(**packet, Packet::Response { operation, .. } if operation == id)
         }
         _ => false,

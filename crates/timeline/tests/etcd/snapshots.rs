@@ -3,7 +3,8 @@
 use crate::support::sessions::SECOND;
 use quorum_check::Checker;
 use quorum_cluster::{
-    Action, Call, ClientId, Job, NewMember, Program, World, WorldOptions, usual_client_url,
+    Action, Call, ClientId, ClientSubcommand, NewMember, Program, World, WorldOptions,
+    default_client_url,
 };
 use quorum_kv::Request;
 use quorum_raft::{Index, NodeId};
@@ -44,8 +45,8 @@ impl Watched {
         }
     }
 
-    fn run(&mut self, job: Job) {
-        let url = usual_client_url(NodeId(1));
+    fn run(&mut self, job: ClientSubcommand) {
+        let url = default_client_url(NodeId(1));
         self.act(Action::Run {
             client: ClientId(0),
             program: Box::new(Program::new(vec![url], job)),
@@ -58,7 +59,7 @@ impl Watched {
         for number in 0..count {
             let key = format!("k{}", number % 7);
             let put = Request::put(key, number.to_string());
-            self.run(Job::Call(Call::Store(put)));
+            self.run(ClientSubcommand::Call(Call::Store(put)));
         }
     }
 }
@@ -78,7 +79,7 @@ fn a_member_that_was_away_for_long_gets_a_snapshot_and_is_like_the_others() {
     assert_eq!(server(3).store(), server(1).store());
     let names = |id| {
         server(id)
-            .roster()
+            .membership()
             .members()
             .map(|(_, info)| info.clone())
             .collect::<Vec<_>>()
@@ -110,14 +111,17 @@ fn a_new_member_learns_from_a_snapshot_who_is_in_the_cluster() {
     watched.write(50);
     let peer_urls = vec!["http://127.0.0.1:42380".to_owned()];
     let learner = false;
-    watched.run(Job::Call(Call::MemberAdd(NewMember { peer_urls, learner })));
+    watched.run(ClientSubcommand::Call(Call::MemberAdd(NewMember {
+        peer_urls,
+        learner,
+    })));
     watched.write(30);
     watched.act(Action::Join { member: NodeId(4) });
     watched.pass(3 * SECOND);
     let server = watched.world.member(NodeId(4)).unwrap().server().unwrap();
     assert!(server.node().snapshot_index() > Index(0));
     let names: Vec<String> = server
-        .roster()
+        .membership()
         .members()
         .map(|(_, info)| info.name.clone())
         .collect();

@@ -3,9 +3,9 @@
 use crate::support::sessions::SECOND;
 use quorum_check::Checker;
 use quorum_cluster::{
-    Action, Call, ClientId, Elect, Fact, Input, Job, Links, Lock, NewMember, OperationId, Program,
-    ProgramEvent, RunId, TimeToLive, V2Job, V2Wait, WatchRequest, Workload, World, WorldOptions,
-    member_id, usual_client_url,
+    Action, Call, ClientId, ClientSubcommand, Elect, Input, Links, Lock, NewMember, OperationId,
+    ProcessId, Program, ProgramEvent, TimeToLive, TraceEventKind, V2ClientSubcommand, V2Wait,
+    WatchRequest, Workload, World, WorldOptions, default_client_url, member_id,
 };
 use quorum_kv::{CompactionRequest, LeaseGrantRequest, LeaseId, Request, V2Method, V2Request};
 use quorum_raft::NodeId;
@@ -19,7 +19,7 @@ struct Storm {
     rng: Pcg32,
     /// The operations that have not returned yet.
     open: BTreeSet<OperationId>,
-    ended: BTreeSet<RunId>,
+    ended: BTreeSet<ProcessId>,
 }
 
 impl Storm {
@@ -39,11 +39,11 @@ impl Storm {
         assert_eq!(broken.len(), 0, "{}", broken[0]);
         for event in facts {
             match event.fact {
-                Fact::Called { operation, .. } => assert!(self.open.insert(operation)),
-                Fact::Returned { operation, .. } => {
+                TraceEventKind::Called { operation, .. } => assert!(self.open.insert(operation)),
+                TraceEventKind::Returned { operation, .. } => {
                     assert!(self.open.remove(&operation), "{operation:?} returns twice");
                 }
-                Fact::Ran { run, event, .. } => {
+                TraceEventKind::Ran { run, event, .. } => {
                     assert!(!self.ended.contains(&run), "{run:?} speaks after its end");
                     if matches!(*event, ProgramEvent::Ended(_)) {
                         self.ended.insert(run);
@@ -114,7 +114,7 @@ impl Storm {
         }
     }
 
-    fn job(&mut self) -> Job {
+    fn job(&mut self) -> ClientSubcommand {
         let watch = WatchRequest {
             key: self.key().into(),
             start_revision: self.rng.random_range(0..20),
@@ -125,48 +125,48 @@ impl Storm {
             ..V2Wait::default()
         };
         match self.rng.random_range(0..24) {
-            0..5 => Job::Call(self.call()),
-            5 => Job::Each(self.call()),
-            6 => Job::EachMember(Call::Status),
-            7 => Job::Health,
-            8 => Job::Watch(vec![watch]),
-            9 => Job::KeepAlive(LeaseId(self.rng.random_range(0..5))),
-            10 => Job::Lock(Lock {
+            0..5 => ClientSubcommand::Call(self.call()),
+            5 => ClientSubcommand::Each(self.call()),
+            6 => ClientSubcommand::EachMember(Call::Status),
+            7 => ClientSubcommand::Health,
+            8 => ClientSubcommand::Watch(vec![watch]),
+            9 => ClientSubcommand::KeepAlive(LeaseId(self.rng.random_range(0..5))),
+            10 => ClientSubcommand::Lock(Lock {
                 name: "m".into(),
                 ttl: 3,
                 hold: self.rng.random_range(0..2) == 0,
             }),
-            11 => Job::Elect(Elect {
+            11 => ClientSubcommand::Elect(Elect {
                 name: "e".into(),
                 proposal: "p".into(),
                 ttl: 3,
             }),
-            12 => Job::Observe("e".into()),
-            13 => Job::MoveLeader(member_id(self.member())),
-            14 => Job::V2(V2Job::WatchForever(wait)),
-            15 => Job::V2(V2Job::Members),
-            16 => Job::V2(V2Job::ClusterHealth),
-            17 => Job::V2(V2Job::MemberRemove(member_id(self.member()))),
-            18 => Job::HealthOfMembers,
-            19 => Job::Disarm,
-            20 => Job::UserDetail("root".to_owned()),
-            21 => Job::AuthEnable,
-            22 => Job::Patient(self.call()),
-            _ => Job::V2(V2Job::Call(self.call())),
+            12 => ClientSubcommand::Observe("e".into()),
+            13 => ClientSubcommand::MoveLeader(member_id(self.member())),
+            14 => ClientSubcommand::V2(V2ClientSubcommand::WatchForever(wait)),
+            15 => ClientSubcommand::V2(V2ClientSubcommand::Members),
+            16 => ClientSubcommand::V2(V2ClientSubcommand::ClusterHealth),
+            17 => ClientSubcommand::V2(V2ClientSubcommand::MemberRemove(member_id(self.member()))),
+            18 => ClientSubcommand::HealthOfMembers,
+            19 => ClientSubcommand::Disarm,
+            20 => ClientSubcommand::UserDetail("root".to_owned()),
+            21 => ClientSubcommand::AuthEnable,
+            22 => ClientSubcommand::Patient(self.call()),
+            _ => ClientSubcommand::V2(V2ClientSubcommand::Call(self.call())),
         }
     }
 
     fn action(&mut self) -> Action {
         let member = self.member();
         let client = ClientId(self.rng.random_range(0..3));
-        let run = RunId(self.rng.random_range(0..self.world.next_run().0 + 1));
+        let run = ProcessId(self.rng.random_range(0..self.world.next_process_id().0 + 1));
         let links = Links::Of(member);
         let for_us = self.rng.random_range(1..2 * SECOND);
         match self.rng.random_range(0..26) {
             0..9 => {
                 let count = self.rng.random_range(1..4);
                 let endpoints = (0..count)
-                    .map(|_| usual_client_url(self.member()))
+                    .map(|_| default_client_url(self.member()))
                     .collect();
                 Action::Run {
                     client,
@@ -248,15 +248,15 @@ fn programs_end_and_raft_keeps_its_promises_whatever_happens() {
         for running in storm.world.programs() {
             let may_go_on = matches!(
                 running.program.job,
-                Job::Patient(_)
-                    | Job::UserDetail(_)
-                    | Job::AuthEnable
-                    | Job::Watch(_)
-                    | Job::KeepAlive(_)
-                    | Job::Lock(_)
-                    | Job::Elect(_)
-                    | Job::Observe(_)
-                    | Job::V2(V2Job::WatchForever(_))
+                ClientSubcommand::Patient(_)
+                    | ClientSubcommand::UserDetail(_)
+                    | ClientSubcommand::AuthEnable
+                    | ClientSubcommand::Watch(_)
+                    | ClientSubcommand::KeepAlive(_)
+                    | ClientSubcommand::Lock(_)
+                    | ClientSubcommand::Elect(_)
+                    | ClientSubcommand::Observe(_)
+                    | ClientSubcommand::V2(V2ClientSubcommand::WatchForever(_))
             );
             assert!(
                 may_go_on,
@@ -264,7 +264,7 @@ fn programs_end_and_raft_keeps_its_promises_whatever_happens() {
                 running.program
             );
         }
-        let running: Vec<RunId> = storm.world.programs().map(|running| running.run).collect();
+        let running: Vec<ProcessId> = storm.world.programs().map(|running| running.run).collect();
         for run in running {
             storm.act(Action::Interrupt { run });
         }

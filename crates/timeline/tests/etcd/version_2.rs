@@ -3,7 +3,8 @@
 use super::Etcd;
 use crate::support::sessions::SECOND;
 use quorum_cluster::{
-    AnswerBody, Call, End, Job, ProgramError, ProgramEvent, RunId, V2Failure, V2Job, V2Wait,
+    Call, CallResponseBody, ClientSubcommand, ProcessId, ProgramError, ProgramEvent, ProgramExit,
+    V2ClientSubcommand, V2Failure, V2Wait,
 };
 use quorum_kv::{Request, ResponseBody, V2Event, V2Method, V2Request, V2Response};
 
@@ -30,8 +31,8 @@ fn events(said: &[ProgramEvent]) -> Vec<V2Response> {
         _ => None,
     });
     let responses = answers.filter_map(|body| match body {
-        AnswerBody::V2(response) => Some(response.clone()),
-        AnswerBody::Store(response) => match &response.body {
+        CallResponseBody::V2(response) => Some(response.clone()),
+        CallResponseBody::Store(response) => match &response.body {
             ResponseBody::V2(response) => Some(response.clone()),
             _ => None,
         },
@@ -41,7 +42,7 @@ fn events(said: &[ProgramEvent]) -> Vec<V2Response> {
 }
 
 fn done(etcd: &mut Etcd, call: Call) -> V2Event {
-    let (said, _) = etcd.run(&[1], Job::V2(V2Job::Call(call)));
+    let (said, _) = etcd.run(&[1], ClientSubcommand::V2(V2ClientSubcommand::Call(call)));
     match &events(&said)[..] {
         [V2Response::Event(event)] => V2Event::clone(event),
         other => panic!("{other:?} {said:?}"),
@@ -65,7 +66,10 @@ fn a_key_with_a_time_to_live_vanishes() {
     let event = done(&mut etcd, set("/x", "1", SECOND));
     assert_eq!(event.node.ttl, 1);
     etcd.pass(3 * SECOND);
-    let (said, _) = etcd.run(&[1], Job::V2(V2Job::Call(Call::V2Get(get("/x")))));
+    let (said, _) = etcd.run(
+        &[1],
+        ClientSubcommand::V2(V2ClientSubcommand::Call(Call::V2Get(get("/x")))),
+    );
     let [V2Response::Error(error)] = &events(&said)[..] else {
         panic!("{said:?}");
     };
@@ -79,14 +83,20 @@ fn a_watch_ends_after_one_change_unless_it_goes_on_for_ever() {
         key: "/w".to_owned(),
         ..V2Wait::default()
     };
-    let once = etcd.begin(&[2], Job::V2(V2Job::Watch(wait.clone())));
-    let forever = etcd.begin(&[2], Job::V2(V2Job::WatchForever(wait)));
+    let once = etcd.begin(
+        &[2],
+        ClientSubcommand::V2(V2ClientSubcommand::Watch(wait.clone())),
+    );
+    let forever = etcd.begin(
+        &[2],
+        ClientSubcommand::V2(V2ClientSubcommand::WatchForever(wait)),
+    );
     etcd.pass(SECOND);
     for value in ["1", "2", "3"] {
         done(&mut etcd, set("/w", value, 0));
     }
     etcd.pass(SECOND);
-    let values = |run: RunId| -> Vec<String> {
+    let values = |run: ProcessId| -> Vec<String> {
         let events = events(&etcd.said(run)).into_iter();
         let values = events.map(|response| match response {
             V2Response::Event(event) => event.node.value.unwrap(),
@@ -104,9 +114,14 @@ fn each_endpoint_that_gives_no_answer_is_told() {
     etcd.crash(2);
     etcd.crash(3);
     etcd.pass(4 * SECOND);
-    let (said, took) = etcd.run(&[1], Job::V2(V2Job::Call(set("/k", "v", 0))));
-    let Some(ProgramEvent::Ended(End::Failed(ProgramError::Unavailable { at_sync, endpoints }))) =
-        said.last()
+    let (said, took) = etcd.run(
+        &[1],
+        ClientSubcommand::V2(V2ClientSubcommand::Call(set("/k", "v", 0))),
+    );
+    let Some(ProgramEvent::Ended(ProgramExit::Failed(ProgramError::Unavailable {
+        at_sync,
+        endpoints,
+    }))) = said.last()
     else {
         panic!("{said:?}");
     };
@@ -122,11 +137,14 @@ fn each_endpoint_that_gives_no_answer_is_told() {
     );
     assert_eq!(took, 2);
     etcd.crash(1);
-    let (said, _) = etcd.run(&[1], Job::V2(V2Job::Members));
+    let (said, _) = etcd.run(&[1], ClientSubcommand::V2(V2ClientSubcommand::Members));
     let failed = |event: &ProgramEvent| {
         matches!(
             event,
-            ProgramEvent::Ended(End::Failed(ProgramError::Unavailable { at_sync: true, .. }))
+            ProgramEvent::Ended(ProgramExit::Failed(ProgramError::Unavailable {
+                at_sync: true,
+                ..
+            }))
         )
     };
     assert!(said.last().is_some_and(failed), "{said:?}");
@@ -137,9 +155,14 @@ fn the_health_of_the_cluster_is_asked_of_each_member() {
     let mut etcd = Etcd::new();
     etcd.crash(3);
     etcd.pass(SECOND);
-    let (said, _) = etcd.run(&[1], Job::V2(V2Job::ClusterHealth));
+    let (said, _) = etcd.run(
+        &[1],
+        ClientSubcommand::V2(V2ClientSubcommand::ClusterHealth),
+    );
     let healthy = |event: &ProgramEvent| match event {
-        ProgramEvent::Answered { answer, .. } => Some(answer.body == AnswerBody::Health(true)),
+        ProgramEvent::Answered { answer, .. } => {
+            Some(answer.body == CallResponseBody::Health(true))
+        }
         ProgramEvent::Failed { error, .. } => {
             assert_eq!(*error, ProgramError::V2(V2Failure::Refused));
             None

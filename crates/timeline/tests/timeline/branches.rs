@@ -2,7 +2,9 @@
 
 use super::{crash, eventful, put, snapshot};
 use crate::support::sessions::{SECOND, run, session};
-use quorum_cluster::{Action, ActionError, ClientId, Job, NewMember, Program, usual_client_url};
+use quorum_cluster::{
+    Action, ActionError, ClientId, ClientSubcommand, NewMember, Program, default_client_url,
+};
 use quorum_raft::NodeId;
 use quorum_sim::SimTime;
 use quorum_timeline::{Aspect, BranchError, BranchId, BranchInfo, Difference, Session};
@@ -204,8 +206,8 @@ fn a_member_that_only_one_branch_has_is_a_difference_whichever_comes_first() {
         peer_urls: vec!["http://127.0.0.1:42380".to_owned()],
         learner: false,
     };
-    let endpoints = vec![usual_client_url(NodeId(1))];
-    let add = Program::new(endpoints, Job::MemberAdd(new));
+    let endpoints = vec![default_client_url(NodeId(1))];
+    let add = Program::new(endpoints, ClientSubcommand::MemberAdd(new));
     run(&mut session, ClientId(0), add);
     session.advance(3 * SECOND);
     let member = NodeId(4);

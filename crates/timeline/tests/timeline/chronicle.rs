@@ -1,7 +1,9 @@
 //! The outline of every branch agrees with its trace.
 
 use super::{eventful, is_election};
-use quorum_cluster::{Action, ClientId, Fact, Links, OperationId, Workload, WorldOptions};
+use quorum_cluster::{
+    Action, ClientId, Links, OperationId, TraceEventKind, Workload, WorldOptions,
+};
 use quorum_raft::NodeId;
 use quorum_sim::SimTime;
 use quorum_timeline::{Fate, Happening, Height, Landmark, RequestEnd, Session, Sign};
@@ -31,7 +33,7 @@ fn fates(session: &Session) -> Vec<Option<Fate>> {
 fn every_election_crash_and_commit_of_the_trace_has_a_mark() {
     let session = eventful(7);
     let marks = session.chronicle().marks();
-    let facts = |is: fn(&Fact) -> bool| {
+    let facts = |is: fn(&TraceEventKind) -> bool| {
         let facts = session.whole_trace();
         facts.iter().filter(|event| is(&event.fact)).count()
     };
@@ -42,7 +44,7 @@ fn every_election_crash_and_commit_of_the_trace_has_a_mark() {
         count(|what| matches!(what, Happening::Elected(..))),
         elections
     );
-    let crashes = facts(|fact| matches!(fact, Fact::Crashed { .. }));
+    let crashes = facts(|fact| matches!(fact, TraceEventKind::Crashed { .. }));
     assert!(crashes > 0);
     assert_eq!(count(|what| matches!(what, Happening::Crashed(_))), crashes);
     let mut commits = Vec::new();

@@ -7,8 +7,9 @@ use crate::support::files;
 use crate::support::sessions::{SECOND, session};
 use base64ct::{Base64UrlUnpadded, Encoding};
 use quorum_cluster::{
-    Action, Address, ClientId, DataChange, Fault, Input, Job, KeyChoice, Launch, Links, Login,
-    NewMember, Program, Restore, RunId, Signal, WatchRequest, Workload, WorldOptions,
+    Action, Address, ClientId, ClientSubcommand, DataChange, Fault, Input, KeyChoice, Launch,
+    Links, Login, NewMember, ProcessId, Program, Restore, Signal, WatchRequest, Workload,
+    WorldOptions,
 };
 use quorum_kv::Request;
 use quorum_raft::rules::{Rule, Rules};
@@ -244,13 +245,13 @@ fn every_action() -> Vec<Action> {
                 password: "pw".to_owned(),
             }),
             command_timeout_us: u64::MAX,
-            job: Job::Watch(vec![watch.clone(), WatchRequest::default()]),
+            job: ClientSubcommand::Watch(vec![watch.clone(), WatchRequest::default()]),
         }),
         Action::Feed {
-            run: RunId(7),
+            run: ProcessId(7),
             input: Input::Watch(watch),
         },
-        Action::Interrupt { run: RunId(8) },
+        Action::Interrupt { run: ProcessId(8) },
         Action::SetLoad {
             client,
             load: Some(Workload {
@@ -428,12 +429,14 @@ fn a_session_of_programs_and_loads_is_the_same_from_its_link() {
         ..WatchRequest::default()
     };
     session.advance(6 * SECOND);
-    session.act(run(Job::Watch(vec![watch.clone()]))).unwrap();
+    session
+        .act(run(ClientSubcommand::Watch(vec![watch.clone()])))
+        .unwrap();
     session.advance(SECOND);
     let input = Input::Watch(watch);
     session
         .act(Action::Feed {
-            run: RunId(1),
+            run: ProcessId(1),
             input,
         })
         .unwrap();
@@ -443,12 +446,16 @@ fn a_session_of_programs_and_loads_is_the_same_from_its_link() {
         peer_urls: vec!["http://127.0.0.1:42380".to_owned()],
         learner: true,
     };
-    session.act(run(Job::MemberAdd(learner))).unwrap();
+    session
+        .act(run(ClientSubcommand::MemberAdd(learner)))
+        .unwrap();
     session.advance(SECOND);
     session.act(Action::Join { member: NodeId(4) }).unwrap();
     session.advance(SECOND);
     session.act(Action::SetLoad { client, load: None }).unwrap();
-    session.act(Action::Interrupt { run: RunId(1) }).unwrap();
+    session
+        .act(Action::Interrupt { run: ProcessId(1) })
+        .unwrap();
     session.advance(SECOND);
     let link = session.save_branch().to_link().unwrap();
     let again = Saved::from_text(&link).unwrap().replay().unwrap();

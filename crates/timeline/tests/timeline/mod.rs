@@ -11,7 +11,7 @@ mod random;
 mod variants;
 
 use crate::support::sessions::{SECOND, session};
-use quorum_cluster::{Action, ClientId, Fact};
+use quorum_cluster::{Action, ClientId, TraceEventKind};
 use quorum_kv::Request;
 use quorum_raft::{Event, NodeId, Role};
 use quorum_timeline::{Position, Session};
@@ -58,9 +58,9 @@ pub fn eventful(seed: u64) -> Session {
 }
 
 /// Returns whether a member became leader.
-pub fn is_election(fact: &Fact) -> bool {
+pub fn is_election(fact: &TraceEventKind) -> bool {
     match fact {
-        Fact::Learned { event, .. } => matches!(
+        TraceEventKind::Learned { event, .. } => matches!(
             event,
             Event::RoleChanged {
                 role: Role::Leader,

@@ -2,7 +2,7 @@
 
 use super::{Snapshot, crash, eventful, is_election, put, snapshot};
 use crate::support::sessions::{SECOND, cluster, leader, session, session_without};
-use quorum_cluster::{Action, Fact};
+use quorum_cluster::{Action, TraceEventKind};
 use quorum_raft::NodeId;
 use quorum_raft::rules::Rule;
 use quorum_sim::SimTime;
@@ -213,7 +213,7 @@ fn landmarks(session: &mut Session, landmark: Landmark) -> Vec<u64> {
 
 #[test]
 fn landmarks_are_found_in_both_directions() {
-    let steps_with = |session: &Session, is: &dyn Fn(&Fact) -> bool| {
+    let steps_with = |session: &Session, is: &dyn Fn(&TraceEventKind) -> bool| {
         let facts = session.whole_trace();
         let found = facts.iter().filter(|event| is(&event.fact));
         let mut steps: Vec<u64> = found.map(|event| event.step).collect();
@@ -225,12 +225,15 @@ fn landmarks_are_found_in_both_directions() {
     let all = steps_with(&run, &|_| true);
     assert_eq!(landmarks(&mut run, Landmark::Step), all);
     let mut run = eventful(7);
-    let acted = steps_with(&run, &|fact| matches!(fact, Fact::Acted(_)));
+    let acted = steps_with(&run, &|fact| matches!(fact, TraceEventKind::Acted(_)));
     assert_eq!(landmarks(&mut run, Landmark::Action), acted);
     assert_eq!(acted.len(), 6);
     let mut run = eventful(7);
     let landed = steps_with(&run, &|fact| {
-        matches!(fact, Fact::Delivered { .. } | Fact::Lost { .. })
+        matches!(
+            fact,
+            TraceEventKind::Delivered { .. } | TraceEventKind::Lost { .. }
+        )
     });
     assert_eq!(landmarks(&mut run, Landmark::Message), landed);
     let mut run = eventful(7);
@@ -241,7 +244,7 @@ fn landmarks_are_found_in_both_directions() {
 
 #[test]
 fn violations_are_landmarks_and_are_found_again() {
-    let is_violated = |fact: &Fact| matches!(fact, Fact::Violated(_));
+    let is_violated = |fact: &TraceEventKind| matches!(fact, TraceEventKind::Violated(_));
     let runs = (0..40).map(|seed| {
         let mut session = session_without(Rule::MajorityQuorum, 4, seed);
         let groups = vec![vec![NodeId(1), NodeId(2)]];

@@ -36,7 +36,7 @@ fn variants_keep_the_places_that_they_have_in_stored_hashes() {
         ("Signal", "Stop Continue Kill"),
         ("Links", "BetweenMembers Of From To List"),
         (
-            "Fact",
+            "TraceEventKind",
             "Acted Started Crashed Sent Delivered Lost Learned Wrote Synced Applied Called Held Returned \
              Violated Duplicated Waiting Torn Repaired FailedToStart Ran Ended Refused",
         ),
@@ -45,7 +45,7 @@ fn variants_keep_the_places_that_they_have_in_stored_hashes() {
             "Packet",
             "Raft Request Response Streamed Upstream Removed Dial Accepted Closed",
         ),
-        ("Upstream", "Cancel Ping Progress"),
+        ("StreamRequest", "Cancel Ping Progress"),
         (
             "LossReason",
             "Cut ReceiverCrashed Chance Dropped Repeated OtherCluster Expired",

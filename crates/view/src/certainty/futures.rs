@@ -61,7 +61,7 @@ pub(super) fn futures(
     let mut all_voters: Vec<Vec<NodeId>> = Vec::new();
     session.look_through(from, to, &mut |world: &World| {
         let disks: Vec<Disk> = world.members().map(|member| disk(member, entry)).collect();
-        let (voters, time) = (world.conf().voters, world.now());
+        let (voters, time) = (world.conf_state().voters, world.now());
         let before = history.last().map_or(&[][..], |(_, before)| before);
         if before == disks && all_voters.last() == Some(&voters) {
             return;
@@ -96,7 +96,7 @@ pub(super) fn futures(
 }
 
 fn disk(member: &Member, (index, term): (Index, Term)) -> Disk {
-    let stored = member.stored();
+    let stored = member.persistent_state();
     let last = match stored.entries.last() {
         Some(entry) => (entry.term, entry.index),
         None => (stored.snapshot.term, stored.snapshot.index),
@@ -184,7 +184,7 @@ pub fn actions(world: &World, without: &[NodeId]) -> Vec<Action> {
     let running = members().filter(|id| world.member(*id).is_some_and(|it| it.server().is_some()));
     let mut actions: Vec<Action> = running.map(|member| Action::Crash { member }).collect();
     actions.push(Action::ResetNetwork);
-    let voters = world.conf().voters;
+    let voters = world.conf_state().voters;
     for member in members().filter(|id| voters.contains(id) && !without.contains(id)) {
         actions.push(Action::Resume { member });
         actions.push(Action::ResumeDisk { member });

@@ -182,5 +182,5 @@ fn a_future_is_played_with_usual_disks() {
         let _ = session.act(action);
     }
     session.advance(2_000_000);
-    assert!(session.world().takes_writes());
+    assert!(session.world().is_write_available());
 }

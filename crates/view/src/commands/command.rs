@@ -140,7 +140,7 @@ fn sensible<const N: usize>(commands: [(Command, bool); N]) -> Vec<Command> {
 
 fn of_client(world: &World, id: ClientId) -> Vec<Command> {
     let (runs, is_stopped) = (world.has_process(id), world.is_stopped(id));
-    if id.is_of_shop() {
+    if id.is_kubernetes_client() {
         let is_worker = id.worker_number().is_some();
         return sensible([
             (Command::Crash, is_worker && runs),
@@ -157,7 +157,7 @@ fn of_client(world: &World, id: ClientId) -> Vec<Command> {
 }
 
 fn of_message(world: &World, id: FlightId) -> Vec<Command> {
-    let mut flights = world.flights();
+    let mut flights = world.messages_in_flight();
     let Some((_, flight)) = flights.find(|(other, _)| *other == id) else {
         return Vec::new();
     };
@@ -175,7 +175,7 @@ fn of_member(world: &World, member: &Member) -> Vec<Command> {
     let has_others = world.members().count() > 1;
     let is_isolated = is_isolated(world, member.id());
     let is_secured = member.client_url().starts_with("https");
-    let has_expired = world.has_expired(member.machine());
+    let has_expired = world.has_expired_certificates(member.machine());
     sensible([
         (Command::Restart, !runs),
         (Command::Alone, !runs),

@@ -3,8 +3,8 @@
 use super::Parameter::{self, *};
 use super::{Target, Way, links};
 use quorum_cluster::{
-    Action, Address, ClientId, Job, Launch, LinkFault, Member, MemberFault, MessageFault, Program,
-    Signal, Workload, World, member_id,
+    Action, Address, ClientId, ClientSubcommand, Launch, LinkFault, Member, MemberFault,
+    MessageFault, Program, Signal, Workload, World, member_id,
 };
 use quorum_raft::NodeId;
 use quorum_sim::{DiskOptions, FlightId};
@@ -130,8 +130,8 @@ impl Order<'_> {
     /// Starts the member without the others (`--force-new-cluster`): the last resort when their data are lost for good.
     pub fn start_alone(&self) -> Action {
         let machine = self.machine();
-        let known = self.world.member(self.id()).and_then(Member::launch);
-        let usual = || Launch::usual(machine, self.world.options());
+        let known = self.world.member(self.id()).and_then(Member::launch_config);
+        let usual = || Launch::for_machine(machine, self.world.options());
         let launch = Box::new(Launch {
             force_new_cluster: true,
             ..known.cloned().unwrap_or_else(usual)
@@ -148,7 +148,7 @@ impl Order<'_> {
             client: ClientId(0),
             program: Box::new(Program {
                 command_timeout_us: self.world.options().client_timeout_us,
-                ..Program::new(endpoints.collect(), Job::MoveLeader(target))
+                ..Program::new(endpoints.collect(), ClientSubcommand::MoveLeader(target))
             }),
             typed: format!("etcdctl move-leader {target:x}"),
         }

@@ -50,7 +50,10 @@ fn everything_that_is_offered_and_not_refused_is_possible() {
     world.advance_to(quorum_sim::SimTime(400_000));
     let link = Target::Link(Address::Member(NodeId(1)), Address::Member(NodeId(2)));
     let wire = Target::Link(Address::Client(ClientId(0)), Address::Member(NodeId(2)));
-    let flight = world.flights().next().map(|(id, _)| Target::Message(id));
+    let flight = world
+        .messages_in_flight()
+        .next()
+        .map(|(id, _)| Target::Message(id));
     let targets = [
         Some(ONE),
         Some(link),

@@ -3,7 +3,7 @@
 use crate::frame::KeyView;
 use crate::wording::labels::{glimpse, text};
 use crate::wording::names::range;
-use quorum_cluster::{Fact, Member};
+use quorum_cluster::{Member, TraceEventKind};
 use quorum_kv::Store;
 use quorum_raft::{Index, NodeId};
 use quorum_sim::SimTime;
@@ -34,7 +34,7 @@ pub fn disk(session: &Session, member: NodeId) -> Option<DiskView> {
     let down = world
         .member(member)
         .filter(|member| member.server().is_none())?;
-    let store = down.directory().store(world.options());
+    let store = down.clone_data_directory().store(world.options());
     let keys = first_keys(&store);
     Some(DiskView {
         member,
@@ -65,7 +65,7 @@ fn lost_writes(session: &Session, member: &Member) -> usize {
         let time = crash.at.time;
         let mut facts = session.trace().between(time, SimTime(time.0 + 1)).rev();
         facts.find_map(|event| match event.fact {
-            Fact::Crashed {
+            TraceEventKind::Crashed {
                 member: crashed,
                 lost_writes,
             } if crashed == member.id() => Some(lost_writes),

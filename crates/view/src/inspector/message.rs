@@ -5,7 +5,7 @@ use crate::frame::MessageShape;
 use crate::member_names::Names;
 use crate::packets::{ends_of, flight_of};
 use crate::wording::labels::{call_line, response_lines};
-use quorum_cluster::{Address, Fact, LossReason, Packet, StateCopy, World};
+use quorum_cluster::{Address, LossReason, Packet, StateSnapshot, TraceEventKind, World};
 use quorum_raft::{Entry, Envelope, Message, ReadRound, SnapshotData, Term, VoteVerdict};
 use quorum_sim::{FlightId, HeldBy, SimTime};
 use quorum_timeline::Session;
@@ -57,8 +57,10 @@ pub fn message_view(session: &Session, id: FlightId) -> Option<MessageView> {
     let mut facts = trace.iter().rev().take(LOOK_BACK);
     facts.find_map(|event| {
         let (sent, state) = match event.fact {
-            Fact::Delivered { sent, .. } => (sent, MessageState::Arrived(event.time)),
-            Fact::Lost { sent, reason, .. } => (sent, MessageState::Lost(event.time, reason)),
+            TraceEventKind::Delivered { sent, .. } => (sent, MessageState::Arrived(event.time)),
+            TraceEventKind::Lost { sent, reason, .. } => {
+                (sent, MessageState::Lost(event.time, reason))
+            }
             _ => return None,
         };
         let (_, packet) = flight_of(&event.fact).filter(|(flight, _)| *flight == id)?;
@@ -73,7 +75,7 @@ pub fn message_view(session: &Session, id: FlightId) -> Option<MessageView> {
 }
 
 fn flying(world: &World, id: FlightId, names: &Names) -> Option<MessageView> {
-    let (_, flight) = world.flights().find(|(other, _)| *other == id)?;
+    let (_, flight) = world.messages_in_flight().find(|(other, _)| *other == id)?;
     let state = match flight.held {
         Some(hold) => MessageState::Held(hold.since, hold.by == HeldBy::Hand),
         None => MessageState::Flying(flight.arrives),
@@ -275,7 +277,7 @@ fn list(entries: &[Entry], names: &Names) -> String {
 
 /// The size of a snapshot: etcd sends the file of its database.
 fn size(data: &SnapshotData) -> u64 {
-    StateCopy::of(data).map_or(0, |state| state.store().size_in_use())
+    StateSnapshot::from_snapshot_data(data).map_or(0, |state| state.store().size_in_use())
 }
 
 #[cfg(test)]
@@ -291,7 +293,11 @@ mod tests {
     /// The first message of this kind that is sent.
     fn first(session: &mut Session, kind: &str) -> MessageView {
         for _ in 0..2_000 {
-            let flights: Vec<FlightId> = session.world().flights().map(|(id, _)| id).collect();
+            let flights: Vec<FlightId> = session
+                .world()
+                .messages_in_flight()
+                .map(|(id, _)| id)
+                .collect();
             let mut views = flights
                 .into_iter()
                 .filter_map(|id| message_view(session, id));

@@ -12,7 +12,7 @@ use quorum_words::{key, say, tell};
 /// `timer_us`: when its election timer runs out.
 pub(super) fn facts(member: &Member, timer_us: Option<u64>, names: &Names) -> Vec<Fact> {
     let node = member.server().map(Server::node);
-    let state = node.map_or(member.stored().hard_state, Node::hard_state);
+    let state = node.map_or(member.persistent_state().hard_state, Node::hard_state);
     let (term, vote) = (state.term, state.vote);
     let role = match node.map(|node| (node.role(), node.leader(), node)) {
         None => Line::of(key!("know.role.down"), term, &""),
@@ -68,7 +68,7 @@ fn log(member: &Member) -> Line {
     let term = entry(member, last).map(|entry| entry.term).or(in_snapshot);
     let mut line = Line::of(
         key!("know.log.last"),
-        term.unwrap_or(member.stored().snapshot.term),
+        term.unwrap_or(member.persistent_state().snapshot.term),
         &last,
     );
     let committed = match commit {

@@ -1,6 +1,6 @@
 //! The messages that a member has got, and what it did then.
 
-use quorum_cluster::{Address, Fact, Packet, TraceEvent};
+use quorum_cluster::{Address, Packet, TraceEvent, TraceEventKind};
 use quorum_raft::{Envelope, Event, Message, NodeId, Term};
 use quorum_sim::SimTime;
 use quorum_timeline::Session;
@@ -96,11 +96,13 @@ impl Mailbox {
     pub(super) fn take(&mut self, event: &TraceEvent) {
         match &event.fact {
             // Messages are not on the disk.
-            Fact::Started { member } | Fact::Crashed { member, .. } if *member == self.member => {
+            TraceEventKind::Started { member } | TraceEventKind::Crashed { member, .. }
+                if *member == self.member =>
+            {
                 *self = Mailbox::empty(self.member, self.read);
                 self.started = Some(event.time);
             }
-            Fact::Delivered {
+            TraceEventKind::Delivered {
                 from, to, packet, ..
             } if *to == Address::Member(self.member) => {
                 if let Address::Member(from) = from {
@@ -112,7 +114,7 @@ impl Mailbox {
                 }
                 (self.last, self.deed) = (Some(event.clone()), None);
             }
-            Fact::Learned {
+            TraceEventKind::Learned {
                 member,
                 event: learned,
             } if *member == self.member && is_deed(learned) => {

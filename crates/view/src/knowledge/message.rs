@@ -4,7 +4,7 @@ use crate::frame::MessageShape;
 use crate::member_names::Names;
 use crate::wording::labels::call_line;
 use crate::wording::names::duration;
-use quorum_cluster::{Address, Fact, Packet, TraceEvent};
+use quorum_cluster::{Address, Packet, TraceEvent, TraceEventKind};
 use quorum_raft::{Envelope, Index, Message, Payload, Term, VoteVerdict};
 use quorum_sim::SimTime;
 use quorum_words::{Key, key, say, tell};
@@ -63,7 +63,7 @@ impl std::fmt::Display for Line {
 }
 
 pub(super) fn received(arrival: &TraceEvent, now: SimTime, names: &Names) -> Option<Received> {
-    let Fact::Delivered { from, packet, .. } = &arrival.fact else {
+    let TraceEventKind::Delivered { from, packet, .. } = &arrival.fact else {
         return None;
     };
     let label = names.packet_label(packet);

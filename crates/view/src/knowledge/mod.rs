@@ -87,7 +87,7 @@ pub fn knowledge(
 ) -> Option<Knowledge> {
     let (world, now) = (session.world(), session.now());
     let member = world
-        .present()
+        .visible_members()
         .find(|member| member.id() == mailbox.member)?;
     let mut mailbox = mailbox.clone();
     arrival.into_iter().for_each(|event| mailbox.take(event));
@@ -126,7 +126,7 @@ pub fn knowledge(
     Some(Knowledge {
         member: member.id(),
         role,
-        term: node.map_or(member.stored().hard_state.term, Node::term),
+        term: node.map_or(member.persistent_state().hard_state.term, Node::term),
         timer,
         ring: ring(session, member, &mailbox, &names),
         message: news
@@ -143,7 +143,7 @@ pub fn knowledge(
 
 fn ring(session: &Session, member: &Member, mailbox: &Mailbox, names: &Names) -> Vec<Peer> {
     let (now, node) = (session.now(), member.server().map(Server::node));
-    let conf = node.map_or(&member.stored().snapshot.conf, Node::conf);
+    let conf = node.map_or(&member.persistent_state().snapshot.conf, Node::conf);
     let heard = |id: &NodeId| {
         mailbox
             .heard

@@ -2,7 +2,7 @@
 
 use super::mailbox::is_deed;
 use crate::packets::{CastVote, at};
-use quorum_cluster::{Address, Fact, Server, TraceEvent};
+use quorum_cluster::{Address, Server, TraceEvent, TraceEventKind};
 use quorum_raft::{Node, NodeId};
 use quorum_timeline::{Position, Session};
 
@@ -12,9 +12,11 @@ const FORESIGHT: usize = 20_000;
 /// Whether a member gets a message, decides something, starts or stops.
 fn concerns(event: &TraceEvent, who: NodeId) -> bool {
     match &event.fact {
-        Fact::Delivered { to, .. } => *to == Address::Member(who),
-        Fact::Learned { member, event } => *member == who && is_deed(event),
-        Fact::Started { member } | Fact::Crashed { member, .. } => *member == who,
+        TraceEventKind::Delivered { to, .. } => *to == Address::Member(who),
+        TraceEventKind::Learned { member, event } => *member == who && is_deed(event),
+        TraceEventKind::Started { member } | TraceEventKind::Crashed { member, .. } => {
+            *member == who
+        }
         _ => false,
     }
 }
@@ -58,7 +60,7 @@ pub fn vote_moment(session: &Session, who: NodeId) -> Option<Position> {
     let member = session.world().member(who)?;
     let node = member.server().map(Server::node);
     // A crash can lose a later vote that was not durable yet.
-    let state = node.map_or(member.stored().hard_state, Node::hard_state);
+    let state = node.map_or(member.persistent_state().hard_state, Node::hard_state);
     let is_current = |cast: CastVote| {
         cast.voter == who
             && state

@@ -60,7 +60,7 @@ fn whatever_happens_to_the_others_a_member_knows_the_same_until_a_message_comes(
     for mut session in storms() {
         for step in (0..session.end().step).step_by(97) {
             session.seek_step(step);
-            let ids: Vec<NodeId> = session.world().present().map(Member::id).collect();
+            let ids: Vec<NodeId> = session.world().visible_members().map(Member::id).collect();
             let me = ids[step as usize % ids.len()];
             let mut other = session.clone();
             let groups = ids.iter().map(|id| vec![*id]).collect();
@@ -222,7 +222,7 @@ fn vote_link_leads_to_the_vote_that_is_shown() {
         let end = session.end().step;
         for step in (0..end).step_by(250) {
             session.seek_step(step);
-            for member in session.world().present().map(Member::id) {
+            for member in session.world().visible_members().map(Member::id) {
                 let shown = facts(&known(&session, member))[2].clone();
                 let moment = vote_moment(&session, member);
                 let Some(moment) = moment.filter(|_| shown.starts_with("You voted")) else {

@@ -27,7 +27,7 @@ pub struct StoredKeys {
 }
 
 pub fn stored(world: &World) -> StoredKeys {
-    let members = || world.present();
+    let members = || world.visible_members();
     let count = members().count();
     let mut keys = BTreeMap::new();
     for (place, member) in members().enumerate() {
@@ -95,7 +95,7 @@ pub fn spoken(page: &LessonPage, world: &World, since: Revision) -> Spoken {
             revision,
         };
     }
-    let servers = world.present().filter_map(|member| member.server());
+    let servers = world.visible_members().filter_map(|member| member.server());
     let pairs = servers.flat_map(|server| server.store().iter());
     let written = pairs.filter(|pair| pair.mod_revision > since);
     let written: Vec<String> = written

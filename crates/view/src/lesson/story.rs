@@ -23,7 +23,7 @@ use crate::frame::{
 };
 use crate::member_names::Names;
 use crate::wording::labels::client_letter;
-use quorum_cluster::{Address, Fact, Packet};
+use quorum_cluster::{Address, Packet, TraceEventKind};
 use quorum_lessons::{Lesson, play};
 use quorum_script::Failure;
 use quorum_sim::{FlightId, SimTime};
@@ -230,9 +230,9 @@ fn writes(member: &MemberView, log: &LogRow) -> String {
 
 impl Scene {
     /// Takes a message, or learns that it was lost.
-    fn hear(&mut self, fact: &Fact, now: SimTime) {
+    fn hear(&mut self, fact: &TraceEventKind, now: SimTime) {
         match fact {
-            Fact::Sent {
+            TraceEventKind::Sent {
                 flight,
                 from,
                 to,
@@ -249,7 +249,7 @@ impl Scene {
                     self.flights.push(flight_view(*flight, ends, times, label));
                 }
             }
-            Fact::Lost { flight, .. } => drop(self.lost.insert(*flight)),
+            TraceEventKind::Lost { flight, .. } => drop(self.lost.insert(*flight)),
             _ => {}
         }
     }
@@ -259,7 +259,7 @@ impl Scene {
         let latest = self.flights.iter().map(|one| one.arrives).max();
         let later = session.whole_trace().from_position(told);
         for event in later.take_while(|event| Some(event.time) <= latest) {
-            if matches!(event.fact, Fact::Lost { .. }) {
+            if matches!(event.fact, TraceEventKind::Lost { .. }) {
                 self.hear(&event.fact, event.time);
             }
         }

@@ -29,7 +29,7 @@ pub struct Area {
 pub fn areas(world: &World) -> Vec<Area> {
     let placed = members(world);
     let voters = crate::members::voters(world);
-    let all: Vec<NodeId> = world.present().map(|member| member.id()).collect();
+    let all: Vec<NodeId> = world.visible_members().map(|member| member.id()).collect();
     let area = |region, zone, is_in: &dyn Fn(&Place) -> bool| {
         let inside = placed.iter().filter(|(_, place)| is_in(place));
         let inside: Vec<NodeId> = inside.map(|(id, _)| *id).collect();
@@ -129,7 +129,7 @@ fn named_groups(session: &Session) -> Option<Vec<Vec<NodeId>>> {
             Action::Partition { mut groups } => {
                 // If every member is named, the largest group is the one from which the others were split off.
                 let named: usize = groups.iter().map(Vec::len).sum();
-                if named >= world.present().count() {
+                if named >= world.visible_members().count() {
                     groups.shared_sort_by_key(Vec::len);
                     groups.pop();
                 }

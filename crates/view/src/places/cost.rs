@@ -189,7 +189,11 @@ pub fn write_from(session: &Session, cost: &Cost) -> Vec<Action> {
         let mut own = ways.iter().filter(|(client, ..)| client == id).peekable();
         own.peek().is_some() && own.all(|(_, to, way)| *to == member && *way == cost.way)
     };
-    let is_free = |id: &ClientId| !world.waiting().any(|operation| operation.client == *id);
+    let is_free = |id: &ClientId| {
+        !world
+            .pending_operations()
+            .any(|operation| operation.client == *id)
+    };
     let clients = || (0..ClientId::COUNT).map(ClientId);
     let there = clients().find(|id| stands_there(id) && is_free(id));
     let unused = || clients().find(|id| ways.iter().all(|(client, ..)| client != id));

@@ -19,7 +19,7 @@ pub use plan::{
 pub use region::{REGION_RTT_MS, Region};
 
 use crate::table::table;
-use quorum_cluster::{Address, Member, World, usual_name};
+use quorum_cluster::{Address, Member, World, default_name};
 use quorum_raft::NodeId;
 use quorum_sim::Link;
 
@@ -45,7 +45,7 @@ table! {
 impl Place {
     /// The name of a member in this place: `infra2-tokyo`, or `infra2-tokyo-b` if there are members in several zones.
     fn name_of(self, member: NodeId, with_zone: bool) -> String {
-        let name = format!("{}-{}", usual_name(member), self.region.slug());
+        let name = format!("{}-{}", default_name(member), self.region.slug());
         match with_zone {
             true => format!("{name}-{}", self.zone.letter()),
             false => name,
@@ -72,7 +72,7 @@ impl Place {
 /// The members that have a place, in the order of their ids.
 pub fn members(world: &World) -> Vec<(NodeId, Place)> {
     let placed = world
-        .present()
+        .visible_members()
         .filter_map(|member| Some((member.id(), Place::of(member)?)));
     placed.collect()
 }

@@ -8,7 +8,7 @@ use crate::wording::names::decimal;
 use quorum_base::SharedSort;
 use quorum_cluster::{
     Action, ActionError, Address, Launch, Links, MAX_DELAY_US, MAX_MEMBERS, TICK_US, World,
-    WorldOptions, usual_peer_url,
+    WorldOptions, default_peer_url,
 };
 use quorum_raft::NodeId;
 use quorum_raft::quorum::majority;
@@ -271,7 +271,7 @@ impl Plan {
         };
         let cluster = members.iter();
         let cluster =
-            cluster.map(|(id, place)| format!("{}={}", name(*id, *place), usual_peer_url(*id)));
+            cluster.map(|(id, place)| format!("{}={}", name(*id, *place), default_peer_url(*id)));
         let cluster = cluster.collect::<Vec<_>>().join(",");
         let crashes = members
             .iter()
@@ -280,7 +280,7 @@ impl Plan {
             let launch = Launch {
                 name: name(*machine, *place),
                 initial_cluster: cluster.clone(),
-                ..Launch::usual(*machine, options)
+                ..Launch::for_machine(*machine, options)
             };
             let (machine, launch) = (*machine, Box::new(launch));
             Action::Launch { machine, launch }

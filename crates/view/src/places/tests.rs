@@ -181,7 +181,7 @@ fn names_say_where_members_stand() {
 #[test]
 fn the_cluster_knows_the_names_with_which_members_were_started() {
     let session = at_rest(&Plan::arranged(Arrangement::World, 3));
-    let known = session.world().roster();
+    let known = session.world().membership();
     let known: Vec<&str> = known.iter().map(|(_, info)| &info.name[..]).collect();
     let names = ["infra1-frankfurt", "infra2-washington", "infra3-tokyo"];
     assert_eq!(known, names);

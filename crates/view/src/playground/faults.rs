@@ -30,7 +30,7 @@ pub fn crash_button(session: &Session) -> CrashButton {
     });
     let running = world.members().map(Member::id);
     let running: Vec<NodeId> = running.filter(|id| is_running(world, *id)).collect();
-    let leader = leading(world).filter(|_| is_quorum(&world.conf(), &running));
+    let leader = leading(world).filter(|_| is_quorum(&world.conf_state(), &running));
     let restart = down.find(|id| leader.is_none() || crashed_as_leader(session, *id));
     match (restart, leader) {
         (Some(id), _) => CrashButton::Restart(id),
@@ -59,7 +59,7 @@ pub fn is_partitioned(world: &World) -> bool {
 /// Returns the partition that puts the leader into the largest possible minority, or into one half, with a client on each
 /// side. A client moves if the partition would not separate the two. `None` for a single member.
 pub fn partition(world: &World, clients: &mut Clients) -> Option<Action> {
-    let ids: Vec<NodeId> = world.present().map(Member::id).collect();
+    let ids: Vec<NodeId> = world.visible_members().map(Member::id).collect();
     let size = Some(ids.len() / 2).filter(|size| *size > 0)?;
     let leader = leading(world).map(|leader| leader.id());
     // Neighbours on the ring, so that one line separates the sides.

@@ -49,7 +49,8 @@ pub fn new_cluster(members: usize) -> Session {
     let settle = |session: &mut Session| {
         /// Long enough for all replies to arrive, so that the first frame shows no count in progress.
         const QUIET_US: u64 = 200_000;
-        let is_busy = |world: &World| !has_settled(world) || world.waiting().next().is_some();
+        let is_busy =
+            |world: &World| !has_settled(world) || world.pending_operations().next().is_some();
         while is_busy(session.world()) && session.step() {}
         session.advance(QUIET_US);
     };
@@ -75,9 +76,9 @@ pub fn can_continue(session: &Session) -> bool {
         .sides
         .is_empty();
     SIZES.contains(&size)
-        && world.conf() == ConfState::from_voters(ids.clone())
+        && world.conf_state() == ConfState::from_voters(ids.clone())
         && world.members().map(Member::id).eq(ids)
-        && !world.has_shop()
+        && !world.has_kubernetes()
         && !has_workload(world)
         && frame.clients.iter().all(|client| !client.busy)
         && frame.members.iter().all(is_plain)
@@ -92,5 +93,6 @@ pub fn can_continue(session: &Session) -> bool {
 /// Returns whether there is a leader, and all running members have applied its whole log.
 fn has_settled(world: &World) -> bool {
     let leader = crate::members::leading(world);
-    leader.is_some_and(|leader| leader.applied_index() == leader.last_index()) && world.is_level()
+    leader.is_some_and(|leader| leader.applied_index() == leader.last_index())
+        && world.is_converged()
 }

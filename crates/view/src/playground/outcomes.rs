@@ -8,7 +8,8 @@ use crate::replication::entries::{commit_of, committed_index, newest_entries, wr
 use crate::replication::meter::{acknowledged, can_commit};
 use crate::wording::labels::text;
 use quorum_cluster::{
-    Address, ClientError, Fact, LossReason, Member, Operation, OperationId, Outcome, Packet, World,
+    Address, ClientError, LossReason, Member, Operation, OperationId, Outcome, Packet,
+    TraceEventKind, World,
 };
 use quorum_kv::Request;
 use quorum_raft::{Entry, Event, Index, Message, Node, NodeId, Role, Term};
@@ -42,7 +43,7 @@ impl Outcomes {
             return Vec::new();
         }
         let (world, logs) = (session.world(), Logs::of(session));
-        let voters = world.conf().voters;
+        let voters = world.conf_state().voters;
         let view = |operation: &Operation| {
             let value = match operation.request()? {
                 Request::Put(put) => text(&put.value),
@@ -125,7 +126,7 @@ struct Proposal {
 impl Proposal {
     fn of(entry: &Entry) -> Option<Proposal> {
         Some(Proposal {
-            operation: OperationId::of(&entry.payload)?,
+            operation: OperationId::from_payload(&entry.payload)?,
             index: entry.index,
             term: entry.term,
         })
@@ -155,7 +156,7 @@ impl<'a> Logs<'a> {
         let world = session.world();
         let last = |member: &&Member| {
             let index = last_index(member);
-            let snapshot = member.stored().snapshot.term;
+            let snapshot = member.persistent_state().snapshot.term;
             (entry(member, index).map_or(snapshot, |it| it.term), index)
         };
         let reference = world.members().max_by_key(last);
@@ -165,13 +166,15 @@ impl<'a> Logs<'a> {
             let entries = newest_entries(member).take(SEARCHED);
             entries.take_while(|it| term_in_reference(it.index) != Some(it.term))
         });
-        let in_flight = world.flights().flat_map(|(_, it)| match &*it.payload {
-            Packet::Raft(envelope) => match &envelope.message {
-                Message::AppendRequest { entries, .. } => &entries[..],
+        let in_flight = world
+            .messages_in_flight()
+            .flat_map(|(_, it)| match &*it.payload {
+                Packet::Raft(envelope) => match &envelope.message {
+                    Message::AppendRequest { entries, .. } => &entries[..],
+                    _ => &[],
+                },
                 _ => &[],
-            },
-            _ => &[],
-        });
+            });
         let entries = reference
             .into_iter()
             .flat_map(newest_entries)
@@ -219,7 +222,8 @@ fn copies(world: &World, proposal: &Proposal) -> Vec<NodeId> {
 /// Returns the state of an uncommitted write that has a log entry.
 fn in_log(world: &World, proposal: &Proposal) -> WriteState {
     let awaits_election = || {
-        !world.takes_writes() && holders(world, proposal).any(|node| reaches_quorum(world, node))
+        !world.is_write_available()
+            && holders(world, proposal).any(|node| reaches_quorum(world, node))
     };
     match counting_leader(world, proposal) {
         Some(leader) if can_commit(world, leader, proposal.index) => WriteState::Replicating,
@@ -230,22 +234,23 @@ fn in_log(world: &World, proposal: &Proposal) -> WriteState {
 
 /// Returns the state of a write without a log entry; `None` if it will never get one.
 fn before_log(world: &World, id: OperationId) -> Option<WriteState> {
-    let in_flight =
-        |is_it: &dyn Fn(&Packet) -> bool| world.flights().any(|(_, it)| is_it(&it.payload));
+    let in_flight = |is_it: &dyn Fn(&Packet) -> bool| {
+        world.messages_in_flight().any(|(_, it)| is_it(&it.payload))
+    };
     let is_refusal = |packet: &Packet| {
         let refused = ClientError::ConnectionRefused;
         matches!(packet, Packet::Response { operation, result: Err(error) } if *operation == id && *error == refused)
     };
     let is_unsent = |node: &Node| {
         let mut unsent = node.unsent().iter().cloned();
-        unsent.any(|envelope| Packet::Raft(envelope).asks_for(id))
+        unsent.any(|envelope| Packet::Raft(envelope).carries_request(id))
     };
-    if in_flight(&|packet| packet.asks_for(id)) || nodes(world).any(is_unsent) {
+    if in_flight(&|packet| packet.carries_request(id)) || nodes(world).any(is_unsent) {
         Some(WriteState::Sending)
-    } else if world.next_try(id).is_some() || in_flight(&is_refusal) {
+    } else if world.next_retry_time(id).is_some() || in_flight(&is_refusal) {
         Some(WriteState::MemberDown)
     } else {
-        world.is_under_way(id).then_some(WriteState::NoLeader)
+        world.is_write_in_flight(id).then_some(WriteState::NoLeader)
     }
 }
 
@@ -257,21 +262,25 @@ fn failure(session: &Session, operation: &Operation) -> WriteState {
     let mut receiver = None;
     for event in events {
         match &event.fact {
-            Fact::Delivered { to, packet, .. } if packet.asks_for(operation.id) => {
+            TraceEventKind::Delivered { to, packet, .. }
+                if packet.carries_request(operation.id) =>
+            {
                 receiver = Some(*to);
                 state = WriteState::Lost(LossCause::Other);
             }
-            Fact::Sent { packet, .. } if packet.asks_for(operation.id) => receiver = None,
-            Fact::Held { operation: id, .. } if *id == operation.id => {
+            TraceEventKind::Sent { packet, .. } if packet.carries_request(operation.id) => {
+                receiver = None
+            }
+            TraceEventKind::Held { operation: id, .. } if *id == operation.id => {
                 state = WriteState::Lost(LossCause::NoLeader);
             }
-            Fact::Lost {
+            TraceEventKind::Lost {
                 from: Address::Member(_),
                 to: Address::Member(leader),
                 packet,
                 reason,
                 ..
-            } if packet.asks_for(operation.id) => {
+            } if packet.carries_request(operation.id) => {
                 state = WriteState::Lost(match reason {
                     LossReason::Cut => LossCause::OldLeader(*leader),
                     LossReason::ReceiverCrashed => LossCause::CrashedLeader(*leader),
@@ -279,12 +288,12 @@ fn failure(session: &Session, operation: &Operation) -> WriteState {
                 });
             }
             // The receiver has neither forwarded the write nor given up on it, so it has appended it as the leader.
-            Fact::Learned {
+            TraceEventKind::Learned {
                 member,
                 event: Event::Appended { .. },
             } if receiver == Some(Address::Member(*member)) => return WriteState::Discarded,
-            Fact::Crashed { member, .. }
-            | Fact::Learned {
+            TraceEventKind::Crashed { member, .. }
+            | TraceEventKind::Learned {
                 member,
                 event: Event::Dropped { .. },
             } if receiver == Some(Address::Member(*member))
@@ -292,7 +301,9 @@ fn failure(session: &Session, operation: &Operation) -> WriteState {
             {
                 receiver = None
             }
-            Fact::Returned { operation: id, .. } if *id == operation.id => receiver = None,
+            TraceEventKind::Returned { operation: id, .. } if *id == operation.id => {
+                receiver = None
+            }
             _ => {}
         }
     }

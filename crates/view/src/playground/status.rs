@@ -49,7 +49,7 @@ pub fn status(
         replication,
         writes,
         leader: leading(world).filter(|leader| reaches_quorum(world, leader)),
-        voters: world.conf().voters.len(),
+        voters: world.conf_state().voters.len(),
     };
     None.or_else(|| situation.commit())
         .or_else(|| situation.retry(clients))
@@ -302,7 +302,7 @@ impl Situation<'_> {
         let last_action = self.session.last_action().map(|recorded| recorded.action);
         let is_behind = |node: &Node| node.applied_index() < leader.commit_index();
         match last_action {
-            Some(Action::Heal) if !self.world.is_level() => {
+            Some(Action::Heal) if !self.world.is_converged() => {
                 return self.say(key!("status.healed"), &[leads]);
             }
             Some(Action::Restart { member })

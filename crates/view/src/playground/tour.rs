@@ -75,7 +75,7 @@ impl Tour {
             working_leader(world).is_some() && members.any(|id| crashed_as_leader(session, id));
         self.done[FAILOVER] |= self.has_failed_over
             && world.members().all(|member| member.server().is_some())
-            && world.is_level();
+            && world.is_converged();
 
         let partitioned = session.past_actions().find_map(|it| match it.action {
             Action::Partition { .. } => Some(it.time),

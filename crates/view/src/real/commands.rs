@@ -5,7 +5,10 @@ use super::files::{by_name, units};
 use super::{Form, Server, comment, quoted, sets_up, value_of};
 use crate::inspector::keys::clipped;
 use crate::member_names::Names;
-use quorum_cluster::{Action, Call, Fact, Job, Program, TraceEvent, World, as_typed, member_id};
+use quorum_cluster::{
+    Action, Call, ClientSubcommand, Program, TraceEvent, TraceEventKind, World, member_id,
+    strip_tls_prefix,
+};
 use quorum_kv::Request;
 use quorum_sim::SimTime;
 use quorum_timeline::RecordedAction;
@@ -100,8 +103,8 @@ fn changes_members(action: &Action) -> bool {
         return false;
     };
     match &program.job {
-        Job::MemberAdd(_) => true,
-        Job::Call(call) | Job::Patient(call) => call.changes_members(),
+        ClientSubcommand::MemberAdd(_) => true,
+        ClientSubcommand::Call(call) | ClientSubcommand::Patient(call) => call.changes_members(),
         _ => false,
     }
 }
@@ -110,7 +113,7 @@ fn words(done: &RecordedAction) -> String {
     let event = TraceEvent {
         step: done.step,
         time: done.time,
-        fact: Fact::Acted(Box::new(done.action.clone())),
+        fact: TraceEventKind::Acted(Box::new(done.action.clone())),
     };
     // Later comments, too, have the names with which the members were started.
     let text = Names::default().fact_words(&event).unwrap_or_default();
@@ -215,12 +218,17 @@ fn typed_command(program: &Program, typed: &str, servers: &[Server]) -> Option<S
     };
     let mut more = Vec::new();
     if !has(&["--endpoint", "--peers", "-C", "ETCDCTL_ENDPOINT"]) {
-        let endpoints: Vec<&str> = program.endpoints.iter().map(|url| as_typed(url)).collect();
+        let endpoints: Vec<&str> = program
+            .endpoints
+            .iter()
+            .map(|url| strip_tls_prefix(url))
+            .collect();
         more.extend(["--endpoints".to_owned(), endpoints.join(",")]);
     }
     // In a script of the page only the new member is named. These flags belong to `member add`, so they come last.
     let mut last = Vec::new();
-    if let Job::MemberAdd(new) | Job::Call(Call::MemberAdd(new)) = &program.job
+    if let ClientSubcommand::MemberAdd(new) | ClientSubcommand::Call(Call::MemberAdd(new)) =
+        &program.job
         && !has(&["--peer-urls"])
     {
         last.extend(["--peer-urls".to_owned(), new.peer_urls.join(",")]);

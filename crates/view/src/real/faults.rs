@@ -5,7 +5,7 @@ use super::{Form, Server, comment, is_plain};
 use crate::wording::names::decimal;
 use quorum_base::SharedSort;
 use quorum_cluster::{
-    Action, DataChange, Fault, Launch, LinkFault, MemberFault, launch_flags, usual_data_dir,
+    Action, DataChange, Fault, Launch, LinkFault, MemberFault, default_data_dir, launch_flags,
 };
 use quorum_raft::NodeId;
 use quorum_sim::{FaultId, Layered, LinkChange, LinkOptions, LinkSettings, SimTime};
@@ -116,7 +116,7 @@ unblock() { in_network_of \"$2\" iptables --delete INPUT --source \"$1\" --jump 
             return None;
         };
         let mut servers = self.servers.iter();
-        let owner = servers.find(|server| usual_data_dir(server.process()) == *directory)?;
+        let owner = servers.find(|server| default_data_dir(server.process()) == *directory)?;
         self.on_member(owner.id, MemberFault::Wipe, None)
     }
 
@@ -129,7 +129,7 @@ unblock() { in_network_of \"$2\" iptables --delete INPUT --source \"$1\" --jump 
         }
         let server = on_machine.next_back()?;
         let mut flags = launch_flags(launch);
-        if launch.data_dir != usual_data_dir(&launch.name) {
+        if launch.data_dir != default_data_dir(&launch.name) {
             flags.push(("--data-dir", launch.data_dir.clone()));
         }
         let line = command_line(&flags);
@@ -251,7 +251,7 @@ unblock() { in_network_of \"$2\" iptables --delete INPUT --source \"$1\" --jump 
                     return None;
                 };
                 let mut meant = all;
-                meant.retain(|(from, to)| links.has(*from, *to));
+                meant.retain(|(from, to)| links.contains(*from, *to));
                 // `tc` changes everything that a container sends, and needs classes for less.
                 let sends_to = |id| meant.iter().filter(|(from, _)| *from == id).count();
                 let possible = match what {

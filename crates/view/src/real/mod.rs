@@ -10,7 +10,7 @@ mod files;
 #[cfg(test)]
 mod tests;
 
-use quorum_cluster::{Action, Job, Member, World, flags};
+use quorum_cluster::{Action, ClientSubcommand, Member, World, member_flags};
 use quorum_raft::{NodeId, ReadMode};
 use quorum_sim::SimTime;
 use quorum_timeline::{RecordedAction, Session};
@@ -80,7 +80,7 @@ pub fn real(session: &Session, form: Form) -> Real {
         .filter(|action| action.step <= until)
         .collect();
     let old_api = actions.iter().any(|done| match &done.action {
-        Action::Run { program, .. } => matches!(program.job, Job::V2(_)),
+        Action::Run { program, .. } => matches!(program.job, ClientSubcommand::V2(_)),
         _ => false,
     });
     let mut remarks = Vec::new();
@@ -206,7 +206,7 @@ pub fn start_line(world: &World, member: NodeId) -> String {
         "--election-timeout",
         "--force-new-cluster",
     ];
-    let mut flags = flags(world, member);
+    let mut flags = member_flags(world, member);
     flags.retain(|(flag, _)| !left_out.contains(flag));
     let data_dir = world.member(member).map(|member| member.data_dir());
     flags.push(("--data-dir", data_dir.unwrap_or_default()));
@@ -214,7 +214,7 @@ pub fn start_line(world: &World, member: NodeId) -> String {
 }
 
 fn server(world: &World, id: NodeId) -> Server {
-    let mut found = flags(world, id);
+    let mut found = member_flags(world, id);
     let raft = &world.options().raft;
     let number = |wanted: &str, usual: u64| {
         let value = value_of(&found, wanted);
@@ -252,7 +252,7 @@ fn server(world: &World, id: NodeId) -> Server {
         }
     }
     Server {
-        name: quorum_cluster::usual_name(id),
+        name: quorum_cluster::default_name(id),
         id,
         machine: world.member(id).map_or(id, Member::machine),
         is_late: is_late(world, id),

@@ -98,7 +98,7 @@ fn a_story_is_written_in_every_form() {
 
 /// Starts `etcd` on a machine as somebody has typed it.
 fn start(session: &mut Session, machine: NodeId, change: impl FnOnce(&mut Launch)) {
-    let mut launch = Launch::usual(machine, session.options());
+    let mut launch = Launch::for_machine(machine, session.options());
     change(&mut launch);
     let launch = Box::new(launch);
     session.act(Action::Launch { machine, launch }).unwrap();
@@ -154,7 +154,7 @@ wait 1s
     assert_eq!(runner.run(&mut session), Verdict::Passed);
     start(&mut session, NodeId(3), |launch| launch.existing = true);
     session.advance(2_000_000);
-    let new = session.world().on_machine(NodeId(3)).unwrap();
+    let new = session.world().member_on_machine(NodeId(3)).unwrap();
     assert!(new.server().is_some() && new.id() != NodeId(3));
     golden("repair-procfile.txt", &all(&session, Form::Procfile));
 }

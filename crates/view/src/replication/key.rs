@@ -34,7 +34,7 @@ impl ShownKey {
     pub fn update(&mut self, session: &Session) {
         let has_workload = |it: &Operation| session.world().workload_of(it.client).is_some();
         let recent = session.operations().iter().rev().take(WINDOW);
-        let writes = recent.filter(|operation| !operation.client.is_of_shop());
+        let writes = recent.filter(|operation| !operation.client.is_kubernetes_client());
         let mut writes = writes.filter_map(|it| Some((it, written_key(it.request()?)?)));
         let Some(latest) = writes.next() else {
             return;

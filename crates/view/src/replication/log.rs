@@ -5,7 +5,7 @@ use crate::frame::{CellState, LogCell, LogRow};
 use crate::log::cell;
 use crate::member_names::Names;
 use crate::members::entry;
-use quorum_cluster::{Fact, Member, TraceEvent};
+use quorum_cluster::{Member, TraceEvent, TraceEventKind};
 use quorum_raft::{Entry, Event, Index, NodeId, Payload, Term};
 use quorum_timeline::{Position, Session};
 use quorum_words::say;
@@ -38,7 +38,7 @@ pub(super) struct Overwrites {
 impl Overwrites {
     /// Returns the entries that were overwritten just before the playhead.
     pub(super) fn recent(&mut self, session: &Session, key: &str) -> &[Overwritten] {
-        if key.is_empty() || session.world().present().count() > MAX_MEMBERS {
+        if key.is_empty() || session.world().visible_members().count() > MAX_MEMBERS {
             return &[];
         }
         let recent = session.trace().iter().rev();
@@ -73,7 +73,7 @@ impl Overwrites {
 
 fn truncation(event: &TraceEvent) -> Option<(Position, NodeId, Index, Index)> {
     match event.fact {
-        Fact::Learned {
+        TraceEventKind::Learned {
             member,
             event: Event::Truncated { from, to },
         } => Some((crate::packets::at(event), member, from, to)),
@@ -109,7 +109,7 @@ pub fn value_rows(
             .map(|index| value_cell(member, Index(index)))
             .collect(),
     };
-    session.world().present().map(row).collect()
+    session.world().visible_members().map(row).collect()
 }
 
 fn label(entry: &Entry, key: &str) -> Option<String> {

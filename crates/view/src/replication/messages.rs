@@ -38,7 +38,10 @@ impl<'a> Labelling<'a> {
         let mut frame = compose_labelled(session, &self.labeller());
         frame.losses.retain(|loss| !loss.flight.label.is_empty());
         // A held message waits for the user, who has to know what it is.
-        let flights = frame.flights.iter_mut().zip(session.world().flights());
+        let flights = frame
+            .flights
+            .iter_mut()
+            .zip(session.world().messages_in_flight());
         for (view, (_, flight)) in flights {
             if view.stopped.is_some() && view.label.is_empty() {
                 view.label = frame.names.packet_label(&flight.payload).label;

@@ -8,7 +8,7 @@ use crate::members::nodes;
 use crate::reach::{is_quorum, reaches_quorum, supporters, voter_sets};
 use crate::wording::phrase::phrase;
 use quorum_base::SharedSort;
-use quorum_cluster::{Fact, OperationId, World};
+use quorum_cluster::{OperationId, TraceEventKind, World};
 use quorum_raft::quorum::majority;
 use quorum_raft::{Ballot, ConfState, Entry, Event, Index, Node, NodeId, Role, Term, VoteVerdict};
 use quorum_timeline::{Happening, Session};
@@ -171,9 +171,9 @@ fn leader_meter(session: &Session, key: &str, leader: &Node) -> Option<Meter> {
 
 /// Returns whether a client has requested an entry. The Kubernetes demo's own components write all the time, and don't count.
 fn is_of_user(session: &Session, entry: &Entry) -> bool {
-    OperationId::of(&entry.payload).is_some_and(|id| {
+    OperationId::from_payload(&entry.payload).is_some_and(|id| {
         let operation = crate::attempts::operation(session.operations(), id);
-        operation.is_none_or(|operation| !operation.client.is_resident())
+        operation.is_none_or(|operation| !operation.client.is_kube_component())
     })
 }
 
@@ -290,7 +290,7 @@ fn granted(candidate: &Node) -> Vec<NodeId> {
 fn events_of(session: &Session, id: NodeId) -> impl Iterator<Item = &Event> {
     let recent = session.trace().iter().rev().take(TRACE_WINDOW);
     recent.filter_map(move |traced| match &traced.fact {
-        Fact::Learned { member, event } if *member == id => Some(event),
+        TraceEventKind::Learned { member, event } if *member == id => Some(event),
         _ => None,
     })
 }

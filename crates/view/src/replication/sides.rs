@@ -65,7 +65,7 @@ pub(super) fn sides(world: &World, groups: &[Vec<NodeId>]) -> Vec<Side> {
     if groups.len() < 2 || !groups.iter().all(is_clean) {
         return Vec::new();
     }
-    let conf = world.conf();
+    let conf = world.conf_state();
     let side = |group: &Vec<NodeId>| {
         let voters = group.iter().copied().filter(|id| conf.is_voter(*id));
         let is_running = |id: &NodeId| world.member(*id).is_some_and(is_awake);

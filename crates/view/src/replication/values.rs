@@ -4,7 +4,7 @@ use super::entries::{Put, newest_entries, written_value};
 use super::log::Overwritten;
 use crate::members::{last_index, stored_index};
 use crate::wording::labels::text;
-use quorum_cluster::{Fact, Member, Outcome, TICK_US, World};
+use quorum_cluster::{Member, Outcome, TICK_US, TraceEventKind, World};
 use quorum_kv::{Revision, Store};
 use quorum_raft::{Index, NodeId, Role, Term};
 use quorum_sim::SimTime;
@@ -70,14 +70,17 @@ type DiskState = (NodeId, [Index; 3]);
 impl Disks {
     fn update(&mut self, world: &World) {
         let mut known = std::mem::take(&mut self.0);
-        for member in world.present().filter(|member| member.server().is_none()) {
-            let snapshot = member.stored().snapshot.index;
+        for member in world
+            .visible_members()
+            .filter(|member| member.server().is_none())
+        {
+            let snapshot = member.persistent_state().snapshot.index;
             let indexes = [member.applied_index(), last_index(member), snapshot];
             let state = (member.id(), indexes);
             self.0
                 .push(match known.iter().position(|it| it.0 == state) {
                     Some(place) => known.swap_remove(place),
-                    None => (state, member.directory().store(world.options())),
+                    None => (state, member.clone_data_directory().store(world.options())),
                 });
         }
     }
@@ -110,7 +113,7 @@ pub(super) fn values(
             is_stale_leader: is_stale_leader(session, member),
         }
     };
-    session.world().present().map(value).collect()
+    session.world().visible_members().map(value).collect()
 }
 
 fn applied(member: &Member, store: &Store, key: &str) -> Option<String> {
@@ -145,11 +148,16 @@ fn is_stale_leader(session: &Session, member: &Member) -> bool {
         return false;
     };
     // A restored cluster can run beside the original one, with terms of its own.
-    let cluster_of = |id| session.world().member(id).map(|it| it.owner().cluster);
+    let cluster_of = |id| {
+        session
+            .world()
+            .member(id)
+            .map(|it| it.data_dir_owner().cluster)
+    };
     let marks = session.chronicle().rare_marks().iter().rev();
     let mut past = marks.filter(|mark| mark.at.step <= session.steps());
     let latest = past.find_map(|mark| match mark.what {
-        Happening::Elected(id, term) if cluster_of(id) == Some(member.owner().cluster) => {
+        Happening::Elected(id, term) if cluster_of(id) == Some(member.data_dir_owner().cluster) => {
             Some(term)
         }
         _ => None,
@@ -163,7 +171,7 @@ fn just_applied(session: &Session) -> Vec<NodeId> {
     let events = session.trace().iter().rev();
     let recent = events.take_while(|event| session.now().since(event.time) <= JUST_US);
     let members = recent.filter_map(|event| match event.fact {
-        Fact::Applied {
+        TraceEventKind::Applied {
             member,
             operation: Some(_),
             ..

@@ -287,7 +287,9 @@ mod tests {
             .whole_trace()
             .iter()
             .find_map(|event| match &event.fact {
-                quorum_cluster::Fact::Acted(action) if matches!(**action, Action::Crash { .. }) => {
+                quorum_cluster::TraceEventKind::Acted(action)
+                    if matches!(**action, Action::Crash { .. }) =>
+                {
                     Some(event.step)
                 }
                 _ => None,

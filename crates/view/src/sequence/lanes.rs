@@ -75,7 +75,7 @@ fn lanes(session: &Session, wanted: &Wanted, plot: &Plot) -> Vec<LaneView> {
         .iter()
         .map(|it| it.client)
         .collect_by_insert();
-    let members: Vec<NodeId> = world.present().map(|member| member.id()).collect();
+    let members: Vec<NodeId> = world.visible_members().map(|member| member.id()).collect();
     let names = Names::of(world).short(&members, LETTERS);
     let clients = clients
         .into_iter()
@@ -183,7 +183,7 @@ fn operations(picture: &mut Picture, session: &Session, plot: &Plot) {
         let sign = match returned.map(|(_, outcome)| outcome) {
             None => "…",
             Some(Outcome::Answered(_)) => "✓",
-            Some(Outcome::Failed(error)) if error.is_certain() => "✕",
+            Some(Outcome::Failed(error)) if error.is_definite_failure() => "✕",
             Some(Outcome::Failed(_)) => "?",
         };
         let words = format!("{} {sign}", call_line(&operation.call));

@@ -11,7 +11,7 @@ use crate::stage::cut::polyline;
 use crate::stage::geometry::Point;
 use crate::wording::labels::MessageLabel;
 use quorum_base::SharedSort;
-use quorum_cluster::{Address, Fact, Packet, World};
+use quorum_cluster::{Address, Packet, TraceEventKind, World};
 use quorum_raft::{Index, Message};
 use quorum_sim::{FlightId, SimTime};
 use quorum_timeline::Session;
@@ -72,8 +72,8 @@ fn ways(session: &Session, plot: &Plot) -> Vec<(Journey, Arc<Packet>)> {
     let mut ways = Vec::new();
     for event in session.trace().between(start, last) {
         let (sent, how) = match event.fact {
-            Fact::Delivered { sent, .. } => (sent, End::Delivered),
-            Fact::Lost { sent, .. } => (sent, End::Lost),
+            TraceEventKind::Delivered { sent, .. } => (sent, End::Delivered),
+            TraceEventKind::Lost { sent, .. } => (sent, End::Lost),
             _ => continue,
         };
         let message = ends_of(&event.fact).zip(flight_of(&event.fact));
@@ -90,7 +90,7 @@ fn ways(session: &Session, plot: &Plot) -> Vec<(Journey, Arc<Packet>)> {
             (journey, packet.clone())
         }));
     }
-    ways.extend(world.flights().map(|(flight, way)| {
+    ways.extend(world.messages_in_flight().map(|(flight, way)| {
         let journey = Journey {
             flight,
             from: way.from,

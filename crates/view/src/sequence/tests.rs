@@ -114,7 +114,7 @@ fn a_message_is_a_line_between_the_moments_of_its_sending_and_its_arrival() {
     let trace = session.trace();
     let mut seen = 0;
     for event in trace.iter() {
-        let quorum_cluster::Fact::Delivered {
+        let quorum_cluster::TraceEventKind::Delivered {
             flight, sent, to, ..
         } = &event.fact
         else {

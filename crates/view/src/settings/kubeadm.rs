@@ -1,8 +1,8 @@
 //! A control plane as kubeadm sets it up: members with certificates, and what the API server keeps in them.
 
 use quorum_cluster::{
-    Action, ActionError, Call, ClientId, DataChange, Job, Launch, Program, Security, secured,
-    usual_data_dir, usual_name,
+    Action, ActionError, Call, ClientId, ClientSubcommand, DataChange, Launch, Program, Security,
+    default_data_dir, default_name, with_tls_prefix,
 };
 use quorum_kv::{PutRequest, Request, RequestOp, TxnRequest};
 use quorum_raft::NodeId;
@@ -40,7 +40,7 @@ pub fn set_up(session: &mut Session) -> Result<(), ActionError> {
     let launches = launches.map(|machine| Launch::control_plane(*machine, machines.len()));
     let launches: Vec<Launch> = launches.collect();
     let endpoints = launches.iter().flat_map(|launch| &launch.client_urls);
-    let endpoints = endpoints.map(|url| secured(url, Security::Trusted));
+    let endpoints = endpoints.map(|url| with_tls_prefix(url, Security::Trusted));
     let puts = OBJECTS.map(|(key, kind)| {
         let name = key.rsplit('/').next().unwrap_or_default();
         let value = format!(r#"{{"kind":"{kind}","metadata":{{"name":"{name}"}}}}"#);
@@ -54,12 +54,17 @@ pub fn set_up(session: &mut Session) -> Result<(), ActionError> {
         success: puts.into(),
         ..TxnRequest::default()
     });
-    let program = Program::new(endpoints.collect(), Job::Patient(Call::Store(request)));
+    let program = Program::new(
+        endpoints.collect(),
+        ClientSubcommand::Patient(Call::Store(request)),
+    );
     let crashes = machines
         .iter()
         .map(|member| Action::Crash { member: *member });
     let removals = machines.iter().map(|machine| Action::Data {
-        change: Box::new(DataChange::Remove(usual_data_dir(&usual_name(*machine)))),
+        change: Box::new(DataChange::Remove(default_data_dir(&default_name(
+            *machine,
+        )))),
     });
     let starts = machines.iter().zip(launches);
     let starts = starts.map(|(machine, launch)| Action::Launch {
@@ -93,7 +98,7 @@ mod tests {
                 .map(|server| server.store().iter().count())
                 .collect();
             assert_eq!(stores, vec![OBJECTS.len(); members]);
-            let first = world.on_machine(NodeId(1)).unwrap();
+            let first = world.member_on_machine(NodeId(1)).unwrap();
             let name = if members == 1 { "controlplane" } else { "cp1" };
             assert_eq!(first.name(), name);
             assert!(!session.checker().is_violated());
@@ -121,7 +126,7 @@ mod tests {
         let mut session = Session::new(WorldOptions::with_members(3), 1).unwrap();
         set_up(&mut session).unwrap();
         session.advance(2_000_000);
-        let member = session.world().on_machine(NodeId(2)).unwrap().id();
+        let member = session.world().member_on_machine(NodeId(2)).unwrap().id();
         let certificates = Certificates {
             machine: 2,
             expired: true,

@@ -7,7 +7,7 @@ pub(crate) use quiet::{is_quiet, is_with_resident};
 pub(crate) use sentence::sentence;
 
 use crate::client::ANSWER_SHOWN_US;
-use quorum_cluster::shop::{Controllers, Shop, Times, Worker};
+use quorum_cluster::kubernetes::{Controllers, KubernetesStatus, Timings, Worker};
 use quorum_cluster::{Action, ActionError, ClientError, ClientId, Operation, Outcome, World};
 use quorum_sim::SimTime;
 use quorum_timeline::Session;
@@ -69,12 +69,12 @@ pub fn open(session: &mut Session) -> Result<(), ActionError> {
         workers: 3,
         pods: PODS,
     })?;
-    let is_open = |shop: Shop| shop.served() == usize::from(PODS);
+    let is_open = |shop: KubernetesStatus| shop.served_customers() == usize::from(PODS);
     // With some options it never is.
     let latest = session
         .now()
-        .after(Times::of(session.options()).replaced_us);
-    while !session.world().shop().is_some_and(is_open)
+        .after(Timings::from_options(session.options()).replaced_us);
+    while !session.world().kubernetes_status().is_some_and(is_open)
         && session.now() < latest
         && session.steps() < MOST_STEPS
     {
@@ -85,7 +85,7 @@ pub fn open(session: &mut Session) -> Result<(), ActionError> {
 
 /// The shop at the playhead, if there is one.
 pub fn shop_view(session: &Session) -> Option<ShopView> {
-    let shop = session.world().shop()?;
+    let shop = session.world().kubernetes_status()?;
     Some(ShopView {
         api_server: api_server(session.world(), &shop),
         kubectl: kubectl(session),
@@ -94,23 +94,26 @@ pub fn shop_view(session: &Session) -> Option<ShopView> {
     })
 }
 
-fn api_server(world: &World, shop: &Shop) -> Status {
-    if world.present().all(|member| member.server().is_none()) {
+fn api_server(world: &World, shop: &KubernetesStatus) -> Status {
+    if world
+        .visible_members()
+        .all(|member| member.server().is_none())
+    {
         // Each control-plane machine has one.
         Tone::Waits.say(key!("shop.api-server-down"))
     } else if shop.controllers == Controllers::AreRefused {
         Tone::Waits.say(key!("shop.api-server-refused"))
-    } else if world.takes_writes() {
+    } else if world.is_write_available() {
         Tone::Well.say(key!("shop.api-server"))
     } else {
         Tone::Waits.say(key!("shop.api-server-waits"))
     }
 }
 
-fn controllers(world: &World, shop: &Shop) -> Status {
+fn controllers(world: &World, shop: &KubernetesStatus) -> Status {
     match shop.controllers {
         Controllers::AreRefused => Tone::Waits.say(key!("shop.cannot-write")),
-        state if state == Controllers::HearNothing || !world.takes_writes() => {
+        state if state == Controllers::HearNothing || !world.is_write_available() => {
             Tone::Waits.say(key!("shop.hear-nothing"))
         }
         Controllers::Wait(_) => Tone::Well.say(key!("shop.controllers-wait")),
@@ -153,22 +156,26 @@ fn in_sight(session: &Session) -> impl Iterator<Item = &Operation> {
 
 /// Whether a client with a letter waits for an answer, or has just got one. Then the sentence is about that.
 pub(crate) fn others_ask(session: &Session) -> bool {
-    in_sight(session).any(|operation| !operation.client.is_of_shop())
+    in_sight(session).any(|operation| !operation.client.is_kubernetes_client())
 }
 
 /// How long the controllers wait for a worker in all, in microseconds, if nothing else is going on.
 pub fn idle_us(world: &World) -> Option<u64> {
-    let Controllers::Wait(length_us) = world.shop()?.controllers else {
+    let Controllers::Wait(length_us) = world.kubernetes_status()?.controllers else {
         return None;
     };
-    let is_asked = world.waiting().next().is_some() || world.programs().next().is_some();
-    (world.takes_writes() && !is_asked).then_some(length_us)
+    let is_asked = world.pending_operations().next().is_some() || world.programs().next().is_some();
+    (world.is_write_available() && !is_asked).then_some(length_us)
 }
 
 /// How a worker is, for a screen reader and the inspector.
 pub fn worker_words(worker: &Worker) -> String {
     let running = worker.pods.iter().filter(|pod| pod.runs).count();
-    let waiting = worker.pods.iter().filter(|pod| pod.keeps_waiting()).count();
+    let waiting = worker
+        .pods
+        .iter()
+        .filter(|pod| pod.is_dead_endpoint())
+        .count();
     let name = worker.client;
     let state = match worker.runs {
         true => tell!("shop.worker-runs", worker = name, n = running),

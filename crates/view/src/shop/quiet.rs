@@ -1,12 +1,12 @@
 //! Which messages only say "I am alive". In a cluster with a shop most do, so the stage draws them quietly.
 
 use crate::members::entry;
-use quorum_cluster::shop::is_lease;
-use quorum_cluster::{Address, AnswerBody, Command, Packet, World};
+use quorum_cluster::kubernetes::is_lease_key;
+use quorum_cluster::{Address, CallResponseBody, Command, Packet, World};
 use quorum_raft::{Entry, Index, Message, NodeId, Payload};
 
 pub(crate) fn is_quiet(world: &World, ends: (Address, Address), packet: &Packet) -> bool {
-    if !world.has_shop() {
+    if !world.has_kubernetes() {
         return false;
     }
     match packet {
@@ -16,10 +16,12 @@ pub(crate) fn is_quiet(world: &World, ends: (Address, Address), packet: &Packet)
             let write = call.request().filter(|request| request.is_write());
             write
                 .and_then(|write| write.key())
-                .is_none_or(|key| is_lease(key))
+                .is_none_or(|key| is_lease_key(key))
         }
         Packet::Streamed { answer, .. } => match &answer.body {
-            AnswerBody::Watch(part) => part.events.iter().all(|event| is_lease(&event.kv.key)),
+            CallResponseBody::Watch(part) => {
+                part.events.iter().all(|event| is_lease_key(&event.kv.key))
+            }
             _ => true,
         },
         _ => true,
@@ -28,7 +30,7 @@ pub(crate) fn is_quiet(world: &World, ends: (Address, Address), packet: &Packet)
 
 /// Whether a message comes from a worker or the controllers, or goes there.
 pub(crate) fn is_with_resident((from, to): (Address, Address)) -> bool {
-    let is_resident = |end: Address| matches!(end, Address::Client(id) if id.is_resident());
+    let is_resident = |end: Address| matches!(end, Address::Client(id) if id.is_kube_component());
     is_resident(from) || is_resident(to)
 }
 
@@ -53,5 +55,5 @@ fn renews(entry: &Entry) -> bool {
     };
     let command = Command::decode(data);
     let key = command.as_ref().and_then(|it| it.request()?.key());
-    key.is_some_and(|key| is_lease(key))
+    key.is_some_and(|key| is_lease_key(key))
 }

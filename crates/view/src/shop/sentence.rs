@@ -2,14 +2,14 @@
 
 use super::{Tone, kubectl};
 use quorum_cluster::ClientId;
-use quorum_cluster::shop::{Controllers, Pod, Shop, Worker};
+use quorum_cluster::kubernetes::{Controllers, KubernetesStatus, Pod, Worker};
 use quorum_timeline::Session;
 use quorum_words::{key, say, tell};
 
 /// `None` without a shop, and until etcd has let it open.
 pub(crate) fn sentence(session: &Session) -> Option<String> {
-    let (world, shop) = (session.world(), session.world().shop()?);
-    let can_change = world.takes_writes() && shop.controllers != Controllers::AreRefused;
+    let (world, shop) = (session.world(), session.world().kubernetes_status()?);
+    let can_change = world.is_write_available() && shop.controllers != Controllers::AreRefused;
     Some(match shop.controllers {
         Controllers::Open if can_change => say!("shop.opens").to_owned(),
         Controllers::Open => return None,
@@ -20,7 +20,7 @@ pub(crate) fn sentence(session: &Session) -> Option<String> {
 }
 
 /// The first worker with a pod like this, which does not run although the others believe so.
-fn lacking(shop: &Shop, is_meant: impl Fn(&Worker, &Pod) -> bool) -> Option<ClientId> {
+fn lacking(shop: &KubernetesStatus, is_meant: impl Fn(&Worker, &Pod) -> bool) -> Option<ClientId> {
     let lacks = |worker: &&Worker| {
         worker
             .pods
@@ -30,28 +30,28 @@ fn lacking(shop: &Shop, is_meant: impl Fn(&Worker, &Pod) -> bool) -> Option<Clie
     shop.workers.iter().find(lacks).map(|worker| worker.client)
 }
 
-fn without_etcd(shop: &Shop, kubectl_has_failed: bool) -> String {
+fn without_etcd(shop: &KubernetesStatus, kubectl_has_failed: bool) -> String {
     let key = match (
         lacking(shop, |it, _| !it.runs),
         lacking(shop, |it, _| it.runs),
     ) {
         (_, Some(worker)) => return tell!("shop.nobody-tells", worker = worker),
         (Some(worker), _) => return tell!("shop.nobody-replaces", worker = worker),
-        _ if shop.served() == 0 => key!("shop.closed"),
+        _ if shop.served_customers() == 0 => key!("shop.closed"),
         _ if kubectl_has_failed => key!("shop.kubectl-gives-up"),
         _ => key!("shop.still-sells"),
     };
     say(key).to_owned()
 }
 
-fn with_etcd(shop: &Shop) -> String {
-    let (running, wanted) = (shop.running(), shop.wanted.unwrap_or(0));
+fn with_etcd(shop: &KubernetesStatus) -> String {
+    let (running, wanted) = (shop.running_pods(), shop.wanted.unwrap_or(0));
     let unnoticed = lacking(shop, |it, pod| !it.runs && pod.has_address);
     let key = match (unnoticed, lacking(shop, |it, _| !it.runs)) {
         _ if shop.controllers == Controllers::HearNothing => key!("shop.no-answer-yet"),
         (Some(worker), _) => return tell!("shop.waits-for-worker", worker = worker),
         (_, Some(worker)) => return tell!("shop.waits-to-replace", worker = worker),
-        _ if running as u64 != wanted || shop.waiting() > 0 => {
+        _ if running as u64 != wanted || shop.waiting_customers() > 0 => {
             return tell!("shop.changes", n = running, wanted = wanted);
         }
         _ if wanted == 0 => key!("shop.none-wanted"),

@@ -32,10 +32,10 @@ pub fn look_ahead(session: &Session, us: u64) -> LookAhead {
 pub(crate) fn look_ahead_labelled(session: &Session, us: u64, label: Labeller) -> LookAhead {
     let (mut look_ahead, names) = (LookAhead::default(), Names::of(session.world()));
     let (now, known) = (members(session.world()), progress(session.world()));
-    let sent = session.world().flights().map(|(id, _)| id.0 + 1);
+    let sent = session.world().messages_in_flight().map(|(id, _)| id.0 + 1);
     let mut next = sent.max().unwrap_or_default();
     session.look_ahead_within(us, MOST_STEPS, &mut |world| {
-        for flight in world.flights() {
+        for flight in world.messages_in_flight() {
             if flight.0.0 >= next {
                 next = flight.0.0 + 1;
                 look_ahead
@@ -56,7 +56,7 @@ pub(crate) fn look_ahead_labelled(session: &Session, us: u64, label: Labeller) -
 /// The last index and the commit index of each member, and the requests that clients wait for.
 fn progress(world: &World) -> (Vec<(Index, Index)>, Vec<OperationId>) {
     let far = nodes(world).map(|node| (node.last_index(), node.commit_index()));
-    let waiting = world.waiting().map(|operation| operation.id);
+    let waiting = world.pending_operations().map(|operation| operation.id);
     (far.collect(), waiting.collect())
 }
 

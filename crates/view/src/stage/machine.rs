@@ -14,13 +14,13 @@ pub(crate) fn machine(world: &World, member: &Member) -> MachineView {
     let (disk, usual) = (settings.disk, world.options().disk);
     let least = |disk: DiskOptions| disk.write_us.saturating_add(disk.sync_us);
     let longest = |disk: DiskOptions| least(disk).saturating_add(disk.jitter_us);
-    let complaint = world.complaint(member.id());
+    let complaint = world.not_serving_reason(member.id());
     let strangers = world.members().filter(|other| {
         let both_run = other.server().is_some() && member.server().is_some();
-        both_run && other.owner().cluster != member.owner().cluster
+        both_run && other.data_dir_owner().cluster != member.data_dir_owner().cluster
     });
     let strangers: Vec<String> = strangers.map(Member::name).collect();
-    let expired = world.has_expired(member.machine());
+    let expired = world.has_expired_certificates(member.machine());
     let remarks = [
         settings.paused.then(|| say!("state.paused").to_owned()),
         (settings.delay_us > 0).then(|| tell!("state.slow", time = length(settings.delay_us))),
@@ -52,7 +52,7 @@ pub(crate) fn machine(world: &World, member: &Member) -> MachineView {
         remarks: remarks.into_iter().flatten().collect(),
         paused: settings.paused,
         delay_us: settings.delay_us,
-        inbox: member.server().map_or(0, |server| server.waiting()),
+        inbox: member.server().map_or(0, |server| server.inbox_len()),
         clock_rate_ppm: settings.clock.0,
         clock_offset_us: member.clock().offset(world.now()),
         disk_stalled: settings.stalled,
@@ -80,7 +80,7 @@ pub(crate) fn links(world: &World) -> Vec<LinkView> {
     let refuses = |from: Address, to: Address| match (from, to) {
         (Address::Member(from), Address::Member(to)) => {
             let are_there = world.member(from).is_some() && world.member(to).is_some();
-            are_there && !world.trust(from, to)
+            are_there && !world.has_tls_trust(from, to)
         }
         _ => false,
     };
@@ -138,6 +138,8 @@ pub(crate) fn faults(world: &World, names: &Names) -> Vec<FaultView> {
     let active = world
         .active_faults()
         .map(|fault| view(fault.action, fault.until, false));
-    let planned = world.plans().map(|(action, at)| view(action, at, true));
+    let planned = world
+        .scheduled_actions()
+        .map(|(action, at)| view(action, at, true));
     active.chain(planned).collect()
 }

@@ -69,7 +69,7 @@ pub(super) fn are_many(chronicle: &Chronicle) -> bool {
 /// Whether the requests are only many because a shop says "I am alive". Its picture needs the room more than they do.
 pub(super) fn are_of_shop(session: &Session) -> bool {
     let all = session.whole_operations().iter();
-    let others = all.filter(|operation| !operation.client.is_resident());
+    let others = all.filter(|operation| !operation.client.is_kube_component());
     others.take(MANY).count() < MANY
 }
 

@@ -184,5 +184,5 @@ fn is_overdue(request: &Request, session: &Session) -> bool {
 
 /// Whether a member has refused a request at once.
 fn was_refused(operation: &Operation) -> bool {
-    matches!(&operation.returned, Some((_, Outcome::Failed(error))) if error.is_certain())
+    matches!(&operation.returned, Some((_, Outcome::Failed(error))) if error.is_definite_failure())
 }

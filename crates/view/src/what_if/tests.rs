@@ -2,7 +2,7 @@ use super::*;
 use crate::places::{Arrangement, Plan};
 use crate::trial::{ask, elected, stale};
 use quorum_cluster::{
-    Action, ClientId, Job, Links, Program, WatchRequest, Workload, usual_client_url,
+    Action, ClientId, ClientSubcommand, Links, Program, WatchRequest, Workload, default_client_url,
 };
 use quorum_kv::Request;
 use quorum_raft::rules::{Rule, Rules};
@@ -130,7 +130,7 @@ fn a_request_that_was_asked_again_with_success_was_not_refused() {
     session.act(Action::Crash { member }).unwrap();
     session.advance(2_000_000);
     let refused = session.whole_operations().iter().filter(|operation| {
-        matches!(&operation.returned, Some((_, quorum_cluster::Outcome::Failed(error))) if error.is_certain())
+        matches!(&operation.returned, Some((_, quorum_cluster::Outcome::Failed(error))) if error.is_definite_failure())
     });
     assert!(refused.count() > 0);
     let what_if = other(&session, |options| options.network.latency_us += 1, 1);
@@ -471,10 +471,10 @@ fn a_write_may_be_carried_out_although_its_client_never_learns_that() {
 #[test]
 fn a_watch_is_no_request_that_waits() {
     let (mut session, leader) = elected(WorldOptions::with_members(3));
-    let watch = Job::Watch(vec![WatchRequest::default()]);
+    let watch = ClientSubcommand::Watch(vec![WatchRequest::default()]);
     let watch = Action::Run {
         client: ClientId(1),
-        program: Box::new(Program::new(vec![usual_client_url(leader)], watch)),
+        program: Box::new(Program::new(vec![default_client_url(leader)], watch)),
         typed: "etcdctl watch name".to_owned(),
     };
     session.act(watch).unwrap();

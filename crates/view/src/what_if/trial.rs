@@ -2,7 +2,7 @@
 
 use super::figures::{Figures, Tally};
 use super::member_map::MemberMap;
-use quorum_cluster::{Action, ActionError, Fact, Packet, WorldOptions};
+use quorum_cluster::{Action, ActionError, Packet, TraceEventKind, WorldOptions};
 use quorum_raft::NodeId;
 use quorum_sim::SimTime;
 use quorum_timeline::{Happening, RecordedAction, Session, Standing};
@@ -88,7 +88,7 @@ impl Trial {
     pub fn go_on(&mut self, course: &Course, steps: u64) -> bool {
         let is_over = (0..steps).any(|_| !self.step(course));
         let trace = self.session.trace();
-        let between_members = |fact: &Fact| matches!(fact, Fact::Sent { packet, .. } if matches!(**packet, Packet::Raft(_)));
+        let between_members = |fact: &TraceEventKind| matches!(fact, TraceEventKind::Sent { packet, .. } if matches!(**packet, Packet::Raft(_)));
         for event in trace.from_position(self.facts) {
             self.tally.messages += u64::from(between_members(&event.fact));
         }

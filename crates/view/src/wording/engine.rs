@@ -57,7 +57,7 @@ fn template(phrase: &Phrase) -> &'static str {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use quorum_cluster::{ActionError, Claim, ClientId, Evidence, Property, Violation};
+    use quorum_cluster::{ActionError, ClientId, Evidence, Observation, Property, Violation};
     use quorum_kv::KvError;
     use quorum_raft::{ConfChangeRefusal, DropReason, Term};
     use quorum_sim::SimTime;
@@ -105,7 +105,7 @@ mod tests {
         let evidence = |member, step| Evidence {
             step,
             time: SimTime(12_000),
-            claim: Claim::Leads {
+            claim: Observation::Leads {
                 member: NodeId(member),
                 term: Term(2),
             },

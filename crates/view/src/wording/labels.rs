@@ -5,7 +5,8 @@ use super::names::range;
 use crate::frame::MessageShape;
 use crate::member_names::Names;
 use quorum_cluster::{
-    self as cluster, Address, Answer, AnswerBody, Call, ClientId, Order, Packet, Upstream,
+    self as cluster, Address, Call, CallResponse, CallResponseBody, ClientId, CommandKind, Packet,
+    StreamRequest,
 };
 use quorum_kv::{Request, ResponseBody};
 use quorum_raft::{
@@ -50,9 +51,9 @@ impl Names {
                 (Granted, word(key!("label.events")), description)
             }
             Packet::Upstream { note, .. } => match note {
-                Upstream::Cancel => plain(Request, key!("label.cancel")),
-                Upstream::Ping => plain(Request, key!("label.ping")),
-                Upstream::Progress => plain(Request, key!("label.progress?")),
+                StreamRequest::Cancel => plain(Request, key!("label.cancel")),
+                StreamRequest::Ping => plain(Request, key!("label.ping")),
+                StreamRequest::Progress => plain(Request, key!("label.progress?")),
             },
             Packet::Dial { .. } => plain(Request, key!("label.connect")),
             Packet::Accepted { .. } => plain(Request, key!("label.connected")),
@@ -238,18 +239,18 @@ impl Names {
             Payload::Noop => "∅".to_owned(),
             Payload::Command(data) => {
                 match cluster::Command::decode(data).map(|command| command.order) {
-                    Some(Order::Request(Request::Put(put))) => {
+                    Some(CommandKind::Request(Request::Put(put))) => {
                         format!("{}={}", text(&put.key), text(&put.value))
                     }
-                    Some(Order::Request(request)) => match request.key() {
+                    Some(CommandKind::Request(request)) => match request.key() {
                         Some(key) => format!("{} {}", request.name(), text(key)),
                         None => request.name().to_owned(),
                     },
-                    Some(Order::Publish(publish)) => {
+                    Some(CommandKind::Publish(publish)) => {
                         tell!("label.i-am", name = publish.name)
                     }
-                    Some(Order::MoveMember(_)) => word(key!("label.urls")),
-                    Some(Order::ClusterVersion) => word(key!("label.version")),
+                    Some(CommandKind::MoveMember(_)) => word(key!("label.urls")),
+                    Some(CommandKind::ClusterVersion) => word(key!("label.version")),
                     None => "?".to_owned(),
                 }
             }
@@ -319,10 +320,10 @@ pub fn command_line(request: &Request) -> String {
 }
 
 /// An answer as etcdctl prints it, line by line.
-pub fn response_lines(answer: &Answer) -> Vec<String> {
+pub fn response_lines(answer: &CallResponse) -> Vec<String> {
     let body = match &answer.body {
-        AnswerBody::Store(response) => &response.body,
-        AnswerBody::Watch(watch) => {
+        CallResponseBody::Store(response) => &response.body,
+        CallResponseBody::Watch(watch) => {
             let keys = watch.events.iter().map(|event| text(&event.kv.key));
             return keys.collect();
         }
@@ -452,9 +453,9 @@ mod tests {
                 revision: quorum_kv::Revision(2),
                 body,
             };
-            response_lines(&Answer {
+            response_lines(&CallResponse {
                 header: Default::default(),
-                body: AnswerBody::Store(response),
+                body: CallResponseBody::Store(response),
             })
         };
         assert!(lines(ResponseBody::Range(Default::default())).is_empty());

@@ -52,7 +52,10 @@ impl Answers {
 }
 
 pub(super) fn shown(operations: &Operations) -> impl ExactSizeIterator<Item = &Operation> {
-    let latest = operations.iter().rev().filter(|it| !it.client.is_of_shop());
+    let latest = operations
+        .iter()
+        .rev()
+        .filter(|it| !it.client.is_kubernetes_client());
     let latest: Vec<&Operation> = latest.take(SHOWN).collect();
     latest.into_iter().rev()
 }

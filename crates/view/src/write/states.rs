@@ -46,7 +46,7 @@ impl WriteStates {
             .last()
             .filter(|it| matches!(it.state, WriteState::Lost(_)));
         let retry = lost.zip(leading(world)).filter(|(write, leader)| {
-            world.takes_writes() && supporters(world, leader).contains(&write.via)
+            world.is_write_available() && supporters(world, leader).contains(&write.via)
         });
         WriteStates {
             retry: retry.map(|(write, leader)| (write.operation, leader.id())),

@@ -1,7 +1,9 @@
 //! Disks.
 
 use super::*;
-use quorum_cluster::{Action, ActionError, Address, Fact, Member, Packet, WorldOptions, member_id};
+use quorum_cluster::{
+    Action, ActionError, Address, Member, Packet, TraceEventKind, WorldOptions, member_id,
+};
 use quorum_raft::{Envelope, Index, Message, NodeId};
 use quorum_sim::{DiskOptions, SimTime};
 use quorum_timeline::Session;
@@ -22,7 +24,7 @@ fn writing() -> (Session, NodeId) {
 }
 
 fn durable(session: &Session, id: NodeId) -> Index {
-    let entries = &member(session, id).stored().entries;
+    let entries = &member(session, id).persistent_state().entries;
     entries.last().map_or(Index(0), |entry| entry.index)
 }
 
@@ -35,7 +37,7 @@ fn reading_the_log_gives_what_is_durable() {
     let (mut session, _) = writing();
     for _ in 0..100 {
         for member in session.world().members() {
-            assert_eq!(member.read_disk().as_ref(), Ok(member.stored()));
+            assert_eq!(member.read_disk().as_ref(), Ok(member.persistent_state()));
         }
         session.step();
     }
@@ -63,7 +65,8 @@ fn a_crash_loses_what_is_written_and_not_synced() {
         assert_eq!(durable(&session, f), before);
         let crashed = session.now();
         restart(&mut session, f);
-        let repaired = |(_, fact): &(SimTime, Fact)| matches!(fact, Fact::Repaired { .. });
+        let repaired =
+            |(_, fact): &(SimTime, TraceEventKind)| matches!(fact, TraceEventKind::Repaired { .. });
         assert_eq!(facts_since(&session, crashed).iter().any(repaired), torn);
         let log = member(&session, f).server().unwrap().node();
         assert_eq!(log.last_index(), before, "as the disk said");
@@ -206,9 +209,9 @@ fn a_disk_that_stands_still_holds_up_every_promise() {
     act(&mut session, Action::ResumeDisk { member: f });
     session.advance(200 * MS);
     assert!(answered(&session, write));
-    let synced = facts_since(&session, since)
-        .into_iter()
-        .filter(|(_, fact)| matches!(fact, Fact::Synced { member, .. } if *member == other));
+    let synced = facts_since(&session, since).into_iter().filter(
+        |(_, fact)| matches!(fact, TraceEventKind::Synced { member, .. } if *member == other),
+    );
     assert_eq!(synced.count(), 0, "the other one still stands still");
     refusal(&mut session, Action::ResumeDisk { member: f });
 }
@@ -231,7 +234,7 @@ fn a_leader_whose_disk_is_slow_sends_no_heartbeats_and_is_replaced() {
     session.advance(SECOND);
     assert_ne!(leader(&session), l);
     let heartbeats = facts_since(&session, since).into_iter().filter(|(_, fact)| {
-        matches!(fact, Fact::Sent { from, packet, .. } if *from == Address::Member(l)
+        matches!(fact, TraceEventKind::Sent { from, packet, .. } if *from == Address::Member(l)
             && matches!(&**packet, Packet::Raft(Envelope { message: Message::Heartbeat { .. }, .. })))
     });
     assert!(heartbeats.count() <= 2, "the last ones before the write");
@@ -264,10 +267,10 @@ fn a_slow_disk_takes_together_what_came_meanwhile() {
     let (mut wrote, mut told) = (Vec::new(), Vec::new());
     for (_, fact) in facts {
         match fact {
-            Fact::Wrote {
+            TraceEventKind::Wrote {
                 member, entries, ..
             } if member == f => wrote.extend(entries.map(|(a, b)| (a.0 - first, b.0 - first))),
-            Fact::Sent { from, packet, .. } if from == Address::Member(f) => {
+            TraceEventKind::Sent { from, packet, .. } if from == Address::Member(f) => {
                 if let Packet::Raft(envelope) = &*packet
                     && let Message::AppendAccepted { match_index } = envelope.message
                     && !told.contains(&(match_index.0 - first))
@@ -301,7 +304,7 @@ fn a_disk_takes_as_long_as_it_is_set_to() {
     let wrote = facts_since(&session, since)
         .into_iter()
         .find_map(|(time, fact)| match fact {
-            Fact::Wrote {
+            TraceEventKind::Wrote {
                 member,
                 written_at,
                 synced_at,
@@ -312,7 +315,7 @@ fn a_disk_takes_as_long_as_it_is_set_to() {
     let (written, synced, at) = wrote.expect("it wrote");
     assert_eq!((written, synced), (5 * MS, 75 * MS));
     let durable = facts_since(&session, at).into_iter().any(|(time, fact)| {
-        time == at && matches!(fact, Fact::Synced { member, .. } if member == f)
+        time == at && matches!(fact, TraceEventKind::Synced { member, .. } if member == f)
     });
     assert!(durable, "then, and not before");
     let too_slow = DiskOptions {

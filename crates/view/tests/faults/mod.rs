@@ -6,7 +6,7 @@ mod process;
 mod timed;
 
 use crate::support::sessions::*;
-use quorum_cluster::{Action, ActionError, Address, Fact, LossReason};
+use quorum_cluster::{Action, ActionError, Address, LossReason, TraceEventKind};
 use quorum_raft::{NodeId, Role};
 use quorum_sim::{FlightId, SimTime};
 use quorum_timeline::Session;
@@ -34,7 +34,7 @@ pub fn value(session: &Session, id: NodeId) -> Option<String> {
 }
 
 /// The facts from this moment on.
-pub fn facts_since(session: &Session, since: SimTime) -> Vec<(SimTime, Fact)> {
+pub fn facts_since(session: &Session, since: SimTime) -> Vec<(SimTime, TraceEventKind)> {
     let facts = session.trace().iter().filter(|event| event.time >= since);
     facts
         .map(|event| (event.time, event.fact.clone()))
@@ -56,10 +56,12 @@ pub fn count(
     let mut counts = (0, 0);
     for (_, fact) in facts_since(session, since) {
         match fact {
-            Fact::Delivered { from, to, sent, .. } if (from, to) == ends && sent >= since => {
+            TraceEventKind::Delivered { from, to, sent, .. }
+                if (from, to) == ends && sent >= since =>
+            {
                 counts.0 += 1;
             }
-            Fact::Lost {
+            TraceEventKind::Lost {
                 from,
                 to,
                 sent,
@@ -77,7 +79,7 @@ pub fn next_flight(session: &mut Session, ends: (Address, Address)) -> FlightId 
     for _ in 0..10_000 {
         let flight = session
             .world()
-            .flights()
+            .messages_in_flight()
             .find(|(_, flight)| (flight.from, flight.to) == ends && flight.held.is_none())
             .map(|(id, _)| id);
         match flight {
@@ -92,7 +94,7 @@ pub fn next_flight(session: &mut Session, ends: (Address, Address)) -> FlightId 
 pub fn delivered(session: &Session, id: FlightId) -> Option<SimTime> {
     let facts = facts_since(session, SimTime::ZERO);
     facts.into_iter().find_map(|(time, fact)| match fact {
-        Fact::Delivered { flight, .. } if flight == id => Some(time),
+        TraceEventKind::Delivered { flight, .. } if flight == id => Some(time),
         _ => None,
     })
 }
@@ -101,7 +103,7 @@ pub fn delivered(session: &Session, id: FlightId) -> Option<SimTime> {
 pub fn lost(session: &Session, id: FlightId) -> Option<LossReason> {
     let facts = facts_since(session, SimTime::ZERO);
     facts.into_iter().find_map(|(_, fact)| match fact {
-        Fact::Lost { flight, reason, .. } if flight == id => Some(reason),
+        TraceEventKind::Lost { flight, reason, .. } if flight == id => Some(reason),
         _ => None,
     })
 }

@@ -1,7 +1,7 @@
 //! Links, and single messages.
 
 use super::*;
-use quorum_cluster::{Action, ActionError, Address, ClientId, Fact, Links, LossReason};
+use quorum_cluster::{Action, ActionError, Address, ClientId, Links, LossReason, TraceEventKind};
 use quorum_raft::NodeId;
 use quorum_sim::FlightId;
 use quorum_view as view;
@@ -23,7 +23,7 @@ fn a_link_has_the_delay_that_it_is_set_to_and_the_way_back_keeps_its_own() {
     session.advance(SECOND);
     let mut slow = 0;
     for (time, fact) in facts_since(&session, since) {
-        if let Fact::Delivered { from, to, sent, .. } = fact
+        if let TraceEventKind::Delivered { from, to, sent, .. } = fact
             && sent >= since
         {
             let took = time.since(sent);
@@ -66,7 +66,7 @@ fn a_link_loses_and_doubles_as_many_messages_as_it_is_set_to() {
         "{arrived} arrived, {gone} lost"
     );
     let doubled = facts_since(&session, since).into_iter().filter(|(_, fact)| {
-        matches!(fact, Fact::Duplicated { from, to, .. } if (*from, *to) == between(l, f))
+        matches!(fact, TraceEventKind::Duplicated { from, to, .. } if (*from, *to) == between(l, f))
     });
     assert!(doubled.count() > 150);
     let back = count(&session, since, between(f, l), LossReason::Chance);
@@ -97,7 +97,7 @@ fn what_a_member_passes_on_to_the_leader_is_taken_in_once() {
         .into_iter()
         .filter(|(_, fact)| {
             let reason = LossReason::Repeated;
-            matches!(fact, Fact::Lost { reason: why, .. } if *why == reason)
+            matches!(fact, TraceEventKind::Lost { reason: why, .. } if *why == reason)
         });
     assert_eq!(repeated.count(), 20);
 }
@@ -110,7 +110,7 @@ fn a_copy_is_delivered_as_well() {
     act(&mut session, Action::DuplicateMessage { flight: original });
     let copies = facts_since(&session, session.now());
     let copy = copies.iter().find_map(|(_, fact)| match fact {
-        Fact::Duplicated {
+        TraceEventKind::Duplicated {
             original: of,
             flight,
             ..
@@ -230,7 +230,7 @@ fn what_a_held_link_keeps_is_delivered_in_order_when_it_is_released() {
     session.advance(120 * MS);
     let kept: Vec<FlightId> = session
         .world()
-        .flights()
+        .messages_in_flight()
         .filter(|(_, flight)| flight.held.is_some())
         .map(|(id, _)| id)
         .collect();
@@ -244,7 +244,7 @@ fn what_a_held_link_keeps_is_delivered_in_order_when_it_is_released() {
     session.advance(1);
     let mut order = Vec::new();
     for (time, fact) in facts_since(&session, released) {
-        if let Fact::Delivered { flight, .. } = fact
+        if let TraceEventKind::Delivered { flight, .. } = fact
             && kept.contains(&flight)
         {
             assert_eq!(time, released);
@@ -288,7 +288,10 @@ fn single_messages_are_dropped_held_and_delivered_at_once() {
     assert_eq!(delivered(&session, flight), Some(session.now()));
 
     let flight = next_flight(&mut session, ends);
-    let left = session.world().flights().find(|(id, _)| *id == flight);
+    let left = session
+        .world()
+        .messages_in_flight()
+        .find(|(id, _)| *id == flight);
     let left = left.unwrap().1.arrives.since(session.now());
     act(&mut session, Action::HoldMessage { flight });
     session.advance(200 * MS);

@@ -1,7 +1,7 @@
 //! Processes and clocks.
 
 use super::*;
-use quorum_cluster::{Action, ActionError, Fact, LossReason, WaitReason};
+use quorum_cluster::{Action, ActionError, LossReason, TraceEventKind, WaitReason};
 use quorum_raft::{Event, NodeId, Role, RoleReason};
 use quorum_sim::{ClockRate, SimTime};
 use quorum_timeline::Session;
@@ -30,11 +30,11 @@ fn a_paused_process_does_nothing_and_its_disk_goes_on() {
     let mut synced = 0;
     for (_, fact) in facts_since(&session, since) {
         match fact {
-            Fact::Sent { from, .. } | Fact::Delivered { to: from, .. } => {
+            TraceEventKind::Sent { from, .. } | TraceEventKind::Delivered { to: from, .. } => {
                 assert_ne!(from, between(f, l).0);
             }
-            Fact::Learned { member, .. } => assert_ne!(member, f),
-            Fact::Synced { member, .. } if member == f => synced += 1,
+            TraceEventKind::Learned { member, .. } => assert_ne!(member, f),
+            TraceEventKind::Synced { member, .. } if member == f => synced += 1,
             _ => {}
         }
     }
@@ -53,26 +53,27 @@ fn after_a_pause_the_clock_has_jumped_before_what_waits_is_read() {
     let f = followers(&session)[0];
     pause(&mut session, f);
     session.advance(2 * SECOND);
-    let waiting = member(&session, f).server().unwrap().waiting();
+    let waiting = member(&session, f).server().unwrap().inbox_len();
     let resumed = session.now();
     act(&mut session, Action::Resume { member: f });
     session.advance(1);
     let facts = facts_since(&session, resumed);
     let campaigns = facts.iter().position(|(_, fact)| {
-        matches!(fact, Fact::Learned { member, event: Event::RoleChanged { reason: RoleReason::ElectionTimeout, .. } } if *member == f)
+        matches!(fact, TraceEventKind::Learned { member, event: Event::RoleChanged { reason: RoleReason::ElectionTimeout, .. } } if *member == f)
     });
-    let reads = facts
-        .iter()
-        .position(|(_, fact)| matches!(fact, Fact::Delivered { to, .. } if *to == between(f, f).0));
+    let reads = facts.iter().position(
+        |(_, fact)| matches!(fact, TraceEventKind::Delivered { to, .. } if *to == between(f, f).0),
+    );
     assert!(
         campaigns.unwrap() < reads.unwrap(),
         "its timer ran out first"
     );
     let read = facts.iter().filter(|(time, fact)| {
-        *time == resumed && matches!(fact, Fact::Delivered { to, .. } if *to == between(f, f).0)
+        *time == resumed
+            && matches!(fact, TraceEventKind::Delivered { to, .. } if *to == between(f, f).0)
     });
     assert!(read.count() * 2 > waiting, "then it takes in what waited");
-    assert_eq!(member(&session, f).server().unwrap().waiting(), 0);
+    assert_eq!(member(&session, f).server().unwrap().inbox_len(), 0);
     refusal(&mut session, Action::Resume { member: f });
 }
 
@@ -97,12 +98,12 @@ fn what_waits_for_a_paused_process_is_lost_when_it_crashes() {
     let f = followers(&session)[0];
     pause(&mut session, f);
     session.advance(300 * MS);
-    let waiting = member(&session, f).server().unwrap().waiting();
+    let waiting = member(&session, f).server().unwrap().inbox_len();
     assert!(waiting > 1);
     let since = session.now();
     act(&mut session, Action::Crash { member: f });
     let lost = facts_since(&session, since).into_iter().filter(|(_, fact)| {
-        matches!(fact, Fact::Lost { reason: LossReason::ReceiverCrashed, to, .. } if *to == between(f, f).0)
+        matches!(fact, TraceEventKind::Lost { reason: LossReason::ReceiverCrashed, to, .. } if *to == between(f, f).0)
     });
     assert_eq!(lost.count(), waiting);
     act(&mut session, Action::Restart { member: f });
@@ -127,12 +128,12 @@ fn a_slow_process_takes_in_one_thing_after_the_other() {
     let (mut taken, mut waited) = (0, 0);
     for (time, fact) in facts_since(&session, since) {
         match fact {
-            Fact::Delivered { to, .. } if to == between(f, f).0 => {
+            TraceEventKind::Delivered { to, .. } if to == between(f, f).0 => {
                 assert!(time.since(last) >= delay_us, "not two at a time");
                 last = time;
                 taken += 1;
             }
-            Fact::Waiting { to, reason, .. } if to == between(f, f).0 => {
+            TraceEventKind::Waiting { to, reason, .. } if to == between(f, f).0 => {
                 assert_eq!(reason, WaitReason::Busy);
                 waited += 1;
             }
@@ -148,7 +149,7 @@ fn a_slow_process_takes_in_one_thing_after_the_other() {
         },
     );
     session.advance(SECOND);
-    assert_eq!(member(&session, f).server().unwrap().waiting(), 0);
+    assert_eq!(member(&session, f).server().unwrap().inbox_len(), 0);
 }
 
 /// How often the leader's clock makes it send heartbeats to one follower in ten seconds.
@@ -204,7 +205,7 @@ fn a_clock_that_is_set_forward_runs_timers_out_and_back_stops_them() {
     );
     let at_once = facts_since(&session, since).into_iter().any(|(time, fact)| {
         time == since
-            && matches!(fact, Fact::Learned { member, event: Event::RoleChanged { reason: RoleReason::ElectionTimeout, .. } } if member == f)
+            && matches!(fact, TraceEventKind::Learned { member, event: Event::RoleChanged { reason: RoleReason::ElectionTimeout, .. } } if member == f)
     });
     assert!(at_once);
     let mut session = cluster(3, 27);

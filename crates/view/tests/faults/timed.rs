@@ -1,7 +1,7 @@
 //! Faults for a while, and plans.
 
 use super::*;
-use quorum_cluster::{Action, ActionError, Fact, Links};
+use quorum_cluster::{Action, ActionError, Links, TraceEventKind};
 use quorum_raft::NodeId;
 use quorum_sim::{ClockRate, DiskOptions, SimTime};
 use quorum_timeline::Session;
@@ -76,7 +76,7 @@ fn every_fault_for_a_while_ends_exactly_then() {
         assert_eq!(state(&session, member), before, "{action:?} does not end");
         let ended = facts_since(&session, ends)
             .into_iter()
-            .any(|(_, fact)| matches!(fact, Fact::Ended { action: of } if *of == action));
+            .any(|(_, fact)| matches!(fact, TraceEventKind::Ended { action: of } if *of == action));
         assert!(ended);
         assert_eq!(view::frame(&session).faults, []);
         session.advance(SECOND);
@@ -94,7 +94,7 @@ fn what_was_undone_before_is_not_undone_again() {
     let since = session.now();
     session.advance(2 * SECOND);
     assert_eq!(role(&session, member), None, "the second crash is for good");
-    let ended = |(_, fact): (SimTime, Fact)| matches!(fact, Fact::Ended { .. });
+    let ended = |(_, fact): (SimTime, TraceEventKind)| matches!(fact, TraceEventKind::Ended { .. });
     assert!(!facts_since(&session, since).into_iter().any(ended));
 }
 
@@ -156,7 +156,7 @@ fn a_plan_is_done_at_its_time_or_says_why_not() {
     let crash = Action::Crash { member };
     act(&mut session, crash.clone().at(time));
     act(&mut session, crash.clone().at(time));
-    assert_eq!(session.world().plans().count(), 2);
+    assert_eq!(session.world().scheduled_actions().count(), 2);
     assert!(view::frame(&session).faults[0].planned);
     session.advance(200 * MS - 1);
     assert!(role(&session, member).is_some());
@@ -165,7 +165,7 @@ fn a_plan_is_done_at_its_time_or_says_why_not() {
     let refused = facts_since(&session, time)
         .into_iter()
         .find_map(|(_, fact)| match fact {
-            Fact::Refused { reason, .. } => Some(reason),
+            TraceEventKind::Refused { reason, .. } => Some(reason),
             _ => None,
         });
     // The trace keeps the released wording of an error.

@@ -1,7 +1,7 @@
 //! Why a vote was given or refused, and why somebody leads, or nobody does.
 
 use super::*;
-use quorum_cluster::{Action, Certificates, DataChange, Fact, Links};
+use quorum_cluster::{Action, Certificates, DataChange, Links, TraceEventKind};
 use quorum_raft::rules::Rule;
 use quorum_raft::{Event, VoteRefusal};
 use quorum_view::Names;
@@ -25,7 +25,7 @@ fn a_vote_is_refused_to_a_candidate_whose_log_is_behind() {
     let refused = until(&mut session, "a refusal", |event| {
         matches!(
             event.fact,
-            Fact::Learned {
+            TraceEventKind::Learned {
                 event: Event::VoteRefused {
                     reason: VoteRefusal::LogBehind { .. },
                     ..
@@ -65,7 +65,7 @@ fn a_vote_is_refused_out_of_loyalty_to_a_leader_that_is_heard() {
     };
     act(&mut session, Action::TimeOutNow { member: candidate });
     let refused = until(&mut session, "a refusal", |event| {
-        matches!(event.fact, Fact::Learned {
+        matches!(event.fact, TraceEventKind::Learned {
             member, event: Event::VoteRefused { .. },
         } if member == voter)
     });
@@ -88,7 +88,7 @@ fn who_leads_in_the_place_of_a_member_with_a_slow_disk_says_so() {
     let wrote = until(
         &mut session,
         "a write",
-        |event| matches!(event.fact, Fact::Wrote { member, .. } if member == old),
+        |event| matches!(event.fact, TraceEventKind::Wrote { member, .. } if member == old),
     );
     let write = put(&mut session, old, "joe");
     session.advance(50_000);
@@ -185,7 +185,7 @@ fn before_the_first_election_the_timers_are_the_reason_and_then_the_campaign() {
     until(&mut session, "a campaign", |event| {
         matches!(
             event.fact,
-            Fact::Learned {
+            TraceEventKind::Learned {
                 event: Event::VoteGranted { pre: false, .. },
                 ..
             }
@@ -246,7 +246,11 @@ fn certificates_that_keep_members_apart_are_named() {
     for machine in 1..=3 {
         let expired = true;
         let change = Box::new(DataChange::Certificates(Certificates { machine, expired }));
-        let member = session.world().on_machine(NodeId(machine)).unwrap().id();
+        let member = session
+            .world()
+            .member_on_machine(NodeId(machine))
+            .unwrap()
+            .id();
         act(&mut session, Action::Data { change });
         act(&mut session, Action::Crash { member });
         act(&mut session, Action::Restart { member });

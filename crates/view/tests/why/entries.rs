@@ -1,7 +1,7 @@
 //! Why an entry is committed, or is not yet, or is gone.
 
 use super::*;
-use quorum_cluster::{Action, Fact};
+use quorum_cluster::{Action, TraceEventKind};
 use quorum_raft::Event;
 use quorum_raft::rules::Rule;
 use quorum_view::Names;
@@ -108,7 +108,7 @@ fn a_copy_on_its_way_is_named_and_so_is_a_crashed_member() {
     until(&mut session, "proposed", |event| {
         matches!(
             event.fact,
-            Fact::Learned {
+            TraceEventKind::Learned {
                 event: Event::Appended { .. },
                 ..
             }
@@ -139,7 +139,7 @@ fn a_majority_of_copies_of_an_older_term_does_not_commit() {
     until(
         &mut session,
         "a follower has it",
-        |event| matches!(event.fact, Fact::Synced { member, entries: Some(_) } if member != leader),
+        |event| matches!(event.fact, TraceEventKind::Synced { member, entries: Some(_) } if member != leader),
     );
     act(&mut session, Action::Crash { member: leader });
     session.advance(3 * SECOND);
@@ -168,7 +168,7 @@ fn an_old_entry_is_committed_with_one_of_the_new_term() {
     until(
         &mut session,
         "a follower has it",
-        |event| matches!(event.fact, Fact::Synced { member, entries: Some(_) } if member != leader),
+        |event| matches!(event.fact, TraceEventKind::Synced { member, entries: Some(_) } if member != leader),
     );
     let (index, term) = last_entry(&session, leader);
     act(&mut session, Action::Crash { member: leader });

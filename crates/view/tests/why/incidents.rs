@@ -1,7 +1,7 @@
 //! Why a member does not start, a promise was broken, or a message is lost.
 
 use super::*;
-use quorum_cluster::{Action, Fact, Packet, TraceEvent};
+use quorum_cluster::{Action, Packet, TraceEvent, TraceEventKind};
 use quorum_raft::NodeId;
 use quorum_raft::rules::Rule;
 use quorum_view::Names;
@@ -35,9 +35,9 @@ fn a_violation_names_both_moments_and_the_rule_that_was_switched_off() {
     let groups = vec![vec![NodeId(1), NodeId(2)], vec![NodeId(3), NodeId(4)]];
     act(&mut session, Action::Partition { groups });
     let violated = until(&mut session, "a violation", |event| {
-        matches!(event.fact, Fact::Violated(_))
+        matches!(event.fact, TraceEventKind::Violated(_))
     });
-    let Fact::Violated(violation) = &violated.fact else {
+    let TraceEventKind::Violated(violation) = &violated.fact else {
         unreachable!()
     };
     let why = why(&session, Topic::Violation(violated.step));
@@ -57,7 +57,7 @@ fn a_message_tells_its_fate() {
     let leader = leader(&session);
     put(&mut session, leader, "joe");
     let is_append = |event: &TraceEvent| match &event.fact {
-        Fact::Sent { flight, packet, .. } => match &**packet {
+        TraceEventKind::Sent { flight, packet, .. } => match &**packet {
             Packet::Raft(envelope)
                 if Names::default()
                     .message_label(envelope)

@@ -68,7 +68,7 @@ fn cause_of_a_refused_vote_precedes_the_refusal() {
     for mut session in random_runs() {
         let trace: Vec<TraceEvent> = session.trace().iter().cloned().collect();
         for refused in &trace {
-            let Fact::Learned {
+            let TraceEventKind::Learned {
                 member,
                 event:
                     Event::VoteRefused {

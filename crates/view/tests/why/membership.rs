@@ -3,8 +3,8 @@
 
 use super::*;
 use quorum_cluster::{
-    Action, Call, ClientId, End, Fact, Job, NewMember, Program, ProgramEvent, member_id,
-    usual_client_url,
+    Action, Call, ClientId, ClientSubcommand, NewMember, Program, ProgramEvent, ProgramExit,
+    TraceEventKind, default_client_url, member_id,
 };
 use quorum_raft::NodeId;
 use quorum_timeline::Session;
@@ -23,9 +23,9 @@ fn settled(members: usize) -> (Session, NodeId) {
 /// Asks the leader for a change of the membership and waits for it.
 fn change(session: &mut Session, leader: NodeId, call: Call) {
     let program = Program {
-        endpoints: vec![usual_client_url(leader)],
+        endpoints: vec![default_client_url(leader)],
         command_timeout_us: 2 * SECOND,
-        job: Job::Call(call),
+        job: ClientSubcommand::Call(call),
         ..Program::default()
     };
     run(session, ClientId(0), program);
@@ -35,10 +35,10 @@ fn change(session: &mut Session, leader: NodeId, call: Call) {
         .iter()
         .rev()
         .find_map(|event| match &event.fact {
-            Fact::Ran { event, .. } => Some((**event).clone()),
+            TraceEventKind::Ran { event, .. } => Some((**event).clone()),
             _ => None,
         });
-    assert_eq!(said, Some(ProgramEvent::Ended(End::Done)));
+    assert_eq!(said, Some(ProgramEvent::Ended(ProgramExit::Done)));
 }
 
 fn add(session: &mut Session, leader: NodeId, learner: bool) {

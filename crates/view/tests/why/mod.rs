@@ -9,7 +9,7 @@ mod requests;
 mod retries;
 
 use crate::support::sessions::*;
-use quorum_cluster::{Fact, TraceEvent};
+use quorum_cluster::{TraceEvent, TraceEventKind};
 use quorum_raft::rules::Rule;
 use quorum_raft::{Event, Index, NodeId, Term};
 use quorum_timeline::Session;
@@ -91,7 +91,7 @@ pub fn steps(why: &Why) -> Vec<u64> {
 
 /// The question about the vote that this event refuses.
 pub fn refused_vote(candidate: NodeId, voter: NodeId, refused: &TraceEvent) -> Topic {
-    let Fact::Learned {
+    let TraceEventKind::Learned {
         event: Event::VoteRefused { term, pre, .. },
         ..
     } = refused.fact

@@ -143,7 +143,7 @@ fn a_lost_write_stays_lost_when_its_place_is_in_a_snapshot() {
         session
             .world()
             .members()
-            .all(|it| it.stored().entry(Index(2)).is_none())
+            .all(|it| it.persistent_state().entry(Index(2)).is_none())
     );
     let failed = why(&session, Topic::Operation(operation));
     tells(&session, &failed, "never applied and never will be");
@@ -213,12 +213,12 @@ fn read_alone(rules: Rules, upset: fn(NodeId) -> Option<Action>) -> (Session, No
     until(
         &mut session,
         "another leader",
-        |event| matches!(&event.fact, Fact::Learned { event: Event::RoleChanged { role, .. }, .. } if *role == Role::Leader),
+        |event| matches!(&event.fact, TraceEventKind::Learned { event: Event::RoleChanged { role, .. }, .. } if *role == Role::Leader),
     );
     let new = session.world().leader().unwrap().id();
     put(&mut session, new, "new");
     until(&mut session, "an answer", |event| {
-        matches!(event.fact, Fact::Returned { .. })
+        matches!(event.fact, TraceEventKind::Returned { .. })
     });
     let operation = get(&mut session, old, false);
     session.advance(SECOND);
@@ -317,7 +317,7 @@ fn a_request_to_a_crashed_member_is_lost() {
     session.advance(SECOND / 2);
     let why = why(&session, Topic::Operation(operation));
     links(&session, &why, &format!("is lost: infra{member} was down"));
-    let next = session.world().next_try(operation).unwrap();
+    let next = session.world().next_retry_time(operation).unwrap();
     tells(
         &session,
         &why,

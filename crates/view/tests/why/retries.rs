@@ -49,7 +49,7 @@ fn refused_attempt_links_to_the_retry_that_succeeded() {
             .ends_with("retried?")
     );
     let step = links(&session, &answer, " succeeded");
-    let is_retry = |event: &TraceEvent| matches!(event.fact, Fact::Called { operation, .. } if operation == last);
+    let is_retry = |event: &TraceEvent| matches!(event.fact, TraceEventKind::Called { operation, .. } if operation == last);
     assert_eq!(
         session.trace().iter().find(|it| is_retry(it)).unwrap().step,
         step

@@ -2,7 +2,7 @@
 
 use super::shown::written;
 use super::*;
-use crate::cluster::{Address, ClientId, usual_peer_url};
+use crate::cluster::{Address, ClientId, default_peer_url};
 use crate::ui::tools::inspector::operations;
 use crate::view::MessageState;
 use crate::view::commands::{Parameter, Way};
@@ -62,14 +62,14 @@ fn a_member_has_one_name_everywhere_that_of_member_list() {
             .collect::<Vec<_>>()
     };
     assert_eq!(in_log(&page), ["+ unstarted"]);
-    let others = (1..=3).map(|id| format!("infra{id}={}", usual_peer_url(NodeId(id))));
+    let others = (1..=3).map(|id| format!("infra{id}={}", default_peer_url(NodeId(id))));
     let others: Vec<String> = others.collect();
     page.enter(&format!(
         "etcd --name newcomer --initial-cluster {},newcomer={url} --initial-advertise-peer-urls {url} \
          --listen-client-urls http://127.0.0.1:42379 --advertise-client-urls http://127.0.0.1:42379 \
          --initial-cluster-state existing",
         others.join(","),
-        url = usual_peer_url(NodeId(4)),
+        url = default_peer_url(NodeId(4)),
     ));
     page.advance(1_000_000);
     assert_eq!(in_log(&page), ["+ newcomer"]);

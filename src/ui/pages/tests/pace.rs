@@ -225,7 +225,14 @@ fn quiet_times_pass_faster_and_end_when_something_happens() {
     let mut page = page(3);
     page.schedule = Schedule::watched(false);
     page.advance(1_000_000);
-    let flies = |page: &Page| page.run.session.world().flights().next().is_some();
+    let flies = |page: &Page| {
+        page.run
+            .session
+            .world()
+            .messages_in_flight()
+            .next()
+            .is_some()
+    };
     while flies(&page) {
         next_frame(&mut page);
     }

@@ -1,13 +1,13 @@
 //! A command of the console while it runs.
 
-use crate::cluster::shop::Kubectl;
-use crate::cluster::{Action, ClientId, Program, ProgramEvent, RunId, Signal};
+use crate::cluster::kubernetes::Kubectl;
+use crate::cluster::{Action, ClientId, ProcessId, Program, ProgramEvent, Signal};
 use crate::etcdctl::{JobSignal, JobState, Process, Reaction, job_line};
 use crate::sim::SimTime;
 
 /// The client that has to run a program, if not any will do.
 pub fn client_for(program: &Program) -> Option<ClientId> {
-    Kubectl::has_made(program).then_some(ClientId::KUBECTL)
+    Kubectl::is_kubectl_program(program).then_some(ClientId::KUBECTL)
 }
 
 pub struct ConsoleCommand {
@@ -17,7 +17,7 @@ pub struct ConsoleCommand {
     /// The client as which it talks to the cluster.
     pub client: ClientId,
     /// The programs that it has started in the cluster.
-    pub programs: Vec<RunId>,
+    pub programs: Vec<ProcessId>,
     pub began: u64,
     /// The step of the last event that it got.
     pub now: u64,
@@ -93,7 +93,7 @@ impl ConsoleCommand {
     }
 
     /// Passes an event of a program to the command. `None` if another command has started the program.
-    pub fn event(&mut self, program: RunId, event: &ProgramEvent) -> Option<Reaction> {
+    pub fn event(&mut self, program: ProcessId, event: &ProgramEvent) -> Option<Reaction> {
         let number = self.programs.iter().position(|known| *known == program)?;
         Some(self.process.event(number, event))
     }

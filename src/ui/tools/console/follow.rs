@@ -2,7 +2,7 @@
 
 use super::console_command::ConsoleCommand;
 use super::{State, Style};
-use crate::cluster::{Action, Fact, Member, ProgramEvent, RunId, TraceEvent};
+use crate::cluster::{Action, Member, ProcessId, ProgramEvent, TraceEvent, TraceEventKind};
 use crate::etcdctl::Reaction;
 use crate::timeline::{BranchId, BranchInfo, Session};
 use crate::ui::run::Run;
@@ -32,12 +32,12 @@ impl State {
     }
 
     /// The events of programs since the last call, with their steps.
-    fn news(&mut self, session: &Session) -> Vec<(u64, RunId, Box<ProgramEvent>)> {
+    fn news(&mut self, session: &Session) -> Vec<(u64, ProcessId, Box<ProgramEvent>)> {
         let trace = session.trace();
         let news = trace.from_position(self.seen.min(trace.len()));
         self.seen = self.seen.max(trace.len());
         let said = |fact: &TraceEvent| match &fact.fact {
-            Fact::Ran { run, event, .. } => Some((fact.step, *run, event.clone())),
+            TraceEventKind::Ran { run, event, .. } => Some((fact.step, *run, event.clone())),
             _ => None,
         };
         news.filter_map(said).collect()
@@ -86,7 +86,7 @@ impl State {
         self.screen.print_output(step, &reaction.output);
         let now = run.session.now();
         running.wakes = reaction.sleeps.map(|us| now.after(us)).or(running.wakes);
-        let next = run.session.world().next_run();
+        let next = run.session.world().next_process_id();
         let mut programs = take(&mut running.programs);
         let start = |program| running.action(program);
         let act = |action| run.session.act(action);
@@ -100,7 +100,7 @@ impl State {
         }
         if let Some((machine, launch)) = reaction.launch {
             let started = run.session.act(Action::Launch { machine, launch });
-            let member = run.session.world().on_machine(machine);
+            let member = run.session.world().member_on_machine(machine);
             let failure = member.and_then(|member| Some((member.exit_code()?, member.failure()?)));
             let name = member.map_or_else(|| run.scene().names().member(machine), Member::name);
             let (text, code) = match (started, failure) {

@@ -3,7 +3,7 @@
 use super::panel::{by_key, edited};
 use super::screen::joined;
 use super::{Message, State, Style};
-use crate::cluster::{Action, Certificates, DataChange, WorldOptions, usual_peer_url};
+use crate::cluster::{Action, Certificates, DataChange, WorldOptions, default_peer_url};
 use crate::raft::NodeId;
 use crate::timeline::Session;
 use crate::ui::run::{Allowed, Permission, Run, Tool};
@@ -101,7 +101,7 @@ fn kubeadm_renews_the_certificates_of_the_member_that_one_talks_to() {
     let expired = "x509: certificate has expired";
     assert!(page.text().contains(expired), "{}", page.text());
     page.enter("kubeadm certs renew all");
-    assert!(!page.run.session.world().has_expired(NodeId(2)));
+    assert!(!page.run.session.world().has_expired_certificates(NodeId(2)));
 }
 
 #[test]
@@ -163,7 +163,7 @@ fn restored_members_say_where_their_clients_find_them() {
         let member = *member;
         page.run.session.act(Action::Crash { member }).unwrap();
     }
-    let address = |member: &NodeId| usual_peer_url(*member);
+    let address = |member: &NodeId| default_peer_url(*member);
     let all = members
         .iter()
         .map(|id| format!("infra{id}={}", address(id)));
@@ -624,13 +624,13 @@ fn after_a_restore_the_checks_say_what_it_has_lost() {
     page.enter("etcdctl put a 1 && etcdctl snapshot save s.db && etcdctl put a 2");
     page.play(1);
     let members = [1, 2, 3].map(NodeId);
-    let all = members.map(|id| format!("infra{id}={}", usual_peer_url(id)));
+    let all = members.map(|id| format!("infra{id}={}", default_peer_url(id)));
     for member in members {
         page.run.session.act(Action::Crash { member }).unwrap();
         page.enter(&format!(
             "rm -rf infra{member}.etcd; etcdutl snapshot restore s.db --name=infra{member} --data-dir=infra{member}.etcd \
              --initial-advertise-peer-urls={} --initial-cluster={}",
-            usual_peer_url(member),
+            default_peer_url(member),
             all.join(",")
         ));
     }

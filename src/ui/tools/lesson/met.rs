@@ -62,7 +62,9 @@ fn is_seen(mark: Mark, session: &Session, parts: &[Part]) -> bool {
             nodes.flatten().any(|node| asks(node.role()))
         }
         Mark::Crashed => nodes.any(|node| node.is_none()),
-        Mark::Request | Mark::Answer => world.flights().next().is_some() && !world.has_shop(),
+        Mark::Request | Mark::Answer => {
+            world.messages_in_flight().next().is_some() && !world.has_kubernetes()
+        }
         // The words of a lesson tell what a shop is.
         Mark::Pod | Mark::Unanswered => false,
         // These carry their own labels, or the text of a lesson explains them.

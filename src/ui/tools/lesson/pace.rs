@@ -242,6 +242,6 @@ fn control(action: &Action) -> Option<Halo> {
         Action::Partition { groups } => {
             Halo::Members(groups.iter().min_by_key(|group| group.len())?.clone())
         }
-        _ => Halo::Part(Part::Worker(action.worker()?)),
+        _ => Halo::Part(Part::Worker(action.target_worker()?)),
     })
 }

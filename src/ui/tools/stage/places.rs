@@ -134,7 +134,7 @@ impl Places {
     pub fn lane(&self, from: Address, to: Address, card: (f64, f64)) -> Option<(Point, Point)> {
         // Only the API server talks to etcd: what a shop sends leaves the border above the member.
         let end = |own: Address, other: Address| match own {
-            Address::Client(id) if id.is_of_shop() => {
+            Address::Client(id) if id.is_kubernetes_client() => {
                 Some((Point::new(self.actor(other)?.0.x, 0.0), 0.0))
             }
             _ => self.actor(own),

@@ -3,7 +3,7 @@
 use super::RingProps;
 use super::places::Places;
 use crate::cluster::ClientId;
-use crate::cluster::shop::{Pod, Worker};
+use crate::cluster::kubernetes::{Pod, Worker};
 use crate::lessons::Part;
 use crate::ui::elements::{click, customer, pod};
 use crate::ui::pace::{Memo, Shared, keyed_memo, memo};
@@ -182,7 +182,7 @@ impl Memo for WorkerMark {
                 Some(note(
                     "shop-note lost",
                     say!("shop.no-answer"),
-                    above(&Pod::keeps_waiting)?,
+                    above(&Pod::is_dead_endpoint)?,
                 ))
             })
             .or_else(|| {

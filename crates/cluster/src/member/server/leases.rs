@@ -3,12 +3,12 @@
 //! their whole time to live again, and an election timeout more, as soon as it has applied an entry
 //! of its own term: before that, it may not know a lease that was granted.
 
-use super::requests::PASS_ON_US;
-use super::{Pending, Server, Stage};
-use crate::call::{AnswerBody, Call, TimeToLive};
+use super::requests::FORWARD_RETRY_US;
+use super::{CallStage, PendingCall, Server};
+use crate::call::{Call, CallResponseBody, TimeToLive};
 use crate::client::OperationId;
-use crate::command::{Command, Order};
-use crate::environment::{Alarm, Effects};
+use crate::command::{Command, CommandKind};
+use crate::environment::{Effects, MemberTimer};
 use crate::options::TICK_US;
 use crate::trace::Packet;
 use quorum_base::SharedSort;
@@ -18,13 +18,13 @@ use quorum_raft::rules::Rule;
 use quorum_sim::SmallMap;
 
 /// Ticks between two searches for expired leases (etcd: 500 ms).
-const LOOK_TICKS: u64 = 500;
+const EXPIRY_CHECK_TICKS: u64 = 500;
 
 /// Ticks until the leader tries again to revoke an expired lease (etcd: 3 s).
-const ASK_AGAIN_TICKS: u64 = 3_000;
+const REVOKE_RETRY_TICKS: u64 = 3_000;
 
 /// The most leases that are revoked at once (etcd's `leaseRevokeRate`, in half a second).
-const AT_ONCE: usize = 500;
+const MAX_REVOKES_PER_CHECK: usize = 500;
 
 const TICKS_PER_SECOND: u64 = 1_000_000 / TICK_US;
 
@@ -32,32 +32,36 @@ const TICKS_PER_SECOND: u64 = 1_000_000 / TICK_US;
 #[derive(Clone, Debug, Default)]
 pub(super) struct Lessor {
     /// The expiry of each lease. Empty unless this member leads.
-    ends: SmallMap<LeaseId, Ends>,
-    leads: bool,
+    expiries: SmallMap<LeaseId, LeaseExpiry>,
+    is_primary: bool,
     /// The number of lease ids that this process has created.
-    given: u64,
+    id_counter: u64,
 }
 
 /// The expiry of a lease, in ticks.
 #[derive(Clone, Copy, Debug)]
-struct Ends {
-    at: u64,
+struct LeaseExpiry {
+    expires_at: u64,
     /// When the leader revokes it, unless it has been renewed by then.
-    ask_at: u64,
+    revoke_at: u64,
     /// The whole time to live.
-    whole: u64,
+    ttl_ticks: u64,
 }
 
-impl Ends {
-    fn after(now: u64, whole: u64) -> Ends {
-        let at = now.saturating_add(whole);
-        let ask_at = at;
-        Ends { at, ask_at, whole }
+impl LeaseExpiry {
+    fn new(now: u64, ttl_ticks: u64) -> LeaseExpiry {
+        let expires_at = now.saturating_add(ttl_ticks);
+        let revoke_at = expires_at;
+        LeaseExpiry {
+            expires_at,
+            revoke_at,
+            ttl_ticks,
+        }
     }
 }
 
 /// The time to live of a lease, in ticks.
-fn whole(ttl: i64) -> u64 {
+fn ttl_to_ticks(ttl: i64) -> u64 {
     let seconds = u64::try_from(ttl).unwrap_or(0);
     seconds.saturating_mul(TICKS_PER_SECOND)
 }
@@ -65,126 +69,137 @@ fn whole(ttl: i64) -> u64 {
 impl Server {
     /// The tick at which a lease expires, as far as this member knows. Only the leader's answer
     /// counts.
-    pub fn lease_ends(&self, id: LeaseId) -> Option<u64> {
-        self.lessor.ends.get(&id).map(|ends| ends.at)
+    pub fn lease_expiry_tick(&self, id: LeaseId) -> Option<u64> {
+        self.lessor
+            .expiries
+            .get(&id)
+            .map(|expiry| expiry.expires_at)
     }
 
     /// The shortest time to live, in seconds: one and a half election timeouts, rounded up.
-    pub(super) fn shortest_ttl(&self) -> i64 {
+    pub(super) fn min_lease_ttl(&self) -> i64 {
         let ticks = self.node.options().election_timeout * 3 / 2;
         ticks.div_ceil(TICKS_PER_SECOND) as i64
     }
 
     /// Creates an id like those of etcd, from the member's id, the time, and a counter.
     pub(super) fn new_lease_id(&mut self) -> LeaseId {
-        self.lessor.given += 1;
-        let member = self.owner.member & 0x6fff | 0x1000;
+        self.lessor.id_counter += 1;
+        let member = self.data_dir_owner.member & 0x6fff | 0x1000;
         let millis = (self.unix_us() / 1_000) & 0xff_ffff_ffff;
-        let id = member << 48 | millis << 8 | self.lessor.given & 0xff;
+        let id = member << 48 | millis << 8 | self.lessor.id_counter & 0xff;
         LeaseId(id as i64)
     }
 
     /// Starts or stops to keep track of leases, if this member has become or ceased to be the
     /// leader.
-    pub(super) fn judge_lessor(&mut self) {
-        let leads = self.node.role() == Role::Leader;
+    pub(super) fn update_lessor_role(&mut self) {
+        let is_leader = self.node.role() == Role::Leader;
         let must_wait = || {
             // Without that rule the term may have no entry for a long time.
             let has_noop = self.node.options().rules.is_on(Rule::NoopAtStart);
             let is_new = || self.node.term_at(self.node.applied_index()) != Some(self.node.term());
-            leads
+            is_leader
                 && has_noop
                 && self.options.behaviour().revoking_lease_is_not_renewed()
                 && is_new()
         };
-        if leads == self.lessor.leads || must_wait() {
+        if is_leader == self.lessor.is_primary || must_wait() {
             return;
         }
-        self.lessor.leads = leads;
-        self.lessor.ends = SmallMap::default();
-        if leads {
-            let extend = self.ticked + self.node.options().election_timeout;
+        self.lessor.is_primary = is_leader;
+        self.lessor.expiries = SmallMap::default();
+        if is_leader {
+            let extend = self.tick_count + self.node.options().election_timeout;
             for lease in self.store.leases() {
-                let ends = Ends::after(extend, whole(lease.ttl));
-                self.lessor.ends.insert(lease.id, ends);
+                let expiry = LeaseExpiry::new(extend, ttl_to_ticks(lease.ttl));
+                self.lessor.expiries.insert(lease.id, expiry);
             }
         }
-        self.plan_look();
+        self.schedule_expiry_check();
     }
 
     /// Called when a request was applied: keeps track of leases that were granted or revoked.
-    pub(super) fn lease_applied(&mut self, request: &Request, response: &Response) {
-        if !self.lessor.leads {
+    pub(super) fn track_lease_change(&mut self, request: &Request, response: &Response) {
+        if !self.lessor.is_primary {
             return;
         }
         match (request, &response.body) {
             (_, ResponseBody::LeaseGrant(lease)) => {
-                let ends = Ends::after(self.ticked, whole(lease.ttl));
-                self.lessor.ends.insert(lease.id, ends);
+                let expiry = LeaseExpiry::new(self.tick_count, ttl_to_ticks(lease.ttl));
+                self.lessor.expiries.insert(lease.id, expiry);
             }
             (Request::LeaseRevoke(id), _) => {
-                self.lessor.ends.remove(id);
+                self.lessor.expiries.remove(id);
             }
             _ => return,
         }
-        self.plan_look();
+        self.schedule_expiry_check();
     }
 
     /// Decides at which tick the leader next looks for expired leases and expired keys of version
     /// 2.
-    pub(super) fn plan_look(&mut self) {
-        self.look_at = None;
-        if !self.lessor.leads {
+    pub(super) fn schedule_expiry_check(&mut self) {
+        self.next_expiry_check_tick = None;
+        if !self.lessor.is_primary {
             return;
         }
-        let soonest = self.lessor.ends.values().map(|ends| ends.ask_at).min();
-        let v2 = self.v2_expires_at();
+        let soonest = self
+            .lessor
+            .expiries
+            .values()
+            .map(|expiry| expiry.revoke_at)
+            .min();
+        let v2 = self.next_v2_expiry_tick();
         let soonest = soonest.into_iter().chain(v2).min();
-        self.look_at = soonest.map(|tick| {
-            let tick = tick.max(self.ticked + 1);
-            tick.next_multiple_of(LOOK_TICKS)
+        self.next_expiry_check_tick = soonest.map(|tick| {
+            let tick = tick.max(self.tick_count + 1);
+            tick.next_multiple_of(EXPIRY_CHECK_TICKS)
         });
     }
 
     /// The tick after which the first key of version 2 expires.
-    fn v2_expires_at(&self) -> Option<u64> {
+    fn next_v2_expiry_tick(&self) -> Option<u64> {
         let expires = self.store.v2().next_expiration()?;
         let left = expires.saturating_sub(self.unix_us()).div_ceil(TICK_US);
-        Some(self.ticked + left)
+        Some(self.tick_count + left)
     }
 
     /// Revokes expired leases, and removes expired keys of version 2, if it is time to look for
     /// them.
-    pub(super) fn look(&mut self) {
-        if self.look_at.is_none_or(|at| at > self.ticked) {
+    pub(super) fn revoke_expired(&mut self) {
+        if self
+            .next_expiry_check_tick
+            .is_none_or(|at| at > self.tick_count)
+        {
             return;
         }
-        let now = self.ticked;
-        let ends = self.lessor.ends.iter();
-        let over = ends.filter(|(_, ends)| ends.ask_at <= now);
-        let over: Vec<LeaseId> = over.map(|(id, _)| *id).collect();
-        for id in over.into_iter().take(AT_ONCE) {
-            self.propose_own(Order::Request(Request::LeaseRevoke(id)));
-            if let Some(ends) = self.lessor.ends.get_mut(&id) {
-                ends.ask_at = now + ASK_AGAIN_TICKS;
+        let now = self.tick_count;
+        let expiry = self.lessor.expiries.iter();
+        let expired = expiry.filter(|(_, expiry)| expiry.revoke_at <= now);
+        let expired: Vec<LeaseId> = expired.map(|(id, _)| *id).collect();
+        for id in expired.into_iter().take(MAX_REVOKES_PER_CHECK) {
+            self.propose_internal(CommandKind::Request(Request::LeaseRevoke(id)));
+            if let Some(expiry) = self.lessor.expiries.get_mut(&id) {
+                expiry.revoke_at = now + REVOKE_RETRY_TICKS;
                 if !self.options.behaviour().revoking_lease_is_not_renewed() {
-                    ends.at = ends.ask_at;
+                    expiry.expires_at = expiry.revoke_at;
                 }
             }
         }
-        if self.v2_expires_at().is_some_and(|at| at <= now) {
+        if self.next_v2_expiry_tick().is_some_and(|at| at <= now) {
             let sync = V2Request {
                 method: V2Method::Sync,
                 time: self.unix_us(),
                 ..V2Request::default()
             };
-            self.propose_own(Order::Request(Request::V2(sync)));
+            self.propose_internal(CommandKind::Request(Request::V2(sync)));
         }
-        self.plan_look();
+        self.schedule_expiry_check();
     }
 
     /// Proposes an entry that no client asked for. If it gets lost, it is proposed again later.
-    pub(super) fn propose_own(&mut self, order: Order) -> bool {
+    pub(super) fn propose_internal(&mut self, kind: CommandKind) -> bool {
         // The members' own entries may do everything.
         let auth = self.store.auth_status();
         let user = if auth.enabled { "root" } else { "" };
@@ -194,60 +209,68 @@ impl Server {
                 user: user.to_owned(),
                 revision: auth.revision,
             },
-            order,
+            order: kind,
         };
         self.node.propose(command.encode()).is_ok()
     }
 
     /// Answers a question about a lease, or passes it on to the leader, who alone knows the answer.
-    pub(super) fn ask_lease(&mut self, operation: OperationId, call: &Call, out: &mut Effects) {
+    pub(super) fn handle_lease_call(
+        &mut self,
+        operation: OperationId,
+        call: &Call,
+        out: &mut Effects,
+    ) {
         if self.node.role() != Role::Leader {
-            return self.pass_on(operation, out);
+            return self.forward_to_leader(operation, out);
         }
-        if self.must_wait(call) {
-            self.set_stage(operation, Stage::PassedOn);
-            let again = out.now.after(PASS_ON_US);
-            return out.alarm(again, Alarm::RetryRead(operation));
+        if self.must_defer_lease_call(call) {
+            self.set_call_stage(operation, CallStage::Forwarded);
+            let retry_at = out.now.after(FORWARD_RETRY_US);
+            return out.set_timer(retry_at, MemberTimer::RetryReadIndex(operation));
         }
         let body = match call {
-            Call::LeaseKeepAlive(id) => self.keep_alive(*id),
-            Call::LeaseTimeToLive(question) => self.time_to_live(question),
+            Call::LeaseKeepAlive(id) => self.renew_lease(*id),
+            Call::LeaseTimeToLive(request) => self.lease_time_to_live(request),
             _ => return,
         };
-        self.plan_look();
-        self.reply(operation, Ok(body), out);
+        self.schedule_expiry_check();
+        self.respond(operation, Ok(body), out);
     }
 
     /// Returns whether the answer has to wait: a new leader does not know yet when leases expire,
     /// or the lease has expired here but may live on under the next leader.
-    fn must_wait(&self, call: &Call) -> bool {
-        let is_over = |id| matches!(self.lessor.ends.get(id), Some(ends) if ends.at <= self.ticked);
-        let is_over = matches!(call, Call::LeaseKeepAlive(id) if is_over(id));
-        self.options.behaviour().revoking_lease_is_not_renewed() && (is_over || !self.lessor.leads)
+    fn must_defer_lease_call(&self, call: &Call) -> bool {
+        let is_expired = |id| matches!(self.lessor.expiries.get(id), Some(expiry) if expiry.expires_at <= self.tick_count);
+        let is_expired = matches!(call, Call::LeaseKeepAlive(id) if is_expired(id));
+        self.options.behaviour().revoking_lease_is_not_renewed()
+            && (is_expired || !self.lessor.is_primary)
     }
 
     /// Called when a lease is gone: answers the keep-alives that have waited for that.
-    pub(super) fn tell_of_end(&mut self, id: LeaseId, out: &mut Effects) {
-        if !self.lessor.leads || !self.options.behaviour().revoking_lease_is_not_renewed() {
+    pub(super) fn fail_pending_keep_alives(&mut self, id: LeaseId, out: &mut Effects) {
+        if !self.lessor.is_primary || !self.options.behaviour().revoking_lease_is_not_renewed() {
             return;
         }
-        let ended = Call::LeaseKeepAlive(id);
-        let waits = |pending: &Pending| pending.stage == Stage::PassedOn && *pending.call == ended;
-        for operation in self.pending_that(waits) {
-            self.ask_lease(operation, &ended, out);
+        let keep_alive = Call::LeaseKeepAlive(id);
+        let is_deferred = |pending: &PendingCall| {
+            pending.stage == CallStage::Forwarded && *pending.call == keep_alive
+        };
+        for operation in self.find_pending_calls(is_deferred) {
+            self.handle_lease_call(operation, &keep_alive, out);
         }
     }
 
     /// Forwards a call to the leader, or holds it until there is one.
-    pub(super) fn pass_on(&mut self, operation: OperationId, out: &mut Effects) {
+    pub(super) fn forward_to_leader(&mut self, operation: OperationId, out: &mut Effects) {
         let leader = self.node.leader();
-        let Some(pending) = self.pending.get_mut(&operation) else {
+        let Some(pending) = self.pending_calls.get_mut(&operation) else {
             return;
         };
         let Some(leader) = leader.filter(|leader| *leader != self.id) else {
-            return self.hold(operation, out);
+            return self.hold_until_leader(operation, out);
         };
-        pending.stage = Stage::PassedOn;
+        pending.stage = CallStage::Forwarded;
         let packet = Packet::Request {
             operation,
             call: pending.call.clone(),
@@ -255,37 +278,38 @@ impl Server {
         };
         out.send(leader, packet);
         if !matches!(*pending.call, Call::MemberPromote(_)) {
-            self.ask_again_later(operation, out);
+            self.schedule_read_retry(operation, out);
         }
     }
 
-    fn keep_alive(&mut self, id: LeaseId) -> AnswerBody {
-        let now = self.ticked;
+    fn renew_lease(&mut self, id: LeaseId) -> CallResponseBody {
+        let now = self.tick_count;
         let mut ttl = 0;
-        if let Some(ends) = self.lessor.ends.get_mut(&id)
-            && ends.at > now
+        if let Some(expiry) = self.lessor.expiries.get_mut(&id)
+            && expiry.expires_at > now
         {
-            *ends = Ends::after(now, ends.whole);
-            ttl = (ends.whole / TICKS_PER_SECOND) as i64;
+            *expiry = LeaseExpiry::new(now, expiry.ttl_ticks);
+            ttl = (expiry.ttl_ticks / TICKS_PER_SECOND) as i64;
         }
-        AnswerBody::KeptAlive { id, ttl }
+        CallResponseBody::KeptAlive { id, ttl }
     }
 
-    fn time_to_live(&self, question: &TimeToLive) -> AnswerBody {
-        let id = question.id;
-        let (Some(lease), Some(ends)) = (self.store.lease(id), self.lessor.ends.get(&id)) else {
-            return AnswerBody::TimeToLive {
+    fn lease_time_to_live(&self, request: &TimeToLive) -> CallResponseBody {
+        let id = request.id;
+        let (Some(lease), Some(expiry)) = (self.store.lease(id), self.lessor.expiries.get(&id))
+        else {
+            return CallResponseBody::TimeToLive {
                 id,
                 ttl: -1,
                 granted_ttl: 0,
                 keys: Vec::new(),
             };
         };
-        AnswerBody::TimeToLive {
+        CallResponseBody::TimeToLive {
             id,
-            ttl: (ends.at.saturating_sub(self.ticked) / TICKS_PER_SECOND) as i64,
+            ttl: (expiry.expires_at.saturating_sub(self.tick_count) / TICKS_PER_SECOND) as i64,
             granted_ttl: lease.ttl,
-            keys: match question.keys {
+            keys: match request.keys {
                 true => self.store.lease_keys(id),
                 false => Vec::new(),
             },
@@ -293,9 +317,10 @@ impl Server {
     }
 
     /// All leases. On the leader, those that expire first come first.
-    pub(super) fn lease_list(&self) -> AnswerBody {
+    pub(super) fn lease_list(&self) -> CallResponseBody {
         let mut leases: Vec<LeaseId> = self.store.leases().iter().map(|lease| lease.id).collect();
-        leases.shared_sort_by_key(|id| self.lessor.ends.get(id).map(|ends| ends.at));
-        AnswerBody::Leases(leases)
+        leases
+            .shared_sort_by_key(|id| self.lessor.expiries.get(id).map(|expiry| expiry.expires_at));
+        CallResponseBody::Leases(leases)
     }
 }

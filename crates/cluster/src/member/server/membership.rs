@@ -1,11 +1,11 @@
 //! Membership changes: etcd's checks, and the way through the log.
 
-use super::{Server, Stage};
+use super::{CallStage, Server};
 use crate::address::Address;
-use crate::call::{AnswerBody, Call};
+use crate::call::{Call, CallResponseBody};
 use crate::client::{ClientError, OperationId};
-use crate::command::{ChangeNote, Command, Order, Publish};
-use crate::environment::{Alarm, Effect, Effects};
+use crate::command::{Command, CommandKind, ConfChangeContext, Publish};
+use crate::environment::{Effect, Effects, MemberTimer};
 use crate::require::require;
 use crate::trace::Packet;
 use quorum_base::SharedSort;
@@ -16,38 +16,41 @@ use std::sync::Arc;
 
 /// The number of election timeouts for which members must have been connected before the membership can change (etcd's
 /// `HealthInterval` is 5 s, with election timeouts of 1 s).
-const HEALTHY_ELECTIONS: u64 = 5;
+const HEALTH_INTERVAL_ELECTION_TIMEOUTS: u64 = 5;
 
 /// The percentage of the leader's log that a learner must have to be promoted (etcd's `readyPercent`).
-const READY_PERCENT: u64 = 90;
+const LEARNER_READY_PERCENT: u64 = 90;
 
-/// The microseconds between two checks of a new process whether others are there. It makes up to [`ADVANCES`] checks.
-pub(in crate::member) const ADVANCE_US: u64 = 50_000;
-pub(in crate::member) const ADVANCES: u8 = 100;
+/// The microseconds between two checks of a new process whether others are there. It makes up to [`MAX_PEER_CHECKS`] checks.
+pub(in crate::member) const PEER_CHECK_INTERVAL_US: u64 = 50_000;
+pub(in crate::member) const MAX_PEER_CHECKS: u8 = 100;
 
 impl Server {
     /// The number of voters, and of those that have been connected for long enough.
-    fn healthy_voters(&self, now: SimTime) -> (usize, usize) {
-        let needed_us = HEALTHY_ELECTIONS * self.election_us();
+    fn count_healthy_voters(&self, now: SimTime) -> (usize, usize) {
+        let needed_us = HEALTH_INTERVAL_ELECTION_TIMEOUTS * self.election_timeout_us();
         let is_healthy = |id: NodeId| {
-            let mut peers = self.peers.iter();
+            let mut peers = self.connected_peers.iter();
             id == self.id
                 || peers.any(|(peer, since)| *peer == id && now.since(*since) >= needed_us)
         };
-        let voters = self.roster.members().filter(|(_, info)| !info.is_learner);
+        let voters = self
+            .membership
+            .members()
+            .filter(|(_, info)| !info.is_learner);
         voters.fold((0, 0), |(all, healthy), (id, _)| {
             (all + 1, healthy + usize::from(is_healthy(id)))
         })
     }
 
     /// Handles a call that changes the membership.
-    pub(super) fn change_members(
+    pub(super) fn handle_membership_call(
         &mut self,
         operation: OperationId,
         call: &Call,
         out: &mut Effects,
     ) {
-        let Some(pending) = self.pending.get(&operation) else {
+        let Some(pending) = self.pending_calls.get(&operation) else {
             return;
         };
         let caller = pending.caller.clone();
@@ -56,19 +59,21 @@ impl Server {
             && self.node.role() != Role::Leader
             && allowed.is_ok()
         {
-            return self.pass_on(operation, out);
+            return self.forward_to_leader(operation, out);
         }
         let allowed = allowed.map_err(ClientError::from);
-        match allowed.and_then(|()| self.propose_change(out.now, operation, call, caller)) {
-            Ok(true) => self.set_stage(operation, Stage::Proposed),
+        match allowed
+            .and_then(|()| self.propose_membership_change(out.now, operation, call, caller))
+        {
+            Ok(true) => self.set_call_stage(operation, CallStage::Proposed),
             // There is no leader, or another change is under way.
-            Ok(false) => self.hold(operation, out),
-            Err(error) => self.reply(operation, Err(error), out),
+            Ok(false) => self.hold_until_leader(operation, out),
+            Err(error) => self.respond(operation, Err(error), out),
         }
     }
 
     /// Proposes the change that a call asks for. Returns whether that was possible now.
-    fn propose_change(
+    fn propose_membership_change(
         &mut self,
         now: SimTime,
         operation: OperationId,
@@ -79,49 +84,49 @@ impl Server {
         let step = match call {
             Call::MemberAdd(new) if new.peer_urls.is_empty() => return Err(ClientError::BadUrls),
             Call::MemberAdd(new) => {
-                self.may_add(now, new.learner)?;
-                self.roster.may_add(&new.peer_urls, new.learner)?;
+                self.check_add_member(now, new.learner)?;
+                self.membership.validate_add(&new.peer_urls, new.learner)?;
                 // Trimmed and sorted, as by etcd's `types.NewURLs`.
                 peer_urls.extend(new.peer_urls.iter().map(|url| url.trim().to_owned()));
                 peer_urls.shared_sort();
-                let id = self.roster.next_id();
+                let id = self.membership.next_id();
                 match new.learner {
                     true => ConfChangeStep::AddLearner(id),
                     false => ConfChangeStep::AddVoter(id),
                 }
             }
             Call::MemberRemove(id) => {
-                let member = self.roster.node_of(*id);
+                let member = self.membership.find_node_id(*id);
                 let member = member.ok_or(ClientError::MemberNotFound)?;
-                self.may_remove(now, member)?;
+                self.check_remove_member(now, member)?;
                 ConfChangeStep::Remove(member)
             }
             Call::MemberPromote(id) => {
-                let learner = self.roster.may_promote(*id)?;
-                require(self.has_caught_up(learner), ClientError::LearnerNotReady)?;
+                let learner = self.membership.validate_promote(*id)?;
+                require(self.is_learner_ready(learner), ClientError::LearnerNotReady)?;
                 ConfChangeStep::AddVoter(learner)
             }
             Call::MemberUpdate(urls) if urls.peer_urls.is_empty() => {
                 return Err(ClientError::BadUrls);
             }
             Call::MemberUpdate(urls) => {
-                self.roster.may_move(urls.id, &urls.peer_urls)?;
+                self.membership.validate_update(urls.id, &urls.peer_urls)?;
                 let command = Command {
                     operation,
                     caller,
-                    order: Order::MoveMember(urls.clone()),
+                    order: CommandKind::MoveMember(urls.clone()),
                 };
                 return Ok(self.node.propose(command.encode()).is_ok());
             }
             // No other call changes the membership.
             _ => return Ok(true),
         };
-        let note = ChangeNote {
+        let context = ConfChangeContext {
             operation,
             peer_urls,
         };
         let mut change = ConfChange::single(step);
-        change.context = note.encode();
+        change.context = context.encode();
         Ok(self.node.propose_conf_change(change).is_ok())
     }
 
@@ -129,7 +134,7 @@ impl Server {
     /// member an id that is taken by now. The leader has applied every earlier change when it takes a new one, so it
     /// assigns a free id. It drops a change that it would not accept from a client either. (etcd's ids are hashes, and
     /// it checks when it applies.)
-    pub(in crate::member) fn passed_on(&self, mut envelope: Envelope) -> Envelope {
+    pub(in crate::member) fn filter_forwarded_proposals(&self, mut envelope: Envelope) -> Envelope {
         let Message::Propose { entries } = &mut envelope.message else {
             return envelope;
         };
@@ -137,7 +142,7 @@ impl Server {
         if self.node.role() == Role::Leader && entries.iter().any(is_change) {
             let mut kept = entries.to_vec();
             kept.retain_mut(|entry| match &mut entry.payload {
-                Payload::ConfChange(change) => self.takes_over(change),
+                Payload::ConfChange(change) => self.admit_forwarded_conf_change(change),
                 _ => true,
             });
             *entries = kept.into();
@@ -146,13 +151,15 @@ impl Server {
     }
 
     /// Returns whether a forwarded change is possible. One that adds a member gets its id here.
-    fn takes_over(&self, change: &mut ConfChange) -> bool {
-        let note = ChangeNote::decode(&change.context).unwrap_or_default();
+    fn admit_forwarded_conf_change(&self, change: &mut ConfChange) -> bool {
+        let context = ConfChangeContext::decode(&change.context).unwrap_or_default();
         let learner = matches!(change.changes[..], [ConfChangeStep::AddLearner(_)]);
         match &mut change.changes[..] {
             [ConfChangeStep::AddVoter(id) | ConfChangeStep::AddLearner(id)] => {
-                *id = self.roster.next_id();
-                self.roster.may_add(&note.peer_urls, learner).is_ok()
+                *id = self.membership.next_id();
+                self.membership
+                    .validate_add(&context.peer_urls, learner)
+                    .is_ok()
             }
             _ => true,
         }
@@ -160,46 +167,52 @@ impl Server {
 
     /// `--strict-reconfig-check`: no member is added while a voter is away, and no voter that could cost the quorum. A
     /// single member can always be joined by a second one.
-    fn may_add(&self, now: SimTime, learner: bool) -> Result<(), ClientError> {
-        let (voters, started) = self.roster.voters_without(None);
+    fn check_add_member(&self, now: SimTime, learner: bool) -> Result<(), ClientError> {
+        let (voters, started) = self.membership.count_voters_except(None);
         let alone = (voters, started) == (1, 1);
         let enough = learner || alone || started > voters.div_ceil(2);
         require(enough, ClientError::NotEnoughStarted)?;
-        let (all, healthy) = self.healthy_voters(now);
+        let (all, healthy) = self.count_healthy_voters(now);
         require(healthy == all, ClientError::UnhealthyCluster)
     }
 
     /// `--strict-reconfig-check`: a member is removed only if the others still have a quorum.
-    fn may_remove(&self, now: SimTime, member: NodeId) -> Result<(), ClientError> {
-        if self.roster.get(member).is_some_and(|info| info.is_learner) {
+    fn check_remove_member(&self, now: SimTime, member: NodeId) -> Result<(), ClientError> {
+        if self
+            .membership
+            .get(member)
+            .is_some_and(|info| info.is_learner)
+        {
             return Ok(());
         }
-        let (voters, started) = self.roster.voters_without(Some(member));
+        let (voters, started) = self.membership.count_voters_except(Some(member));
         require(started > voters / 2, ClientError::NotEnoughStarted)?;
-        let connected = member == self.id || self.peers.iter().any(|(id, _)| *id == member);
+        let connected =
+            member == self.id || self.connected_peers.iter().any(|(id, _)| *id == member);
         if !connected {
             // The member is not part of the active quorum.
             return Ok(());
         }
-        let (all, healthy) = self.healthy_voters(now);
+        let (all, healthy) = self.count_healthy_voters(now);
         require(healthy > 1 + (all - 1) / 2, ClientError::UnhealthyCluster)
     }
 
-    fn has_caught_up(&self, learner: NodeId) -> bool {
+    fn is_learner_ready(&self, learner: NodeId) -> bool {
         let matched = |id| {
             self.node
                 .progress(id)
-                .map_or(0, |known| known.match_index.0)
+                .map_or(0, |progress| progress.match_index.0)
         };
-        matched(learner) * 100 >= matched(self.id) * READY_PERCENT
+        matched(learner) * 100 >= matched(self.id) * LEARNER_READY_PERCENT
     }
 
     /// Called when a membership change is applied.
-    pub(super) fn change_applied(&mut self, change: &ConfChange, out: &mut Effects) {
-        let Some(note) = ChangeNote::decode(&change.context) else {
+    pub(super) fn apply_conf_change(&mut self, change: &ConfChange, out: &mut Effects) {
+        let Some(context) = ConfChangeContext::decode(&change.context) else {
             return;
         };
-        let result = Arc::make_mut(&mut self.roster).change(change, note.peer_urls);
+        let result =
+            Arc::make_mut(&mut self.membership).apply_conf_change(change, context.peer_urls);
         if result.is_ok() {
             // etcd removes a member from its old store and remembers that it was there.
             let removes = matches!(change.changes[..], [ConfChangeStep::Remove(_)]);
@@ -207,145 +220,160 @@ impl Server {
         }
         let added = match change.changes[..] {
             [ConfChangeStep::AddVoter(id) | ConfChangeStep::AddLearner(id)] => {
-                self.roster.get(id).cloned()
+                self.membership.get(id).cloned()
             }
             _ => None,
         };
-        let body = result.map(|()| AnswerBody::Members {
+        let body = result.map(|()| CallResponseBody::Members {
             member: added.map(Box::new),
-            members: self.roster.infos(),
+            members: self.membership.member_infos(),
         });
-        self.reply(note.operation, body, out);
-        if self.roster.was_removed(self.id) {
-            self.leave_later(out);
+        self.respond(context.operation, body, out);
+        if self.membership.was_removed(self.id) {
+            self.schedule_removal_exit(out);
         }
     }
 
-    fn leave_later(&self, out: &mut Effects) {
+    fn schedule_removal_exit(&self, out: &mut Effects) {
         // etcd waits ten times 100 ms, with election timeouts of 1 s.
-        let then = out.now.after(self.election_us());
-        out.alarm(then, Alarm::Leave);
+        let exit_at = out.now.after(self.election_timeout_us());
+        out.set_timer(exit_at, MemberTimer::ExitAfterRemoval);
     }
 
     /// Ends the process of a member that was removed a while ago. This member may be the only one that knows, and the
     /// others may still need its vote. So it keeps sending heartbeat responses, until another member answers that it
     /// was removed. etcd's process ends by itself (`WorldOptions::as_etcd`). If nobody else has heard of the removal then,
     /// the cluster never has a leader again.
-    pub(in crate::member) fn take_leave(&mut self, out: &mut Effects) {
+    pub(in crate::member) fn try_exit_after_removal(&mut self, out: &mut Effects) {
         let behaviour = self.options.behaviour();
         let ends_by_itself = self.options.as_etcd && behaviour.removed_member_exits_like_etcd();
         if ends_by_itself || !behaviour.removed_leader_keeps_leading() {
-            return out.end(Effect::Leave);
+            return out.defer(Effect::ExitRemoved);
         }
-        for (other, _) in self.roster.members() {
-            let still_here = Envelope {
+        for (peer, _) in self.membership.members() {
+            let heartbeat_response = Envelope {
                 from: self.id,
-                to: other,
+                to: peer,
                 term: Some(self.node.term()),
                 message: Message::HeartbeatResponse {
                     round: None,
                     sent_at: 0,
                 },
             };
-            out.send(other, Packet::Raft(still_here));
+            out.send(peer, Packet::Raft(heartbeat_response));
         }
-        self.leave_later(out);
+        self.schedule_removal_exit(out);
     }
 
     /// Called for a message from a removed member: tells it that it was removed, so that it ends. That must wait until
     /// the removal is on this member's disk, or a crash could leave nobody who knows of it. And only a voter may say
     /// it: the others never ask a learner for its vote, so they would not hear of the removal from one.
-    pub(in crate::member) fn send_away(&mut self, from: Address, out: &mut Effects) {
-        let has_farewells = self.options.behaviour().removed_leader_keeps_leading();
-        let votes = self.roster.get(self.id).is_some_and(|own| !own.is_learner);
-        if has_farewells && !votes {
+    pub(in crate::member) fn notify_removed_member(&mut self, from: Address, out: &mut Effects) {
+        let removed_leader_stays = self.options.behaviour().removed_leader_keeps_leading();
+        let is_voter = self
+            .membership
+            .get(self.id)
+            .is_some_and(|info| !info.is_learner);
+        if removed_leader_stays && !is_voter {
             return;
         }
-        if !has_farewells || !self.node.awaits_disk() {
+        if !removed_leader_stays || !self.node.awaits_disk() {
             out.send(from, Packet::Removed);
-        } else if !self.unwanted.contains(&from) {
-            self.unwanted.push(from);
+        } else if !self.pending_removal_notices.contains(&from) {
+            self.pending_removal_notices.push(from);
         }
     }
 
     /// Called when a write is durable: tells the removed members that had to wait for it.
-    pub(in crate::member) fn send_unwanted_away(&mut self, out: &mut Effects) {
-        for from in std::mem::take(&mut self.unwanted) {
+    pub(in crate::member) fn flush_removal_notices(&mut self, out: &mut Effects) {
+        for from in std::mem::take(&mut self.pending_removal_notices) {
             out.send(from, Packet::Removed);
         }
     }
 
     /// Applies an entry of the cluster's own.
-    pub(super) fn own_applied(&mut self, operation: OperationId, order: Order, out: &mut Effects) {
-        match order {
-            Order::Publish(publish) => {
-                if publish.member == self.owner.member && publish.start == self.start {
-                    self.published = true;
+    pub(super) fn apply_internal_command(
+        &mut self,
+        operation: OperationId,
+        kind: CommandKind,
+        out: &mut Effects,
+    ) {
+        match kind {
+            CommandKind::Publish(publish) => {
+                if publish.member == self.data_dir_owner.member && publish.start == self.incarnation
+                {
+                    self.attributes_published = true;
                     self.serving = true;
                 }
-                Arc::make_mut(&mut self.roster).publish(publish);
+                Arc::make_mut(&mut self.membership).update_attributes(publish);
             }
-            Order::MoveMember(urls) => {
-                let moved = self.roster.may_move(urls.id, &urls.peer_urls);
-                if moved.is_ok() {
-                    Arc::make_mut(&mut self.roster).move_to(urls.id, urls.peer_urls);
+            CommandKind::MoveMember(urls) => {
+                let result = self.membership.validate_update(urls.id, &urls.peer_urls);
+                if result.is_ok() {
+                    Arc::make_mut(&mut self.membership).update_peer_urls(urls.id, urls.peer_urls);
                 }
-                self.reply(operation, moved.map(|_| self.member_list()), out);
+                self.respond(operation, result.map(|_| self.member_list()), out);
             }
-            Order::ClusterVersion => Arc::make_mut(&mut self.roster).has_version = true,
-            Order::Request(_) => return,
+            CommandKind::ClusterVersion => {
+                Arc::make_mut(&mut self.membership).has_cluster_version = true
+            }
+            CommandKind::Request(_) => return,
         }
         self.store.advance_v2_index(1);
     }
 
     /// Shortens the first election timeout of a process that has just started, if the others are there or if there are
     /// none.
-    pub(in crate::member) fn advance(&mut self, left: u8, out: &mut Effects) {
+    pub(in crate::member) fn maybe_advance_election_ticks(
+        &mut self,
+        checks_left: u8,
+        out: &mut Effects,
+    ) {
         let options = self.node.options();
-        let (election, beat) = (options.election_timeout, options.heartbeat_interval);
-        let others = self.peers.iter().filter(|(id, _)| *id != self.id);
-        if self.roster.members().count() == 1 {
+        let (election, heartbeat) = (options.election_timeout, options.heartbeat_interval);
+        let others = self.connected_peers.iter().filter(|(id, _)| *id != self.id);
+        if self.membership.members().count() == 1 {
             self.node
-                .advance_election_timer(election.saturating_sub(beat));
+                .advance_election_timer(election.saturating_sub(heartbeat));
         } else if others.count() > 1 {
             self.node
-                .advance_election_timer(election.saturating_sub(2 * beat));
-        } else if left > 0 {
-            let next = out.now.after(ADVANCE_US);
-            out.alarm(next, Alarm::Advance(left - 1));
+                .advance_election_timer(election.saturating_sub(2 * heartbeat));
+        } else if checks_left > 0 {
+            let next = out.now.after(PEER_CHECK_INTERVAL_US);
+            out.set_timer(next, MemberTimer::AdvanceElectionTicks(checks_left - 1));
         }
     }
 
     /// Announces the name of this member through the log, if that is still needed, and on the leader the cluster's
     /// version.
-    pub(in crate::member) fn introduce(&mut self, out: &mut Effects) {
+    pub(in crate::member) fn maybe_publish_attributes(&mut self, out: &mut Effects) {
         let (now, leader) = (out.now, self.node.leader());
         if leader.is_none() {
             return;
         }
-        let in_cluster = self.roster.get(self.id).is_some();
+        let in_cluster = self.membership.get(self.id).is_some();
         let timeout_us = self.options.request_timeout_us;
-        let may_again =
+        let can_retry =
             |last: Option<SimTime>| last.is_none_or(|last| now.since(last) >= timeout_us);
-        if !self.published && in_cluster && may_again(self.introduced) {
+        if !self.attributes_published && in_cluster && can_retry(self.publish_proposed_at) {
             let publish = Publish {
-                member: self.owner.member,
-                start: self.start,
+                member: self.data_dir_owner.member,
+                start: self.incarnation,
                 name: self.name.as_ref().to_owned(),
                 client_urls: self.client_urls.clone(),
             };
-            if self.propose_own(Order::Publish(publish)) {
-                self.introduced = Some(now);
-                let again = now.after(timeout_us);
-                out.alarm(again, Alarm::Introduce);
+            if self.propose_internal(CommandKind::Publish(publish)) {
+                self.publish_proposed_at = Some(now);
+                let retry_at = now.after(timeout_us);
+                out.set_timer(retry_at, MemberTimer::RetryPublish);
             }
         }
-        if !self.roster.has_version
+        if !self.membership.has_cluster_version
             && leader == Some(self.id)
-            && may_again(self.versioned)
-            && self.propose_own(Order::ClusterVersion)
+            && can_retry(self.version_proposed_at)
+            && self.propose_internal(CommandKind::ClusterVersion)
         {
-            self.versioned = Some(now);
+            self.version_proposed_at = Some(now);
         }
     }
 }

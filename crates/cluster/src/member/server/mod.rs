@@ -3,29 +3,29 @@
 //! A call is accepted and checked. Then it is answered at once, or after a question to the leader (a linearizable
 //! read), or when its entry is applied (a write). If a call needs a leader, the member holds it until there is one.
 
+mod cluster_membership;
 mod leases;
 mod maintenance;
 mod membership;
 mod requests;
-mod roster;
 mod state;
 mod watches;
 
-pub(super) use membership::{ADVANCE_US, ADVANCES};
-pub use roster::Roster;
-pub use state::StateCopy;
-pub(super) use state::restore;
+pub use cluster_membership::ClusterMembership;
+pub(super) use membership::{MAX_PEER_CHECKS, PEER_CHECK_INTERVAL_US};
+pub use state::StateSnapshot;
+pub(super) use state::restore_state;
 
 use super::Member;
 use super::inbox::Inbox;
 use crate::address::Address;
-use crate::call::{Answer, AnswerBody, Call, Header};
+use crate::call::{Call, CallResponse, CallResponseBody, Header};
 use crate::client::{ClientError, OperationId};
-use crate::command::{Command, Order};
+use crate::command::{Command, CommandKind};
 use crate::environment::Effects;
-use crate::identity::{CLUSTER_ID, MemberInfo, Owner};
+use crate::identity::{CLUSTER_ID, DataDirOwner, MemberInfo};
 use crate::options::{TICK_US, WorldOptions};
-use crate::trace::{Fact, Packet};
+use crate::trace::{Packet, TraceEventKind};
 use leases::Lessor;
 use quorum_kv::{Caller, Store};
 use quorum_raft::{Index, Node, NodeId};
@@ -38,92 +38,92 @@ use watches::Watcher;
 pub struct Server {
     id: NodeId,
     /// The ids of the member and its cluster that clients see.
-    owner: Owner,
+    data_dir_owner: DataDirOwner,
     name: Arc<str>,
     client_urls: Vec<String>,
     pub(super) node: Node,
     store: Store,
-    roster: Arc<Roster>,
+    membership: Arc<ClusterMembership>,
     /// The number of the process, counted from 1 over all starts of the member.
-    start: u64,
+    incarnation: u64,
     /// What the machine's clock showed when the process started, in microseconds.
-    pub(super) started: u64,
+    pub(super) start_clock_us: u64,
     /// What the machine's clock showed last, in microseconds.
-    reading: u64,
+    clock_us: u64,
     /// The number of ticks that the node has been given.
-    ticked: u64,
+    tick_count: u64,
     /// Items that have arrived while the process is paused or slow, and are not processed yet.
     pub(super) inbox: Inbox,
     /// Calls that wait for an answer of this member. Boxed, since the removal of one moves those behind it.
-    pending: SmallMap<OperationId, Box<Pending>>,
+    pending_calls: SmallMap<OperationId, Box<PendingCall>>,
     /// The pending calls that wait for a leader.
-    held: Vec<OperationId>,
+    awaiting_leader: Vec<OperationId>,
     /// Reads that may be answered once this index is applied.
-    confirmed: Vec<(Index, OperationId)>,
+    reads_awaiting_apply: Vec<(Index, OperationId)>,
     /// The reads that the node was asked for, by their numbers. Each attempt has its own number.
-    reads: SmallMap<u64, OperationId>,
-    read_tries: u64,
+    read_index_requests: SmallMap<u64, OperationId>,
+    last_read_id: u64,
     /// The options of the world, with the settings of this process.
     options: Arc<WorldOptions>,
     lessor: Lessor,
     /// The largest size of the store in bytes since it was last defragmented.
-    largest: u64,
+    peak_db_size: u64,
     /// The tick at which the leader next looks for expired leases.
-    pub(super) look_at: Option<u64>,
+    pub(super) next_expiry_check_tick: Option<u64>,
     watchers: Vec<Watcher>,
     /// The last leader that was known, and since when there has been none.
-    leader: Option<NodeId>,
+    last_known_leader: Option<NodeId>,
     leaderless_since: Option<SimTime>,
     /// Whether clients are served.
     pub(super) serving: bool,
     /// Whether the process has announced its name, and when it last tried.
-    published: bool,
-    introduced: Option<SimTime>,
-    versioned: Option<SimTime>,
+    attributes_published: bool,
+    publish_proposed_at: Option<SimTime>,
+    version_proposed_at: Option<SimTime>,
     /// The members that are connected to this one, and since when.
-    pub(super) peers: Vec<(NodeId, SimTime)>,
+    pub(super) connected_peers: Vec<(NodeId, SimTime)>,
     /// Removed members that are told so once the removal is on the disk.
-    unwanted: Vec<Address>,
+    pending_removal_notices: Vec<Address>,
     /// Whether the process was asked to end.
     stopping: bool,
 }
 
 /// A call that waits for an answer of this member.
 #[derive(Clone, Debug)]
-struct Pending {
+struct PendingCall {
     from: Address,
     call: Arc<Call>,
     caller: Caller,
-    stage: Stage,
+    stage: CallStage,
 }
 
 /// Where a call stands at the member that took it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Stage {
+enum CallStage {
     /// The call waits for a leader.
-    Held,
+    AwaitingLeader,
     /// A write was proposed, or a read index was asked for.
     Proposed,
     /// The call was forwarded to the leader as it is.
-    PassedOn,
+    Forwarded,
     /// A read may be answered once an index is applied. Also the stage of a login, which begins as a read, once it is
     /// proposed.
-    Confirmed,
+    ReadIndexConfirmed,
     /// The leadership is being transferred to this member.
-    Moving(NodeId),
+    TransferringLeadership(NodeId),
 }
 
 impl Server {
     /// The process of a member that starts with this node, store and roster.
     pub(super) fn new(
         node: Node,
-        (store, roster): (Store, Arc<Roster>),
+        (store, membership): (Store, Arc<ClusterMembership>),
         member: &Member,
         now: SimTime,
         options: Arc<WorldOptions>,
     ) -> Server {
-        let owner = member.owner;
-        let client_urls = match &member.launch {
+        let owner = member.data_dir_owner;
+        let client_urls = match &member.launch_config {
             Some(launch) => launch.client_urls.clone(),
             None => vec![member.client_url.as_ref().to_owned()],
         };
@@ -132,43 +132,43 @@ impl Server {
         let is_known =
             |info: &MemberInfo| *info.name == *member.name && info.client_urls == client_urls;
         let published = !options.behaviour().new_names_are_announced()
-            || roster.get(owner.node).is_some_and(is_known);
-        let first = owner.cluster == CLUSTER_ID
+            || membership.get(owner.node).is_some_and(is_known);
+        let is_initial_member = owner.cluster == CLUSTER_ID
             && options.member_ids().any(|id| id == owner.node)
             && published;
-        let reading = member.clock.read(now);
+        let clock_us = member.clock.read(now);
         Server {
             id: owner.node,
-            owner,
+            data_dir_owner: owner,
             name: member.name.clone(),
             client_urls,
             node,
             store,
-            roster,
-            start: member.starts,
-            started: reading,
-            reading,
-            ticked: 0,
+            membership,
+            incarnation: member.starts,
+            start_clock_us: clock_us,
+            clock_us,
+            tick_count: 0,
             inbox: Inbox::default(),
-            pending: SmallMap::default(),
-            held: Vec::new(),
-            confirmed: Vec::new(),
-            reads: SmallMap::default(),
+            pending_calls: SmallMap::default(),
+            awaiting_leader: Vec::new(),
+            reads_awaiting_apply: Vec::new(),
+            read_index_requests: SmallMap::default(),
             // A node must not see the number of a read twice, not even after a restart.
-            read_tries: member.starts << 32,
+            last_read_id: member.starts << 32,
             lessor: Lessor::default(),
-            largest: member.db_size,
-            look_at: None,
+            peak_db_size: member.db_size,
+            next_expiry_check_tick: None,
             watchers: Vec::new(),
-            leader: None,
+            last_known_leader: None,
             leaderless_since: Some(SimTime::ZERO),
-            serving: !options.as_etcd && first,
-            published: !options.as_etcd && first,
+            serving: !options.as_etcd && is_initial_member,
+            attributes_published: !options.as_etcd && is_initial_member,
             options,
-            introduced: None,
-            versioned: None,
-            peers: Vec::new(),
-            unwanted: Vec::new(),
+            publish_proposed_at: None,
+            version_proposed_at: None,
+            connected_peers: Vec::new(),
+            pending_removal_notices: Vec::new(),
             stopping: false,
         }
     }
@@ -184,8 +184,8 @@ impl Server {
     }
 
     /// The members of the cluster, as far as this member has applied the log.
-    pub fn roster(&self) -> &Roster {
-        &self.roster
+    pub fn membership(&self) -> &ClusterMembership {
+        &self.membership
     }
 
     /// Returns whether it serves clients. As in etcd, that can begin later than the process.
@@ -194,135 +194,142 @@ impl Server {
     }
 
     /// Shares memory with another store, if both are equal.
-    pub(in crate::member) fn share_store(&mut self, other: Option<&Store>) {
+    pub(in crate::member) fn share_store_memory(&mut self, other: Option<&Store>) {
         if let Some(other) = other.filter(|other| **other == self.store) {
             self.store = other.clone();
         }
     }
 
     /// The number of messages and other events that have arrived and are not processed yet.
-    pub fn waiting(&self) -> usize {
+    pub fn inbox_len(&self) -> usize {
         self.inbox.items.len()
     }
 
     /// Returns whether the process has a write that it has neither put into its log nor passed on.
-    pub(crate) fn holds(&self, write: OperationId) -> bool {
+    pub(crate) fn has_unsent_write(&self, write: OperationId) -> bool {
         let mut unsent = self.node.unsent().iter();
-        self.stage_of(write) == Some(Stage::Held)
-            || self.inbox.packets().any(|packet| packet.asks_for(write))
+        self.call_stage(write) == Some(CallStage::AwaitingLeader)
+            || self
+                .inbox
+                .packets()
+                .any(|packet| packet.carries_request(write))
             || unsent.any(|envelope| write.is_proposed_in(envelope))
     }
 
     /// The ticks that the node has been given so far.
-    pub fn ticked(&self) -> u64 {
-        self.ticked
+    pub fn tick_count(&self) -> u64 {
+        self.tick_count
     }
 
     /// The time of day, in microseconds since 1970.
     fn unix_us(&self) -> u64 {
-        (quorum_base::calendar::SIMULATION_START as u64).saturating_add(self.reading)
+        (quorum_base::calendar::SIMULATION_START as u64).saturating_add(self.clock_us)
     }
 
     /// Gives the node the ticks that have passed until the machine's clock shows `reading`.
-    pub(super) fn catch_up(&mut self, reading: u64) {
-        self.reading = self.reading.max(reading);
-        let ticks = reading.saturating_sub(self.started) / TICK_US - self.ticked;
+    pub(super) fn advance_clock(&mut self, clock_us: u64) {
+        self.clock_us = self.clock_us.max(clock_us);
+        let ticks = clock_us.saturating_sub(self.start_clock_us) / TICK_US - self.tick_count;
         if ticks > 0 {
-            self.ticked += ticks;
+            self.tick_count += ticks;
             self.node.tick(ticks);
-            self.look();
+            self.revoke_expired();
         }
     }
 
-    fn election_us(&self) -> u64 {
+    fn election_timeout_us(&self) -> u64 {
         self.options.raft.election_timeout * TICK_US
     }
 
     // Answers.
 
-    fn answer_of(&self, body: AnswerBody, revision: u64) -> Answer {
+    fn build_response(&self, body: CallResponseBody, revision: u64) -> CallResponse {
         let header = Header {
-            cluster_id: self.owner.cluster,
-            member_id: self.owner.member,
+            cluster_id: self.data_dir_owner.cluster,
+            member_id: self.data_dir_owner.member,
             revision,
-            raft_term: self.known_term(),
+            raft_term: self.reported_term(),
         };
-        Answer { header, body }
+        CallResponse { header, body }
     }
 
     /// The term that clients are told: that of the last applied entry. They are not told of terms in which nobody was
     /// elected.
-    fn known_term(&self) -> u64 {
+    fn reported_term(&self) -> u64 {
         let applied = self.node.term_at(self.node.applied_index());
         let applied = applied.filter(|_| self.options.behaviour().responses_report_applied_term());
         applied.unwrap_or(self.node.term()).0
     }
 
     /// Answers a call, if it still waits for an answer of this member.
-    pub(super) fn reply(
+    pub(super) fn respond(
         &mut self,
         operation: OperationId,
-        result: Result<AnswerBody, ClientError>,
+        result: Result<CallResponseBody, ClientError>,
         out: &mut Effects,
     ) {
-        let Some(pending) = self.pending.remove(&operation) else {
+        let Some(pending) = self.pending_calls.remove(&operation) else {
             return;
         };
-        if pending.stage == Stage::Proposed && !self.reads.is_empty() {
-            self.reads.retain(|_, of| *of != operation);
+        if pending.stage == CallStage::Proposed && !self.read_index_requests.is_empty() {
+            self.read_index_requests
+                .retain(|_, read_operation| *read_operation != operation);
         }
         let result = result.map(|body| {
             let revision = match &body {
-                AnswerBody::Members { .. } => 0,
-                AnswerBody::Store(response) => response.revision.0,
+                CallResponseBody::Members { .. } => 0,
+                CallResponseBody::Store(response) => response.revision.0,
                 _ => self.store.revision().0,
             };
-            self.answer_of(body, revision)
+            self.build_response(body, revision)
         });
         let packet = Packet::response(operation, result);
         out.send(pending.from, packet);
     }
 
-    fn stage_of(&self, operation: OperationId) -> Option<Stage> {
-        Some(self.pending.get(&operation)?.stage)
+    fn call_stage(&self, operation: OperationId) -> Option<CallStage> {
+        Some(self.pending_calls.get(&operation)?.stage)
     }
 
     /// The calls that wait like this, oldest first.
-    fn pending_that(&self, waits: impl Fn(&Pending) -> bool) -> Vec<OperationId> {
-        let waiting = self.pending.iter().filter(|(_, pending)| waits(pending));
+    fn find_pending_calls(&self, predicate: impl Fn(&PendingCall) -> bool) -> Vec<OperationId> {
+        let waiting = self
+            .pending_calls
+            .iter()
+            .filter(|(_, pending)| predicate(pending));
         waiting.map(|(id, _)| *id).collect()
     }
 
-    fn set_stage(&mut self, operation: OperationId, stage: Stage) {
-        if let Some(pending) = self.pending.get_mut(&operation) {
+    fn set_call_stage(&mut self, operation: OperationId, stage: CallStage) {
+        if let Some(pending) = self.pending_calls.get_mut(&operation) {
             pending.stage = stage;
         }
     }
 
     /// Holds a call until there is a leader.
-    fn hold(&mut self, operation: OperationId, out: &mut Effects) {
-        self.set_stage(operation, Stage::Held);
-        self.held.push(operation);
+    fn hold_until_leader(&mut self, operation: OperationId, out: &mut Effects) {
+        self.set_call_stage(operation, CallStage::AwaitingLeader);
+        self.awaiting_leader.push(operation);
         let member = self.id;
-        out.note(|| Fact::Held { member, operation });
+        out.emit(|| TraceEventKind::Held { member, operation });
     }
 
     /// Checks whether there is another leader, or none, and does what that means for the calls that are under way.
-    pub(super) fn look_at_leader(&mut self, out: &mut Effects) {
-        self.judge_lessor();
+    pub(super) fn check_leader_change(&mut self, out: &mut Effects) {
+        self.update_lessor_role();
         let leader = self.node.leader();
-        if leader != self.leader {
-            self.leader = leader;
-            self.judge_leaderless(out);
+        if leader != self.last_known_leader {
+            self.last_known_leader = leader;
+            self.update_leaderless_since(out);
             if leader.is_some() {
-                self.moved(out);
-                self.leader_changed(out);
+                self.complete_leader_transfers(out);
+                self.handle_leader_change(out);
             }
         }
         if leader.is_some() && !self.node.is_removed_leader() {
-            self.give_held(out);
-            if !self.published || !self.roster.has_version {
-                self.introduce(out);
+            self.dispatch_held_calls(out);
+            if !self.attributes_published || !self.membership.has_cluster_version {
+                self.maybe_publish_attributes(out);
             }
         }
     }

@@ -1,12 +1,12 @@
 //! Calls: how they are accepted, checked, handed to Raft and answered.
 
-use super::{Command, Order, Pending, Server, Stage};
+use super::{CallStage, Command, CommandKind, PendingCall, Server};
 use crate::address::Address;
-use crate::call::{AnswerBody, Call};
+use crate::call::{Call, CallResponseBody};
 use crate::client::{ClientError, OperationId};
-use crate::environment::{Alarm, Effects};
+use crate::environment::{Effects, MemberTimer};
 use crate::require::require;
-use crate::trace::{Fact, Packet};
+use crate::trace::{Packet, TraceEventKind};
 use quorum_kv::{
     AuthRequest, Caller, Credentials, KvError, Request, Response, ResponseBody, V2Response,
 };
@@ -15,14 +15,14 @@ use std::sync::Arc;
 
 /// The most committed entries that a member may still have to apply when it accepts a write (etcd's
 /// `maxGapBetweenApplyAndCommitIndex`).
-const MAX_GAP: u64 = 5_000;
+const MAX_COMMIT_APPLY_GAP: u64 = 5_000;
 
 /// The microseconds until a call for the leader is forwarded again (etcd: 50 ms).
-pub(super) const PASS_ON_US: u64 = 50_000;
+pub(super) const FORWARD_RETRY_US: u64 = 50_000;
 
 impl Server {
     /// Accepts a call, or refuses it.
-    pub(in crate::member) fn accept(
+    pub(in crate::member) fn handle_call(
         &mut self,
         from: Address,
         operation: OperationId,
@@ -37,34 +37,34 @@ impl Server {
             }
             return;
         }
-        let allowed = self.may_be_asked(call);
-        if let Err(error) = allowed.and_then(|()| self.may_ask(call, caller)) {
+        let allowed = self.check_learner_support(call);
+        if let Err(error) = allowed.and_then(|()| self.check_permission(call, caller)) {
             let result = Err(error);
             return out.send(from, Packet::response(operation, result));
         }
         match &**call {
-            Call::Watch(watch) => return self.watch(from, operation, (watch, caller), out),
-            Call::V2Wait(wait) => return self.wait_v2(from, operation, wait, out),
+            Call::Watch(watch) => return self.start_watch(from, operation, (watch, caller), out),
+            Call::V2Wait(wait) => return self.start_v2_watch(from, operation, wait, out),
             _ => {}
         }
-        let pending = Pending {
+        let pending = PendingCall {
             from,
             call: call.clone(),
             caller: caller.clone(),
-            stage: Stage::Held,
+            stage: CallStage::AwaitingLeader,
         };
-        self.pending.insert(operation, Box::new(pending));
-        if let Some(result) = self.at_once(operation) {
-            return self.reply(operation, result, out);
+        self.pending_calls.insert(operation, Box::new(pending));
+        if let Some(result) = self.try_serve_locally(operation) {
+            return self.respond(operation, result, out);
         }
         let deadline = out.now.after(self.options.request_timeout_us);
-        out.alarm(deadline, Alarm::RequestTimedOut(operation));
-        self.give(operation, out);
+        out.set_timer(deadline, MemberTimer::RequestTimedOut(operation));
+        self.dispatch_call(operation, out);
     }
 
     /// Checks what the caller may do. Maintenance needs the administrator (etcd's
     /// `authMaintenanceServer`); the keys of a lease are shown to users who may read them.
-    fn may_ask(&self, call: &Call, caller: &Caller) -> Result<(), ClientError> {
+    fn check_permission(&self, call: &Call, caller: &Caller) -> Result<(), ClientError> {
         match call {
             Call::HashKv(_) | Call::Defragment | Call::Snapshot => {
                 Ok(self.store.auth().check_admin(caller)?)
@@ -80,9 +80,9 @@ impl Server {
 
     /// Checks that this member can answer the call. A learner answers only serializable reads and
     /// questions about itself, and can be copied.
-    fn may_be_asked(&self, call: &Call) -> Result<(), ClientError> {
-        let own = self.roster.get(self.id);
-        if !own.is_some_and(|info| info.is_learner) {
+    fn check_learner_support(&self, call: &Call) -> Result<(), ClientError> {
+        let local_member = self.membership.get(self.id);
+        if !local_member.is_some_and(|info| info.is_learner) {
             return Ok(());
         }
         let possible = match call {
@@ -94,8 +94,11 @@ impl Server {
     }
 
     /// Answers a call that needs no other member; `None` if it needs one.
-    fn at_once(&mut self, operation: OperationId) -> Option<Result<AnswerBody, ClientError>> {
-        let Pending { call, caller, .. } = &**self.pending.get(&operation)?;
+    fn try_serve_locally(
+        &mut self,
+        operation: OperationId,
+    ) -> Option<Result<CallResponseBody, ClientError>> {
+        let PendingCall { call, caller, .. } = &**self.pending_calls.get(&operation)?;
         Some(match &**call {
             Call::Store(request) => {
                 if let Err(error) = request.validate_with(
@@ -108,102 +111,102 @@ impl Server {
                 }
                 if request.is_serializable() {
                     let read = self.store.read(caller, request);
-                    return Some(read.map(AnswerBody::Store).map_err(ClientError::from));
+                    return Some(read.map(CallResponseBody::Store).map_err(ClientError::from));
                 }
-                return self.refuse_write(operation).map(Err);
+                return self.maybe_reject_write(operation).map(Err);
             }
             Call::LeaseList => Ok(self.lease_list()),
             Call::MemberList(false) => Ok(self.member_list()),
             Call::Status => Ok(self.status()),
             Call::HashKv(revision) => self.hash_kv(*revision),
             Call::Defragment => Ok(self.defragment()),
-            Call::Snapshot => Ok(AnswerBody::Snapshot(self.store.save())),
-            Call::V2Leader => Ok(AnswerBody::Leader(
+            Call::Snapshot => Ok(CallResponseBody::Snapshot(self.store.save())),
+            Call::V2Leader => Ok(CallResponseBody::Leader(
                 self.node
                     .leader()
-                    .and_then(|leader| self.roster.get(leader))
+                    .and_then(|leader| self.membership.get(leader))
                     .map(|info| Box::new(info.clone())),
             )),
-            Call::V2Health if self.node.leader().is_none() => Ok(AnswerBody::Health(false)),
+            Call::V2Health if self.node.leader().is_none() => Ok(CallResponseBody::Health(false)),
             Call::V2Get(request) => {
                 let mut request = request.clone();
                 request.time = self.unix_us();
-                Ok(AnswerBody::V2(self.store.v2().get(&request).into()))
+                Ok(CallResponseBody::V2(self.store.v2().get(&request).into()))
             }
             _ => return None,
         })
     }
 
     /// Returns why a write is refused before it is proposed, if it is.
-    fn refuse_write(&mut self, operation: OperationId) -> Option<ClientError> {
-        let Call::Store(request) = &*self.pending.get(&operation)?.call else {
+    fn maybe_reject_write(&mut self, operation: OperationId) -> Option<ClientError> {
+        let Call::Store(request) = &*self.pending_calls.get(&operation)?.call else {
             return None;
         };
         let behind = self.node.commit_index().0 - self.node.applied_index().0;
-        if behind > MAX_GAP && request.is_write() {
+        if behind > MAX_COMMIT_APPLY_GAP && request.is_write() {
             return Some(ClientError::TooManyRequests);
         }
         let cost = request.quota_cost();
         if cost > 0 && self.options.quota_bytes > 0 {
             let size = self.db_size() + cost;
             if size >= self.options.quota_bytes {
-                return Some(self.raise_no_space());
+                return Some(self.raise_no_space_alarm());
             }
         }
         None
     }
 
-    pub(super) fn member_list(&self) -> AnswerBody {
-        AnswerBody::Members {
+    pub(super) fn member_list(&self) -> CallResponseBody {
+        CallResponseBody::Members {
             member: None,
-            members: self.roster.infos(),
+            members: self.membership.member_infos(),
         }
     }
 
     /// Hands a call to Raft, or holds it until there is a leader.
-    fn give(&mut self, operation: OperationId, out: &mut Effects) {
-        let Some(pending) = self.pending.get(&operation) else {
+    fn dispatch_call(&mut self, operation: OperationId, out: &mut Effects) {
+        let Some(pending) = self.pending_calls.get(&operation) else {
             return;
         };
         let call = pending.call.clone();
         match &*call {
             // A member that is behind may not know the present users and passwords.
             Call::Store(Request::Auth(AuthRequest::Authenticate(_))) => {
-                self.ask_to_read(operation, out);
+                self.request_read_index(operation, out);
             }
             Call::Store(request) if request.is_write() => self.propose(operation, request, out),
             Call::Store(_) | Call::MemberList(_) | Call::V2Health => {
-                self.ask_to_read(operation, out);
+                self.request_read_index(operation, out);
             }
             Call::LeaseKeepAlive(_) | Call::LeaseTimeToLive(_) => {
-                self.ask_lease(operation, &call, out);
+                self.handle_lease_call(operation, &call, out);
             }
             Call::MoveLeader(target) => self.move_leader(operation, *target, out),
-            _ => self.change_members(operation, &call, out),
+            _ => self.handle_membership_call(operation, &call, out),
         }
     }
 
     /// Proposes a write. This must happen only once, since the first copy may still commit.
     fn propose(&mut self, operation: OperationId, request: &Request, out: &mut Effects) {
-        let Some(pending) = self.pending.get(&operation) else {
+        let Some(pending) = self.pending_calls.get(&operation) else {
             return;
         };
         let caller = pending.caller.clone();
-        let order = Order::Request(self.prepared(request.clone()));
+        let kind = CommandKind::Request(self.prepare_request(request.clone()));
         let command = Command {
             operation,
             caller,
-            order,
+            order: kind,
         };
-        let given = self.node.propose(command.encode());
-        self.after_proposal(operation, given, out);
+        let result = self.node.propose(command.encode());
+        self.handle_proposal_result(operation, result, out);
     }
 
     /// Fills in what only the member that accepts a request knows.
-    fn prepared(&mut self, mut request: Request) -> Request {
+    fn prepare_request(&mut self, mut request: Request) -> Request {
         match &mut request {
             Request::LeaseGrant(grant) => {
-                grant.ttl = grant.ttl.max(self.shortest_ttl());
+                grant.ttl = grant.ttl.max(self.min_lease_ttl());
                 if !grant.id.is_some() {
                     grant.id = self.new_lease_id();
                 }
@@ -221,64 +224,65 @@ impl Server {
 
     /// Goes on with a login when this member knows the present passwords: proposes it, unless the
     /// password is wrong.
-    fn let_in(&mut self, operation: OperationId, login: &Credentials, out: &mut Effects) {
+    fn authenticate(&mut self, operation: OperationId, login: &Credentials, out: &mut Effects) {
         if let Err(error) = self.store.auth().check_password(login) {
-            return self.reply(operation, Err(error.into()), out);
+            return self.respond(operation, Err(error.into()), out);
         }
         let login = Request::Auth(AuthRequest::Authenticate(login.clone()));
         self.propose(operation, &login, out);
-        if self.stage_of(operation) == Some(Stage::Proposed) {
+        if self.call_stage(operation) == Some(CallStage::Proposed) {
             // This stage keeps it from being asked for again.
-            self.set_stage(operation, Stage::Confirmed);
+            self.set_call_stage(operation, CallStage::ReadIndexConfirmed);
         }
     }
 
-    fn after_proposal(
+    fn handle_proposal_result(
         &mut self,
         operation: OperationId,
-        given: Result<(), DropReason>,
+        result: Result<(), DropReason>,
         out: &mut Effects,
     ) {
-        match given {
-            Ok(()) => self.set_stage(operation, Stage::Proposed),
+        match result {
+            Ok(()) => self.set_call_stage(operation, CallStage::Proposed),
             // A leader of etcd drops the call with an error while it hands over. But the call can
             // as well wait for the next leader.
             Err(DropReason::NoLeader | DropReason::Transferring | DropReason::NotAVoter) => {
-                self.hold(operation, out);
+                self.hold_until_leader(operation, out);
             }
             Err(DropReason::TooMuchUncommitted) => {
-                self.reply(operation, Err(ClientError::TooManyRequests), out);
+                self.respond(operation, Err(ClientError::TooManyRequests), out);
             }
             Err(DropReason::ForwardingDisabled) => {
-                self.reply(operation, Err(ClientError::NotLeader), out);
+                self.respond(operation, Err(ClientError::NotLeader), out);
             }
         }
     }
 
     /// Asks the leader from which index on a read may be answered.
-    fn ask_to_read(&mut self, operation: OperationId, out: &mut Effects) {
-        self.read_tries += 1;
-        self.reads.insert(self.read_tries, operation);
-        let given = self.node.read_index(self.read_tries);
-        if given.is_ok() {
-            self.ask_again_later(operation, out);
+    fn request_read_index(&mut self, operation: OperationId, out: &mut Effects) {
+        self.last_read_id += 1;
+        self.read_index_requests
+            .insert(self.last_read_id, operation);
+        let result = self.node.read_index(self.last_read_id);
+        if result.is_ok() {
+            self.schedule_read_retry(operation, out);
         }
-        self.after_proposal(operation, given, out);
+        self.handle_proposal_result(operation, result, out);
     }
 
-    pub(super) fn ask_again_later(&mut self, operation: OperationId, out: &mut Effects) {
+    pub(super) fn schedule_read_retry(&mut self, operation: OperationId, out: &mut Effects) {
         let retry = out.now.after(self.options.read_retry_us());
-        out.alarm(retry, Alarm::RetryRead(operation));
+        out.set_timer(retry, MemberTimer::RetryReadIndex(operation));
     }
 
     /// Hands the calls that were held to the leader that is known now.
-    pub(super) fn give_held(&mut self, out: &mut Effects) {
-        if self.held.is_empty() {
+    pub(super) fn dispatch_held_calls(&mut self, out: &mut Effects) {
+        if self.awaiting_leader.is_empty() {
             return;
         }
-        for operation in std::mem::take(&mut self.held) {
-            if self.stage_of(operation) == Some(Stage::Held) {
-                self.give(operation, out);
+        for operation in std::mem::take(&mut self.awaiting_leader) {
+            if self.call_stage(operation) == Some(CallStage::AwaitingLeader) {
+                self.dispatch_call(operation, out);
             }
         }
     }
@@ -287,55 +291,62 @@ impl Server {
     /// so from time to time, too. A write is never proposed twice.
     pub(in crate::member) fn retry_read(&mut self, operation: OperationId, out: &mut Effects) {
         if matches!(
-            self.stage_of(operation),
-            Some(Stage::Proposed | Stage::PassedOn)
+            self.call_stage(operation),
+            Some(CallStage::Proposed | CallStage::Forwarded)
         ) {
-            self.give(operation, out);
+            self.dispatch_call(operation, out);
         }
     }
 
     /// Called when there is another leader: calls that were forwarded to the last one are forwarded
     /// again. etcd fails the reads that are under way, and its client asks again at once. Where
     /// `as_etcd` is off, such a read is asked for again when its time has come.
-    pub(super) fn leader_changed(&mut self, out: &mut Effects) {
+    pub(super) fn handle_leader_change(&mut self, out: &mut Effects) {
         // The new leader has to hear from the others first.
-        let soon = out.now.after(PASS_ON_US);
-        for operation in self.pending_that(|pending| pending.stage == Stage::PassedOn) {
-            out.alarm(soon, Alarm::RetryRead(operation));
+        let retry_at = out.now.after(FORWARD_RETRY_US);
+        for operation in self.find_pending_calls(|pending| pending.stage == CallStage::Forwarded) {
+            out.set_timer(retry_at, MemberTimer::RetryReadIndex(operation));
         }
         if !self.options.as_etcd {
             return;
         }
-        let reads = |call: &Call| match call {
+        let is_read = |call: &Call| match call {
             Call::Store(request) => !request.is_write(),
             Call::MemberList(_) | Call::V2Health => true,
             _ => false,
         };
-        let waits = |pending: &Pending| {
-            matches!(pending.stage, Stage::Held | Stage::Proposed) && reads(&pending.call)
+        let is_pending_read = |pending: &PendingCall| {
+            matches!(
+                pending.stage,
+                CallStage::AwaitingLeader | CallStage::Proposed
+            ) && is_read(&pending.call)
         };
-        for operation in self.pending_that(waits) {
-            self.reply(operation, Err(ClientError::LeaderChanged), out);
+        for operation in self.find_pending_calls(is_pending_read) {
+            self.respond(operation, Err(ClientError::LeaderChanged), out);
         }
     }
 
     /// Drops a call that the client has given up, if it still waits for a leader.
-    pub(in crate::member) fn forget(&mut self, operation: OperationId) {
-        if self.stage_of(operation) == Some(Stage::Held) {
-            self.pending.remove(&operation);
+    pub(in crate::member) fn cancel_call(&mut self, operation: OperationId) {
+        if self.call_stage(operation) == Some(CallStage::AwaitingLeader) {
+            self.pending_calls.remove(&operation);
         }
     }
 
     /// Ends a call that has reached its time limit.
-    pub(in crate::member) fn time_out(&mut self, operation: OperationId, out: &mut Effects) {
-        let Some(pending) = self.pending.get(&operation) else {
+    pub(in crate::member) fn handle_call_timeout(
+        &mut self,
+        operation: OperationId,
+        out: &mut Effects,
+    ) {
+        let Some(pending) = self.pending_calls.get(&operation) else {
             return;
         };
         let result = match (&*pending.call, &pending.stage) {
-            (Call::V2Health, _) => Ok(AnswerBody::Health(false)),
-            (_, Stage::Moving(_)) => Err(ClientError::TimeoutLeaderTransfer),
+            (Call::V2Health, _) => Ok(CallResponseBody::Health(false)),
+            (_, CallStage::TransferringLeadership(_)) => Err(ClientError::TimeoutLeaderTransfer),
             // etcd's server has not even proposed the write, and reports its own time limit.
-            (call, Stage::Held) if call.is_write() && self.options.as_etcd => {
+            (call, CallStage::AwaitingLeader) if call.is_write() && self.options.as_etcd => {
                 Err(ClientError::DeadlineExceeded)
             }
             (Call::LeaseKeepAlive(_), _)
@@ -346,66 +357,71 @@ impl Server {
             }
             _ => Err(ClientError::RequestTimedOut),
         };
-        self.reply(operation, result, out);
+        self.respond(operation, result, out);
     }
 
     /// Applies what is committed, and answers the calls that this completes. Nothing of that stays
     /// in `ready`. The numbers are those of the duties at [`Ready`].
-    pub(in crate::member) fn take_in(&mut self, ready: &mut Ready, out: &mut Effects) {
+    pub(in crate::member) fn apply_ready(&mut self, ready: &mut Ready, out: &mut Effects) {
         // 4: the snapshot comes before the entries.
         if let Some(snapshot) = ready.snapshot.take() {
-            self.take_over(&snapshot);
-            self.tell_watchers(out);
+            self.apply_snapshot(&snapshot);
+            self.notify_watchers(out);
         }
         // 3: the entries.
         for entry in &ready.committed {
-            self.apply(entry, out);
+            self.apply_entry(entry, out);
         }
         if let Some(last) = ready.committed.last() {
             self.node.report_applied(last.index);
-            self.save_if_due();
+            self.maybe_trigger_snapshot();
         }
         ready.committed.clear();
         // 5: the reads.
         for read in ready.reads.drain(..) {
-            let operation = self.reads.remove(&read.read.id);
+            let operation = self.read_index_requests.remove(&read.read.id);
             if let Some(operation) = operation
-                && let Some(pending) = self.pending.get_mut(&operation)
+                && let Some(pending) = self.pending_calls.get_mut(&operation)
             {
-                pending.stage = Stage::Confirmed;
-                self.confirmed.push((read.index, operation));
+                pending.stage = CallStage::ReadIndexConfirmed;
+                self.reads_awaiting_apply.push((read.index, operation));
             }
         }
-        self.answer_reads(out);
+        self.serve_confirmed_reads(out);
     }
 
     /// Applies an entry. (Not inlined into the loop around it: most messages bring nothing to
     /// apply.)
     #[inline(never)]
-    fn apply(&mut self, entry: &Entry, out: &mut Effects) {
+    fn apply_entry(&mut self, entry: &Entry, out: &mut Effects) {
         let command = match &entry.payload {
-            Payload::Command(data) => out.command(entry.index, data),
+            Payload::Command(data) => out.decode_command(entry.index, data),
             Payload::Noop => None,
             Payload::ConfChange(change) => {
-                self.note_applied(entry, None, out);
-                return self.change_applied(change, out);
+                self.emit_applied_event(entry, None, out);
+                return self.apply_conf_change(change, out);
             }
         };
         let Some(command) = command else {
-            return self.note_applied(entry, None, out);
+            return self.emit_applied_event(entry, None, out);
         };
         let operation = command.operation;
-        if let Order::Request(request) = &command.order {
+        if let CommandKind::Request(request) = &command.order {
             let result = self.store.apply_as(&command.caller, request);
-            self.note_applied(entry, Some(operation), out);
-            return self.request_applied(operation, (request, result), out);
+            self.emit_applied_event(entry, Some(operation), out);
+            return self.handle_request_applied(operation, (request, result), out);
         }
-        self.note_applied(entry, None, out);
-        self.own_applied(operation, command.order.clone(), out);
+        self.emit_applied_event(entry, None, out);
+        self.apply_internal_command(operation, command.order.clone(), out);
     }
 
-    fn note_applied(&mut self, entry: &Entry, operation: Option<OperationId>, out: &mut Effects) {
-        out.note(|| Fact::Applied {
+    fn emit_applied_event(
+        &mut self,
+        entry: &Entry,
+        operation: Option<OperationId>,
+        out: &mut Effects,
+    ) {
+        out.emit(|| TraceEventKind::Applied {
             member: self.id,
             index: entry.index,
             operation: operation.filter(|operation| operation.0 > 0),
@@ -413,60 +429,64 @@ impl Server {
         });
     }
 
-    fn request_applied(
+    fn handle_request_applied(
         &mut self,
         operation: OperationId,
         (request, result): (&Request, Result<Response, KvError>),
         out: &mut Effects,
     ) {
-        self.largest = self.largest.max(self.store.size_in_use());
+        self.peak_db_size = self.peak_db_size.max(self.store.size_in_use());
         if let Ok(response) = &result {
-            self.lease_applied(request, response);
+            self.track_lease_change(request, response);
             if let Request::LeaseRevoke(id) = request {
-                self.tell_of_end(*id, out);
+                self.fail_pending_keep_alives(*id, out);
             }
             if let ResponseBody::V2(V2Response::Event(_) | V2Response::Synced) = &response.body {
-                self.plan_look();
-                self.tell_v2_watchers(out);
+                self.schedule_expiry_check();
+                self.notify_v2_watchers(out);
             }
         }
         let body = match (request, result) {
             // The password may have been changed since it was checked.
             (Request::Auth(AuthRequest::Authenticate(login)), Ok(_)) => {
                 let checked = self.store.auth().check_password(login);
-                checked.map(AnswerBody::Token).map_err(ClientError::from)
+                checked
+                    .map(CallResponseBody::Token)
+                    .map_err(ClientError::from)
             }
-            (_, result) => result.map(AnswerBody::Store).map_err(ClientError::from),
+            (_, result) => result
+                .map(CallResponseBody::Store)
+                .map_err(ClientError::from),
         };
-        self.reply(operation, body, out);
-        self.tell_watchers(out);
+        self.respond(operation, body, out);
+        self.notify_watchers(out);
     }
 
-    fn answer_reads(&mut self, out: &mut Effects) {
-        if self.confirmed.is_empty() {
+    fn serve_confirmed_reads(&mut self, out: &mut Effects) {
+        if self.reads_awaiting_apply.is_empty() {
             return;
         }
         let applied = self.node.applied_index();
-        let mut due = std::mem::take(&mut self.confirmed);
-        self.confirmed = due.extract_if(.., |(index, _)| *index > applied).collect();
+        let mut due = std::mem::take(&mut self.reads_awaiting_apply);
+        self.reads_awaiting_apply = due.extract_if(.., |(index, _)| *index > applied).collect();
         for (_, operation) in due {
-            let Some(pending) = self.pending.get(&operation) else {
+            let Some(pending) = self.pending_calls.get(&operation) else {
                 continue;
             };
             let call = pending.call.clone();
             let result = match &*call {
                 Call::Store(Request::Auth(AuthRequest::Authenticate(login))) => {
-                    self.let_in(operation, login, out);
+                    self.authenticate(operation, login, out);
                     continue;
                 }
                 Call::Store(request) => {
                     let read = self.store.read(&pending.caller, request);
-                    read.map(AnswerBody::Store).map_err(ClientError::from)
+                    read.map(CallResponseBody::Store).map_err(ClientError::from)
                 }
-                Call::V2Health => Ok(AnswerBody::Health(true)),
+                Call::V2Health => Ok(CallResponseBody::Health(true)),
                 _ => Ok(self.member_list()),
             };
-            self.reply(operation, result, out);
+            self.respond(operation, result, out);
         }
     }
 }

@@ -2,42 +2,46 @@
 
 use super::Server;
 use crate::address::Address;
-use crate::call::{Answer, AnswerBody, V2Wait, WatchAnswer, WatchCall};
+use crate::call::{CallResponse, CallResponseBody, V2Wait, WatchCall, WatchResponse};
 use crate::client::{ClientError, OperationId};
-use crate::environment::{Alarm, Effects};
-use crate::trace::{Packet, Upstream};
+use crate::environment::{Effects, MemberTimer};
+use crate::trace::{Packet, StreamRequest};
 use quorum_kv::{Caller, KeyRange, KvError, V2Response, WatchFilter};
 use quorum_sim::SimTime;
 
 /// The error for a range that ends before it begins.
-const EMPTY_RANGE: &str = "mvcc: watcher range is empty";
+const EMPTY_RANGE_MESSAGE: &str = "mvcc: watcher range is empty";
 
 /// A watch that is under way.
 #[derive(Clone, Debug)]
 pub(super) struct Watcher {
     operation: OperationId,
-    to: Address,
-    what: Watched,
+    client_address: Address,
+    target: WatchTarget,
     /// The number of messages that were sent.
-    parts: u64,
+    messages_sent: u64,
 }
 
 #[derive(Clone, Debug)]
-enum Watched {
+enum WatchTarget {
     Keys {
         filter: WatchFilter,
         require_leader: bool,
         /// The first revision that was not sent yet.
-        next: i64,
+        next_revision: i64,
     },
     /// Waits for one change of the version 2 store after the index `seen`. `index` was that of the
     /// store when the wait began.
-    V2 { wait: V2Wait, seen: u64, index: u64 },
+    V2 {
+        request: V2Wait,
+        after_index: u64,
+        start_etcd_index: u64,
+    },
 }
 
 impl Server {
     /// Begins a watch.
-    pub(super) fn watch(
+    pub(super) fn start_watch(
         &mut self,
         to: Address,
         operation: OperationId,
@@ -46,23 +50,23 @@ impl Server {
     ) {
         let request = &call.request;
         let range = KeyRange::new(&request.key, &request.range_end);
-        let refused = if call.require_leader && self.node.leader().is_none() {
+        let rejection = if call.require_leader && self.node.leader().is_none() {
             Some(Err(ClientError::NoLeader))
         } else if let Err(error) = self.store.check_read_permission(caller, &range) {
-            Some(Ok(self.canceled(&error, 0)))
+            Some(Ok(self.watch_canceled_response(&error, 0)))
         } else if !range.is_point() && range.bounds().is_none() {
-            Some(Ok(self.canceled(&EMPTY_RANGE, 0)))
+            Some(Ok(self.watch_canceled_response(&EMPTY_RANGE_MESSAGE, 0)))
         } else {
             None
         };
-        if let Some(result) = refused {
+        if let Some(result) = rejection {
             return out.send(to, Packet::response(operation, result));
         }
         let next = match request.start_revision {
             wanted if wanted > 0 => wanted,
             _ => self.store.revision().0 as i64 + 1,
         };
-        let what = Watched::Keys {
+        let target = WatchTarget::Keys {
             filter: WatchFilter {
                 range,
                 prev_kv: request.prev_kv,
@@ -70,127 +74,146 @@ impl Server {
                 no_delete: request.no_delete,
             },
             require_leader: call.require_leader,
-            next,
+            next_revision: next,
         };
-        let mut watcher = self.set_up(operation, to, what, out);
-        if self.tell(&mut watcher, out) {
+        let mut watcher = self.create_watcher(operation, to, target, out);
+        if self.sync_watcher(&mut watcher, out) {
             self.watchers.push(watcher);
         }
     }
 
     /// Tells a client that its watch is set up.
-    fn set_up(
+    fn create_watcher(
         &self,
         operation: OperationId,
         to: Address,
-        what: Watched,
+        target: WatchTarget,
         out: &mut Effects,
     ) -> Watcher {
-        let parts = 0;
+        let messages_sent = 0;
         let mut watcher = Watcher {
             operation,
-            to,
-            what,
-            parts,
+            client_address: to,
+            target,
+            messages_sent,
         };
-        let created = WatchAnswer {
+        let created = WatchResponse {
             created: true,
-            ..WatchAnswer::default()
+            ..WatchResponse::default()
         };
-        watcher.send(self.watch_answer(created), out);
+        watcher.send(self.watch_response(created), out);
         watcher
     }
 
-    fn watch_answer(&self, part: WatchAnswer) -> Answer {
-        self.answer_of(AnswerBody::Watch(part.into()), self.store.revision().0)
+    fn watch_response(&self, watch_response: WatchResponse) -> CallResponse {
+        self.build_response(
+            CallResponseBody::Watch(watch_response.into()),
+            self.store.revision().0,
+        )
     }
 
-    fn canceled(&self, error: &dyn std::fmt::Display, compact_revision: u64) -> Answer {
-        let part = WatchAnswer {
+    fn watch_canceled_response(
+        &self,
+        error: &dyn std::fmt::Display,
+        compact_revision: u64,
+    ) -> CallResponse {
+        let watch_response = WatchResponse {
             canceled: Some(error.to_string()),
             compact_revision,
-            ..WatchAnswer::default()
+            ..WatchResponse::default()
         };
-        self.answer_of(AnswerBody::Watch(part.into()), 0)
+        self.build_response(CallResponseBody::Watch(watch_response.into()), 0)
     }
 
     /// Sends a watcher the events that it has not got yet. Returns `false` if they are compacted,
     /// because a snapshot has overtaken the watcher.
-    fn tell(&self, watcher: &mut Watcher, out: &mut Effects) -> bool {
-        let Watched::Keys { filter, next, .. } = &mut watcher.what else {
+    fn sync_watcher(&self, watcher: &mut Watcher, out: &mut Effects) -> bool {
+        let WatchTarget::Keys {
+            filter,
+            next_revision: next,
+            ..
+        } = &mut watcher.target
+        else {
             return true;
         };
-        let mut parts = Vec::new();
+        let mut batches = Vec::new();
         while *next <= self.store.revision().0 as i64 {
             match self.store.watch(filter, *next) {
                 Ok(batch) => {
                     *next = batch.next;
                     if !batch.events.is_empty() {
-                        parts.push(batch.events);
+                        batches.push(batch.events);
                     }
                 }
                 Err(compacted) => {
-                    let result = Ok(self.canceled(&KvError::Compacted, compacted as u64));
-                    out.send(watcher.to, Packet::response(watcher.operation, result));
+                    let result =
+                        Ok(self.watch_canceled_response(&KvError::Compacted, compacted as u64));
+                    out.send(
+                        watcher.client_address,
+                        Packet::response(watcher.operation, result),
+                    );
                     return false;
                 }
             }
         }
-        for events in parts {
-            let part = WatchAnswer {
+        for events in batches {
+            let watch_response = WatchResponse {
                 events,
-                ..WatchAnswer::default()
+                ..WatchResponse::default()
             };
-            watcher.send(self.watch_answer(part), out);
+            watcher.send(self.watch_response(watch_response), out);
         }
         true
     }
 
     /// Called when entries were applied: sends the watchers what is new, revision by revision.
-    pub(super) fn tell_watchers(&mut self, out: &mut Effects) {
-        self.tell_each(Server::tell, out);
+    pub(super) fn notify_watchers(&mut self, out: &mut Effects) {
+        self.retain_watchers(Server::sync_watcher, out);
     }
 
     /// Called when the store of version 2 has changed.
-    pub(super) fn tell_v2_watchers(&mut self, out: &mut Effects) {
-        self.tell_each(|server, watcher, out| !server.tell_v2(watcher, out), out);
+    pub(super) fn notify_v2_watchers(&mut self, out: &mut Effects) {
+        self.retain_watchers(
+            |server, watcher, out| !server.notify_v2_watcher(watcher, out),
+            out,
+        );
     }
 
     /// Keeps the watchers for which `tell` returns `true`.
-    fn tell_each(
+    fn retain_watchers(
         &mut self,
-        tell: fn(&Server, &mut Watcher, &mut Effects) -> bool,
+        keep: fn(&Server, &mut Watcher, &mut Effects) -> bool,
         out: &mut Effects,
     ) {
         let mut watchers = std::mem::take(&mut self.watchers);
-        watchers.retain_mut(|watcher| tell(self, watcher, out));
+        watchers.retain_mut(|watcher| keep(self, watcher, out));
         self.watchers = watchers;
     }
 
     /// Handles a message of a client about its stream.
-    pub(in crate::member) fn upstream(
+    pub(in crate::member) fn handle_stream_request(
         &mut self,
         from: Address,
         operation: OperationId,
-        note: Upstream,
+        request: StreamRequest,
         out: &mut Effects,
     ) {
-        let place = self.watchers.iter().position(|w| w.operation == operation);
-        match (note, place) {
-            (Upstream::Cancel, _) => {
-                self.pending.remove(&operation);
+        let index = self.watchers.iter().position(|w| w.operation == operation);
+        match (request, index) {
+            (StreamRequest::Cancel, _) => {
+                self.pending_calls.remove(&operation);
                 self.watchers.retain(|w| w.operation != operation);
             }
-            (Upstream::Ping, Some(place)) => {
-                let answer = self.answer_of(AnswerBody::Done, self.store.revision().0);
-                let packet = self.watchers[place].message(answer);
+            (StreamRequest::Ping, Some(index)) => {
+                let response = self.build_response(CallResponseBody::Done, self.store.revision().0);
+                let packet = self.watchers[index].stream_packet(response);
                 out.send(from, packet);
             }
-            (Upstream::Progress, Some(place)) => {
-                let answer = self.watch_answer(WatchAnswer::default());
-                self.watchers[place].send(answer, out);
+            (StreamRequest::Progress, Some(index)) => {
+                let response = self.watch_response(WatchResponse::default());
+                self.watchers[index].send(response, out);
             }
-            (Upstream::Ping | Upstream::Progress, None) => {
+            (StreamRequest::Ping | StreamRequest::Progress, None) => {
                 // An earlier process began the stream.
                 let result = Err(ClientError::ConnectionLost);
                 out.send(from, Packet::response(operation, result));
@@ -199,7 +222,7 @@ impl Server {
     }
 
     /// Notes when the member loses its leader, and when it has one again.
-    pub(super) fn judge_leaderless(&mut self, out: &mut Effects) {
+    pub(super) fn update_leaderless_since(&mut self, out: &mut Effects) {
         let leaderless = self.node.leader().is_none();
         if leaderless == self.leaderless_since.is_some() {
             return;
@@ -208,22 +231,29 @@ impl Server {
         if leaderless && self.watchers.iter().any(Watcher::needs_leader) {
             // etcd checks once per election timeout whether there is a leader, and gives up at the
             // third check without one.
-            let third = out.now.after(3 * self.election_us());
-            out.alarm(third, Alarm::Leaderless(out.now));
+            let deadline = out.now.after(3 * self.election_timeout_us());
+            out.set_timer(deadline, MemberTimer::NoLeaderTimeout(out.now));
         }
     }
 
     /// Ends the streams that need a leader, if there has been none since `since`.
-    pub(in crate::member) fn end_leaderless(&mut self, since: SimTime, out: &mut Effects) {
+    pub(in crate::member) fn cancel_leaderless_watches(
+        &mut self,
+        since: SimTime,
+        out: &mut Effects,
+    ) {
         if self.leaderless_since != Some(since) {
             return;
         }
-        for ended in self
+        for canceled in self
             .watchers
             .extract_if(.., |watcher| watcher.needs_leader())
         {
             let result = Err(ClientError::NoLeader);
-            out.send(ended.to, Packet::response(ended.operation, result));
+            out.send(
+                canceled.client_address,
+                Packet::response(canceled.operation, result),
+            );
         }
     }
 }
@@ -232,7 +262,7 @@ impl Server {
 
 impl Server {
     /// Begins to wait for the next change of a key.
-    pub(super) fn wait_v2(
+    pub(super) fn start_v2_watch(
         &mut self,
         to: Address,
         operation: OperationId,
@@ -240,57 +270,69 @@ impl Server {
         out: &mut Effects,
     ) {
         let (index, since) = (self.store.v2().index(), wait.index.unwrap_or(0));
-        let what = Watched::V2 {
-            wait: wait.clone(),
-            seen: index.max(since.saturating_sub(1)),
-            index,
+        let target = WatchTarget::V2 {
+            request: wait.clone(),
+            after_index: index.max(since.saturating_sub(1)),
+            start_etcd_index: index,
         };
         // The header of the answer is sent at once, to say that the watch is set up.
-        let watcher = self.set_up(operation, to, what, out);
+        let watcher = self.create_watcher(operation, to, target, out);
         let found = self.store.v2().watch(&wait.key, wait.recursive, since);
         match found.transpose() {
             None => self.watchers.push(watcher),
-            Some(found) => self.end_wait(&watcher, found.into(), out),
+            Some(found) => self.finish_v2_watch(&watcher, found.into(), out),
         }
     }
 
     /// Sends the change that a client waits for. Returns whether it has happened.
-    fn tell_v2(&self, watcher: &Watcher, out: &mut Effects) -> bool {
-        let Watched::V2 { wait, seen, index } = &watcher.what else {
+    fn notify_v2_watcher(&self, watcher: &Watcher, out: &mut Effects) -> bool {
+        let WatchTarget::V2 {
+            request: wait,
+            after_index,
+            start_etcd_index,
+        } = &watcher.target
+        else {
             return false;
         };
-        let found = self.store.v2().next_event(&wait.key, wait.recursive, *seen);
+        let found = self
+            .store
+            .v2()
+            .next_event(&wait.key, wait.recursive, *after_index);
         let Some(mut event) = found else {
             return false;
         };
-        event.etcd_index = *index;
-        self.end_wait(watcher, Ok(event).into(), out);
+        event.etcd_index = *start_etcd_index;
+        self.finish_v2_watch(watcher, Ok(event).into(), out);
         true
     }
 
-    fn end_wait(&self, watcher: &Watcher, response: V2Response, out: &mut Effects) {
-        let answer = self.answer_of(AnswerBody::V2(response), self.store.revision().0);
-        out.send(watcher.to, Packet::response(watcher.operation, Ok(answer)));
+    fn finish_v2_watch(&self, watcher: &Watcher, v2_response: V2Response, out: &mut Effects) {
+        let response =
+            self.build_response(CallResponseBody::V2(v2_response), self.store.revision().0);
+        out.send(
+            watcher.client_address,
+            Packet::response(watcher.operation, Ok(response)),
+        );
     }
 }
 
 impl Watcher {
     fn needs_leader(&self) -> bool {
-        matches!(self.what, Watched::Keys { require_leader, .. } if require_leader)
+        matches!(self.target, WatchTarget::Keys { require_leader, .. } if require_leader)
     }
 
     /// Sends the next message of the stream.
-    fn send(&mut self, answer: Answer, out: &mut Effects) {
-        self.parts += 1;
-        out.send(self.to, self.message(answer));
+    fn send(&mut self, response: CallResponse, out: &mut Effects) {
+        self.messages_sent += 1;
+        out.send(self.client_address, self.stream_packet(response));
     }
 
     /// A message with the number of the last one.
-    fn message(&self, answer: Answer) -> Packet {
+    fn stream_packet(&self, response: CallResponse) -> Packet {
         Packet::Streamed {
             operation: self.operation,
-            number: self.parts,
-            answer: answer.into(),
+            number: self.messages_sent,
+            answer: response.into(),
         }
     }
 }

@@ -3,51 +3,51 @@
 //! Such a client knows several members. It asks them in turn, and skips one whose connection is
 //! gone until it is time to connect again. Each of its attempts is an operation of its own.
 
-mod requests;
+mod generator;
 
 use super::World;
 use crate::call::Call;
 use crate::client::{ClientError, ClientId, Operation, OperationId, Outcome};
-use crate::environment::Pending;
-use crate::retry::{Attempt, Attempts, Connections, is_safe};
+use crate::environment::ScheduledEvent;
+use crate::retry::{Attempt, AttemptCounter, Balancer, is_safe_retry};
 use crate::workload::Workload;
+use generator::RequestGenerator;
 use quorum_raft::NodeId;
 use quorum_sim::{FaultId, SimTime};
-use requests::Requests;
 use std::sync::Arc;
 
 /// A client with a workload.
 #[derive(Clone, Debug)]
-pub(super) struct Working {
-    requests: Requests,
+pub(super) struct ActiveWorkload {
+    generator: RequestGenerator,
     /// The requests that have no answer yet.
-    tries: Vec<Try>,
+    pending_requests: Vec<PendingRequest>,
     /// Which members can be reached.
-    connections: Connections,
+    balancer: Balancer,
     /// The fault that began the workload, if it ends by itself.
     pub fault: Option<FaultId>,
 }
 
 /// A request that has no answer yet.
 #[derive(Clone, Debug)]
-struct Try {
+struct PendingRequest {
     /// The number of the request in the workload.
-    turn: u64,
+    sequence_number: u64,
     /// The operation of the latest attempt.
     operation: OperationId,
     /// The operation of the attempt before the latest.
-    previous: Option<OperationId>,
+    previous_operation: Option<OperationId>,
     call: Arc<Call>,
     /// When the first attempt was made.
-    begun: SimTime,
-    attempts: Attempts,
+    started_at: SimTime,
+    attempts: AttemptCounter,
 }
 
 impl World {
     /// The workload of a client; `None` if it has none.
     pub fn workload_of(&self, client: ClientId) -> Option<&Workload> {
-        let working = self.workloads.get(&client);
-        working.map(|working| &working.requests.workload)
+        let active = self.workloads.get(&client);
+        active.map(|active| &active.generator.workload)
     }
 
     pub(super) fn set_workload(
@@ -61,84 +61,88 @@ impl World {
             return;
         };
         self.workload_count += 1;
-        let number = self.workload_count;
-        let working = Working {
-            requests: Requests::new(workload, number, client, self.seed()),
-            tries: Vec::new(),
-            connections: Connections::default(),
+        let workload_id = self.workload_count;
+        let active = ActiveWorkload {
+            generator: RequestGenerator::new(workload, workload_id, client, self.seed()),
+            pending_requests: Vec::new(),
+            balancer: Balancer::default(),
             fault,
         };
-        self.workloads.insert(client, working);
-        self.plan_work(client);
+        self.workloads.insert(client, active);
+        self.schedule_workload_request(client);
     }
 
     /// Plans the next request of a workload.
-    fn plan_work(&mut self, client: ClientId) {
-        if let Some(working) = self.workloads.get_mut(&client) {
-            let at = self.environment.now.after(working.requests.gap_us());
-            let next = Pending::Work(client, working.requests.number);
+    fn schedule_workload_request(&mut self, client: ClientId) {
+        if let Some(active) = self.workloads.get_mut(&client) {
+            let at = self.environment.now.after(active.generator.next_delay_us());
+            let next = ScheduledEvent::WorkloadRequest(client, active.generator.workload_id);
             self.environment.queue.schedule(at, next);
         }
     }
 
     /// The client's work, if it still is this workload: an alarm for an earlier one means nothing.
-    fn working(&mut self, client: ClientId, number: u64) -> Option<&mut Working> {
-        let working = self.workloads.get_mut(&client)?;
-        (working.requests.number == number).then_some(working)
+    fn active_workload_mut(
+        &mut self,
+        client: ClientId,
+        workload_id: u64,
+    ) -> Option<&mut ActiveWorkload> {
+        let active = self.workloads.get_mut(&client)?;
+        (active.generator.workload_id == workload_id).then_some(active)
     }
 
     /// Makes up and sends the next request of a workload.
-    pub(super) fn work(&mut self, client: ClientId, number: u64) {
+    pub(super) fn issue_workload_request(&mut self, client: ClientId, workload_id: u64) {
         let now = self.environment.now;
-        let Some(working) = self.working(client, number) else {
+        let Some(active) = self.active_workload_mut(client, workload_id) else {
             return;
         };
-        let (request, turn) = working.requests.make_up();
-        working.tries.push(Try {
-            turn,
+        let (request, sequence_number) = active.generator.next_request();
+        active.pending_requests.push(PendingRequest {
+            sequence_number,
             operation: OperationId::default(),
-            previous: None,
+            previous_operation: None,
             call: Arc::new(Call::Store(request)),
-            begun: now,
-            attempts: Attempts::default(),
+            started_at: now,
+            attempts: AttemptCounter::default(),
         });
-        let place = working.tries.len() - 1;
-        self.send_work(client, place);
-        self.plan_work(client);
+        let index = active.pending_requests.len() - 1;
+        self.send_workload_attempt(client, index);
+        self.schedule_workload_request(client);
     }
 
     /// Sends a request to the member whose turn it is.
-    fn send_work(&mut self, client: ClientId, place: usize) {
+    fn send_workload_attempt(&mut self, client: ClientId, index: usize) {
         let all: Vec<NodeId> = self.members.ids().collect();
-        let (now, patience) = (self.environment.now, self.options.client_timeout_us);
-        let Some(working) = self.workloads.get_mut(&client) else {
+        let (now, timeout_us) = (self.environment.now, self.options.client_timeout_us);
+        let Some(active) = self.workloads.get_mut(&client) else {
             return;
         };
-        let members = match &working.requests.workload.members[..] {
+        let members = match &active.generator.workload.members[..] {
             [] => &all,
             some => some,
         };
-        let tried = &mut working.tries[place];
-        let turn = tried.turn + tried.attempts.count();
-        tried.previous = (tried.attempts.count() > 0).then_some(tried.operation);
-        tried.attempts.add();
-        let (call, deadline) = (tried.call.clone(), tried.begun.after(patience));
-        let member = working.connections.pick(members, turn, now);
-        let operation = self.call(client, member, call, deadline);
-        if let Some(working) = self.workloads.get_mut(&client) {
-            working.tries[place].operation = operation;
+        let pending = &mut active.pending_requests[index];
+        let turn = pending.sequence_number + pending.attempts.count();
+        pending.previous_operation = (pending.attempts.count() > 0).then_some(pending.operation);
+        pending.attempts.increment();
+        let (call, deadline) = (pending.call.clone(), pending.started_at.after(timeout_us));
+        let member = active.balancer.pick_member(members, turn, now);
+        let operation = self.begin_operation(client, member, call, deadline);
+        if let Some(active) = self.workloads.get_mut(&client) {
+            active.pending_requests[index].operation = operation;
         }
     }
 
     /// Called when an operation has ended. If it belongs to a workload, the client may send the
     /// request again.
-    pub(super) fn maybe_retry_work(&mut self, ended: &Operation, outcome: &Outcome) {
-        let (now, patience) = (self.environment.now, self.options.client_timeout_us);
-        let Some(working) = self.workloads.get_mut(&ended.client) else {
+    pub(super) fn maybe_retry_workload_request(&mut self, ended: &Operation, outcome: &Outcome) {
+        let (now, timeout_us) = (self.environment.now, self.options.client_timeout_us);
+        let Some(active) = self.workloads.get_mut(&ended.client) else {
             return;
         };
-        let mut tries = working.tries.iter();
-        let Some(place) = tries.position(|tried| tried.operation == ended.id) else {
+        let mut requests = active.pending_requests.iter();
+        let Some(index) = requests.position(|pending| pending.operation == ended.id) else {
             return;
         };
         let error = match outcome {
@@ -147,54 +151,67 @@ impl World {
         };
         match error {
             Some(ClientError::ConnectionLost | ClientError::ConnectionRefused) => {
-                working.connections.lost(ended.member, now)
+                active.balancer.mark_unreachable(ended.member, now)
             }
             Some(_) => {}
-            None => working.connections.answered(ended.member),
+            None => active.balancer.mark_reachable(ended.member),
         }
-        let tried = &working.tries[place];
-        let repeatable = ended.call.may_be_repeated(self.options.behaviour());
-        let again = error.is_some_and(|error| is_safe(error, repeatable))
-            && tried.attempts.may_go_on()
-            && now < tried.begun.after(patience);
+        let pending = &active.pending_requests[index];
+        let repeatable = ended.call.is_repeatable(self.options.behaviour());
+        let again = error.is_some_and(|error| is_safe_retry(error, repeatable))
+            && pending.attempts.can_retry()
+            && now < pending.started_at.after(timeout_us);
         if !again {
-            working.tries.swap_remove(place);
+            active.pending_requests.swap_remove(index);
             return;
         }
-        let members = match working.requests.workload.members.len() {
+        let members = match active.generator.workload.members.len() {
             0 => self.members.len(),
             some => some,
         };
-        let (number, turn) = (working.requests.number, tried.turn);
-        match tried.attempts.rest_us(members) {
-            Some(rest) => {
-                let again = Pending::WorkRetry(ended.client, number, turn);
-                self.environment.queue.schedule(now.after(rest), again);
+        let (workload_id, sequence_number) =
+            (active.generator.workload_id, pending.sequence_number);
+        match pending.attempts.backoff_us(members) {
+            Some(backoff_us) => {
+                let again =
+                    ScheduledEvent::WorkloadRetry(ended.client, workload_id, sequence_number);
+                self.environment
+                    .queue
+                    .schedule(now.after(backoff_us), again);
             }
-            None => self.retry_work(ended.client, number, turn),
+            None => self.retry_workload_request(ended.client, workload_id, sequence_number),
         }
     }
 
     /// Sends a request of a workload again, if there is time left.
-    pub(super) fn retry_work(&mut self, client: ClientId, number: u64, turn: u64) {
-        let (now, patience) = (self.environment.now, self.options.client_timeout_us);
-        let Some(working) = self.working(client, number) else {
+    pub(super) fn retry_workload_request(
+        &mut self,
+        client: ClientId,
+        workload_id: u64,
+        sequence_number: u64,
+    ) {
+        let (now, timeout_us) = (self.environment.now, self.options.client_timeout_us);
+        let Some(active) = self.active_workload_mut(client, workload_id) else {
             return;
         };
-        let Some(place) = working.tries.iter().position(|tried| tried.turn == turn) else {
+        let Some(index) = active
+            .pending_requests
+            .iter()
+            .position(|pending| pending.sequence_number == sequence_number)
+        else {
             return;
         };
-        if now >= working.tries[place].begun.after(patience) {
-            working.tries.swap_remove(place);
+        if now >= active.pending_requests[index].started_at.after(timeout_us) {
+            active.pending_requests.swap_remove(index);
             return;
         }
-        self.send_work(client, place);
+        self.send_workload_attempt(client, index);
     }
 
     /// Remembers what a workload has seen of a key.
-    pub(super) fn learn(&mut self, operation: &Operation, outcome: &Outcome) {
-        if let Some(working) = self.workloads.get_mut(&operation.client) {
-            working.requests.learn(&operation.call, outcome);
+    pub(super) fn record_workload_outcome(&mut self, operation: &Operation, outcome: &Outcome) {
+        if let Some(active) = self.workloads.get_mut(&operation.client) {
+            active.generator.record_outcome(&operation.call, outcome);
         }
     }
 
@@ -204,14 +221,20 @@ impl World {
         client: ClientId,
         operation: OperationId,
     ) -> Option<Attempt> {
-        let mut tries = self.workloads.get(&client)?.tries.iter();
-        let previous = tries.rfind(|tried| tried.operation == operation)?.previous;
+        let mut requests = self.workloads.get(&client)?.pending_requests.iter();
+        let previous = requests
+            .rfind(|pending| pending.operation == operation)?
+            .previous_operation;
         Some(Attempt { previous })
     }
 
     /// Returns whether an operation belongs to a workload.
-    pub(super) fn is_of_workload(&self, client: ClientId, operation: OperationId) -> bool {
-        let working = self.workloads.get(&client);
-        working.is_some_and(|w| w.tries.iter().any(|tried| tried.operation == operation))
+    pub(super) fn is_workload_operation(&self, client: ClientId, operation: OperationId) -> bool {
+        let active = self.workloads.get(&client);
+        active.is_some_and(|w| {
+            w.pending_requests
+                .iter()
+                .any(|pending| pending.operation == operation)
+        })
     }
 }

@@ -13,7 +13,9 @@ use crate::member_names::Names;
 use crate::rules;
 use crate::wording::labels::client_name;
 use quorum_check::linear::BUDGET;
-use quorum_cluster::{Evidence, Fact, Operation, OperationId, Outcome, Property, Violation};
+use quorum_cluster::{
+    Evidence, Operation, OperationId, Outcome, Property, TraceEventKind, Violation,
+};
 use quorum_sim::SimTime;
 use quorum_timeline::{Position, Session};
 use quorum_words::{say, tell};
@@ -207,7 +209,9 @@ pub(crate) fn in_words(session: &Session, violation: &Violation, names: &Names) 
     };
     let earlier = claim(&violation.earlier, answers.first());
     let later = claim(&violation.later, answers.last());
-    let violated = violation.property.violated(earlier.into(), later.into());
+    let violated = violation
+        .property
+        .violation_message(earlier.into(), later.into());
     names.wording(&violated)
 }
 
@@ -267,8 +271,7 @@ fn answered_at(session: &Session, operation: &Operation) -> Position {
         .returned
         .as_ref()
         .map_or(operation.called, |(at, _)| *at);
-    let is_it =
-        |fact: &Fact| matches!(fact, Fact::Returned { operation: id, .. } if *id == operation.id);
+    let is_it = |fact: &TraceEventKind| matches!(fact, TraceEventKind::Returned { operation: id, .. } if *id == operation.id);
     let trace = session.whole_trace();
     let mut then = trace.between(time, SimTime(time.0 + 1));
     let step = then

@@ -249,7 +249,7 @@ pub fn page(
         revision: own.map_or(0, |store| store.revision().0),
         compacted: own.map_or(-1, Store::compact_revision),
         stores: world
-            .present()
+            .visible_members()
             .map(|member| {
                 let revision = member.server().map(|server| server.store().revision().0);
                 StoreView {

@@ -10,7 +10,7 @@ use crate::member_names::Names;
 use crate::sequence::{Form, Look, Picture, Plot, Spot, Thing};
 use crate::stage::geometry::{Point, tenths};
 use crate::wording::labels::{call_line, client_letter, client_name};
-use quorum_cluster::{AnswerBody, Call, Fact, Operation, OperationId, Outcome};
+use quorum_cluster::{Call, CallResponseBody, Operation, OperationId, Outcome, TraceEventKind};
 use quorum_kv::{Request, ResponseBody};
 use quorum_sim::SimTime;
 use quorum_timeline::{Position, Session};
@@ -38,7 +38,7 @@ pub(super) struct Drawn<'a> {
 fn effects(session: &Session, from: SimTime, to: SimTime) -> BTreeMap<OperationId, SimTime> {
     let mut effects = BTreeMap::new();
     for event in session.whole_trace().between(from, to) {
-        if let Fact::Applied {
+        if let TraceEventKind::Applied {
             operation: Some(id),
             ..
         } = &event.fact
@@ -245,7 +245,7 @@ fn what(operation: &Operation) -> String {
     let short = |bytes: &[u8]| clipped(&legible(&bytes[..bytes.len().min(64)]), 12);
     let response = match &operation.returned {
         Some((_, Outcome::Answered(answer))) => match &answer.body {
-            AnswerBody::Store(response) => Some(&response.body),
+            CallResponseBody::Store(response) => Some(&response.body),
             _ => None,
         },
         _ => None,

@@ -48,7 +48,9 @@ pub(super) struct Placed {
 /// Whether nobody knows if a write was carried out.
 pub(super) fn is_unknown(operation: &Operation) -> bool {
     match &operation.returned {
-        Some((_, Outcome::Failed(error))) => !error.is_certain() && operation.call.is_write(),
+        Some((_, Outcome::Failed(error))) => {
+            !error.is_definite_failure() && operation.call.is_write()
+        }
         _ => false,
     }
 }

@@ -27,7 +27,9 @@ use crate::stage::geometry::Point;
 use bars::Drawn;
 pub(crate) use lanes::share_keys;
 use lanes::{LaneKey, lanes_of};
-use quorum_cluster::{Action, Address, Claim, Evidence, Fact, OperationId, Violation};
+use quorum_cluster::{
+    Action, Address, Evidence, Observation, OperationId, TraceEventKind, Violation,
+};
 use quorum_raft::{NodeId, Term};
 use quorum_timeline::{Position, Session, Standing};
 
@@ -151,7 +153,7 @@ fn actions(picture: &mut Picture, session: &Session, plot: &Plot, (y, names): (f
         .whole_trace()
         .between(plot.view.start(), plot.view.to());
     for event in facts {
-        let Fact::Acted(action) = &event.fact else {
+        let TraceEventKind::Acted(action) = &event.fact else {
             continue;
         };
         if matches!(
@@ -195,11 +197,13 @@ pub(crate) fn position(evidence: &Evidence) -> Position {
 
 /// The operations of a violation that contradict each other, and the others in an order that makes sense.
 pub fn contradiction(violation: &Violation) -> (&[OperationId], &[OperationId]) {
-    fn operations(claim: &Claim) -> &[OperationId] {
+    fn operations(claim: &Observation) -> &[OperationId] {
         match claim {
-            Claim::Contradict { operations } | Claim::Ordered { operations } => operations,
+            Observation::Contradict { operations } | Observation::Ordered { operations } => {
+                operations
+            }
             // Two single answers contradict each other: the later one shows an older state.
-            Claim::Saw { operation, .. } => std::slice::from_ref(operation),
+            Observation::Saw { operation, .. } => std::slice::from_ref(operation),
             _ => &[],
         }
     }

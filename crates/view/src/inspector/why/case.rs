@@ -9,7 +9,9 @@ use crate::members::term_of;
 use crate::packets::{at, ends_of};
 use crate::rules;
 use crate::wording::phrase::phrase;
-use quorum_cluster::{Action, Address, Fact, Operation, Outcome, Packet, TraceEvent, World};
+use quorum_cluster::{
+    Action, Address, Operation, Outcome, Packet, TraceEvent, TraceEventKind, World,
+};
 use quorum_raft::rules::Rule;
 use quorum_raft::{Envelope, NodeId, Term};
 use quorum_sim::{Flight, FlightId, SimTime};
@@ -96,7 +98,8 @@ impl<'a> Case<'a> {
         let (cuts_so_far, now) = (self.session.chronicle().cuts(), self.world.steps());
         let past = cuts_so_far.iter().rev().map(|cut| cut.from);
         let mut past = past.filter(|cut| cut.step <= now).take(CUTS);
-        let is_cut = |fact: &Fact| acted(fact).is_some_and(|action| cuts(action, from, to));
+        let is_cut =
+            |fact: &TraceEventKind| acted(fact).is_some_and(|action| cuts(action, from, to));
         past.find_map(|cut| {
             let then = SimTime(cut.time.0 + 1);
             let mut facts = self.session.trace().between(cut.time, then).rev();
@@ -147,21 +150,21 @@ impl<'a> Case<'a> {
     }
 
     /// The latest fact of this kind.
-    pub fn last(&self, is: &dyn Fn(&Fact) -> bool) -> Option<&'a TraceEvent> {
+    pub fn last(&self, is: &dyn Fn(&TraceEventKind) -> bool) -> Option<&'a TraceEvent> {
         self.back().find(|event| is(&event.fact))
     }
 
     /// The latest fact of this kind, if it happened not long ago. For facts that may never have happened, so that the
     /// search does not read a whole run in vain.
-    pub fn recent(&self, is: &dyn Fn(&Fact) -> bool) -> Option<&'a TraceEvent> {
+    pub fn recent(&self, is: &dyn Fn(&TraceEventKind) -> bool) -> Option<&'a TraceEvent> {
         self.back().take(LOOK_BACK).find(|event| is(&event.fact))
     }
 
     /// The facts of this kind since the latest that is a `start`, that one included, oldest first.
     pub fn since(
         &self,
-        start: &dyn Fn(&Fact) -> bool,
-        is: &dyn Fn(&Fact) -> bool,
+        start: &dyn Fn(&TraceEventKind) -> bool,
+        is: &dyn Fn(&TraceEventKind) -> bool,
     ) -> Vec<&'a TraceEvent> {
         let mut found = Vec::new();
         for event in self.back() {
@@ -185,7 +188,7 @@ impl<'a> Case<'a> {
         is: &dyn Fn(&Envelope) -> bool,
     ) -> Option<(FlightId, &Flight<Address, Arc<Packet>>)> {
         let ends = (Address::Member(from), Address::Member(to));
-        let mut flights = self.world.flights();
+        let mut flights = self.world.messages_in_flight();
         flights.find(|(_, flight)| {
             (flight.from, flight.to) == ends && envelope(&flight.payload).is_some_and(is)
         })
@@ -200,7 +203,7 @@ impl<'a> Case<'a> {
     ) -> Option<&'a TraceEvent> {
         let ends = (Address::Member(from), Address::Member(to));
         self.recent(&|fact| match fact {
-            Fact::Lost { packet, .. } => {
+            TraceEventKind::Lost { packet, .. } => {
                 ends_of(fact) == Some(ends) && envelope(packet).is_some_and(is)
             }
             _ => false,
@@ -308,13 +311,15 @@ impl Case<'_> {
         }
         if member.failure().is_some() {
             let ended = self.last(
-                &|fact| matches!(fact, Fact::FailedToStart { member, .. } if *member == id),
+                &|fact| matches!(fact, TraceEventKind::FailedToStart { member, .. } if *member == id),
             )?;
             return Some(self.fact(ended)?.about(Topic::Start(id)));
         }
         let at = self.marked(&|what| *what == Happening::Crashed(id))?;
         let then = self.around(at);
-        self.fact(then.last(&|fact| matches!(fact, Fact::Crashed { member, .. } if *member == id))?)
+        self.fact(then.last(
+            &|fact| matches!(fact, TraceEventKind::Crashed { member, .. } if *member == id),
+        )?)
     }
 
     /// Why nothing that a member sends reaches another one, or has an effect there.
@@ -326,7 +331,7 @@ impl Case<'_> {
         if !self.world.connected(from, to) {
             return Some(reason(self.cut_since(from, to), key!("why.cut"), &ends));
         }
-        if !self.world.trust(from, to) {
+        if !self.world.has_tls_trust(from, to) {
             return Some(reason(None, key!("why.expired"), &ends));
         }
         self.paused(to)
@@ -350,8 +355,8 @@ impl Case<'_> {
         if !self.world.member(id)?.server()?.node().awaits_disk() {
             return None;
         }
-        let began =
-            self.recent(&|fact| matches!(fact, Fact::Wrote { member, .. } if *member == id));
+        let began = self
+            .recent(&|fact| matches!(fact, TraceEventKind::Wrote { member, .. } if *member == id));
         Some(self.of(id, began.map(at), key!("why.awaits-disk")))
     }
 
@@ -368,8 +373,8 @@ impl Case<'_> {
 }
 
 /// The action that a fact reports, without its timing.
-pub(super) fn acted(fact: &Fact) -> Option<&Action> {
-    let Fact::Acted(action) = fact else {
+pub(super) fn acted(fact: &TraceEventKind) -> Option<&Action> {
+    let TraceEventKind::Acted(action) = fact else {
         return None;
     };
     let mut action = &**action;
@@ -386,7 +391,7 @@ fn cuts(action: &Action, from: NodeId, to: NodeId) -> bool {
             let side = |id: NodeId| groups.iter().position(|group| group.contains(&id));
             side(from) != side(to)
         }
-        Action::CutLinks { links } => links.has(from, to),
+        Action::CutLinks { links } => links.contains(from, to),
         _ => false,
     }
 }

@@ -4,7 +4,7 @@ use super::Why;
 use super::case::{Case, envelope};
 use super::life::Life;
 use crate::wording::phrase::word;
-use quorum_cluster::Fact;
+use quorum_cluster::TraceEventKind;
 use quorum_raft::quorum::majority;
 use quorum_raft::{Message, NodeId};
 use quorum_timeline::{Fate, Position};
@@ -55,7 +55,7 @@ fn holders(case: &Case, life: &Life, leader: NodeId, proposed: Position) -> BTre
         .trace()
         .between(proposed.time, case.session.now().after(1))
     {
-        let Fact::Sent { packet, .. } = &event.fact else {
+        let TraceEventKind::Sent { packet, .. } = &event.fact else {
             continue;
         };
         let Some(sent) = envelope(packet) else {

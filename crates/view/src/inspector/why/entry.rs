@@ -8,7 +8,7 @@ use crate::members;
 use crate::packets::{at, flight_of};
 use crate::wording::phrase::word;
 use quorum_base::SharedSort;
-use quorum_cluster::{Fact, TraceEvent};
+use quorum_cluster::{TraceEvent, TraceEventKind};
 use quorum_raft::quorum::majority;
 use quorum_raft::rules::Rule;
 use quorum_raft::{Envelope, Event, Index, Message, Node, NodeId, ProgressState, Role, Term};
@@ -44,7 +44,7 @@ impl Why {
     fn origin(&mut self, case: &Case, life: &Life) {
         if let Some(id) = life.operation {
             let called = case
-                .last(&|fact| matches!(fact, Fact::Called { operation, .. } if *operation == id));
+                .last(&|fact| matches!(fact, TraceEventKind::Called { operation, .. } if *operation == id));
             let told = called.and_then(|called| case.fact(called));
             self.add(told.map(|told| told.about(Topic::Operation(id))));
         }
@@ -90,7 +90,7 @@ impl Why {
         let up_to = case
             .step(committed.step)
             .find_map(|event| match event.fact {
-                Fact::Learned {
+                TraceEventKind::Learned {
                     member,
                     event: Event::Committed { index },
                 } if member == leader => Some(index),
@@ -137,7 +137,7 @@ impl Why {
         let elected = case
             .marked(&|what| matches!(what, Happening::Elected(_, term) if Some(*term) == other));
         if let Some(at) = elected {
-            let led = |fact: &Fact| {
+            let led = |fact: &TraceEventKind| {
                 leader::role_of(fact).is_some_and(|(_, role, _)| role == Role::Leader)
             };
             self.tell(case, case.around(at).last(&led));
@@ -152,14 +152,13 @@ impl Why {
         let is_later =
             |event: &&TraceEvent| life.proposed.is_none_or(|(_, at)| at.step < event.step);
         let dropped = case.recent(&|fact| {
-            matches!(fact, Fact::Learned { event: Event::Truncated { from, to }, .. }
+            matches!(fact, TraceEventKind::Learned { event: Event::Truncated { from, to }, .. }
                 if (*from..=*to).contains(&life.index))
         });
         let dropped = dropped.filter(is_later);
         self.tell(case, dropped);
         if dropped.is_none() {
-            let lost =
-                |fact: &Fact| matches!(fact, Fact::Crashed { lost_writes, .. } if *lost_writes > 0);
+            let lost = |fact: &TraceEventKind| matches!(fact, TraceEventKind::Crashed { lost_writes, .. } if *lost_writes > 0);
             self.tell(case, case.recent(&lost).filter(is_later));
         }
         // After a violation (a rule is off, or a disk was replaced), it may have been committed.
@@ -267,7 +266,7 @@ pub(super) fn voters_then(case: &Case, leader: NodeId, step: u64) -> Vec<NodeId>
     }
     let mut before = case.back().filter(|event| event.step < step);
     let voters = before.find_map(|event| match &event.fact {
-        Fact::Learned {
+        TraceEventKind::Learned {
             member,
             event: Event::ConfChanged { conf },
         } if *member == leader => Some(conf.voters.clone()),

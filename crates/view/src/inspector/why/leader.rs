@@ -6,7 +6,7 @@ use crate::members::{campaigner, leading, next_timeout, unfinished_write, voters
 use crate::packets::at;
 use crate::quorums::best_placed;
 use crate::wording::phrase::word;
-use quorum_cluster::{Fact, TICK_US, TraceEvent};
+use quorum_cluster::{TICK_US, TraceEvent, TraceEventKind};
 use quorum_raft::quorum::majority;
 use quorum_raft::rules::Rule;
 use quorum_raft::{Ballot, Event, Node, NodeId, Role, RoleReason, Term, VoteRefusal, VoteVerdict};
@@ -38,9 +38,9 @@ fn leads(case: &Case, leader: &Node) -> Why {
     // It may have been elected long ago.
     let elected = case.marked(&|what| *what == Happening::Elected(id, term));
     let case = &case.around(elected.unwrap_or(case.session.position()));
-    let campaign = |fact: &Fact| role_of(fact) == Some((id, Role::Candidate, term));
-    let votes = |fact: &Fact| match fact {
-        Fact::Learned { member, event } if *member == id => match event {
+    let campaign = |fact: &TraceEventKind| role_of(fact) == Some((id, Role::Candidate, term));
+    let votes = |fact: &TraceEventKind| match fact {
+        TraceEventKind::Learned { member, event } if *member == id => match event {
             Event::VoteCounted { verdict, pre, .. } => !pre && *verdict == VoteVerdict::Granted,
             Event::RoleChanged { term: changed, .. } => *changed == term,
             _ => false,
@@ -68,7 +68,7 @@ fn leads(case: &Case, leader: &Node) -> Why {
 /// Why it was this member that campaigned: its timer ran out before those of the others. `None` if it was told to.
 fn first_timer(case: &Case, id: NodeId, campaign: &TraceEvent) -> Option<Reason> {
     let ran_out = case.last(&|fact| {
-        matches!(fact, Fact::Learned { member, event: Event::RoleChanged { reason, .. } }
+        matches!(fact, TraceEventKind::Learned { member, event: Event::RoleChanged { reason, .. } }
             if (*member, *reason) == (id, RoleReason::ElectionTimeout))
     })?;
     let raft = &case.world.options().raft;
@@ -106,9 +106,9 @@ fn silent(case: &Case, campaign: &TraceEvent) -> Option<Reason> {
 }
 
 /// The member, its new role and its term, if the fact is a change of role.
-pub(super) fn role_of(fact: &Fact) -> Option<(NodeId, Role, Term)> {
+pub(super) fn role_of(fact: &TraceEventKind) -> Option<(NodeId, Role, Term)> {
     match fact {
-        Fact::Learned {
+        TraceEventKind::Learned {
             member,
             event: Event::RoleChanged { role, term, .. },
         } => Some((*member, *role, *term)),
@@ -137,7 +137,8 @@ impl Why {
             self.say(None, key!("why.leader.never"), &[]);
             return;
         };
-        let led = |fact: &Fact| role_of(fact).filter(|(_, role, _)| *role == Role::Leader);
+        let led =
+            |fact: &TraceEventKind| role_of(fact).filter(|(_, role, _)| *role == Role::Leader);
         let elected = case.around(at).last(&|fact| led(fact).is_some());
         let leader = elected.and_then(|event| led(&event.fact));
         self.tell(case, elected);
@@ -235,7 +236,7 @@ impl Why {
     fn timers(&mut self, case: &Case) {
         let changed = case.last(&|fact| role_of(fact).is_some());
         let split = changed.filter(|event| {
-            matches!(&event.fact, Fact::Learned { event: Event::RoleChanged { reason, .. }, .. }
+            matches!(&event.fact, TraceEventKind::Learned { event: Event::RoleChanged { reason, .. }, .. }
                 if *reason == RoleReason::ElectionLost)
         });
         self.tell(case, split);
@@ -248,9 +249,9 @@ impl Why {
 }
 
 /// Whether a fact ends a leadership of this member.
-fn concerns(fact: &Fact, leader: NodeId) -> bool {
+fn concerns(fact: &TraceEventKind, leader: NodeId) -> bool {
     match fact {
-        Fact::Crashed { member, .. } => *member == leader,
+        TraceEventKind::Crashed { member, .. } => *member == leader,
         _ => role_of(fact).is_some_and(|(member, ..)| member == leader),
     }
 }
@@ -262,8 +263,8 @@ pub(super) fn refusal<'a>(
     term: Term,
     pre: bool,
 ) -> Option<(&'a TraceEvent, VoteRefusal)> {
-    let wanted = |fact: &Fact| match fact {
-        Fact::Learned {
+    let wanted = |fact: &TraceEventKind| match fact {
+        TraceEventKind::Learned {
             member,
             event:
                 Event::VoteRefused {

@@ -9,7 +9,7 @@ use super::leader::role_of;
 use crate::packets::at;
 use crate::wording::phrase::word;
 use quorum_base::SharedSort;
-use quorum_cluster::{Action, Fact, Operation, TICK_US, TraceEvent};
+use quorum_cluster::{Action, Operation, TICK_US, TraceEvent, TraceEventKind};
 use quorum_kv::Request;
 use quorum_raft::quorum::majority;
 use quorum_raft::rules::Rule;
@@ -47,7 +47,7 @@ pub(super) fn explain(case: &Case, read: &Operation, called: u64) -> Option<Leas
     // The leader confirms it first, and then perhaps the member that has asked the leader.
     let since = || case.back().take_while(|event| event.step >= called);
     let confirmed = since().filter_map(|event| match &event.fact {
-        Fact::Learned {
+        TraceEventKind::Learned {
             member,
             event: Event::ReadConfirmed { read: asked, .. },
         } if asked.node == read.member => Some((event, *member, *asked)),
@@ -55,7 +55,7 @@ pub(super) fn explain(case: &Case, read: &Operation, called: u64) -> Option<Leas
     });
     let (event, leader, asked) = confirmed.last()?;
     // A read that waits for a round of heartbeats needs no lease.
-    let waits = |event: &TraceEvent| matches!(event.fact, Fact::Learned { event: Event::ReadWaits { read }, .. } if read == asked);
+    let waits = |event: &TraceEvent| matches!(event.fact, TraceEventKind::Learned { event: Event::ReadWaits { read }, .. } if read == asked);
     if since().any(waits) {
         return None;
     }
@@ -68,7 +68,7 @@ pub(super) fn explain(case: &Case, read: &Operation, called: u64) -> Option<Leas
     relied.extend(clocks(case, leader, event.time));
     let off = RULES.into_iter().find(|rule| !raft.rules.is_on(*rule));
     // Set forward, the clock of a voter ends its promise; set back, that of the leader prolongs the lease.
-    let was_set = |fact: &Fact| matches!(acted(fact), Some(Action::JumpClock { member, by_us }) if (*member == leader) == (*by_us < 0));
+    let was_set = |fact: &TraceEventKind| matches!(acted(fact), Some(Action::JumpClock { member, by_us }) if (*member == leader) == (*by_us < 0));
     let facts = case.back().skip_while(|fact| fact.step >= called);
     let during = facts.take_while(|fact| fact.time >= began);
     let set = during.filter(|event| was_set(&event.fact));
@@ -98,14 +98,14 @@ fn elected(case: &Case, step: u64) -> Option<(NodeId, Option<Reason>)> {
 /// When the lease began and ended on which a leader relied in this event: it counts from the latest heartbeat that a
 /// majority had answered.
 fn lease(case: &Case, leader: NodeId, event: &TraceEvent) -> Option<(SimTime, SimTime)> {
-    let voters = case.world.conf().voters;
+    let voters = case.world.conf_state().voters;
     let before = || {
         let facts = case.back().skip_while(|fact| fact.step >= event.step);
         facts.take(LOOK_BACK)
     };
     let mut answered: Vec<(NodeId, u64)> = Vec::new();
     for event in before() {
-        if let Fact::Delivered { packet, .. } = &event.fact
+        if let TraceEventKind::Delivered { packet, .. } = &event.fact
             && let Some(envelope) = envelope(packet)
             && let Message::HeartbeatResponse { sent_at, .. } = envelope.message
             && envelope.to == leader
@@ -122,7 +122,7 @@ fn lease(case: &Case, leader: NodeId, event: &TraceEvent) -> Option<(SimTime, Si
     // The leader itself is one of the majority.
     let (_, since) = answered.get(majority(voters.len()).checked_sub(2)?)?;
     let is_heartbeat = |event: &&TraceEvent| {
-        matches!(&event.fact, Fact::Sent { packet, .. } if envelope(packet).is_some_and(|envelope| {
+        matches!(&event.fact, TraceEventKind::Sent { packet, .. } if envelope(packet).is_some_and(|envelope| {
             envelope.from == leader
                 && matches!(envelope.message, Message::Heartbeat { sent_at, .. } if sent_at == *since)
         }))
@@ -137,7 +137,7 @@ fn lease(case: &Case, leader: NodeId, event: &TraceEvent) -> Option<(SimTime, Si
 fn clocks(case: &Case, leader: NodeId, then: SimTime) -> Vec<Reason> {
     let drift = case.world.options().raft.clock_drift_permille;
     let own = speed(case, leader, then);
-    let voters = case.world.conf().voters.into_iter();
+    let voters = case.world.conf_state().voters.into_iter();
     let speeds = voters.map(|voter| (voter, speed(case, voter, then)));
     let fast = speeds.filter(|(_, speed)| speed * (1_000 - drift) > own * 1_000);
     let told = fast.map(|(voter, speed)| {

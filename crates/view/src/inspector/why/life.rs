@@ -5,7 +5,7 @@ use crate::attempts::operation;
 use crate::members::{entry, last_index, stored_index, term_of};
 use crate::packets::at;
 use crate::wording::labels::{call_line, command_line};
-use quorum_cluster::{self as cluster, Fact, Member, Operation, OperationId};
+use quorum_cluster::{self as cluster, Member, Operation, OperationId, TraceEventKind};
 use quorum_raft::{Event, Index, NodeId, Payload, Role, Term};
 use quorum_timeline::{Fate, Position, Session};
 
@@ -206,19 +206,19 @@ impl<'a> Reading<'a> {
     fn read(&mut self, case: &Case) {
         for event in case.back() {
             let at = at(event);
-            if let Fact::Learned { member, event } = &event.fact
+            if let TraceEventKind::Learned { member, event } = &event.fact
                 && self.learned(*member, event, at)
             {
                 break;
             }
             match &event.fact {
-                Fact::Synced {
+                TraceEventKind::Synced {
                     member,
                     entries: Some((first, last)),
                 } if (*first..=*last).contains(&self.life.index) => {
                     self.note(*member, |copy| copy.stored = Some(at));
                 }
-                Fact::Applied {
+                TraceEventKind::Applied {
                     member,
                     index,
                     operation,
@@ -227,7 +227,7 @@ impl<'a> Reading<'a> {
                     self.life.operation = self.life.operation.or(*operation);
                     self.always(*member, |copy| copy.applied = Some(at));
                 }
-                Fact::Crashed {
+                TraceEventKind::Crashed {
                     member,
                     lost_writes: 1..,
                 } => self.doubtful.push(*member),

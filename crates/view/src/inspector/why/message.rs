@@ -6,7 +6,7 @@ use super::{Tone, Topic, Why};
 use crate::frame::Span;
 use crate::packets::{at, ends_of, flight_of, vote_of};
 use crate::wording::phrase::word;
-use quorum_cluster::{Address, Fact, LossReason, Packet, TraceEvent};
+use quorum_cluster::{Address, LossReason, Packet, TraceEvent, TraceEventKind};
 use quorum_raft::Message;
 use quorum_raft::rules::Rule;
 use quorum_sim::FlightId;
@@ -16,7 +16,7 @@ use quorum_words::key;
 const CONSEQUENCES: usize = 6;
 
 pub(super) fn why(case: &Case, flight: FlightId) -> Why {
-    let is_sending = |fact: &Fact| matches!(fact, Fact::Sent { flight: id, .. } | Fact::Duplicated { flight: id, .. } if *id == flight);
+    let is_sending = |fact: &TraceEventKind| matches!(fact, TraceEventKind::Sent { flight: id, .. } | TraceEventKind::Duplicated { flight: id, .. } if *id == flight);
     let way = MessageFate::of(case, case.recent(&is_sending));
     let sent = way.sent.map(|sent| &sent.fact);
     let message = sent.and_then(|sent| Some((ends_of(sent)?, flight_of(sent)?)));
@@ -36,11 +36,11 @@ pub(super) fn why(case: &Case, flight: FlightId) -> Why {
         sent.topic = about(packet);
     }
     match way.end.map(|end| (end, &end.fact)) {
-        Some((end, Fact::Delivered { .. })) => {
+        Some((end, TraceEventKind::Delivered { .. })) => {
             why.tone = Tone::Good;
             why.consequences(case, end);
         }
-        Some((_, Fact::Lost { reason, .. })) => {
+        Some((_, TraceEventKind::Lost { reason, .. })) => {
             why.tone = Tone::Bad;
             let is_barred = matches!(reason, LossReason::Cut | LossReason::ReceiverCrashed);
             if let (Address::Member(from), Address::Member(to), true) = (from, to, is_barred) {
@@ -89,8 +89,12 @@ impl Why {
     /// Adds what happened in the step in which the message arrived.
     fn consequences(&mut self, case: &Case, arrival: &TraceEvent) {
         let facts = case.step(arrival.step);
-        let learned =
-            facts.filter(|e| matches!(e.fact, Fact::Learned { .. } | Fact::Returned { .. }));
+        let learned = facts.filter(|e| {
+            matches!(
+                e.fact,
+                TraceEventKind::Learned { .. } | TraceEventKind::Returned { .. }
+            )
+        });
         let learned: Vec<&TraceEvent> = learned.collect();
         for event in learned.iter().rev().take(CONSEQUENCES) {
             self.tell(case, Some(event));

@@ -8,7 +8,7 @@ use super::{
 use crate::frame::Span;
 use crate::members::{leading, nodes};
 use crate::wording::describe::NEWS_US;
-use quorum_cluster::{Fact, Member, Outcome, TraceEvent};
+use quorum_cluster::{Member, Outcome, TraceEvent, TraceEventKind};
 use quorum_raft::{Ballot, Event, Index, Role};
 use quorum_timeline::{Happening, Session};
 
@@ -69,7 +69,7 @@ pub fn present(session: &Session) -> Topic {
     let wrong = violation(&case).or_else(|| case.world.members().find_map(failed));
     let leader = leading(case.world);
     let open = leader.is_some_and(|leader| leader.commit_index() < leader.last_index());
-    let committed = |fact: &Fact| matches!(fact, Fact::Learned { event, .. } if matches!(event, Event::Committed { .. }));
+    let committed = |fact: &TraceEventKind| matches!(fact, TraceEventKind::Learned { event, .. } if matches!(event, Event::Committed { .. }));
     let since = session.now().0.saturating_sub(NEWS_US);
     let is_news = |event: &TraceEvent| event.time.0 >= since;
     let writes = open || case.recent(&committed).is_some_and(is_news);

@@ -13,7 +13,7 @@ use crate::wording::names::duration;
 use crate::wording::phrase::{phrase, word};
 use quorum_base::SharedSort;
 use quorum_cluster::{
-    Action, Call, ClientError, Fact, Operation, OperationId, Outcome, Packet, TraceEvent,
+    Action, Call, ClientError, Operation, OperationId, Outcome, Packet, TraceEvent, TraceEventKind,
 };
 use quorum_kv::{Request, Revision};
 use quorum_raft::rules::Rule;
@@ -37,7 +37,7 @@ fn question(case: &Case, operation: &Operation, old: bool) -> Why {
         Some(Outcome::Failed(_)) if is_retried(case.session, operation) => {
             (key!("why.operation.retried?"), Tone::Open)
         }
-        Some(Outcome::Failed(error)) if error.is_certain() => {
+        Some(Outcome::Failed(error)) if error.is_definite_failure() => {
             (key!("why.operation.failed?"), Tone::Bad)
         }
         Some(Outcome::Failed(_)) => (key!("why.operation.failed?"), Tone::Open),
@@ -83,10 +83,17 @@ pub(super) fn why(case: &Case, id: OperationId) -> Why {
     if let Some(stale) = &old {
         why.chain.extend(stale.before.iter().cloned());
     }
-    let find = |is: fn(&Fact) -> bool| facts.iter().copied().find(|event| is(&event.fact));
-    why.tell(case, find(|fact| matches!(fact, Fact::Called { .. })));
+    let find =
+        |is: fn(&TraceEventKind) -> bool| facts.iter().copied().find(|event| is(&event.fact));
+    why.tell(
+        case,
+        find(|fact| matches!(fact, TraceEventKind::Called { .. })),
+    );
     let arrived = why.travel(case, &facts, |it| matches!(it, Packet::Request { .. }));
-    why.tell(case, find(|fact| matches!(fact, Fact::Held { .. })));
+    why.tell(
+        case,
+        find(|fact| matches!(fact, TraceEventKind::Held { .. })),
+    );
     if let Some(stale) = old {
         why.chain.extend(stale.answer);
         why.rule = stale.rule.and_then(|rule| case.rule(rule));
@@ -97,12 +104,15 @@ pub(super) fn why(case: &Case, id: OperationId) -> Why {
         }
     }
     why.travel(case, &facts, |it| matches!(it, Packet::Response { .. }));
-    if let Some(time) = case.world.next_try(id) {
+    if let Some(time) = case.world.next_retry_time(id) {
         let member = case.member(operation.member);
         let fills = [("member", member), ("time", word(time))];
         why.say(None, key!("why.operation.again"), &fills);
     }
-    why.tell(case, find(|fact| matches!(fact, Fact::Returned { .. })));
+    why.tell(
+        case,
+        find(|fact| matches!(fact, TraceEventKind::Returned { .. })),
+    );
     if is_retried(case.session, operation) {
         why.retried(case, operation);
     } else if let Some(Outcome::Failed(error)) = outcome {
@@ -120,10 +130,12 @@ fn is_local(operation: &Operation) -> bool {
 
 /// The facts that name the operation, oldest first.
 fn facts<'a>(case: &Case<'a>, id: OperationId) -> Vec<&'a TraceEvent> {
-    let called = |fact: &Fact| matches!(fact, Fact::Called { operation, .. } if *operation == id);
-    let about = |fact: &Fact| match fact {
-        Fact::Held { operation, .. } | Fact::Returned { operation, .. } => *operation == id,
-        Fact::Applied { operation, .. } => *operation == Some(id),
+    let called = |fact: &TraceEventKind| matches!(fact, TraceEventKind::Called { operation, .. } if *operation == id);
+    let about = |fact: &TraceEventKind| match fact {
+        TraceEventKind::Held { operation, .. } | TraceEventKind::Returned { operation, .. } => {
+            *operation == id
+        }
+        TraceEventKind::Applied { operation, .. } => *operation == Some(id),
         fact => flight_of(fact).is_some_and(|(_, packet)| carries(packet, id)),
     };
     case.since(&called, &about)
@@ -132,7 +144,8 @@ fn facts<'a>(case: &Case<'a>, id: OperationId) -> Vec<&'a TraceEvent> {
 /// The latest message among these facts for which `is` returns true, and what became of it.
 fn way<'a>(case: &Case<'a>, facts: &[&'a TraceEvent], is: fn(&Packet) -> bool) -> MessageFate<'a> {
     let mut latest = facts.iter().rev().copied();
-    let sent = latest.find(|e| matches!(&e.fact, Fact::Sent { packet, .. } if is(packet)));
+    let sent =
+        latest.find(|e| matches!(&e.fact, TraceEventKind::Sent { packet, .. } if is(packet)));
     MessageFate::of(case, sent)
 }
 
@@ -141,7 +154,7 @@ impl Why {
     fn travel(&mut self, case: &Case, facts: &[&TraceEvent], is: fn(&Packet) -> bool) -> bool {
         let way = way(case, facts, is);
         let end = way.end.map(|end| &end.fact);
-        let has_arrived = matches!(end, Some(Fact::Delivered { .. }));
+        let has_arrived = matches!(end, Some(TraceEventKind::Delivered { .. }));
         if !has_arrived {
             self.fate(case, way);
         }
@@ -200,7 +213,7 @@ impl Why {
         }
         self.fate(case, proposed);
         let dropped = case.recent(&|fact| {
-            matches!(fact, Fact::Learned { event, .. } if matches!(event, Event::Dropped { .. }))
+            matches!(fact, TraceEventKind::Learned { event, .. } if matches!(event, Event::Dropped { .. }))
         });
         let since = facts.first().map_or(0, |called| called.step);
         self.tell(case, dropped.filter(|event| event.step >= since));
@@ -291,7 +304,7 @@ impl Why {
         let case = &Case::new(case.session);
         self.replaced(case, life);
         let commits = |event: &&TraceEvent| {
-            matches!(event.fact, Fact::Learned { member: own, event: Event::Committed { index } }
+            matches!(event.fact, TraceEventKind::Learned { member: own, event: Event::Committed { index } }
                 if own == member && index >= life.index)
         };
         let committed = case.back().take(LOOK_BACK).filter(commits).last();
@@ -321,7 +334,7 @@ impl Why {
             .trace()
             .between(last.called, last.called.after(1));
         let called = then.find(
-            |event| matches!(event.fact, Fact::Called { operation, .. } if operation == last.id),
+            |event| matches!(event.fact, TraceEventKind::Called { operation, .. } if operation == last.id),
         );
         let retry = case.of(last.member, called.map(at), key);
         self.add(Some(retry.about(Topic::Operation(last.id))));
@@ -337,7 +350,7 @@ impl Why {
     ) {
         let was_applied = facts
             .iter()
-            .any(|it| matches!(it.fact, Fact::Applied { .. }));
+            .any(|it| matches!(it.fact, TraceEventKind::Applied { .. }));
         let fate = case
             .session
             .chronicle()
@@ -345,7 +358,7 @@ impl Why {
         // These never become entries.
         let is_logged = !matches!(*operation.call, Call::Defragment | Call::MoveLeader(_));
         let key = match fate {
-            _ if error.is_certain() => Some(key!("why.operation.certain")),
+            _ if error.is_definite_failure() => Some(key!("why.operation.certain")),
             _ if !operation.call.is_write() => None,
             _ if !is_logged => Some(key!("why.operation.unknown")),
             Some(Fate::Gone(_)) if was_applied => {
@@ -355,7 +368,7 @@ impl Why {
             _ if was_applied => Some(key!("why.operation.executed")),
             Some(Fate::Certain(_)) => Some(key!("why.operation.will-be")),
             Some(Fate::Open) => Some(key!("why.operation.open")),
-            None if case.world.is_under_way(operation.id) => Some(key!("why.operation.open")),
+            None if case.world.is_write_in_flight(operation.id) => Some(key!("why.operation.open")),
             Some(Fate::Gone(_)) | None => {
                 if fate.is_none() {
                     self.say(None, key!("why.operation.no-entry"), &[]);
@@ -437,7 +450,7 @@ fn stale(case: &Case, operation: &Operation, facts: &[&TraceEvent]) -> Option<St
         before.extend(case.fact(cut));
     }
     let answered = facts.iter().find(|event| {
-        matches!(&event.fact, Fact::Sent { packet, .. }
+        matches!(&event.fact, TraceEventKind::Sent { packet, .. }
             if matches!(**packet, Packet::Response { .. }))
     });
     let answered = answered.map(|event| at(event));
@@ -471,7 +484,7 @@ fn newer_before(case: &Case, step: u64, than: Revision) -> Option<(Position, Nod
     let before = case.back().filter(|event| event.step < step);
     let mut before = before.take(LOOK_BACK);
     before.find_map(|event| match event.fact {
-        Fact::Applied {
+        TraceEventKind::Applied {
             member, revision, ..
         } if revision > than => Some((at(event), member, revision)),
         _ => None,

@@ -3,7 +3,7 @@
 use super::case::{Case, acted};
 use super::{Tone, Why};
 use crate::frame::Span;
-use quorum_cluster::{Action, Fact};
+use quorum_cluster::{Action, TraceEventKind};
 use quorum_raft::NodeId;
 use quorum_raft::rules::Rule;
 use quorum_words::key;
@@ -40,8 +40,7 @@ pub(super) fn why(case: &Case, member: NodeId) -> Why {
         false => key!("why.start.promises"),
     };
     why.say(None, key, &name);
-    let refuses =
-        |fact: &Fact| matches!(fact, Fact::FailedToStart { member: id, .. } if *id == member);
+    let refuses = |fact: &TraceEventKind| matches!(fact, TraceEventKind::FailedToStart { member: id, .. } if *id == member);
     if case.recent(&refuses).is_none() {
         why.tone = Tone::Good;
     }

@@ -8,7 +8,7 @@ use crate::inspector::checks::{EvidenceView, evidence};
 use crate::inspector::operations::position;
 use crate::rules;
 use crate::wording::phrase::word;
-use quorum_cluster::{Action, Fact, Violation};
+use quorum_cluster::{Action, TraceEventKind, Violation};
 use quorum_timeline::{Happening, Mark};
 use quorum_words::key;
 
@@ -18,7 +18,7 @@ fn found(case: &Case, step: u64) -> Option<Violation> {
     let mark = case.session.chronicle().marks().iter().find(of_step)?;
     let facts = case.around(mark.at).step(step);
     let violations = facts.filter_map(|event| match &event.fact {
-        Fact::Violated(violation) => Some((**violation).clone()),
+        TraceEventKind::Violated(violation) => Some((**violation).clone()),
         _ => None,
     });
     violations.last()
@@ -27,8 +27,7 @@ fn found(case: &Case, step: u64) -> Option<Violation> {
 /// Whether the last answer was given by a lease that was wrong.
 fn lease_behind(case: &Case, seen: &[EvidenceView]) -> Option<Lease> {
     let read = operation(case.session.operations(), seen.last()?.operation?)?;
-    let is_it =
-        |fact: &Fact| matches!(fact, Fact::Called { operation, .. } if *operation == read.id);
+    let is_it = |fact: &TraceEventKind| matches!(fact, TraceEventKind::Called { operation, .. } if *operation == read.id);
     lease::explain(case, read, case.last(&is_it)?.step)
 }
 

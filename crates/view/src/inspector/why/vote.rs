@@ -7,7 +7,7 @@ use crate::frame::Span;
 use crate::packets::{CastVote, at, flight_of, vote_of};
 use crate::wording::describe::length;
 use crate::wording::phrase::word;
-use quorum_cluster::{Fact, Member, Packet, TraceEvent};
+use quorum_cluster::{Member, Packet, TraceEvent, TraceEventKind};
 use quorum_raft::rules::Rule;
 use quorum_raft::{Ballot, Event, Message, NodeId, Term, VoteRefusal};
 use quorum_words::key;
@@ -47,7 +47,7 @@ pub(super) fn why(case: &Case, (candidate, voter): (NodeId, NodeId), term: Term,
     let fills = names(case, (candidate, voter), term);
     let refused = refusal(case, (candidate, voter), term, pre);
     let granted = case.recent(&|fact| {
-        matches!(fact, Fact::Learned {
+        matches!(fact, TraceEventKind::Learned {
             member,
             event: Event::VoteGranted { candidate: to, term: for_term, pre: only_pre },
         } if (*member, *to, *for_term, *only_pre) == (voter, candidate, term, pre))
@@ -98,10 +98,13 @@ pub(super) struct MessageFate<'a> {
 impl<'a> MessageFate<'a> {
     pub fn of(case: &Case<'a>, sent: Option<&'a TraceEvent>) -> MessageFate<'a> {
         let flight = sent.and_then(|sent| Some(flight_of(&sent.fact)?.0));
-        let is_about = |fact: &Fact| flight_of(fact).map(|(id, _)| id) == flight;
+        let is_about = |fact: &TraceEventKind| flight_of(fact).map(|(id, _)| id) == flight;
         let end = flight.and_then(|_| case.last(&is_about));
         let is_end = |event: &&TraceEvent| {
-            !matches!(event.fact, Fact::Sent { .. } | Fact::Duplicated { .. })
+            !matches!(
+                event.fact,
+                TraceEventKind::Sent { .. } | TraceEventKind::Duplicated { .. }
+            )
         };
         MessageFate {
             sent,
@@ -125,7 +128,8 @@ fn message<'a>(
                 && vote_of(&e.message) == Some(vote)
         })
     };
-    let sent = case.recent(&|fact| matches!(fact, Fact::Sent { packet, .. } if about(packet)));
+    let sent =
+        case.recent(&|fact| matches!(fact, TraceEventKind::Sent { packet, .. } if about(packet)));
     MessageFate::of(case, sent)
 }
 
@@ -164,14 +168,14 @@ impl Why {
         reason: VoteRefusal,
     ) {
         // The cause precedes the refusal. Later events of the same kind, such as the next heartbeat, did not cause it.
-        let last = |is: &dyn Fn(&Fact) -> bool| {
+        let last = |is: &dyn Fn(&TraceEventKind) -> bool| {
             case.back()
                 .find(|event| event.step <= refused.step && is(&event.fact))
         };
         let member = |id| ("voter", case.member(id));
         let learned = |is: &dyn Fn(&Event) -> bool| {
             last(
-                &|fact| matches!(fact, Fact::Learned { member, event } if *member == voter && is(event)),
+                &|fact| matches!(fact, TraceEventKind::Learned { member, event } if *member == voter && is(event)),
             )
         };
         let rule = match reason {
@@ -223,7 +227,7 @@ impl Why {
             }
             VoteRefusal::LeaderIsAlive { leader } => {
                 let event = last(&|fact| match fact {
-                    Fact::Delivered { packet, .. } => {
+                    TraceEventKind::Delivered { packet, .. } => {
                         envelope(packet).is_some_and(|e| (e.from, e.to) == (leader, voter))
                     }
                     _ => false,
@@ -234,8 +238,9 @@ impl Why {
                 Rule::LeaderStickiness
             }
             VoteRefusal::MayHavePromised => {
-                let event =
-                    last(&|fact| matches!(fact, Fact::Started { member } if *member == voter));
+                let event = last(
+                    &|fact| matches!(fact, TraceEventKind::Started { member } if *member == voter),
+                );
                 self.tell(case, event);
                 Rule::RestartedVoterWaits
             }
@@ -256,10 +261,10 @@ impl Why {
             self.say(None, key!("why.vote.not-asked"), &fills);
         }
         self.fate(case, asked);
-        let is_arrival = |end: &&TraceEvent| matches!(end.fact, Fact::Delivered { .. });
+        let is_arrival = |end: &&TraceEvent| matches!(end.fact, TraceEventKind::Delivered { .. });
         if let Some(arrival) = asked.end.filter(is_arrival) {
             let ignored = case.recent(&|fact| {
-                matches!(fact, Fact::Learned { member, event: Event::StaleMessage { from, term: old } }
+                matches!(fact, TraceEventKind::Learned { member, event: Event::StaleMessage { from, term: old } }
                     if (*member, *from, *old) == (voter, candidate, term))
             });
             self.tell(case, ignored.filter(|event| event.step >= arrival.step));
@@ -283,7 +288,7 @@ impl Why {
                 told.topic = flight_of(&sent.fact).map(|(id, _)| Topic::Message(id));
             }
             self.add(told);
-        } else if let Fact::Sent { arrives, .. } = sent.fact {
+        } else if let TraceEventKind::Sent { arrives, .. } = sent.fact {
             let left = length(arrives.since(case.world.now()));
             self.say(None, key!("why.message.flies"), &[("time", word(left))]);
         }

@@ -41,7 +41,8 @@ impl Oracle {
         let before = self.committed.len();
         for member in world.members() {
             for index in (1..=last_index(member).0).map(Index) {
-                if let Some(id) = OperationId::of(&entry(member, index).unwrap().payload) {
+                if let Some(id) = OperationId::from_payload(&entry(member, index).unwrap().payload)
+                {
                     self.appended.insert(id);
                     if index <= member.commit_index() {
                         self.committed.insert(id);
@@ -135,7 +136,7 @@ impl Oracle {
             if value.is_stale {
                 let entries = node.unwrap().entries(..=node.unwrap().applied_index());
                 let applied: Vec<_> = entries
-                    .filter_map(|it| OperationId::of(&it.payload))
+                    .filter_map(|it| OperationId::from_payload(&it.payload))
                     .collect();
                 let mut acknowledged = writes
                     .iter()
@@ -240,7 +241,8 @@ fn play_run(seed: u64) -> BTreeSet<String> {
         fixture.restart(member.0);
         oracle.check(&mut fixture);
     }
-    let is_busy = |world: &World| !has_settled(world) || world.waiting().next().is_some();
+    let is_busy =
+        |world: &World| !has_settled(world) || world.pending_operations().next().is_some();
     while is_busy(fixture.session.world()) {
         oracle.play(&mut fixture, 200_000);
     }

@@ -227,7 +227,7 @@ fn writing_on_both_sides_at_once_is_explained_and_never_resent() {
     assert_eq!(fixture.row("bob").state_text(), "No majority");
     assert_eq!(fixture.replication().meters[0].state, MeterState::NoQuorum);
 
-    fixture.step_until(|it| it.session.world().takes_writes());
+    fixture.step_until(|it| it.session.world().is_write_available());
     assert_eq!(fixture.status().retry, Some(A));
     assert!(
         fixture
@@ -286,7 +286,7 @@ fn replaced_leader_is_stale_and_each_side_has_a_meter() {
     fixture.write(B).unwrap();
     fixture.session.advance(1_000_000);
     fixture.act(Action::TimeOutNow { member: NodeId(5) });
-    fixture.step_until(|it| it.session.world().takes_writes());
+    fixture.step_until(|it| it.session.world().is_write_available());
     let replication = fixture.replication();
     assert!(replication.value(NodeId(3)).unwrap().is_stale_leader);
     let captions = replication.meters.iter().map(|meter| meter.caption(true));
@@ -330,7 +330,7 @@ fn election_counts_pre_votes_and_then_votes() {
         Some("joe")
     );
     let mut subjects = Vec::new();
-    while !fixture.session.world().takes_writes() {
+    while !fixture.session.world().is_write_available() {
         fixture.session.step();
         subjects.extend(
             fixture

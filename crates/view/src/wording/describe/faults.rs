@@ -5,8 +5,8 @@ use super::super::names::decimal;
 use super::{Fill, Words};
 use Fill::{Actor, Code, Member, Word};
 use quorum_cluster::{
-    Action, Address, ClientId, DataChange, Fact, Fault, LinkFault, Links, MemberFault,
-    MessageFault, Signal, WaitReason,
+    Action, Address, ClientId, DataChange, Fault, LinkFault, Links, MemberFault, MessageFault,
+    Signal, TraceEventKind, WaitReason,
 };
 use quorum_raft::NodeId;
 use quorum_words::{Key, key, tell};
@@ -33,13 +33,13 @@ impl Words<'_> {
     }
 
     /// Describes the effect of a fault. Returns whether it is important, or `None` if the fact is none.
-    pub(crate) fn fault(&mut self, fact: &Fact) -> Option<bool> {
+    pub(crate) fn fault(&mut self, fact: &TraceEventKind) -> Option<bool> {
         match fact {
-            Fact::Duplicated { .. } => {
+            TraceEventKind::Duplicated { .. } => {
                 self.of_message(key!("said.doubled"), fact);
                 return Some(false);
             }
-            Fact::Waiting { reason, .. } => {
+            TraceEventKind::Waiting { reason, .. } => {
                 let key = match reason {
                     WaitReason::LinkHeld => key!("said.waits-link"),
                     WaitReason::Hand => key!("said.waits-hand"),
@@ -49,16 +49,16 @@ impl Words<'_> {
                 self.of_message(key, fact);
                 return Some(*reason == WaitReason::Hand);
             }
-            Fact::Torn { member } => self.of(key!("said.torn"), *member),
-            Fact::Repaired { member } => self.of(key!("said.repaired"), *member),
-            Fact::FailedToStart { member, error } => {
+            TraceEventKind::Torn { member } => self.of(key!("said.torn"), *member),
+            TraceEventKind::Repaired { member } => self.of(key!("said.repaired"), *member),
+            TraceEventKind::FailedToStart { member, error } => {
                 let fills = [("member", Member(*member)), ("error", Code(error))];
                 self.say(key!("said.failed-to-start"), &fills);
             }
-            Fact::Ended { action } => {
+            TraceEventKind::Ended { action } => {
                 self.say(key!("said.ended"), &[("what", Fill::Action(action))])
             }
-            Fact::Refused { action, reason } => {
+            TraceEventKind::Refused { action, reason } => {
                 // The trace has the reason as a text, which is quoted.
                 let fills = [("what", Fill::Action(action)), ("reason", Code(reason))];
                 self.say(key!("said.impossible"), &fills);
@@ -127,7 +127,7 @@ impl Words<'_> {
                 let key = match signal {
                     Signal::Stop => key!("said.client-paused"),
                     Signal::Continue => key!("said.client-resumed"),
-                    Signal::Kill if action.worker().is_some() => key!("said.worker-crashed"),
+                    Signal::Kill if action.target_worker().is_some() => key!("said.worker-crashed"),
                     Signal::Kill => key!("said.client-killed"),
                 };
                 self.say(key, &[("client", Actor(Address::Client(*client)))]);
@@ -330,7 +330,7 @@ mod tests {
         let event = TraceEvent {
             time: SimTime(0),
             step: 1,
-            fact: Fact::Acted(Box::new(action)),
+            fact: TraceEventKind::Acted(Box::new(action)),
         };
         let described = Names::default()
             .describe(&event, &|_| quorum_raft::Term(1))

@@ -9,7 +9,9 @@ use super::labels::{call_line, client_name, response_lines};
 use crate::frame::Span;
 use crate::member_names::Names;
 use crate::packets::{ends_of, flight_of};
-use quorum_cluster::{Action, Address, Fact, Links, LossReason, Outcome, Packet, TraceEvent};
+use quorum_cluster::{
+    Action, Address, Links, LossReason, Outcome, Packet, TraceEvent, TraceEventKind,
+};
 use quorum_raft::{Index, Message, NodeId, Term};
 use quorum_timeline::Session;
 use quorum_words::{Key, Piece, key, pieces, say, tell};
@@ -46,7 +48,7 @@ impl Names {
     /// Describes an event of `session`. Unlike [`Names::describe`], it knows whether a client retries after an error.
     pub(crate) fn describe_in(&self, session: &Session, event: &TraceEvent) -> Option<Described> {
         let term_of = |id| crate::members::term_of(session.world(), id);
-        if let Fact::Returned {
+        if let TraceEventKind::Returned {
             operation,
             outcome: Outcome::Failed(error),
             ..
@@ -173,7 +175,7 @@ impl<'a> Words<'a> {
     }
 
     /// A sentence about the message that a fact is about.
-    pub(crate) fn of_message(&mut self, key: Key, fact: &Fact) {
+    pub(crate) fn of_message(&mut self, key: Key, fact: &TraceEventKind) {
         let (Some((from, to)), Some((_, packet))) = (ends_of(fact), flight_of(fact)) else {
             return;
         };
@@ -188,11 +190,11 @@ impl<'a> Words<'a> {
     }
 
     /// Adds the sentence for a fact. Returns whether it is a major one; `None` if it needs no sentence.
-    pub(crate) fn fact(&mut self, fact: &Fact) -> Option<bool> {
+    pub(crate) fn fact(&mut self, fact: &TraceEventKind) -> Option<bool> {
         match fact {
-            Fact::Acted(action) => return self.action(action),
-            Fact::Started { member } => self.of(key!("said.started"), *member),
-            Fact::Crashed {
+            TraceEventKind::Acted(action) => return self.action(action),
+            TraceEventKind::Started { member } => self.of(key!("said.started"), *member),
+            TraceEventKind::Crashed {
                 member,
                 lost_writes,
             } => {
@@ -204,17 +206,17 @@ impl<'a> Words<'a> {
                 self.about(key, *member, *member, lost_writes);
                 return Some(true);
             }
-            Fact::Sent { .. } => self.of_message(key!("said.sent"), fact),
-            Fact::Delivered { packet, .. } => {
+            TraceEventKind::Sent { .. } => self.of_message(key!("said.sent"), fact),
+            TraceEventKind::Delivered { packet, .. } => {
                 self.of_message(key!("said.delivered"), fact);
                 return Some(matches!(&**packet, Packet::Raft(e) if matters(&e.message)));
             }
-            Fact::Lost { reason, .. } => {
+            TraceEventKind::Lost { reason, .. } => {
                 let (_, key) = lost(*reason);
                 self.of_message(key, fact);
             }
-            Fact::Learned { member, event } => return self.learned(*member, event),
-            Fact::Wrote {
+            TraceEventKind::Learned { member, event } => return self.learned(*member, event),
+            TraceEventKind::Wrote {
                 member,
                 entries: written,
                 ..
@@ -222,7 +224,7 @@ impl<'a> Words<'a> {
                 let what = entries(*written);
                 self.about(key!("said.wrote"), *member, *member, &what);
             }
-            Fact::Synced {
+            TraceEventKind::Synced {
                 member,
                 entries: synced,
             } => {
@@ -232,7 +234,7 @@ impl<'a> Words<'a> {
                 };
                 self.about(key, *member, *member, &entries(*synced));
             }
-            Fact::Applied {
+            TraceEventKind::Applied {
                 member,
                 index,
                 operation,
@@ -249,7 +251,7 @@ impl<'a> Words<'a> {
                 ];
                 self.say(key, &fills);
             }
-            Fact::Called {
+            TraceEventKind::Called {
                 client,
                 member,
                 call,
@@ -263,11 +265,11 @@ impl<'a> Words<'a> {
                 self.say(key!("said.called"), &fills);
                 return Some(true);
             }
-            Fact::Held { member, .. } => {
+            TraceEventKind::Held { member, .. } => {
                 self.of(key!("said.keeps-request"), *member);
                 return Some(true);
             }
-            Fact::Returned {
+            TraceEventKind::Returned {
                 client, outcome, ..
             } => {
                 let (key, answer) = match outcome {
@@ -284,7 +286,7 @@ impl<'a> Words<'a> {
                 self.say(key, &fills);
                 return Some(true);
             }
-            Fact::Violated(violation) => {
+            TraceEventKind::Violated(violation) => {
                 self.text(&self.names.wording(&**violation));
                 return Some(true);
             }

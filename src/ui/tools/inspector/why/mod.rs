@@ -223,7 +223,7 @@ pub fn entry(index: Index, run: &Run) -> Option<Topic> {
     let terms = world.members().filter_map(|member| {
         let entry = match member.server() {
             Some(server) => server.node().entry(index),
-            None => member.stored().entry(index),
+            None => member.persistent_state().entry(index),
         };
         Some((Some(member.id()) == leader, entry?.term))
     });

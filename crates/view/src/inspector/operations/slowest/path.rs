@@ -8,7 +8,7 @@ use super::Cause;
 use super::spent::Spent;
 use crate::members::unfinished_write;
 use crate::packets::carries;
-use quorum_cluster::{Address, Fact, Operation, Packet, TraceEvent, WaitReason};
+use quorum_cluster::{Address, Operation, Packet, TraceEvent, TraceEventKind, WaitReason};
 use quorum_raft::{Event, NodeId};
 use quorum_sim::{FlightId, SimTime};
 use quorum_timeline::{Happening, Session};
@@ -51,15 +51,15 @@ impl Path<'_> {
         let (mut since, mut waits) = (self.operation.called, Some(Cause::Network));
         for event in self.facts {
             let next = match &event.fact {
-                Fact::Sent { packet, .. } if carries(packet, id) => Some(Cause::Network),
-                Fact::Lost { packet, .. } if carries(packet, id) => Some(Cause::Lost),
-                Fact::Waiting {
+                TraceEventKind::Sent { packet, .. } if carries(packet, id) => Some(Cause::Network),
+                TraceEventKind::Lost { packet, .. } if carries(packet, id) => Some(Cause::Lost),
+                TraceEventKind::Waiting {
                     packet,
                     to: Address::Member(member),
                     reason: WaitReason::Paused | WaitReason::Busy,
                     ..
                 } if carries(packet, id) => Some(Cause::Process(*member)),
-                Fact::Delivered { packet, to, .. } if carries(packet, id) => match to {
+                TraceEventKind::Delivered { packet, to, .. } if carries(packet, id) => match to {
                     Address::Member(_) => {
                         arrived = arrived.or(Some(event.time));
                         None
@@ -67,8 +67,8 @@ impl Path<'_> {
                     // If the client goes on waiting, this was no answer that helped.
                     Address::Client(_) => Some(Cause::Retry),
                 },
-                Fact::Held { operation, .. } if *operation == id => Some(Cause::Leader),
-                Fact::Learned {
+                TraceEventKind::Held { operation, .. } if *operation == id => Some(Cause::Leader),
+                TraceEventKind::Learned {
                     member,
                     event:
                         Event::RoleChanged {
@@ -89,8 +89,8 @@ impl Path<'_> {
     }
 
     /// Whether a member sends the answer here.
-    fn answers(&self, fact: &Fact) -> bool {
-        let Fact::Sent { packet, .. } = fact else {
+    fn answers(&self, fact: &TraceEventKind) -> bool {
+        let TraceEventKind::Sent { packet, .. } = fact else {
             return false;
         };
         matches!(&**packet, Packet::Response { operation, .. } if *operation == self.operation.id)
@@ -107,7 +107,7 @@ impl Path<'_> {
             let of_step = facts[first..].iter().take_while(|event| event.step == step);
             let cause = { of_step }.find(|event| is_cause(&event.fact, member));
             let began = match cause.map(|event| &event.fact) {
-                Some(Fact::Delivered {
+                Some(TraceEventKind::Delivered {
                     flight, from, sent, ..
                 }) => {
                     let queued = self.queued(first, *flight);
@@ -120,9 +120,9 @@ impl Path<'_> {
                     member = *sender;
                     self.last(first, |fact| is_sending(fact, *flight))
                 }
-                Some(Fact::Synced { entries, .. }) => {
+                Some(TraceEventKind::Synced { entries, .. }) => {
                     let began = self.last(first, |fact| {
-                        matches!(fact, Fact::Wrote { member: of, entries: written, .. }
+                        matches!(fact, TraceEventKind::Wrote { member: of, entries: written, .. }
                             if *of == member && written == entries)
                     });
                     let since = began.map_or(self.operation.called, |at| facts[at].time);
@@ -135,7 +135,7 @@ impl Path<'_> {
                         .give(since, until.min(now), Cause::Process(member));
                     self.last(
                         first,
-                        |fact| matches!(fact, Fact::Synced { member: of, .. } if *of == member),
+                        |fact| matches!(fact, TraceEventKind::Synced { member: of, .. } if *of == member),
                     )
                 }
                 _ => None,
@@ -148,7 +148,7 @@ impl Path<'_> {
     }
 
     /// The index of the last fact before `before` for which `is` is true.
-    fn last(&self, before: usize, is: impl Fn(&Fact) -> bool) -> Option<usize> {
+    fn last(&self, before: usize, is: impl Fn(&TraceEventKind) -> bool) -> Option<usize> {
         self.facts[..before]
             .iter()
             .rposition(|event| is(&event.fact))
@@ -157,7 +157,7 @@ impl Path<'_> {
     /// When a message arrived at a process that was paused or busy.
     fn queued(&self, before: usize, wanted: FlightId) -> Option<SimTime> {
         let at = self.last(before, |fact| {
-            matches!(fact, Fact::Waiting { flight, reason: WaitReason::Paused | WaitReason::Busy, .. }
+            matches!(fact, TraceEventKind::Waiting { flight, reason: WaitReason::Paused | WaitReason::Busy, .. }
                 if *flight == wanted)
         });
         at.map(|at| self.facts[at].time)
@@ -166,15 +166,15 @@ impl Path<'_> {
     /// From when until when the latest message waited for this process, because it was paused or busy.
     fn had_no_time(&self, before: usize, member: NodeId) -> Option<(SimTime, SimTime)> {
         let at = self.last(before, |fact| {
-            matches!(fact, Fact::Waiting { to, reason: WaitReason::Paused | WaitReason::Busy, .. }
+            matches!(fact, TraceEventKind::Waiting { to, reason: WaitReason::Paused | WaitReason::Busy, .. }
                 if *to == Address::Member(member))
         })?;
-        let Fact::Waiting { flight: waited, .. } = &self.facts[at].fact else {
+        let TraceEventKind::Waiting { flight: waited, .. } = &self.facts[at].fact else {
             return None;
         };
         let mut after = self.facts[at..before].iter();
         let taken = after.find(
-            |event| matches!(&event.fact, Fact::Delivered { flight, .. } if flight == waited),
+            |event| matches!(&event.fact, TraceEventKind::Delivered { flight, .. } if flight == waited),
         );
         let until = taken.map_or(self.facts[before].time, |event| event.time);
         Some((self.facts[at].time, until))
@@ -194,8 +194,11 @@ impl Path<'_> {
         let mut began = unfinished_write(before.rev(), member).map(|event| event.time);
         for event in self.facts {
             match event.fact {
-                Fact::Wrote { member: of, .. } if of == member => began = Some(event.time),
-                Fact::Synced { member: of, .. } | Fact::Crashed { member: of, .. }
+                TraceEventKind::Wrote { member: of, .. } if of == member => {
+                    began = Some(event.time)
+                }
+                TraceEventKind::Synced { member: of, .. }
+                | TraceEventKind::Crashed { member: of, .. }
                     if of == member =>
                 {
                     writes.extend(began.take().map(|from| (from, event.time)));
@@ -252,15 +255,15 @@ fn leaders(session: &Session, from: SimTime, until: SimTime) -> Vec<(SimTime, No
 }
 
 /// Whether a fact is the cause of a member's step: a message that arrived, or a write that became durable.
-fn is_cause(fact: &Fact, member: NodeId) -> bool {
+fn is_cause(fact: &TraceEventKind, member: NodeId) -> bool {
     match fact {
-        Fact::Delivered { to, .. } => *to == Address::Member(member),
-        Fact::Synced { member: of, .. } => *of == member,
+        TraceEventKind::Delivered { to, .. } => *to == Address::Member(member),
+        TraceEventKind::Synced { member: of, .. } => *of == member,
         _ => false,
     }
 }
 
 /// Whether this message, or a copy of it, is sent here.
-fn is_sending(fact: &Fact, wanted: FlightId) -> bool {
-    matches!(fact, Fact::Sent { flight, .. } | Fact::Duplicated { flight, .. } if *flight == wanted)
+fn is_sending(fact: &TraceEventKind, wanted: FlightId) -> bool {
+    matches!(fact, TraceEventKind::Sent { flight, .. } | TraceEventKind::Duplicated { flight, .. } if *flight == wanted)
 }

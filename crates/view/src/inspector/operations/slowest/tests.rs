@@ -1,5 +1,5 @@
 use super::*;
-use quorum_cluster::{Action, Address, ClientId, Fact, Links, WorldOptions};
+use quorum_cluster::{Action, Address, ClientId, Links, TraceEventKind, WorldOptions};
 use quorum_kv::Request;
 use quorum_sim::{DiskOptions, SimTime};
 
@@ -199,16 +199,16 @@ fn recorded(session: &Session, member: NodeId, from: SimTime, to: SimTime) -> [u
         last = time;
         let Some(fact) = fact else { break };
         match fact {
-            Fact::Wrote { member: of, .. } if *of == member => writing = Some(time),
-            Fact::Synced { member: of, .. } if *of == member => writing = None,
-            Fact::Crashed { member: of, .. } if *of == member => {
+            TraceEventKind::Wrote { member: of, .. } if *of == member => writing = Some(time),
+            TraceEventKind::Synced { member: of, .. } if *of == member => writing = None,
+            TraceEventKind::Crashed { member: of, .. } if *of == member => {
                 writing = None;
                 waiting.clear();
             }
-            Fact::Waiting { flight, to, .. } if *to == Address::Member(member) => {
+            TraceEventKind::Waiting { flight, to, .. } if *to == Address::Member(member) => {
                 waiting.push(*flight);
             }
-            Fact::Delivered { flight, .. } | Fact::Lost { flight, .. } => {
+            TraceEventKind::Delivered { flight, .. } | TraceEventKind::Lost { flight, .. } => {
                 waiting.retain(|other| other != flight);
             }
             _ => {}

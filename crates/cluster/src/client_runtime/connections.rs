@@ -1,0 +1,133 @@
+//! The connections of a program to its endpoints.
+
+use super::{ClientProgram, ProcessTimer};
+use crate::client::{ClientError, OperationId};
+use crate::environment::ProgramContext;
+use crate::retry::DialFailures;
+use crate::trace::Packet;
+use quorum_raft::NodeId;
+
+/// A connection to an endpoint.
+#[derive(Clone, Debug)]
+pub(super) struct Connection {
+    pub endpoint: String,
+    pub member: Option<NodeId>,
+    pub state: ConnectionState,
+    /// How many times in a row the endpoint could not be reached.
+    dial_failures: DialFailures,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum ConnectionState {
+    /// No question has needed it so far.
+    Idle,
+    Dialing,
+    Ready,
+    /// No process listens there; the program tries again later.
+    Down,
+}
+
+impl ClientProgram {
+    pub(super) fn add_connections(&mut self, endpoints: impl IntoIterator<Item = String>) {
+        let connections = endpoints.into_iter().map(|endpoint| Connection {
+            endpoint,
+            member: None,
+            state: ConnectionState::Idle,
+            dial_failures: DialFailures::default(),
+        });
+        self.connections.extend(connections);
+    }
+
+    /// Returns whether the program has a connection to the member.
+    pub fn is_connected_to(&self, member: NodeId) -> bool {
+        self.connections.iter().any(|c| {
+            c.member == Some(member)
+                && matches!(c.state, ConnectionState::Ready | ConnectionState::Dialing)
+        })
+    }
+
+    pub(super) fn connect(&mut self, ctx: &mut ProgramContext, index: usize) {
+        let connection = &mut self.connections[index];
+        connection.member = (ctx.resolve_endpoint)(&connection.endpoint);
+        match connection.member {
+            // The API server is connected to its member already.
+            Some(_) if self.client.is_kubernetes_client() => {
+                connection.state = ConnectionState::Ready;
+                self.send_queued_rpcs(ctx);
+            }
+            Some(member) => {
+                connection.state = ConnectionState::Dialing;
+                ctx.send(
+                    member,
+                    Packet::Dial {
+                        run: ctx.process_id,
+                    },
+                );
+                // An attempt that gets lost is repeated.
+                self.schedule_redial(ctx, index);
+            }
+            None => self.mark_connection_down(ctx, index),
+        }
+    }
+
+    pub(super) fn redial(&mut self, ctx: &mut ProgramContext, index: usize) {
+        if let Some(connection) = self.connections.get_mut(index)
+            && matches!(
+                connection.state,
+                ConnectionState::Dialing | ConnectionState::Down
+            )
+        {
+            connection.dial_failures.increment();
+            self.connect(ctx, index);
+        }
+    }
+
+    fn schedule_redial(&self, ctx: &mut ProgramContext, index: usize) {
+        let wait = self.connections[index].dial_failures.redial_delay_us();
+        ctx.set_timer(ctx.now.after(wait), ProcessTimer::Redial(index));
+    }
+
+    fn mark_connection_down(&mut self, ctx: &mut ProgramContext, index: usize) {
+        self.connections[index].state = ConnectionState::Down;
+        self.schedule_redial(ctx, index);
+        self.handle_v2_dial_failure(ctx, index);
+    }
+
+    /// Called when a member accepts a connection.
+    pub fn handle_connection_accepted(&mut self, ctx: &mut ProgramContext, member: NodeId) {
+        for connection in &mut self.connections {
+            if connection.member == Some(member) && connection.state == ConnectionState::Dialing {
+                connection.state = ConnectionState::Ready;
+                connection.dial_failures = DialFailures::default();
+            }
+        }
+        self.send_queued_rpcs(ctx);
+    }
+
+    /// Called when no process listens at a member, or the one that did is gone.
+    pub fn handle_connection_closed(&mut self, ctx: &mut ProgramContext, member: NodeId) {
+        for index in 0..self.connections.len() {
+            let connection = &self.connections[index];
+            match connection.state {
+                _ if connection.member != Some(member) => {}
+                ConnectionState::Dialing => self.mark_connection_down(ctx, index),
+                ConnectionState::Ready => self.handle_connection_lost(ctx, index),
+                ConnectionState::Idle | ConnectionState::Down => {}
+            }
+        }
+        self.send_queued_rpcs(ctx);
+    }
+
+    /// Handles the loss of a ready connection, and of everything that was under way on it.
+    pub(super) fn handle_connection_lost(&mut self, ctx: &mut ProgramContext, index: usize) {
+        self.connections[index].state = ConnectionState::Idle;
+        let affected = self
+            .pending_rpcs
+            .iter()
+            .filter(|rpc| rpc.connection_index == index);
+        let lost: Vec<OperationId> = affected.filter_map(|rpc| rpc.in_flight_operation).collect();
+        for operation in lost {
+            self.handle_response(ctx, operation, Err(ClientError::ConnectionLost));
+        }
+    }
+}

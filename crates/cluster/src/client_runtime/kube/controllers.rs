@@ -1,0 +1,222 @@
+//! The controllers compare what runs with what is written, and make one change after the other.
+
+use crate::client::ClientId;
+use crate::kubernetes::{Controllers, NodeObject, Objects, PodObject, Timings, keys, pod_name};
+use quorum_kv::{Request, Revision};
+use quorum_sim::SimTime;
+use std::collections::BTreeMap;
+
+/// The controller manager and the scheduler, in one.
+#[derive(Clone, Debug)]
+pub(crate) struct ControllerManager {
+    /// How many workers and pods the shop is opened with, until the deployment is written.
+    initial_deployment: Option<(u8, u8)>,
+    /// The highest number that a pod has had. It stands for the random end of a real name, so it is never forgotten.
+    last_pod_number: u64,
+    /// What a process has in memory. `None` without the lease.
+    leader_state: Option<LeaderState>,
+    /// Whether etcd has refused the last write of the lease.
+    lease_rejected: bool,
+    /// Whether they have found something to change when they last looked.
+    has_pending_change: bool,
+    /// Nothing is changed before the objects show this revision.
+    last_write_revision: Revision,
+}
+
+/// What is lost when the controllers give up.
+#[derive(Clone, Debug, Default)]
+struct LeaderState {
+    started_at: SimTime,
+    lease_renewed_at: SimTime,
+    /// For each worker, the last revision of its lease, and when that was first seen.
+    node_heartbeats: BTreeMap<u8, (Revision, SimTime)>,
+    /// Since when workers are known not to be ready.
+    not_ready_since: BTreeMap<u8, SimTime>,
+}
+
+impl ControllerManager {
+    pub fn new(workers: u8, pods: u8) -> ControllerManager {
+        ControllerManager {
+            initial_deployment: Some((workers, pods)),
+            last_pod_number: 0,
+            leader_state: None,
+            lease_rejected: false,
+            has_pending_change: false,
+            last_write_revision: Revision::default(),
+        }
+    }
+
+    /// Gives up if the lease could not be written for too long. The real process exits then, and a new one counts from its own
+    /// start. Without this, a dead worker would be replaced the moment etcd is back.
+    pub(super) fn check_lease_expiry(&mut self, now: SimTime, timings: Timings) {
+        self.leader_state
+            .take_if(|leader| now.since(leader.lease_renewed_at) >= timings.gives_up_us);
+    }
+
+    /// Notes that etcd has answered a write of the lease.
+    pub(super) fn handle_lease_renewal(
+        &mut self,
+        now: SimTime,
+        timings: Timings,
+        is_rejected: bool,
+    ) {
+        self.check_lease_expiry(now, timings);
+        self.lease_rejected = is_rejected;
+        if !is_rejected {
+            let new_state = || LeaderState {
+                started_at: now,
+                ..LeaderState::default()
+            };
+            self.leader_state
+                .get_or_insert_with(new_state)
+                .lease_renewed_at = now;
+        }
+    }
+
+    pub(super) fn set_last_write_revision(&mut self, revision: Revision) {
+        self.last_write_revision = revision;
+    }
+
+    /// The most urgent change, if any is needed.
+    pub(super) fn next_change(
+        &mut self,
+        objects: &Objects,
+        now: SimTime,
+        timings: Timings,
+    ) -> Option<Request> {
+        let is_current = objects.revision >= self.last_write_revision;
+        let leader = self.leader_state.as_mut().filter(|_| is_current)?;
+        leader.observe_nodes(objects, now);
+        // Somebody may have written a number by hand that has no successor.
+        let numbers = objects.pods.range(..1_000_000).map(|(number, _)| *number);
+        self.last_pod_number = numbers.fold(self.last_pod_number, u64::max);
+        self.initial_deployment = self.initial_deployment.filter(|_| objects.wanted.is_none());
+        let readiness_change = leader.update_node_readiness(objects, now, timings);
+        let change = readiness_change.or_else(|| match self.initial_deployment {
+            Some((workers, pods)) => {
+                // Otherwise the first worker would get all pods.
+                let workers_registered = objects.nodes.len() >= workers.into()
+                    || now.since(leader.started_at) >= timings.silent_us;
+                workers_registered.then(|| Request::put(keys::DEPLOYMENT, pods.to_string()))
+            }
+            None => scale_deployment(objects, self.last_pod_number)
+                .or_else(|| leader.evict_pod(objects, now, timings))
+                .or_else(|| update_service_endpoints(objects)),
+        });
+        self.has_pending_change = change.is_some();
+        change
+    }
+
+    /// What they do. `crashed`: the workers that are down.
+    pub fn status(
+        &self,
+        objects: &Objects,
+        crashed: impl Iterator<Item = u8>,
+        timings: Timings,
+    ) -> Controllers {
+        let leader = match &self.leader_state {
+            None if self.lease_rejected => return Controllers::AreRefused,
+            _ if self.initial_deployment.is_some() => return Controllers::Open,
+            None => return Controllers::HearNothing,
+            Some(_) if self.has_pending_change => return Controllers::Act,
+            Some(leader) => leader,
+        };
+        let wait = |worker: u8| {
+            objects.pods_of(worker).next()?;
+            match objects.nodes.get(&worker)?.is_ready() {
+                true => Some(timings.silent_us),
+                false => leader
+                    .not_ready_since
+                    .get(&worker)
+                    .map(|_| timings.replaced_us),
+            }
+        };
+        let shortest = crashed.filter_map(wait).min();
+        shortest.map_or(Controllers::Act, Controllers::Wait)
+    }
+}
+
+impl LeaderState {
+    fn observe_nodes(&mut self, objects: &Objects, now: SimTime) {
+        // If all workers look dead, the fault is more likely elsewhere, and no pod is deleted.
+        let has_ready = objects.nodes.values().any(NodeObject::is_ready);
+        for (worker, node) in &objects.nodes {
+            let heartbeat = self
+                .node_heartbeats
+                .entry(*worker)
+                .or_insert((node.lease_revision, now));
+            if heartbeat.0 != node.lease_revision {
+                *heartbeat = (node.lease_revision, now);
+            }
+            match node.ready == Some(false) && has_ready {
+                true => _ = self.not_ready_since.entry(*worker).or_insert(now),
+                false => _ = self.not_ready_since.remove(worker),
+            }
+        }
+    }
+
+    /// Writes that a worker is silent, or that it is there.
+    fn update_node_readiness(
+        &self,
+        objects: &Objects,
+        now: SimTime,
+        timings: Timings,
+    ) -> Option<Request> {
+        objects.nodes.iter().find_map(|(worker, node)| {
+            let is_ready = match node.ready {
+                Some(false) => node.lease_revision > node.status_revision,
+                _ => now.since(self.node_heartbeats.get(worker)?.1) < timings.silent_us,
+            };
+            let key = || format!("{}{}", keys::NODES, ClientId::worker(*worker));
+            let value = if is_ready { "Ready" } else { "NotReady" };
+            (node.ready != Some(is_ready)).then(|| Request::put(key(), value))
+        })
+    }
+
+    /// Deletes a pod of a worker that has not come back.
+    fn evict_pod(&self, objects: &Objects, now: SimTime, timings: Timings) -> Option<Request> {
+        let unready = self.not_ready_since.iter();
+        let lost = unready.filter(|(_, since)| now.since(**since) >= timings.replaced_us);
+        let number = { lost }.find_map(|(worker, _)| objects.pods_of(*worker).next())?;
+        Some(Request::delete(pod_key(number)))
+    }
+}
+
+/// Deletes a pod too many, or gives a pod to the worker with the fewest. A new one gets a number after `last`.
+fn scale_deployment(objects: &Objects, last_pod_number: u64) -> Option<Request> {
+    let (pods, wanted) = (objects.pods.len() as u64, objects.wanted.unwrap_or(0));
+    let count = |worker: u8| objects.pods_of(worker).count();
+    if pods > wanted {
+        // Those that serve nobody go first, then the newest of the fullest worker.
+        let available = objects.available_pods();
+        let rank = |(number, pod): &(&u64, &PodObject)| {
+            (!available.contains(number), pod.worker.map(count), **number)
+        };
+        let (number, _) = objects.pods.iter().max_by_key(rank)?;
+        return Some(Request::delete(pod_key(*number)));
+    }
+    let ready = objects.nodes.iter().filter(|(_, node)| node.is_ready());
+    let emptiest = ready.map(|(worker, _)| *worker).min_by_key(|it| count(*it));
+    let has_no_worker = |(_, pod): &(&u64, &PodObject)| objects.node_of(pod).is_none();
+    let pending = objects.pods.iter().find(has_no_worker);
+    let pending = pending
+        .map(|(number, _)| *number)
+        .filter(|_| emptiest.is_some());
+    let next = (last_pod_number + 1..).find(|number| !objects.pods.contains_key(number));
+    let number = pending.or(next.filter(|_| pods < wanted))?;
+    let worker = emptiest.map_or_else(String::new, |it| ClientId::worker(it).to_string());
+    Some(Request::put(pod_key(number), worker))
+}
+
+/// Writes to which pods customers are sent, if that has changed.
+fn update_service_endpoints(objects: &Objects) -> Option<Request> {
+    let available = objects.available_pods();
+    (available != objects.addresses).then(|| {
+        let names: Vec<String> = available.into_iter().map(pod_name).collect();
+        Request::put(keys::ENDPOINT_SLICE, names.join(", "))
+    })
+}
+
+fn pod_key(number: u64) -> String {
+    format!("{}{}", keys::PODS, pod_name(number))
+}

@@ -1,0 +1,274 @@
+//! Questions of a program: sent over any connection that is ready, and asked again where that does
+//! no harm.
+
+use super::{ClientProgram, ConnectionState, ProcessTimer, RpcResult, Step};
+use crate::call::Call;
+use crate::client::{ClientError, OperationId, Outcome};
+use crate::environment::ProgramContext;
+use crate::program::RpcId;
+use crate::retry::{Attempt, AttemptCounter, is_safe_retry, round_robin};
+use crate::trace::{Packet, StreamRequest, TraceEventKind};
+use quorum_base::Behaviour;
+use quorum_sim::SimTime;
+use std::sync::Arc;
+
+/// A question of a program, with the state of its latest attempt.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Rpc {
+    pub number: u64,
+    /// What happens with the answer.
+    pub continuation: Step,
+    pub call: Call,
+    pub target: RpcTarget,
+    /// The operation, while the question is under way.
+    pub in_flight_operation: Option<OperationId>,
+    /// The operation of the latest attempt, also after it has failed.
+    pub latest_attempt: Option<OperationId>,
+    /// The operation of the attempt before the latest.
+    pub previous_attempt: Option<OperationId>,
+    /// The connection over which it was sent.
+    pub connection_index: usize,
+    pub attempts: AttemptCounter,
+    /// Whether the question waits before it is sent again.
+    pub in_backoff: bool,
+    /// How many messages of the stream have arrived.
+    pub messages_received: u64,
+    /// When the member was last heard on this stream.
+    pub last_heard_at: SimTime,
+    /// For a watch: the first revision that was not received yet.
+    pub next_revision: i64,
+    /// For a watch: whether it was set up before.
+    pub watch_created: bool,
+    /// For a stream: whether a timer checks that the member is still there.
+    pub ping_timer_set: bool,
+}
+
+/// The connections over which a question may be sent.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub(super) enum RpcTarget {
+    #[default]
+    AnyEndpoint,
+    Connection(usize),
+}
+
+impl ClientProgram {
+    /// Asks any endpoint, for as long as it takes.
+    pub(super) fn start_rpc(&mut self, ctx: &mut ProgramContext, step: Step, call: Call) {
+        self.start_rpc_until(ctx, step, call, RpcTarget::AnyEndpoint, None);
+    }
+
+    /// Asks until the time of the whole command is over.
+    pub(super) fn start_rpc_with_timeout(
+        &mut self,
+        ctx: &mut ProgramContext,
+        step: Step,
+        call: Call,
+        target: RpcTarget,
+    ) {
+        self.start_rpc_until(ctx, step, call, target, Some(self.command_deadline()));
+    }
+
+    pub(super) fn start_rpc_until(
+        &mut self,
+        ctx: &mut ProgramContext,
+        step: Step,
+        call: Call,
+        target: RpcTarget,
+        deadline: Option<SimTime>,
+    ) {
+        self.last_rpc_number += 1;
+        let number = self.last_rpc_number;
+        if let Some(deadline) = deadline {
+            ctx.set_timer(deadline, ProcessTimer::RpcDeadline(number));
+        }
+        self.pending_rpcs.push(Rpc {
+            number,
+            continuation: step,
+            call,
+            target,
+            ..Rpc::default()
+        });
+        self.send_queued_rpcs(ctx);
+    }
+
+    /// Looks up `operation`, if it is the latest attempt of an open question.
+    pub(crate) fn find_attempt(&self, operation: OperationId) -> Option<Attempt> {
+        let rpc = self
+            .pending_rpcs
+            .iter()
+            .find(|rpc| rpc.latest_attempt == Some(operation))?;
+        let previous = rpc.previous_attempt;
+        Some(Attempt { previous })
+    }
+
+    pub(super) fn rpc_index(&self, number: u64) -> Option<usize> {
+        self.pending_rpcs
+            .iter()
+            .position(|rpc| rpc.number == number)
+    }
+
+    /// Sends the questions that wait for a connection, if one is ready.
+    pub(super) fn send_queued_rpcs(&mut self, ctx: &mut ProgramContext) {
+        let numbers: Vec<u64> = self.pending_rpcs.iter().map(|rpc| rpc.number).collect();
+        for number in numbers {
+            if let Some(index) = self.rpc_index(number)
+                && self.pending_rpcs[index].in_flight_operation.is_none()
+                && !self.pending_rpcs[index].in_backoff
+            {
+                self.send_rpc(ctx, index);
+            }
+        }
+    }
+
+    fn send_rpc(&mut self, ctx: &mut ProgramContext, index: usize) {
+        let rpc = &self.pending_rpcs[index];
+        let candidates: Vec<usize> = match rpc.target {
+            RpcTarget::Connection(connection) => vec![connection],
+            RpcTarget::AnyEndpoint => {
+                // The next attempt goes to the next endpoint.
+                let count = self.program.endpoints.len().min(self.connections.len());
+                round_robin(rpc.attempts.count(), count).collect()
+            }
+        };
+        let ready = |index: &usize| self.connections[*index].state == ConnectionState::Ready;
+        let Some(connection_index) = candidates.iter().copied().find(ready) else {
+            for connection in candidates {
+                if self.connections[connection].state == ConnectionState::Idle {
+                    self.connect(ctx, connection);
+                }
+            }
+            return;
+        };
+        let Some(member) = self.connections[connection_index].member else {
+            return;
+        };
+        let operation = ctx.environment.next_operation_id();
+        let rpc = &mut self.pending_rpcs[index];
+        (rpc.in_flight_operation, rpc.connection_index) = (Some(operation), connection_index);
+        rpc.previous_attempt = rpc.latest_attempt.replace(operation);
+        (rpc.messages_received, rpc.last_heard_at) = (0, ctx.now);
+        rpc.attempts.increment();
+        let call = Arc::new(rpc.call.clone());
+        let rpc_id = RpcId {
+            run: ctx.process_id,
+            number: rpc.number,
+        };
+        ctx.environment.emit(TraceEventKind::Called {
+            operation,
+            client: self.client,
+            member,
+            call: call.clone(),
+            question: Some(rpc_id),
+        });
+        let caller = self.auth_identity.clone();
+        let packet = Packet::Request {
+            operation,
+            call,
+            caller,
+        };
+        ctx.send(member, packet);
+        self.start_ping_timer(ctx, index);
+    }
+
+    /// Handles the answer to an operation.
+    pub fn handle_response(
+        &mut self,
+        ctx: &mut ProgramContext,
+        operation: OperationId,
+        result: RpcResult,
+    ) {
+        let is_in_flight = |rpc: &Rpc| rpc.in_flight_operation == Some(operation);
+        let Some(index) = self.pending_rpcs.iter().position(is_in_flight) else {
+            return;
+        };
+        let outcome = match &result {
+            Ok(response) => Outcome::Answered(Arc::new(response.clone())),
+            Err(error) => Outcome::Failed(*error),
+        };
+        ctx.emit_returned(operation, outcome);
+        self.pending_rpcs[index].in_flight_operation = None;
+        match result {
+            Err(error) if self.can_retry(ctx.behaviour, index, error) => {
+                self.retry(ctx, index, error)
+            }
+            result => {
+                let rpc = self.pending_rpcs.remove(index);
+                self.complete_rpc(ctx, rpc, result);
+            }
+        }
+    }
+
+    /// Returns whether a question is asked again after this error. As clientv3 does, the program
+    /// asks again if the server says that it could not answer, and if that does no harm: the call
+    /// reads, or it was certainly not carried out.
+    fn can_retry(&self, behaviour: Behaviour, index: usize, error: ClientError) -> bool {
+        let rpc = &self.pending_rpcs[index];
+        // The API server passes errors on. The programs of a shop begin anew by themselves.
+        if self.is_v2() || self.client.is_kubernetes_client() || !rpc.attempts.can_retry() {
+            return false;
+        }
+        let is_reauth = matches!(rpc.continuation, Step::LogIn { is_reauth: true });
+        let is_reauth = is_reauth && behaviour.clients_retry_like_etcd();
+        let repeatable = is_reauth || rpc.call.is_repeatable(behaviour);
+        let is_single_keep_alive = matches!(
+            (&rpc.continuation, &rpc.call),
+            (Step::FinalResponse, Call::LeaseKeepAlive(_))
+        );
+        match error {
+            error if error.is_stale_token() => self.program.user.is_some(),
+            ClientError::ConnectionLost | ClientError::ConnectionRefused => {
+                is_safe_retry(error, repeatable)
+            }
+            // `lease keep-alive --once` takes the first answer of a member, whatever it is.
+            _ if is_single_keep_alive && behaviour.first_keep_alive_has_timeout() => false,
+            // The member waited for a leader until its own time limit: nothing was proposed.
+            ClientError::DeadlineExceeded => true,
+            ClientError::NoLeader if matches!(rpc.continuation, Step::Watch(_)) => false,
+            // Another endpoint may be no learner.
+            ClientError::NotSupportedForLearner if behaviour.clients_retry_like_etcd() => {
+                rpc.target == RpcTarget::AnyEndpoint && self.program.endpoints.len() > 1
+            }
+            error => is_safe_retry(error, repeatable),
+        }
+    }
+
+    fn retry(&mut self, ctx: &mut ProgramContext, index: usize, error: ClientError) {
+        self.set_resume_revision(index);
+        // The client asks for a new token whenever it opens a stream.
+        let opens_stream = matches!(self.pending_rpcs[index].call, Call::Watch(_))
+            && ctx.behaviour.clients_retry_like_etcd();
+        if error.is_stale_token() || opens_stream && self.program.user.is_some() {
+            self.pending_rpcs[index].in_backoff = true;
+            return self.log_in(ctx, true);
+        }
+        let rpc = &mut self.pending_rpcs[index];
+        match rpc.attempts.backoff_us(self.program.endpoints.len()) {
+            Some(backoff_us) => {
+                rpc.in_backoff = true;
+                ctx.set_timer(
+                    ctx.now.after(backoff_us),
+                    ProcessTimer::RetryRpc(rpc.number),
+                );
+            }
+            None => self.send_queued_rpcs(ctx),
+        }
+    }
+
+    /// Ends a question that has reached its time limit.
+    pub(super) fn handle_rpc_timeout(&mut self, ctx: &mut ProgramContext, number: u64) {
+        let Some(index) = self.rpc_index(number) else {
+            return;
+        };
+        let rpc = self.pending_rpcs.remove(index);
+        self.abort_rpc(ctx, &rpc, ClientError::DeadlineExceeded);
+        self.complete_rpc(ctx, rpc, Err(ClientError::DeadlineExceeded));
+    }
+
+    /// Ends an operation whose answer is not needed any more. What the member has not proposed yet, it never will.
+    pub(super) fn abort_rpc(&self, ctx: &mut ProgramContext, rpc: &Rpc, error: ClientError) {
+        if let Some(operation) = rpc.in_flight_operation {
+            self.send_stream_request(ctx, rpc, StreamRequest::Cancel);
+            ctx.emit_returned(operation, Outcome::Failed(error));
+        }
+    }
+}

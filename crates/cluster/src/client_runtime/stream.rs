@@ -1,0 +1,154 @@
+//! Streams: messages that come until the question is given up. If a member is gone, they go on at another one.
+
+use super::{ClientProgram, ProcessTimer, Rpc, Step};
+use crate::call::{Call, CallResponse, CallResponseBody};
+use crate::client::{ClientError, OperationId};
+use crate::environment::ProgramContext;
+use crate::trace::{Packet, StreamRequest};
+
+/// How long a stream may be silent before the program asks whether the member is still there, in
+/// microseconds (etcdctl's `--keepalive-time`).
+const KEEPALIVE_INTERVAL_US: u64 = 2_000_000;
+
+/// How much longer a stream may be silent before it counts as lost, in microseconds (etcdctl's
+/// `--keepalive-timeout`).
+const KEEPALIVE_TIMEOUT_US: u64 = 6_000_000;
+
+impl ClientProgram {
+    /// Starts a timer for a stream, to check that the member is still there.
+    pub(super) fn start_ping_timer(&mut self, ctx: &mut ProgramContext, index: usize) {
+        let rpc = &mut self.pending_rpcs[index];
+        if matches!(rpc.call, Call::Watch(_) | Call::V2Wait(_))
+            && !std::mem::replace(&mut rpc.ping_timer_set, true)
+        {
+            ctx.set_timer(
+                ctx.now.after(KEEPALIVE_INTERVAL_US),
+                ProcessTimer::PingStream(rpc.number),
+            );
+        }
+    }
+
+    pub(super) fn handle_ping_timer(&mut self, ctx: &mut ProgramContext, number: u64) {
+        let Some(index) = self.rpc_index(number) else {
+            return;
+        };
+        let rpc = &mut self.pending_rpcs[index];
+        let silent_us = ctx.now.since(rpc.last_heard_at);
+        if rpc.in_flight_operation.is_none() {
+            rpc.ping_timer_set = false;
+        } else if silent_us >= KEEPALIVE_INTERVAL_US + KEEPALIVE_TIMEOUT_US {
+            // The connection counts as lost. (An old timer of an earlier stream does not get here,
+            // since something was heard after that.)
+            rpc.ping_timer_set = false;
+            let connection_index = rpc.connection_index;
+            self.send_stream_request(ctx, &self.pending_rpcs[index], StreamRequest::Cancel);
+            self.handle_connection_lost(ctx, connection_index);
+            self.send_queued_rpcs(ctx);
+        } else {
+            let mut next = rpc.last_heard_at.after(KEEPALIVE_INTERVAL_US);
+            if silent_us >= KEEPALIVE_INTERVAL_US {
+                self.send_stream_request(ctx, &self.pending_rpcs[index], StreamRequest::Ping);
+                next = ctx.now.after(KEEPALIVE_INTERVAL_US);
+            }
+            ctx.set_timer(next, ProcessTimer::PingStream(number));
+        }
+    }
+
+    /// Sends the member a message about a question that is under way.
+    pub(super) fn send_stream_request(
+        &self,
+        ctx: &mut ProgramContext,
+        rpc: &Rpc,
+        request: StreamRequest,
+    ) {
+        if let Some(operation) = rpc.in_flight_operation
+            && let Some(member) = self.connections[rpc.connection_index].member
+        {
+            ctx.send(
+                member,
+                Packet::Upstream {
+                    operation,
+                    note: request,
+                },
+            );
+        }
+    }
+
+    /// Handles a message of a stream.
+    pub fn handle_stream_message(
+        &mut self,
+        ctx: &mut ProgramContext,
+        operation: OperationId,
+        number: u64,
+        response: CallResponse,
+    ) {
+        let is_in_flight = |rpc: &Rpc| rpc.in_flight_operation == Some(operation);
+        let Some(index) = self.pending_rpcs.iter().position(is_in_flight) else {
+            return;
+        };
+        let rpc = &mut self.pending_rpcs[index];
+        rpc.last_heard_at = ctx.now;
+        if number > rpc.messages_received + 1
+            || (number == rpc.messages_received + 1 && is_pong(&response))
+        {
+            // A message got lost, as never happens with TCP: begin again from there.
+            self.send_stream_request(ctx, &self.pending_rpcs[index], StreamRequest::Cancel);
+            return self.handle_response(ctx, operation, Err(ClientError::ConnectionLost));
+        }
+        if number <= rpc.messages_received {
+            return;
+        }
+        rpc.messages_received = number;
+        self.dispatch_stream_message(ctx, index, response);
+    }
+
+    /// Lets a stream that is opened again go on where it was.
+    pub(super) fn set_resume_revision(&mut self, index: usize) {
+        let rpc = &mut self.pending_rpcs[index];
+        if let Call::Watch(watch) = &mut rpc.call
+            && rpc.watch_created
+        {
+            watch.request.start_revision = rpc.next_revision;
+        }
+    }
+
+    /// Notes what is known after a message of a watch. Returns `false` if the message says nothing
+    /// new.
+    pub(super) fn track_watch_progress(&mut self, index: usize, response: &CallResponse) -> bool {
+        let rpc = &mut self.pending_rpcs[index];
+        let CallResponseBody::Watch(watch_response) = &response.body else {
+            return false;
+        };
+        let current = response.header.revision as i64 + 1;
+        if watch_response.created {
+            let was_created = std::mem::replace(&mut rpc.watch_created, true);
+            if let Call::Watch(watch) = &rpc.call
+                && !was_created
+            {
+                rpc.next_revision = match watch.request.start_revision {
+                    0 => current,
+                    wanted => wanted,
+                };
+            }
+            return !was_created;
+        }
+        match watch_response.events.last() {
+            Some(last) => rpc.next_revision = last.kv.mod_revision.0 as i64 + 1,
+            None => rpc.next_revision = rpc.next_revision.max(current),
+        }
+        true
+    }
+
+    /// Ends a stream that is not needed any more. Returns the step that waited for it.
+    pub(super) fn cancel_stream(&mut self, ctx: &mut ProgramContext, index: usize) -> Step {
+        let rpc = self.pending_rpcs.remove(index);
+        self.abort_rpc(ctx, &rpc, ClientError::Canceled);
+        rpc.continuation
+    }
+}
+
+/// Returns whether this is the answer to [`StreamRequest::Ping`]. It does not count as a message, and
+/// has the number of the last one.
+fn is_pong(response: &CallResponse) -> bool {
+    matches!(response.body, CallResponseBody::Done)
+}

@@ -1,0 +1,266 @@
+//! Candidates for a lock or an election: `lock` and `elect`, built from leases, transactions and watches as in etcd's
+//! `concurrency` package.
+//!
+//! Each candidate writes a key below the name of the lock or the election, `name/LEASE`, attached to a lease of its own.
+//! The key with the lowest create revision wins; the others wait until the key before theirs is deleted.
+
+use super::{Step, response_body, watch_events};
+use crate::call::{Call, CallResponse, WatchRequest};
+use crate::client_runtime::ClientProgram;
+use crate::environment::ProgramContext;
+use crate::program::{ClientSubcommand, ProgramError, ProgramEvent, ProgramExit};
+use bytes::Bytes;
+use quorum_kv::{
+    Compare, CompareTarget, DeleteRangeRequest, EventType, KeyValue, LeaseId, PutRequest,
+    RangeRequest, Request, RequestOp, ResponseBody, SortOrder, SortTarget, TxnRequest,
+};
+
+/// The key of a candidate.
+#[derive(Clone, Debug)]
+pub(in crate::client_runtime) struct CandidateKey {
+    key: Bytes,
+    /// The revision that created the key.
+    create_revision: u64,
+}
+
+/// What a candidate waits for.
+#[derive(Clone, Debug)]
+pub(in crate::client_runtime) enum CandidateStep {
+    /// A lease.
+    GrantLease,
+    /// The end of the transaction that writes this key.
+    CreateKey(Bytes),
+    /// The last candidate before this one, if there is any.
+    FindPredecessor(CandidateKey),
+    /// The end of that candidate's key.
+    WaitForPredecessor(CandidateKey),
+    /// Its own key, which is the first now. It may have expired with the lease.
+    ConfirmOwnership(CandidateKey),
+    /// The end of its own key.
+    DeleteKey,
+}
+
+impl ClientProgram {
+    pub(super) fn handle_candidate_step(
+        &mut self,
+        ctx: &mut ProgramContext,
+        step: CandidateStep,
+        response: CallResponse,
+    ) {
+        match step {
+            CandidateStep::GrantLease => {
+                let lease = self.start_session(ctx, &response);
+                self.create_candidate_key(ctx, lease);
+            }
+            CandidateStep::CreateKey(key) => {
+                let Some(ResponseBody::Txn(txn)) = response_body(&response) else {
+                    return;
+                };
+                let existing = txn
+                    .responses
+                    .first()
+                    .and_then(|existing| first_key_value(&existing.body));
+                let create_revision =
+                    existing.map_or(response.header.revision, |kv| kv.create_revision.0);
+                let candidate_key = CandidateKey {
+                    key,
+                    create_revision,
+                };
+                self.key_to_release = Some(candidate_key.clone());
+                ctx.emit(ProgramEvent::Ready);
+                self.find_predecessor(ctx, candidate_key);
+            }
+            CandidateStep::FindPredecessor(candidate_key) => match response_body(&response)
+                .and_then(first_key_value)
+            {
+                Some(predecessor) => {
+                    let request =
+                        single_key_watch(predecessor.key.clone(), response.header.revision);
+                    self.start_watch_rpc(
+                        ctx,
+                        Step::Campaign(CandidateStep::WaitForPredecessor(candidate_key)),
+                        request,
+                    );
+                }
+                None => {
+                    let call =
+                        Call::Store(Request::Range(single_key_range(candidate_key.key.clone())));
+                    self.start_rpc(
+                        ctx,
+                        Step::Campaign(CandidateStep::ConfirmOwnership(candidate_key)),
+                        call,
+                    );
+                }
+            },
+            // The candidate before this one is gone, or the server has ended the watch.
+            CandidateStep::WaitForPredecessor(candidate_key) => {
+                self.find_predecessor(ctx, candidate_key)
+            }
+            CandidateStep::ConfirmOwnership(candidate_key) => match &self.program.job {
+                ClientSubcommand::Lock(lock) => {
+                    if response_body(&response).and_then(first_key_value).is_none() {
+                        return self.exit(ctx, ProgramExit::Failed(ProgramError::SessionExpired));
+                    }
+                    let (hold, key) = (lock.hold, candidate_key.key.clone());
+                    ctx.emit(ProgramEvent::Locked {
+                        answer: response,
+                        key,
+                    });
+                    match hold {
+                        true => self.require_lease(ctx),
+                        false => self.delete_candidate_key(ctx, candidate_key),
+                    }
+                }
+                // As in etcd, a candidate in an election does not check whether its lease has expired.
+                _ => {
+                    ctx.emit_response(response);
+                    self.require_lease(ctx);
+                }
+            },
+            CandidateStep::DeleteKey => self.exit(ctx, ProgramExit::Done),
+        }
+    }
+
+    /// Goes on if the candidate before this one is gone.
+    pub(super) fn handle_predecessor_events(
+        &mut self,
+        ctx: &mut ProgramContext,
+        index: usize,
+        response: &CallResponse,
+    ) {
+        if watch_events(response)
+            .iter()
+            .any(|event| event.kind == EventType::Delete)
+            && let Step::Campaign(CandidateStep::WaitForPredecessor(candidate_key)) =
+                self.cancel_stream(ctx, index)
+        {
+            self.find_predecessor(ctx, candidate_key);
+        }
+    }
+
+    /// Writes the key of this candidate, unless it exists.
+    fn create_candidate_key(&mut self, ctx: &mut ProgramContext, lease: LeaseId) {
+        let id = format!("{:x}", lease.0);
+        let key = Bytes::from([&self.candidate_key_prefix()[..], id.as_bytes()].concat());
+        let value = match &self.program.job {
+            ClientSubcommand::Elect(elect) => elect.proposal.clone(),
+            _ => Bytes::new(),
+        };
+        let put = RequestOp::Put(PutRequest {
+            key: key.clone(),
+            value,
+            lease,
+            ..PutRequest::default()
+        });
+        let get = RequestOp::Range(single_key_range(key.clone()));
+        let call = txn_if_created_at(0, key.clone(), vec![put], vec![get]);
+        self.start_rpc(ctx, Step::Campaign(CandidateStep::CreateKey(key)), call);
+    }
+
+    /// Looks for the last candidate before this one.
+    fn find_predecessor(&mut self, ctx: &mut ProgramContext, candidate_key: CandidateKey) {
+        let max_create_revision = candidate_key.create_revision as i64 - 1;
+        let call = self.first_candidate_call(SortOrder::Descend, max_create_revision);
+        self.start_rpc(
+            ctx,
+            Step::Campaign(CandidateStep::FindPredecessor(candidate_key)),
+            call,
+        );
+    }
+
+    /// Releases the lock, or resigns, by deleting the key. The lease stays.
+    pub(in crate::client_runtime) fn delete_candidate_key(
+        &mut self,
+        ctx: &mut ProgramContext,
+        candidate_key: CandidateKey,
+    ) {
+        self.key_to_release = None;
+        let delete = DeleteRangeRequest {
+            key: candidate_key.key.clone(),
+            ..DeleteRangeRequest::default()
+        };
+        let call = match self.program.job {
+            ClientSubcommand::Lock(_) => Call::Store(Request::DeleteRange(delete)),
+            _ => {
+                let delete = vec![RequestOp::DeleteRange(delete)];
+                txn_if_created_at(
+                    candidate_key.create_revision,
+                    candidate_key.key,
+                    delete,
+                    Vec::new(),
+                )
+            }
+        };
+        self.start_rpc(ctx, Step::Campaign(CandidateStep::DeleteKey), call);
+    }
+
+    /// The name of the lock or the election, followed by a slash.
+    pub(super) fn candidate_key_prefix(&self) -> Bytes {
+        let name = match &self.program.job {
+            ClientSubcommand::Lock(lock) => &lock.name,
+            ClientSubcommand::Elect(elect) => &elect.name,
+            ClientSubcommand::Observe(name) => name,
+            _ => return Bytes::new(),
+        };
+        [&name[..], b"/"].concat().into()
+    }
+
+    /// Asks for the first candidate in this order, among those that came up to a revision; 0 for all.
+    pub(super) fn first_candidate_call(
+        &self,
+        sort_order: SortOrder,
+        max_create_revision: i64,
+    ) -> Call {
+        let prefix = self.candidate_key_prefix();
+        Call::Store(Request::Range(RangeRequest {
+            range_end: quorum_kv::prefix_end(&prefix),
+            key: prefix,
+            limit: 1,
+            sort_order,
+            sort_target: SortTarget::Create,
+            max_create_revision,
+            ..RangeRequest::default()
+        }))
+    }
+}
+
+/// A transaction that succeeds if the key was created at this revision.
+fn txn_if_created_at(
+    revision: u64,
+    key: Bytes,
+    success: Vec<RequestOp>,
+    failure: Vec<RequestOp>,
+) -> Call {
+    let compare = Compare {
+        key,
+        target: CompareTarget::Create(revision as i64),
+        ..Compare::default()
+    };
+    Call::Store(Request::Txn(TxnRequest {
+        compare: vec![compare],
+        success,
+        failure,
+    }))
+}
+
+pub(super) fn first_key_value(body: &ResponseBody) -> Option<&KeyValue> {
+    match body {
+        ResponseBody::Range(range) => range.kvs.first(),
+        _ => None,
+    }
+}
+
+fn single_key_range(key: Bytes) -> RangeRequest {
+    RangeRequest {
+        key,
+        ..RangeRequest::default()
+    }
+}
+
+pub(super) fn single_key_watch(key: Bytes, start_revision: u64) -> WatchRequest {
+    WatchRequest {
+        key,
+        start_revision: start_revision as i64,
+        ..WatchRequest::default()
+    }
+}

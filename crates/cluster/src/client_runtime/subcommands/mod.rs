@@ -1,0 +1,217 @@
+//! What the commands ask, and what they do with the answers.
+//!
+//! A job is a row of steps. Each question carries the [`Step`] that waits for its answer, with everything that the job
+//! has to know by then. The step asks the next question, or ends the program.
+//!
+//! To read a job, begin with its line in `ClientProgram::start_subcommand`. Its file says what each step waits for, and then what it
+//! does with the answer.
+
+mod candidate;
+mod cluster;
+mod endpoints;
+mod lease;
+mod observer;
+mod users;
+mod v2;
+mod watch;
+
+pub(super) use candidate::CandidateKey;
+pub(super) use lease::Lease;
+
+use super::kube::KubeStep;
+use super::{ClientProgram, Rpc, RpcResult, RpcTarget, StepResult};
+use crate::call::{Call, CallResponse, CallResponseBody};
+use crate::environment::ProgramContext;
+use crate::program::{ClientSubcommand, Elect, Lock, ProgramError, ProgramEvent, ProgramExit};
+use candidate::CandidateStep;
+use cluster::{DisarmStep, MoveLeaderStep};
+use endpoints::{HealthCheck, list_alarms_call};
+use lease::lease_grant_call;
+use observer::ObserverStep;
+use quorum_kv::{AuthRequest, Event, Request, ResponseBody};
+use users::{AuthEnableStep, UserDetailStep};
+use v2::{V2Attempt, V2Step};
+
+/// The time to live of a lease if the user gives none, in seconds (etcd's
+/// `concurrency.NewSession`).
+const DEFAULT_SESSION_TTL_S: i64 = 60;
+
+/// What a program waits for. The steps of a longer job have a type of their own.
+#[derive(Clone, Debug, Default)]
+pub(super) enum Step {
+    /// A token for the user (`--user`). `again` if the last one was refused, or may be too old for a new stream.
+    LogIn {
+        is_reauth: bool,
+    },
+    /// The last answer. The program reports it and ends.
+    #[default]
+    FinalResponse,
+    /// The members, which are then asked instead of the endpoints (`--cluster`).
+    ListMembers,
+    /// The answer of the endpoint at the other end of this connection, before the next one is asked.
+    QueryEndpoint(usize),
+    EndpointHealth(HealthCheck),
+    /// The end of the watch with this number.
+    Watch(u64),
+    /// The next term of the lease.
+    LeaseKeepAlive,
+    Campaign(CandidateStep),
+    ObserveElection(ObserverStep),
+    MoveLeader(MoveLeaderStep),
+    /// The new member. In old recordings, the program then asks for the list of members.
+    MemberAdd,
+    AlarmDisarm(DisarmStep),
+    UserDetail(UserDetailStep),
+    AuthEnable(AuthEnableStep),
+    V2(V2Attempt),
+    Kube(KubeStep),
+}
+
+impl ClientProgram {
+    /// Asks the first question of a job.
+    pub(super) fn start_subcommand(&mut self, ctx: &mut ProgramContext) {
+        let program = self.program.clone();
+        match &program.job {
+            ClientSubcommand::Call(call) => self.start_rpc_with_timeout(
+                ctx,
+                Step::FinalResponse,
+                call.clone(),
+                RpcTarget::AnyEndpoint,
+            ),
+            ClientSubcommand::Patient(call) => {
+                self.start_rpc(ctx, Step::FinalResponse, call.clone())
+            }
+            ClientSubcommand::Each(_) => self.query_endpoint(ctx, 0),
+            ClientSubcommand::Health => self.start_health_checks(ctx, 0),
+            ClientSubcommand::EachMember(_) | ClientSubcommand::HealthOfMembers => {
+                self.start_rpc_with_timeout(
+                    ctx,
+                    Step::ListMembers,
+                    Call::MemberList(true),
+                    RpcTarget::AnyEndpoint,
+                );
+            }
+            ClientSubcommand::Watch(watches) => self.start_watches(ctx, watches),
+            ClientSubcommand::KeepAlive(id) => self.start_keep_alive(ctx, *id, None),
+            ClientSubcommand::Lock(Lock { ttl, .. })
+            | ClientSubcommand::Elect(Elect { ttl, .. }) => {
+                self.start_rpc(
+                    ctx,
+                    Step::Campaign(CandidateStep::GrantLease),
+                    lease_grant_call(*ttl),
+                );
+            }
+            ClientSubcommand::Observe(_) => self.start_rpc(
+                ctx,
+                Step::ObserveElection(ObserverStep::GrantLease),
+                lease_grant_call(DEFAULT_SESSION_TTL_S),
+            ),
+            ClientSubcommand::MoveLeader(to) => self.find_leader_endpoint(ctx, *to, 0),
+            ClientSubcommand::MemberAdd(new) => {
+                let call = Call::MemberAdd(new.clone());
+                self.start_rpc_with_timeout(ctx, Step::MemberAdd, call, RpcTarget::AnyEndpoint);
+            }
+            ClientSubcommand::Disarm => self.start_rpc_with_timeout(
+                ctx,
+                Step::AlarmDisarm(DisarmStep::ListAlarms),
+                list_alarms_call(),
+                RpcTarget::AnyEndpoint,
+            ),
+            ClientSubcommand::UserDetail(user) => {
+                let call = auth_call(AuthRequest::UserGet(user.clone()));
+                self.start_rpc(ctx, Step::UserDetail(UserDetailStep::GetUser), call);
+            }
+            ClientSubcommand::AuthEnable => {
+                let call = auth_call(AuthRequest::Enable);
+                self.start_rpc(ctx, Step::AuthEnable(AuthEnableStep::Enable), call);
+            }
+            ClientSubcommand::V2(_) => {
+                self.start_v2_rpc(ctx, 0, V2Step::SyncEndpoints, Call::MemberList(false))
+            }
+        }
+    }
+
+    /// Goes on when a question is answered or given up.
+    pub(super) fn complete_rpc(&mut self, ctx: &mut ProgramContext, rpc: Rpc, result: RpcResult) {
+        if let Err(error) = self.run_step(ctx, rpc, result) {
+            self.exit(ctx, ProgramExit::Failed(error));
+        }
+    }
+
+    /// Takes the step that waited for the answer. An error ends the program.
+    fn run_step(&mut self, ctx: &mut ProgramContext, rpc: Rpc, result: RpcResult) -> StepResult {
+        match rpc.continuation {
+            Step::LogIn { is_reauth } => self.handle_login_result(ctx, is_reauth, result)?,
+            Step::FinalResponse => self.report_and_exit(ctx, result?),
+            Step::ListMembers => {
+                self.handle_member_list(ctx, result.map_err(ProgramError::Members)?)
+            }
+            Step::QueryEndpoint(index) => self.handle_endpoint_result(ctx, index, result),
+            Step::EndpointHealth(step) => self.handle_health_step(ctx, step, result),
+            Step::Watch(number) => self.handle_watch_canceled(ctx, number, result),
+            Step::LeaseKeepAlive => self.handle_keep_alive_result(ctx, result),
+            Step::Campaign(step) => self.handle_candidate_step(ctx, step, result?),
+            Step::ObserveElection(step) => self.handle_observer_step(ctx, step, &result?),
+            Step::MoveLeader(step) => self.handle_move_leader_step(ctx, step, &result?),
+            Step::MemberAdd => self.handle_member_added(ctx, result?),
+            Step::AlarmDisarm(step) => self.handle_disarm_step(ctx, step, result?),
+            Step::UserDetail(step) => self.handle_user_detail_step(ctx, step, result?),
+            Step::AuthEnable(step) => self.handle_auth_enable_step(ctx, step, result)?,
+            Step::V2(step) => self.handle_v2_step(ctx, step, rpc.call, result)?,
+            Step::Kube(step) => self.handle_kube_step(ctx, step, result),
+        }
+        Ok(())
+    }
+
+    /// Handles a message of a stream.
+    pub(super) fn dispatch_stream_message(
+        &mut self,
+        ctx: &mut ProgramContext,
+        index: usize,
+        response: CallResponse,
+    ) {
+        let is_new = self.track_watch_progress(index, &response);
+        match self.pending_rpcs[index].continuation {
+            Step::V2(_) => ctx.emit(ProgramEvent::Ready),
+            _ if !is_new => {}
+            Step::Watch(number) => self.handle_watch_response(ctx, number, response),
+            Step::Campaign(_) => self.handle_predecessor_events(ctx, index, &response),
+            Step::ObserveElection(step) => self.handle_observer_events(ctx, index, step, &response),
+            Step::Kube(_) => self.handle_object_events(ctx, &response),
+            _ => {}
+        }
+    }
+
+    /// Reports the answer, and ends the program.
+    fn report_and_exit(&mut self, ctx: &mut ProgramContext, response: CallResponse) {
+        ctx.emit_response(response);
+        self.exit(ctx, ProgramExit::Done);
+    }
+
+    /// Ends the program if the job has no open question.
+    fn exit_if_idle(&mut self, ctx: &mut ProgramContext, exit: ProgramExit) {
+        let is_login = |rpc: &Rpc| matches!(rpc.continuation, Step::LogIn { .. });
+        if self.pending_rpcs.iter().all(is_login) {
+            self.exit(ctx, exit);
+        }
+    }
+}
+
+/// The content of the store's answer, if it is one.
+fn response_body(response: &CallResponse) -> Option<&ResponseBody> {
+    response
+        .response()
+        .map(|store_response| &store_response.body)
+}
+
+/// The changes in a message of a watch.
+fn watch_events(response: &CallResponse) -> &[Event] {
+    match &response.body {
+        CallResponseBody::Watch(watch_response) => &watch_response.events,
+        _ => &[],
+    }
+}
+
+fn auth_call(request: AuthRequest) -> Call {
+    Call::Store(Request::Auth(request))
+}

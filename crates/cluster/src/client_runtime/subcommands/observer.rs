@@ -1,0 +1,130 @@
+//! `elect --listen`: reports who wins an election.
+
+use super::candidate::{first_key_value, single_key_watch};
+use super::{Step, response_body, watch_events};
+use crate::call::{CallResponse, CallResponseBody, WatchRequest};
+use crate::client_runtime::ClientProgram;
+use crate::environment::ProgramContext;
+use crate::program::ProgramEvent;
+use quorum_kv::{EventType, KeyValue, ResponseBody, SortOrder};
+
+/// What an observer waits for.
+#[derive(Clone, Copy, Debug)]
+pub(in crate::client_runtime) enum ObserverStep {
+    /// A lease. An observer has one too, and does not need it.
+    GrantLease,
+    /// The candidate that has won, if there is any. After the `first` answer the program is ready.
+    GetLeader { is_first_query: bool },
+    /// Somebody who enters the election.
+    WaitForCandidate,
+    /// The end of the winner's key. Until then, the program reports what the winner proclaims.
+    WatchLeader,
+}
+
+impl ClientProgram {
+    pub(super) fn handle_observer_step(
+        &mut self,
+        ctx: &mut ProgramContext,
+        step: ObserverStep,
+        response: &CallResponse,
+    ) {
+        match step {
+            ObserverStep::GrantLease => {
+                self.start_session(ctx, response);
+                self.query_election_leader(ctx, true);
+            }
+            ObserverStep::GetLeader { is_first_query } => {
+                let start_revision = response.header.revision + 1;
+                match response_body(response).and_then(first_key_value) {
+                    Some(kv) => self.watch_election_leader(ctx, response, kv, start_revision),
+                    None => {
+                        let prefix = self.candidate_key_prefix();
+                        let request = WatchRequest {
+                            range_end: quorum_kv::prefix_end(&prefix),
+                            ..single_key_watch(prefix, start_revision)
+                        };
+                        self.start_watch_rpc(
+                            ctx,
+                            Step::ObserveElection(ObserverStep::WaitForCandidate),
+                            request,
+                        );
+                    }
+                }
+                if is_first_query {
+                    ctx.emit(ProgramEvent::Ready);
+                }
+            }
+            // The server has ended the watch: look again.
+            ObserverStep::WaitForCandidate | ObserverStep::WatchLeader => {
+                self.query_election_leader(ctx, false)
+            }
+        }
+    }
+
+    /// Handles changes of the keys that the observer watches.
+    pub(super) fn handle_observer_events(
+        &mut self,
+        ctx: &mut ProgramContext,
+        index: usize,
+        step: ObserverStep,
+        response: &CallResponse,
+    ) {
+        for event in watch_events(response) {
+            match (step, event.kind == EventType::Delete) {
+                (ObserverStep::WaitForCandidate, false) => {
+                    self.cancel_stream(ctx, index);
+                    let start_revision = event.kv.mod_revision.0 + 1;
+                    return self.watch_election_leader(ctx, response, &event.kv, start_revision);
+                }
+                (ObserverStep::WatchLeader, true) => {
+                    self.cancel_stream(ctx, index);
+                    return self.query_election_leader(ctx, false);
+                }
+                (ObserverStep::WatchLeader, false) => {
+                    report_election_leader(ctx, response, &event.kv)
+                }
+                _ => {}
+            }
+        }
+    }
+
+    fn query_election_leader(&mut self, ctx: &mut ProgramContext, is_first_query: bool) {
+        let call = self.first_candidate_call(SortOrder::Ascend, 0);
+        self.start_rpc(
+            ctx,
+            Step::ObserveElection(ObserverStep::GetLeader { is_first_query }),
+            call,
+        );
+    }
+
+    /// Reports a new winner, and follows its key from this revision on.
+    fn watch_election_leader(
+        &mut self,
+        ctx: &mut ProgramContext,
+        response: &CallResponse,
+        kv: &KeyValue,
+        start_revision: u64,
+    ) {
+        report_election_leader(ctx, response, kv);
+        let request = single_key_watch(kv.key.clone(), start_revision);
+        self.start_watch_rpc(
+            ctx,
+            Step::ObserveElection(ObserverStep::WatchLeader),
+            request,
+        );
+    }
+}
+
+/// Reports the winner in the form of an answer to a read.
+fn report_election_leader(ctx: &mut ProgramContext, response: &CallResponse, kv: &KeyValue) {
+    let body = CallResponseBody::Store(quorum_kv::Response {
+        revision: kv.mod_revision,
+        body: ResponseBody::Range(quorum_kv::RangeResponse {
+            kvs: vec![kv.clone()],
+            more: false,
+            count: 0,
+        }),
+    });
+    let header = response.header;
+    ctx.emit_response(CallResponse { header, body });
+}

@@ -1,0 +1,94 @@
+//! A cache of decoded commands: all members apply the same entries, one member soon after the other.
+
+use super::command::Command;
+use bytes::Bytes;
+use quorum_raft::Index;
+use std::fmt;
+use std::sync::Arc;
+
+/// The number of commands that are kept, of consecutive entries.
+const CAPACITY: usize = 64;
+
+/// The last commands with the bytes that they were read from.
+#[derive(Default)]
+pub(super) struct CommandCache {
+    slots: Vec<Option<(Bytes, Arc<Command>)>>,
+}
+
+/// The cache is no part of the state: a copy begins empty.
+impl Clone for CommandCache {
+    fn clone(&self) -> CommandCache {
+        CommandCache::default()
+    }
+}
+
+/// The cache is not shown either, so that a run looks the same however it was reached.
+impl fmt::Debug for CommandCache {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("RecentCommands")
+    }
+}
+
+impl CommandCache {
+    /// The command of an entry; `None` if the data are no command.
+    pub fn get_or_decode(&mut self, index: Index, data: &Bytes) -> Option<Arc<Command>> {
+        if self.slots.is_empty() {
+            self.slots.resize(CAPACITY, None);
+        }
+        let slot = &mut self.slots[(index.0 % CAPACITY as u64) as usize];
+        if let Some((read, command)) = slot
+            && read == data
+        {
+            return Some(command.clone());
+        }
+        let command = Arc::new(Command::decode(data)?);
+        *slot = Some((data.clone(), command.clone()));
+        Some(command)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{CommandKind, OperationId};
+    use quorum_kv::Request;
+
+    fn command(number: u64) -> Command {
+        Command {
+            operation: OperationId(number),
+            order: CommandKind::Request(Request::delete("key")),
+            ..Command::default()
+        }
+    }
+
+    #[test]
+    fn decodes_each_entry_once_unless_its_data_changes() {
+        let mut cache = CommandCache::default();
+        for number in (0..200).chain([199, 7, 71, 7]) {
+            let data = command(number).encode();
+            let read = cache.get_or_decode(Index(number), &data).unwrap();
+            assert_eq!(*read, command(number));
+            let again = cache.get_or_decode(Index(number), &data).unwrap();
+            assert!(Arc::ptr_eq(&read, &again));
+        }
+        // Another leader may have put another entry there.
+        let data = command(9).encode();
+        assert_eq!(*cache.get_or_decode(Index(7), &data).unwrap(), command(9));
+        assert!(
+            cache
+                .get_or_decode(Index(7), &Bytes::from_static(&[9; 9]))
+                .is_none()
+        );
+    }
+
+    #[test]
+    fn clone_is_empty_but_behaves_identically() {
+        let mut cache = CommandCache::default();
+        let data = command(3).encode();
+        cache.get_or_decode(Index(3), &data);
+        let mut copy = cache.clone();
+        assert!(copy.slots.is_empty());
+        assert_eq!(format!("{copy:?}"), format!("{cache:?}"));
+        assert_eq!(*copy.get_or_decode(Index(3), &data).unwrap(), command(3));
+    }
+}

@@ -1,0 +1,113 @@
+//! Enums of which each variant is a sentence, such as errors: the English stands beside the variant that says it.
+
+use super::address::Address;
+use super::client::{ClientId, OperationId};
+use super::identity::default_name;
+use quorum_base::{Localize, Value};
+use quorum_kv::Revision;
+use quorum_raft::{ConfState, Index, NodeId, Term};
+use quorum_sim::{FlightId, SimTime};
+
+/// Defines enums with `Say` and `Display`. After each variant comes what it says, usually a [`phrase!`].
+#[doc(hidden)]
+#[macro_export]
+macro_rules! localized_enums {
+    ($($(#[$about:meta])* pub enum $name:ident {$(
+        $(#[$doc:meta])*
+        $variant:ident
+            $(($($(#[$from:meta])* $item:ident: $type:ty),+))?
+            $({ $($field:ident: $of:ty),+ })?
+            => $said:expr;
+    )+})+) => {$(
+        $(#[$about])*
+        pub enum $name {$(
+            $(#[$doc])*
+            $variant
+                $(($($(#[$from])* $type),+))?
+                $({$(#[allow(missing_docs, reason = "the sentence says what it is")] $field: $of),+})?,
+        )+}
+
+        impl quorum_base::Localize for $name {
+            #[allow(unused_variables, reason = "a sentence need not tell everything")]
+            fn phrase(&self) -> quorum_base::Phrase {
+                match self {
+                    $($name::$variant $(($($item),+))? $({ $($field),+ })? => $said,)+
+                }
+            }
+        }
+
+        quorum_base::impl_localized_display!($name);
+    )+};
+}
+
+/// Like [`quorum_base::phrase!`], but the value of a placeholder can be left out if a variable has its name.
+macro_rules! phrase {
+    ($key:literal, $english:literal $(, $place:ident $(= $value:expr)?)* $(,)?) => {
+        quorum_base::phrase!($key, $english $(, $place = phrase!(@value $place $($value)?))*)
+    };
+    (@value $place:ident) => { $crate::localized_enums::ToPhraseValue::to_phrase_value($place) };
+    (@value $place:ident $value:expr) => { $value };
+}
+
+/// What sentences call a value.
+pub(super) trait ToPhraseValue {
+    fn to_phrase_value(&self) -> Value;
+}
+
+/// Says what sentences call the values of a type.
+macro_rules! impl_to_phrase_value {
+    ($($($type:ty)|+: $value:ident => $named:expr;)+) => {$($(
+        impl $crate::localized_enums::ToPhraseValue for $type {
+            fn to_phrase_value(&self) -> quorum_base::Value {
+                let $value = self;
+                $named.into()
+            }
+        }
+    )+)+};
+}
+
+pub(super) use {impl_to_phrase_value, localized_enums, phrase};
+
+impl_to_phrase_value! {
+    NodeId: id => default_name(*id);
+    ClientId: it => it.phrase();
+    FlightId | OperationId | Revision: number => number.0;
+    Index | SimTime | String | Term | u32 | u64 | usize: it => it;
+}
+
+impl ToPhraseValue for Address {
+    fn to_phrase_value(&self) -> Value {
+        match self {
+            Address::Member(id) => id.to_phrase_value(),
+            Address::Client(client) => client.to_phrase_value(),
+        }
+    }
+}
+
+impl ToPhraseValue for Vec<NodeId> {
+    fn to_phrase_value(&self) -> Value {
+        match &self[..] {
+            [] => phrase!("claim.nobody", "no member").into(),
+            members => {
+                let names: Vec<String> = members.iter().copied().map(default_name).collect();
+                names.join(", ").into()
+            }
+        }
+    }
+}
+
+impl ToPhraseValue for ConfState {
+    fn to_phrase_value(&self) -> Value {
+        let (members, others) = (&self.voters, &self.voters_outgoing);
+        match others[..] {
+            [] => phrase!("claim.voters", "the voters {members}", members),
+            _ => phrase!(
+                "claim.voters-before",
+                "the new voters {members} and the old voters {others}",
+                members,
+                others
+            ),
+        }
+        .into()
+    }
+}

@@ -1,0 +1,226 @@
+//! How the process of a member starts from what its disk holds, and how it ends.
+
+use super::server::{self, Server};
+use super::{Directory, Member, MemberFault, WalRecord, conf_state_at};
+use crate::command::ConfChangeContext;
+use crate::environment::{Effect, Effects, MemberTimer};
+use crate::options::WorldOptions;
+use crate::trace::TraceEventKind;
+use quorum_raft::{
+    ConfChange, ConfChangeStep, Entry, HardState, Index, Node, Payload, PersistentState,
+};
+use quorum_sim::{Corruption, SimTime, rng_stream};
+use std::sync::Arc;
+
+/// The message of a member that was removed from the cluster.
+const REMOVED_MESSAGE: &str = "the member has been permanently removed from the cluster";
+
+/// The last bytes of etcd's log say what is committed. Here nobody waits for that write, so it is no record.
+const COMMIT_RECORD_BYTES: usize = 32;
+
+/// The exit code of a process that panics.
+const PANIC_EXIT_CODE: u8 = 2;
+
+impl Member {
+    /// Starts the process from what the disk holds, unless that is damaged.
+    pub(crate) fn start(&mut self, options: &WorldOptions, seed: u64, out: &mut Effects) {
+        self.starts += 1;
+        self.disk_wiped = false;
+        out.set_incarnation(self.starts);
+        let member = self.id;
+        let launch_options = self
+            .launch_config
+            .as_ref()
+            .map(|launch| launch.effective_options(options));
+        let options = Arc::new(launch_options.unwrap_or_else(|| options.clone()));
+        self.failure = None;
+        match self.load_raft_node(&options, seed) {
+            Err(error) => self.fail_startup(error, out),
+            Ok(node) => {
+                if self.disk.repair_torn_tail() {
+                    out.emit(|| TraceEventKind::Repaired { member });
+                }
+                if options.as_etcd && options.behaviour().startup_fast_forwards_election() {
+                    let timer = MemberTimer::AdvanceElectionTicks(server::MAX_PEER_CHECKS);
+                    out.set_timer(out.now.after(server::PEER_CHECK_INTERVAL_US), timer);
+                }
+                let state = server::restore_state(&self.persistent_state.snapshot, &options);
+                self.server = Some(Server::new(node, state, self, out.now, options));
+                self.started_at = out.now;
+                out.emit(|| TraceEventKind::Started { member });
+            }
+        }
+        self.process_ready(out);
+    }
+
+    /// Ends a process that refuses to start.
+    pub(crate) fn fail_startup(&mut self, reason: String, out: &mut Effects) {
+        let member = self.id;
+        self.exit_code = u8::from(reason != REMOVED_MESSAGE);
+        self.failure = Some(reason.as_str().into());
+        out.emit(|| TraceEventKind::FailedToStart {
+            member,
+            error: reason,
+        });
+    }
+
+    /// Ends a running process that reports an error, as a panic does.
+    pub(crate) fn exit_with_panic(&mut self, reason: String, out: &mut Effects) {
+        if self.server.is_some() {
+            self.crash(false, out);
+            self.fail_startup(reason, out);
+            self.exit_code = PANIC_EXIT_CODE;
+        }
+    }
+
+    /// Creates the Raft node from what the disk holds.
+    fn load_raft_node(&mut self, options: &WorldOptions, seed: u64) -> Result<Node, String> {
+        if self.removed {
+            return Err(REMOVED_MESSAGE.to_owned());
+        }
+        self.persistent_state = self.read_disk().map_err(|corruption| {
+            match options.behaviour().corrupt_wal_uses_etcd_error() {
+                false => {
+                    format!(
+                        "failed to read WAL, cannot be repaired: walpb: crc mismatch: {corruption}"
+                    )
+                }
+                true => "discovery failed: walpb: crc mismatch".to_owned(),
+            }
+        })?;
+        let state = self.persistent_state.clone();
+        let rng = rng_stream(seed, "member", [self.id.0, self.starts]);
+        let node = Node::new(self.id, options.raft.clone(), state, rng);
+        let node = node.map_err(|error| error.to_string())?;
+        Ok(node.in_edition(options.edition))
+    }
+
+    /// Ends the process at once; if `torn`, in the middle of a write.
+    pub(crate) fn crash(&mut self, torn: bool, out: &mut Effects) {
+        let member = self.id;
+        let stopped_server = self.server.take();
+        self.db_size = stopped_server
+            .as_ref()
+            .map_or(self.db_size, Server::db_size);
+        if let Some(server) = &stopped_server {
+            self.last_commit_index = self.last_commit_index.max(server.node.commit_index());
+            self.last_applied_index = server.node.applied_index();
+        }
+        let waiting = stopped_server.map(|server| server.inbox);
+        let lost_writes = match torn {
+            true => self.disk.crash_with_torn_write(out.now),
+            false => self.disk.crash(out.now),
+        };
+        out.defer(Effect::Emit(TraceEventKind::Crashed {
+            member,
+            lost_writes,
+        }));
+        if torn {
+            out.emit(|| TraceEventKind::Torn { member });
+        }
+        let lost = waiting
+            .into_iter()
+            .flat_map(|inbox| inbox.into_loss_events());
+        lost.for_each(|event| out.emit(|| event));
+        // A new process is not paused.
+        self.settings.set(MemberFault::Resume);
+    }
+
+    /// Ends the process for good, because the member was removed from the cluster.
+    pub(crate) fn exit_after_removal(&mut self, out: &mut Effects) {
+        if self.server.is_some() {
+            self.removed = true;
+            self.crash(false, out);
+            self.failure = Some(REMOVED_MESSAGE.into());
+            self.exit_code = 0;
+        }
+    }
+
+    /// Asks the process to end. It first completes its writes, and a leader hands over its leadership.
+    pub(crate) fn stop_gracefully(&mut self, out: &mut Effects) {
+        self.with_server(out, |server, out| server.begin_shutdown(out));
+    }
+
+    /// Ends a process that was asked to end, once nothing keeps it any more.
+    pub(super) fn maybe_finish_shutdown(&self, out: &mut Effects) {
+        let server = self.server.as_ref();
+        if self.disk.unsynced() == 0 && server.is_some_and(Server::can_stop) {
+            out.defer(Effect::Shutdown);
+        }
+    }
+
+    /// Lets the only survivor go on alone (`--force-new-cluster`): drops what is not committed, and removes the other
+    /// members by entries in its own log, where no quorum is needed.
+    pub(crate) fn force_new_cluster(&mut self) {
+        let Ok(mut state) = self.read_disk() else {
+            return;
+        };
+        let commit = state
+            .hard_state
+            .commit
+            .max(state.snapshot.index)
+            .max(self.last_commit_index);
+        let conf = conf_state_at(&state, commit);
+        let last = state.entries.last().map(|entry| entry.index);
+        let end = last.unwrap_or(state.snapshot.index).min(commit);
+        let others = conf.members().into_iter().filter(|id| *id != self.id);
+        let entries = others.zip(end.0 + 1..).map(|(other, index)| {
+            let mut change = ConfChange::single(ConfChangeStep::Remove(other));
+            change.context = ConfChangeContext::default().encode();
+            Entry {
+                term: state.hard_state.term,
+                index: Index(index),
+                payload: Payload::ConfChange(change.into()),
+            }
+        });
+        let entries: Vec<Entry> = entries.collect();
+        let commit = Index(end.0 + entries.len() as u64);
+        let record = WalRecord {
+            hard_state: Some(HardState {
+                commit,
+                ..state.hard_state
+            }),
+            snapshot: None,
+            entries: entries.into(),
+            compaction: None,
+        };
+        record.apply_to(&mut state);
+        self.persistent_state = state;
+        self.disk.append(record);
+    }
+
+    /// Flips one bit of a durable record. `back` counts from the newest one, which is 0.
+    pub(crate) fn corrupt_wal_record(&mut self, offset_from_end: u64) {
+        let log = self.disk.durable();
+        let newest = (log.first_number() + log.len()).saturating_sub(1);
+        self.disk
+            .corrupt_record(newest.saturating_sub(offset_from_end));
+    }
+
+    /// Cuts off the last bytes of the log.
+    pub(crate) fn truncate_wal(&mut self, bytes: usize) {
+        self.disk
+            .truncate_tail_bytes(bytes.saturating_sub(COMMIT_RECORD_BYTES));
+        self.persistent_state = self.read_disk().unwrap_or_else(|_| self.base_state.clone());
+    }
+
+    /// Replaces the disk by an empty one.
+    pub(crate) fn wipe_disk(&mut self, now: SimTime) {
+        self.replace_data_directory(
+            now,
+            Directory::new(self.data_dir_owner, self.base_state.clone()),
+        );
+        self.disk_wiped = true;
+    }
+
+    /// Reads the disk from the beginning, as a start does. The result is that of [`Member::persistent_state`], but takes time in
+    /// proportion to what the disk holds.
+    ///
+    /// # Errors
+    /// The first damaged record.
+    pub fn read_disk(&self) -> Result<PersistentState, Corruption> {
+        let mut state = self.base_state.clone();
+        self.disk.read(|record| record.apply_to(&mut state))?;
+        Ok(state)
+    }
+}

@@ -1,0 +1,210 @@
+//! The members of the cluster as the log defines them: names, URLs, and who was removed (etcd's
+//! `membership.RaftCluster`). Every member has its own copy, to which it applies the same entries.
+
+use crate::client::ClientError;
+use crate::command::Publish;
+use crate::identity::{MemberInfo, default_client_url, default_name, default_peer_url, member_id};
+use crate::require::require;
+use quorum_base::SharedSort;
+use quorum_base::codec::{Codec, Coder};
+use quorum_raft::{ConfChange, ConfChangeStep, NodeId};
+
+/// The members of the cluster, and those that were removed.
+#[derive(Clone, Debug, Default)]
+pub struct ClusterMembership {
+    members: Vec<(NodeId, MemberInfo)>,
+    removed: Vec<NodeId>,
+    pub(super) has_cluster_version: bool,
+}
+
+impl Codec for ClusterMembership {
+    fn code(&mut self, coder: &mut Coder<'_>) {
+        let (mut ids, mut infos): (Vec<NodeId>, Vec<MemberInfo>) =
+            self.members.iter().cloned().unzip();
+        ids.code(coder);
+        infos.code(coder);
+        if coder.is_decoding() {
+            self.members = ids.into_iter().zip(infos).collect();
+        }
+        self.removed.code(coder);
+        self.has_cluster_version.code(coder);
+    }
+}
+
+impl ClusterMembership {
+    /// The members that the cluster starts with. `named`: the others know their names; `published`: they know their
+    /// client URLs, too.
+    pub(super) fn new(
+        ids: impl Iterator<Item = NodeId>,
+        named: bool,
+        published: bool,
+    ) -> ClusterMembership {
+        let member = |id| {
+            let info = MemberInfo {
+                id: member_id(id),
+                name: if named {
+                    default_name(id)
+                } else {
+                    String::new()
+                },
+                peer_urls: vec![default_peer_url(id)],
+                client_urls: match published {
+                    true => vec![default_client_url(id)],
+                    false => Vec::new(),
+                },
+                is_learner: false,
+            };
+            (id, info)
+        };
+        ClusterMembership {
+            members: ids.map(member).collect(),
+            removed: Vec::new(),
+            has_cluster_version: published,
+        }
+    }
+
+    /// The members that found a cluster. Their client URLs are not known yet.
+    pub(crate) fn from_initial_members(members: Vec<(NodeId, MemberInfo)>) -> ClusterMembership {
+        ClusterMembership {
+            members,
+            ..ClusterMembership::default()
+        }
+    }
+
+    /// All members, sorted by id.
+    pub fn members(&self) -> impl Iterator<Item = (NodeId, &MemberInfo)> {
+        self.members.iter().map(|(id, info)| (*id, info))
+    }
+
+    /// How many records etcd's database has for it: each member that is there or was removed, and the version of the cluster.
+    pub fn record_count(&self) -> u64 {
+        (self.members.len() + self.removed.len()) as u64 + 1
+    }
+
+    pub(super) fn member_infos(&self) -> Vec<MemberInfo> {
+        self.members.iter().map(|(_, info)| info.clone()).collect()
+    }
+
+    /// What is known about a member; `None` if it is not in the cluster.
+    pub fn get(&self, id: NodeId) -> Option<&MemberInfo> {
+        let (_, info) = self.members.iter().find(|(member, _)| *member == id)?;
+        Some(info)
+    }
+
+    /// Returns whether the member was removed from the cluster.
+    pub fn was_removed(&self, id: NodeId) -> bool {
+        self.removed.contains(&id)
+    }
+
+    /// The member that clients know by this id.
+    pub(super) fn find_node_id(&self, id: u64) -> Option<NodeId> {
+        let (member, _) = self.members.iter().find(|(_, info)| info.id == id)?;
+        Some(*member)
+    }
+
+    /// An id that no member has ever had.
+    pub(super) fn next_id(&self) -> NodeId {
+        let ids = self.members.iter().map(|(id, _)| id).chain(&self.removed);
+        NodeId(ids.map(|id| id.0).max().unwrap_or(0) + 1)
+    }
+
+    fn has_peer_url(&self, urls: &[String], except: Option<NodeId>) -> bool {
+        let others = self.members.iter().filter(|(id, _)| Some(*id) != except);
+        let mut known = others.flat_map(|(_, info)| &info.peer_urls);
+        known.any(|url| urls.contains(url))
+    }
+
+    // Checks, in etcd's order (`ValidateConfigurationChange`).
+
+    pub(super) fn validate_add(&self, urls: &[String], learner: bool) -> Result<(), ClientError> {
+        let mut members = self.members.iter();
+        require(!self.has_peer_url(urls, None), ClientError::PeerUrlExists)?;
+        let is_second = learner && members.any(|(_, info)| info.is_learner);
+        require(!is_second, ClientError::TooManyLearners)
+    }
+
+    pub(super) fn validate_update(&self, id: u64, urls: &[String]) -> Result<NodeId, ClientError> {
+        let member = self.find_node_id(id).ok_or(ClientError::MemberNotFound)?;
+        let is_taken = self.has_peer_url(urls, Some(member));
+        require(!is_taken, ClientError::PeerUrlExists).map(|()| member)
+    }
+
+    pub(super) fn validate_promote(&self, id: u64) -> Result<NodeId, ClientError> {
+        let member = self.find_node_id(id).ok_or(ClientError::MemberNotFound)?;
+        let is_learner = self.get(member).is_some_and(|info| info.is_learner);
+        require(is_learner, ClientError::NotLearner).map(|()| member)
+    }
+
+    /// The number of voters without this one, and how many of them have started.
+    pub(super) fn count_voters_except(&self, id: Option<NodeId>) -> (usize, usize) {
+        let others = self
+            .members
+            .iter()
+            .filter(|(member, _)| Some(*member) != id);
+        let voters: Vec<&MemberInfo> = others
+            .map(|(_, info)| info)
+            .filter(|info| !info.is_learner)
+            .collect();
+        let started = voters.iter().filter(|info| !info.name.is_empty()).count();
+        (voters.len(), started)
+    }
+
+    // Changes by the log.
+
+    /// Applies a membership change. An impossible one changes nothing.
+    ///
+    /// # Errors
+    /// Why it is impossible.
+    pub(super) fn apply_conf_change(
+        &mut self,
+        change: &ConfChange,
+        peer_urls: Vec<String>,
+    ) -> Result<(), ClientError> {
+        let [step] = change.changes[..] else {
+            return Ok(());
+        };
+        match step {
+            ConfChangeStep::AddVoter(id) | ConfChangeStep::AddLearner(id) => {
+                let is_learner = matches!(step, ConfChangeStep::AddLearner(_));
+                let mut members = self.members.iter_mut();
+                match members.find(|(member, _)| *member == id) {
+                    Some((_, known)) if !is_learner && known.is_learner => known.is_learner = false,
+                    Some(_) => return Err(ClientError::MemberExists),
+                    None => {
+                        let info = MemberInfo {
+                            id: member_id(id),
+                            peer_urls,
+                            is_learner,
+                            ..MemberInfo::default()
+                        };
+                        self.members.push((id, info));
+                        self.members.shared_sort_by_key(|(id, _)| *id);
+                    }
+                }
+            }
+            ConfChangeStep::Remove(id) => {
+                let was_member = self.get(id).is_some();
+                self.members.retain(|(member, _)| *member != id);
+                self.removed.push(id);
+                if !was_member {
+                    return Err(ClientError::MemberNotFound);
+                }
+            }
+        }
+        Ok(())
+    }
+
+    pub(super) fn update_attributes(&mut self, publish: Publish) {
+        let is_publisher = |(_, info): &&mut (NodeId, MemberInfo)| info.id == publish.member;
+        if let Some((_, info)) = self.members.iter_mut().find(is_publisher) {
+            info.name = publish.name;
+            info.client_urls = publish.client_urls;
+        }
+    }
+
+    pub(super) fn update_peer_urls(&mut self, id: u64, peer_urls: Vec<String>) {
+        if let Some((_, info)) = self.members.iter_mut().find(|(_, info)| info.id == id) {
+            info.peer_urls = peer_urls;
+        }
+    }
+}

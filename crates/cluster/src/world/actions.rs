@@ -1,0 +1,269 @@
+//! Carries out actions.
+
+use super::super::action::{Action, Links};
+use super::super::action_error::ActionError;
+use super::super::address::Address;
+use super::super::call::Call;
+use super::super::fault::{Fault, LinkFault, MemberFault};
+use super::super::identity::{MemberInfo, default_name, default_peer_url};
+use super::super::member::{ClusterMembership, Member, Server};
+use super::super::program::ClientSubcommand;
+use super::super::trace::TraceEventKind;
+use super::World;
+use quorum_raft::NodeId;
+use quorum_sim::{FaultId, Link, LinkChange, LinkOptions};
+use std::sync::Arc;
+
+impl World {
+    /// Does something to the world, as a step of its own.
+    ///
+    /// # Errors
+    /// The action is impossible now, with the reason. Nothing has changed then.
+    pub fn act(&mut self, action: Action) -> Result<(), ActionError> {
+        self.check(&action)?;
+        self.environment.steps += 1;
+        self.emit(TraceEventKind::Acted(Box::new(action.clone())));
+        self.execute_action(action, None);
+        self.drop_stale_events();
+        Ok(())
+    }
+
+    /// Carries out an action that [`World::check`] allows: for good, or until `fault` ends.
+    pub(super) fn execute_action(&mut self, action: Action, fault: Option<FaultId>) {
+        match action {
+            Action::Request {
+                client,
+                member,
+                request,
+            } => {
+                let deadline = self.environment.now.after(self.options.client_timeout_us);
+                self.begin_operation(client, member, Arc::new(Call::Store(request)), deadline);
+            }
+            Action::Run {
+                client,
+                program,
+                typed: command_line,
+            } => {
+                self.record_added_name(&program.job, &command_line);
+                self.start_program(client, *program);
+            }
+            Action::Feed {
+                run: process,
+                input,
+            } => self.with_process(process, |process, out| process.handle_input(out, input)),
+            Action::Interrupt { run: process } => {
+                self.with_process(process, |process, out| process.interrupt(out))
+            }
+            Action::SetLoad { client, load } => self.set_workload(client, load, fault),
+            Action::Launch { machine, launch } => self.launch_member(machine, *launch),
+            Action::Data { change } => self.apply_data_change(*change),
+            Action::Signal { client, signal } => self.signal_client(client, signal, fault),
+            Action::OpenShop { workers, pods } => self.start_kubernetes(workers, pods),
+            Action::RestartWorker { client } => self.restart_worker(client),
+            Action::During { action, for_us } => self.begin_temporary_fault(*action, for_us),
+            Action::At { action, time } => self.schedule_action(*action, time),
+            Action::Partition { groups } => self.partition(&groups, fault),
+            Action::Heal => self.change_all_links(|_| vec![LinkChange::Cut(false)]),
+            Action::ResetNetwork => {
+                self.change_all_links(|link| link_reset_changes(*link.default_options()))
+            }
+            other => match other.fault() {
+                Some(Fault::Member(id, MemberFault::Join)) => self.start_added_member(id),
+                Some(Fault::Member(id, MemberFault::Restart)) => self.restart_member(id),
+                Some(Fault::Member(id, MemberFault::Stop)) => self.stop_member(id),
+                Some(Fault::Member(id, kind)) => {
+                    self.with_member(id, |member, out| member.apply_fault(kind, fault, out));
+                }
+                Some(Fault::Links(links, kind)) => {
+                    if kind == LinkFault::Mend {
+                        self.last_healed_at = self.environment.now;
+                    }
+                    self.change_links(&links, kind.into(), fault);
+                }
+                Some(Fault::Message(flight, kind)) => self.apply_message_fault(flight, kind),
+                None => unreachable!("{other:?} is no fault, so it has a line above"),
+            },
+        }
+    }
+
+    /// Starts the process of an added member for the first time. If its peer URL is the usual one of some member, it
+    /// gets the addresses of that member, unless they are taken.
+    fn start_added_member(&mut self, id: NodeId) {
+        let machine = self.machine_for_added_member(id).unwrap_or(id);
+        let name = self.added_member_name(id);
+        self.ensure_member(id, machine);
+        self.with_member(id, |member, _| member.name = name.into());
+        self.start_member(id);
+    }
+
+    /// Remembers the name in `etcdctl member add NAME`. The members are not told of it: a member tells its name itself
+    /// when it starts.
+    fn record_added_name(&mut self, subcommand: &ClientSubcommand, command_line: &str) {
+        if self.options.behaviour().added_members_keep_names()
+            && let ClientSubcommand::MemberAdd(new) = subcommand
+            && let (Some(url), Some(name)) =
+                (new.peer_urls.first(), parse_member_add_name(command_line))
+        {
+            self.added_member_names.insert(url.clone(), name);
+        }
+    }
+
+    /// The name that an added member will have: the one that it was added with, if that is known and free.
+    fn added_member_name(&self, id: NodeId) -> String {
+        let url = self.added_member_peer_url(id);
+        let known = url.and_then(|url| self.added_member_names.get(url));
+        let default = || default_name(self.machine_for_added_member(id).unwrap_or(id));
+        let free = known.filter(|name| !self.is_name_taken(name));
+        free.cloned().unwrap_or_else(default)
+    }
+
+    /// The member whose usual peer URL an added member has, if no running member has the name that belongs to it.
+    fn machine_for_added_member(&self, id: NodeId) -> Option<NodeId> {
+        let url = self.added_member_peer_url(id)?;
+        let is_free = |id: NodeId| !self.is_name_taken(&default_name(id));
+        let mut members = (1..64).map(NodeId);
+        members.find(|other| default_peer_url(*other) == *url && is_free(*other))
+    }
+
+    fn added_member_peer_url(&self, id: NodeId) -> Option<&String> {
+        let info = self
+            .membership_views()
+            .find_map(|membership| membership.get(id))?;
+        info.peer_urls.first()
+    }
+
+    fn is_name_taken(&self, name: &str) -> bool {
+        let has_name = |member: &Member| member.server().is_some() && member.name() == name;
+        self.members.iter().any(has_name)
+    }
+
+    /// The members that were added and have never been started, and the names that they will have.
+    pub fn unstarted_members(&self) -> Vec<(NodeId, String)> {
+        let added = self.membership().into_iter().map(|(id, _)| id);
+        let added = added.filter(|id| self.member(*id).is_none());
+        added.map(|id| (id, self.added_member_name(id))).collect()
+    }
+
+    /// The members of the cluster, as known to the running member that has applied most of the log.
+    pub fn membership(&self) -> Vec<(NodeId, MemberInfo)> {
+        let servers = self.members.iter().filter_map(Member::server);
+        let best = servers.max_by_key(|server| server.node().applied_index());
+        let members = best.map(|server| server.membership().members());
+        let members = members.into_iter().flatten();
+        members.map(|(id, info)| (id, info.clone())).collect()
+    }
+
+    /// The members of the cluster, as each running member knows them.
+    pub(super) fn membership_views(&self) -> impl Iterator<Item = &ClusterMembership> {
+        let servers = self.members.iter().filter_map(Member::server);
+        servers.map(Server::membership)
+    }
+
+    pub(super) fn restart_member(&mut self, id: NodeId) {
+        if let Some((machine, launch)) = self.relaunch_if_data_lost(id) {
+            return self.launch_member(machine, launch);
+        }
+        self.start_member(id);
+    }
+
+    /// Cuts exactly the links between members of different groups.
+    fn partition(&mut self, groups: &[Vec<NodeId>], fault: Option<FaultId>) {
+        let side = |id: NodeId| groups.iter().position(|group| group.contains(&id));
+        for (from, to) in self.member_links() {
+            let ends = (Address::Member(from), Address::Member(to));
+            let network = &mut self.environment.network;
+            network.change_link(ends, LinkChange::Cut(false), None);
+            if side(from) != side(to) {
+                network.change_link(ends, LinkChange::Cut(true), fault);
+            }
+        }
+        self.release_held_messages();
+    }
+
+    fn change_links(&mut self, links: &Links, change: LinkChange, fault: Option<FaultId>) {
+        for ends in self.resolve_links(links) {
+            if let (Address::Client(client), Address::Member(member))
+            | (Address::Member(member), Address::Client(client)) = ends
+            {
+                self.environment.ensure_client_links(client, member);
+            }
+            self.environment.network.change_link(ends, change, fault);
+        }
+        self.release_held_messages();
+    }
+
+    /// Changes every link for good.
+    fn change_all_links(&mut self, changes: impl Fn(&Link) -> Vec<LinkChange>) {
+        self.last_healed_at = self.environment.now;
+        let links = self.environment.network.links();
+        let all: Vec<_> = links.map(|(ends, link)| (ends, changes(link))).collect();
+        for (ends, changes) in all {
+            for change in changes {
+                self.environment.network.change_link(ends, change, None);
+            }
+        }
+        self.release_held_messages();
+    }
+
+    /// All ordered pairs of members.
+    pub(super) fn member_links(&self) -> Vec<(NodeId, NodeId)> {
+        let ids = || self.members.ids();
+        let pairs = ids().flat_map(|from| ids().map(move |to| (from, to)));
+        pairs.filter(|(from, to)| from != to).collect()
+    }
+
+    /// The links that are meant, even if they do not exist.
+    pub(super) fn resolve_links(&self, links: &Links) -> Vec<(Address, Address)> {
+        if let Links::List(list) = links {
+            return list.clone();
+        }
+        let all = self.member_links().into_iter();
+        let selected = all.filter(|(from, to)| links.contains(*from, *to));
+        selected
+            .map(|(from, to)| (from.into(), to.into()))
+            .collect()
+    }
+}
+
+/// What makes a link as it was at the start.
+fn link_reset_changes(defaults: LinkOptions) -> Vec<LinkChange> {
+    vec![
+        LinkChange::Delay {
+            latency_us: defaults.latency_us,
+            jitter_us: defaults.jitter_us,
+        },
+        LinkChange::Loss(defaults.loss_ppm),
+        LinkChange::Duplication(defaults.duplicate_ppm),
+        LinkChange::Cut(false),
+        LinkChange::Held(false),
+    ]
+}
+
+/// Flags of `etcdctl member add` that have no value behind them.
+const BOOLEAN_FLAGS: [&str; 8] = [
+    "--",
+    "--debug",
+    "--help",
+    "--hex",
+    "--insecure-discovery",
+    "--insecure-skip-tls-verify",
+    "--insecure-transport",
+    "--learner",
+];
+
+/// The name in `etcdctl member add NAME --peer-urls URL`, also if it comes last.
+fn parse_member_add_name(command_line: &str) -> Option<String> {
+    let mut words = command_line.split_whitespace();
+    words.find(|word| *word == "add")?;
+    let name = loop {
+        let word = words.next()?;
+        if !word.starts_with('-') {
+            break word.trim_matches(['"', '\'']);
+        }
+        let is_long = word.starts_with("--") && !word.contains('=');
+        if is_long && !BOOLEAN_FLAGS.contains(&word) || ["-d", "-w"].contains(&word) {
+            words.next();
+        }
+    };
+    (!name.is_empty()).then(|| name.to_owned())
+}

@@ -1,0 +1,123 @@
+//! Whether anybody can write, and whether a write is still on its way.
+
+use super::World;
+use crate::address::Address;
+use crate::client::{ClientId, OperationId};
+use crate::member::Member;
+use quorum_raft::quorum::majority;
+use quorum_raft::{Node, NodeId, Role};
+use quorum_sim::PPM;
+
+impl World {
+    /// Returns whether a write that is sent now would be confirmed, although from now on no fault
+    /// begins or ends and no election timer runs out. It may take long, and not every client may be
+    /// able to send it.
+    ///
+    /// That takes a leader that exchanges messages with a majority of the voters whose disks work,
+    /// and that a client reaches, perhaps through a member that forwards. While an alarm is set,
+    /// members refuse writes.
+    pub fn is_write_available(&self) -> bool {
+        self.members()
+            .any(|member| self.can_commit_writes(member) && self.is_in_main_cluster(member))
+    }
+
+    /// Returns whether a write can still reach the log of a leader: a message carries it there, or a member holds it. A member
+    /// proposes a write only once, so otherwise it is in a log already, or never will be.
+    pub fn is_write_in_flight(&self, write: OperationId) -> bool {
+        let mut servers = self.members().filter_map(Member::server);
+        self.messages_in_flight()
+            .any(|(_, flight)| flight.payload.carries_request(write))
+            || servers.any(|server| server.has_unsent_write(write))
+    }
+
+    /// Returns whether a member could answer a linearizable read: it follows a leader that has a majority.
+    pub(super) fn can_serve_linearizable_read(&self, member: &Member) -> bool {
+        let known = member.server().and_then(|server| server.node().leader());
+        let leader = known.and_then(|id| self.members.get(id));
+        let leader =
+            leader.filter(|leader| is_running_unpaused(leader) && self.is_in_main_cluster(leader));
+        let node = leader.and_then(Member::server).map(|server| server.node());
+        node.is_some_and(|node| {
+            node.role() == Role::Leader
+                && self.can_reach_quorum(node)
+                && self.can_communicate(member.id().into(), node.id().into())
+        })
+    }
+
+    fn can_commit_writes(&self, leader: &Member) -> bool {
+        let Some(server) = leader.server().filter(|_| is_running_unpaused(leader)) else {
+            return false;
+        };
+        let node = server.node();
+        node.role() == Role::Leader
+            && node.transfer_target().is_none()
+            && server.store().alarms().is_empty()
+            // While nothing waits for the disk of the leader, it leads on. The next write makes the
+            // others replace it.
+            && !(leader.settings().stalled && node.awaits_disk())
+            && self.can_reach_quorum(node)
+            && self.is_reachable_by_clients(leader.id())
+    }
+
+    /// Returns whether the leader exchanges messages with enough voters that can store what it
+    /// sends. During a joint change, both halves need a majority.
+    fn can_reach_quorum(&self, leader: &Node) -> bool {
+        let follows = |voter: &&NodeId| {
+            self.members.get(**voter).is_some_and(|member| {
+                let term = member.server().map(|server| server.node().term());
+                is_running_unpaused(member)
+                    && !member.settings().stalled
+                    && term.is_some_and(|term| term <= leader.term())
+                    && self.can_communicate(leader.id().into(), member.id().into())
+                    && self.has_tls_trust(leader.id(), member.id())
+            })
+        };
+        let conf = leader.conf();
+        [&conf.voters, &conf.voters_outgoing]
+            .into_iter()
+            .filter(|half| !half.is_empty())
+            .all(|half| half.iter().filter(follows).count() >= majority(half.len()))
+    }
+
+    /// Returns whether a client reaches the leader, directly or through a member that forwards.
+    fn is_reachable_by_clients(&self, leader: NodeId) -> bool {
+        let has_client_link = |member: NodeId| {
+            let clients = (0..ClientId::COUNT).map(ClientId);
+            let mut clients = clients.map(Address::Client);
+            clients.any(|client| self.can_communicate(client, member.into()))
+        };
+        has_client_link(leader)
+            || self.options.raft.forward_proposals
+                && self.members().any(|via| {
+                    is_running_unpaused(via)
+                        && self.can_communicate(via.id().into(), leader.into())
+                        && has_client_link(via.id())
+                })
+    }
+
+    /// Returns whether messages between the two arrive both ways. The links of a client are created
+    /// by its first request.
+    fn can_communicate(&self, a: Address, b: Address) -> bool {
+        let arrives = |from: Address, to: Address| {
+            let Some(link) = self.environment.network.link(from, to) else {
+                return matches!(from, Address::Client(_)) || matches!(to, Address::Client(_));
+            };
+            let settings = link.settings();
+            !settings.cut && !settings.held && settings.options.loss_ppm < PPM
+        };
+        a == b || arrives(a, b) && arrives(b, a)
+    }
+
+    /// Returns whether a member belongs to the cluster that counts.
+    fn is_in_main_cluster(&self, member: &Member) -> bool {
+        let cluster = member.data_dir_owner().cluster;
+        self.members()
+            .all(|it| it.data_dir_owner().cluster == cluster)
+            || self.main_cluster() == Some(cluster)
+    }
+}
+
+/// Returns whether a member's process runs, and is not paused.
+fn is_running_unpaused(member: &Member) -> bool {
+    member.server().is_some() && !member.settings().paused
+}

@@ -1,0 +1,519 @@
+//! Data directories, and processes that an operator starts on them.
+
+use super::World;
+use crate::data_change::{DataChange, Restore};
+use crate::identity::DataDirOwner;
+use crate::identity::{
+    CLUSTER_ID, MemberInfo, default_peer_url, hash_to_id, machine_by_peer_url, member_id,
+};
+use crate::launch::{CLUSTER_TOKEN, InitialCluster, Launch, check_urls_equal};
+use crate::member::{ClusterMembership, Directory, Member, StateSnapshot};
+use quorum_base::SharedSort;
+use quorum_kv::Store;
+use quorum_raft::{
+    ConfState, HardState, Index, NodeId, PersistentState, Snapshot, SnapshotData, Term,
+};
+use std::sync::Arc;
+
+/// Founders of a cluster get numbers from here on if their machine has none of the usual addresses, or if a member on
+/// another machine has their number.
+const FALLBACK_NODE_ID_BASE: u64 = 100;
+
+/// The highest revision with which a snapshot can be restored, so that the store has room to grow.
+const MAX_RESTORE_REVISION: u64 = 1 << 60;
+
+/// The founders of a cluster, as the flags of each of them say.
+struct BootstrapCluster {
+    cluster_id: u64,
+    members: Vec<(NodeId, MemberInfo)>,
+}
+
+impl World {
+    /// All data directories: the name, whether a process uses it, and the contents.
+    pub fn data_dirs(&self) -> Vec<(String, bool, Directory)> {
+        let mut all: Vec<_> = self
+            .detached_data_dirs
+            .iter()
+            .map(|(name, data)| (name.clone(), false, data.clone()))
+            .collect();
+        for member in self.members.iter().filter(|member| member.has_data()) {
+            let name = member.data_dir();
+            if self.data_dir_holder(&name) == Some(member.id()) {
+                all.push((
+                    name,
+                    member.server().is_some(),
+                    member.clone_data_directory(),
+                ));
+            }
+        }
+        all.shared_sort_by(|one, other| one.0.cmp(&other.0));
+        all
+    }
+
+    /// The member that has a data directory.
+    pub fn data_dir_holder(&self, directory: &str) -> Option<NodeId> {
+        let holds = |member: &&Member| member.has_data() && member.data_dir() == directory;
+        let newest = |member: &&Member| (member.server().is_some(), member.started_at, member.id());
+        Some(self.members.iter().filter(holds).max_by_key(newest)?.id())
+    }
+
+    /// The member whose process runs on a machine, or last ran there.
+    pub fn member_on_machine(&self, machine: NodeId) -> Option<&Member> {
+        let is_on_machine = |member: &&Member| member.machine() == machine;
+        let newest = |member: &&Member| {
+            (
+                member.server().is_some(),
+                member.has_data(),
+                member.started_at,
+                member.id(),
+            )
+        };
+        self.members.iter().filter(is_on_machine).max_by_key(newest)
+    }
+
+    /// The message in the log of a running process that does not serve clients; `None` if it does.
+    pub fn not_serving_reason(&self, id: NodeId) -> Option<&'static str> {
+        let member = self.members.get(id)?;
+        if member.server()?.is_serving() {
+            return None;
+        }
+        let is_foreign = |other: &Member| {
+            other.server().is_some()
+                && other.data_dir_owner().cluster != member.data_dir_owner().cluster
+        };
+        Some(match self.members.iter().any(is_foreign) {
+            true => "request cluster ID mismatch",
+            false => {
+                "failed to publish local member to cluster through raft: etcdserver: request timed out"
+            }
+        })
+    }
+
+    pub(super) fn apply_data_change(&mut self, change: DataChange) {
+        match change {
+            DataChange::Copy(copy) => {
+                if let Some(data) = self.clone_data_dir(&copy.from) {
+                    self.remove_data_dir(&copy.to);
+                    self.detached_data_dirs.insert(copy.to, data);
+                }
+            }
+            DataChange::Remove(name) => self.remove_data_dir(&name),
+            DataChange::CutLog(cut) => {
+                let bytes = usize::try_from(cut.bytes).unwrap_or(usize::MAX);
+                match self.data_dir_holder(&cut.directory) {
+                    Some(id) => self.with_member(id, |member, _| member.truncate_wal(bytes)),
+                    None => {
+                        if let Some(data) = self.detached_data_dirs.get_mut(&cut.directory) {
+                            data.wal.truncate_tail_bytes(bytes);
+                        }
+                    }
+                }
+            }
+            DataChange::Certificates(certificates) => {
+                let machine = NodeId(certificates.machine);
+                match certificates.expired {
+                    true => self.certs_expired_at.insert(machine, self.environment.now),
+                    false => {
+                        self.certs_expired_at.remove(&machine);
+                        // Connections that were impossible are tried again.
+                        self.last_healed_at = self.environment.now;
+                    }
+                }
+            }
+            DataChange::Restore(restore) => {
+                if let Ok(data) = self.restore_data_dir(&restore) {
+                    self.detached_data_dirs.insert(restore.directory, data);
+                }
+            }
+        }
+    }
+
+    /// A copy of the data directory with this name.
+    pub(super) fn clone_data_dir(&self, name: &str) -> Option<Directory> {
+        let held = self
+            .data_dir_holder(name)
+            .and_then(|id| self.members.get(id));
+        held.map(Member::clone_data_directory)
+            .or_else(|| self.detached_data_dirs.get(&name.to_owned()).cloned())
+    }
+
+    fn remove_data_dir(&mut self, name: &str) {
+        self.detached_data_dirs.remove(&name.to_owned());
+        while let Some(id) = self.data_dir_holder(name) {
+            self.with_member(id, |member, out| member.wipe_disk(out.now));
+        }
+    }
+
+    /// Starts a process on a machine, with these flags.
+    pub(super) fn launch_member(&mut self, machine: NodeId, mut launch: Launch) {
+        match self.attach_data_dir(machine, &launch) {
+            Ok(id) => {
+                self.with_member(id, |member, _| {
+                    if launch.force_new_cluster {
+                        member.force_new_cluster();
+                    }
+                    // What is done once is not done at the next start.
+                    launch.force_new_cluster = false;
+                    member.set_launch_config(machine, launch);
+                });
+                self.start_member(id);
+            }
+            Err(reason) => {
+                let id = match self.member_on_machine(machine) {
+                    Some(member) => member.id(),
+                    None => self.ensure_member(machine, machine),
+                };
+                self.with_member(id, |member, out| member.fail_startup(reason, out));
+            }
+        }
+    }
+
+    /// Finds the member that a process becomes with its data directory: the owner of the one that is there, or a new
+    /// member.
+    fn attach_data_dir(&mut self, machine: NodeId, launch: &Launch) -> Result<NodeId, String> {
+        let data = match self.detached_data_dirs.remove(&launch.data_dir) {
+            Some(data) => data,
+            None => match self.data_dir_holder(&launch.data_dir) {
+                Some(id) => return Ok(id),
+                None => self
+                    .bootstrap_data_dir(machine, launch)
+                    .map_err(|reason| format!("discovery failed: {reason}"))?,
+            },
+        };
+        let id = data.owner.node;
+        if let Some(running) = self.members.get(id)
+            && running.server().is_some()
+        {
+            let other_machine = running.machine();
+            self.detached_data_dirs
+                .insert(launch.data_dir.clone(), data);
+            return Err(format!(
+                "the member of this data directory runs on the machine of infra{other_machine} already; here nobody can be twice"
+            ));
+        }
+        let id = self.ensure_member(id, machine);
+        let previous = &self.members[id];
+        if previous.has_data() && previous.data_dir() != launch.data_dir {
+            self.detached_data_dirs
+                .insert(previous.data_dir(), previous.clone_data_directory());
+        }
+        if self.members[id].data_dir_owner().cluster != data.owner.cluster {
+            self.drop_messages_from(id);
+        }
+        self.with_member(id, |member, out| {
+            member.replace_data_directory(out.now, data)
+        });
+        Ok(id)
+    }
+
+    /// Adds a member that has never been started, unless there is one with this id.
+    pub(super) fn ensure_member(&mut self, id: NodeId, machine: NodeId) -> NodeId {
+        if self.members.get(id).is_none() {
+            let mut ids: Vec<NodeId> = self.members.ids().collect();
+            ids.push(id);
+            ids.shared_sort();
+            self.ensure_member_links(&ids);
+            self.members.add(Member::new_unstarted(
+                id,
+                machine,
+                &self.options,
+                self.seed(),
+            ));
+        }
+        id
+    }
+
+    /// Creates the data directory of a process that starts without one, after etcd's checks in etcd's order.
+    fn bootstrap_data_dir(&self, machine: NodeId, launch: &Launch) -> Result<Directory, String> {
+        let cluster = InitialCluster::parse(&launch.initial_cluster)
+            .map_err(|reason| format!("error setting up initial cluster: {reason}"))?;
+        cluster.check_has_member(&launch.name)?;
+        if launch.existing {
+            cluster.has_no_duplicates()?;
+            return self.join_existing_cluster(machine, launch, &cluster);
+        }
+        cluster.check_advertised_urls(&launch.name, &launch.peer_urls)?;
+        cluster.has_no_duplicates()?;
+        let bootstrap = self.bootstrap_cluster(&cluster, &launch.token);
+        let owner = bootstrap.data_dir_owner(&launch.name);
+        if let Some((_, membership)) = self.fetch_cluster_from_peers(machine, launch, &cluster) {
+            let known = membership
+                .members()
+                .find(|(_, info)| info.id == owner.member);
+            if known.is_some_and(|(_, info)| !info.client_urls.is_empty()) {
+                let member = owner.member;
+                return Err(format!("member {member:x} has already been bootstrapped"));
+            }
+        }
+        let mut start = PersistentState::new(ConfState::from_voters(bootstrap.node_ids()));
+        if bootstrap.cluster_id != CLUSTER_ID {
+            start.snapshot = bootstrap.initial_snapshot(Index(0), Term(0), Store::default());
+        }
+        Ok(Directory::new(owner, start))
+    }
+
+    /// Creates the data directory of a member that joins a running cluster, to which it was added before.
+    fn join_existing_cluster(
+        &self,
+        machine: NodeId,
+        launch: &Launch,
+        cluster: &InitialCluster,
+    ) -> Result<Directory, String> {
+        let (peer, membership) = self.fetch_cluster_from_peers(machine, launch, cluster).ok_or(
+            "cannot fetch cluster info from peer urls: could not retrieve cluster information from the given URLs",
+        )?;
+        let invalid = |reason: &str| {
+            format!(
+                "error validating peerURLs {}: {reason}",
+                format_cluster(peer, membership)
+            )
+        };
+        if membership.members().count() != cluster.len() {
+            return Err(invalid("member count is unequal"));
+        }
+        let mut local = None;
+        for (id, info) in membership.members() {
+            let mut known = info.peer_urls.clone();
+            known.shared_sort();
+            let mut last_error = String::new();
+            let mut names = cluster.members().map(|(name, _)| name);
+            let found = names.find(|name| {
+                let compared = check_urls_equal(&known, &cluster.urls_of(name));
+                compared.map_err(|reason| last_error = reason).is_ok()
+            });
+            match found {
+                Some(name) if name == launch.name => local = Some((id, info.id)),
+                Some(_) => {}
+                None => {
+                    let urls = info.peer_urls.join(" ");
+                    return Err(invalid(&format!(
+                        "PeerURLs: no match found for existing member ({:x}, [{urls}]), last resolver error ({last_error})",
+                        info.id
+                    )));
+                }
+            }
+        }
+        let (node, member) = local.ok_or_else(|| invalid("member count is unequal"))?;
+        let owner = DataDirOwner {
+            node,
+            member,
+            cluster: peer.data_dir_owner().cluster,
+        };
+        // The member begins as the first ones did, and gets the rest from the log. If they began with a snapshot, it
+        // gets one, too.
+        let peer_start = peer.clone_data_directory().base_state;
+        let start = match peer_start.snapshot.index {
+            Index(0) => peer_start,
+            _ => PersistentState::new(ConfState::default()),
+        };
+        Ok(Directory::new(owner, start))
+    }
+
+    /// The first of the other members that answers, with the members that it knows (`GetClusterFromRemotePeers`).
+    fn fetch_cluster_from_peers(
+        &self,
+        machine: NodeId,
+        launch: &Launch,
+        cluster: &InitialCluster,
+    ) -> Option<(&Member, &ClusterMembership)> {
+        let others = cluster.members().filter(|(name, _)| *name != launch.name);
+        let mut urls: Vec<&str> = others.map(|(_, url)| url).collect();
+        urls.shared_sort();
+        let local = self.member_on_machine(machine).map(Member::id);
+        let reaches = |other: &&Member| {
+            let both_ways = |id| self.connected(id, other.id()) && self.connected(other.id(), id);
+            !other.settings().paused && local.is_none_or(both_ways)
+        };
+        urls.into_iter().find_map(|url| {
+            let peer_machine =
+                machine_by_peer_url(url).filter(|peer_machine| *peer_machine != machine);
+            let other = self.member_on_machine(peer_machine?).filter(reaches)?;
+            let membership = other.server()?.membership();
+            (membership.members().count() > 0).then_some((other, membership))
+        })
+    }
+
+    /// The founders of a cluster. Each of them computes this from its own flags, and gets the same result.
+    fn bootstrap_cluster(&self, cluster: &InitialCluster, token: &str) -> BootstrapCluster {
+        let mut members: Vec<(NodeId, MemberInfo)> = Vec::new();
+        for (name, url) in cluster.members() {
+            if members.iter().any(|(_, info)| info.name == name) {
+                continue;
+            }
+            let peer_urls = cluster.urls_of(name);
+            let machine = machine_by_peer_url(url);
+            let first = machine.filter(|id| {
+                let is_default = token == CLUSTER_TOKEN && peer_urls == [default_peer_url(*id)];
+                is_default && self.options.member_ids().any(|first| first == *id)
+            });
+            let is_on_other_machine = |id: &NodeId| {
+                self.members
+                    .get(*id)
+                    .is_some_and(|member| member.machine() != *id)
+            };
+            let node = match machine {
+                Some(id) if !is_on_other_machine(&id) => id,
+                Some(id) => NodeId(FALLBACK_NODE_ID_BASE + id.0),
+                None => NodeId(2 * FALLBACK_NODE_ID_BASE + members.len() as u64),
+            };
+            let id = first.map_or_else(
+                || hash_to_id(peer_urls.iter().map(String::as_str).chain([token])),
+                member_id,
+            );
+            let info = MemberInfo {
+                id,
+                name: name.to_owned(),
+                peer_urls,
+                ..MemberInfo::default()
+            };
+            members.push((node, info));
+        }
+        members.shared_sort_by_key(|(id, _)| *id);
+        let ids: Vec<u64> = members.iter().map(|(_, info)| info.id).collect();
+        let first = self.options.member_ids().map(member_id);
+        let cluster = match first.eq(ids.iter().copied()) {
+            true => CLUSTER_ID,
+            false => hash_to_id(ids.iter().map(|id| format!("{id:x}"))),
+        };
+        BootstrapCluster {
+            cluster_id: cluster,
+            members,
+        }
+    }
+
+    /// The data directory that `snapshot restore` creates.
+    ///
+    /// # Errors
+    /// Why it cannot be created.
+    pub(super) fn restore_data_dir(&self, restore: &Restore) -> Result<Directory, String> {
+        let cluster = InitialCluster::parse(&restore.initial_cluster)?;
+        cluster.check_has_member(&restore.name)?;
+        let store = Store::restore(&restore.snapshot).map_err(|error| error.to_string())?;
+        if store.revision().0.saturating_add(restore.bump_revision) > MAX_RESTORE_REVISION {
+            return Err("--bump-revision is too high".to_owned());
+        }
+        let bootstrap = self.bootstrap_cluster(&cluster, &restore.token);
+        let owner = bootstrap.data_dir_owner(&restore.name);
+        let store = store.into_restored(restore.bump_revision);
+        // As in etcd, it looks as if the first entries of the log had added the members.
+        let (index, term) = (Index(1), self.first_entry_term(bootstrap.cluster_id));
+        let mut start = PersistentState::new(ConfState::from_voters(bootstrap.node_ids()));
+        start.snapshot = bootstrap.initial_snapshot(index, term, store);
+        start.hard_state = HardState {
+            term,
+            vote: None,
+            commit: index,
+        };
+        (start.prev_term, start.applied) = (term, index);
+        Ok(Directory::new(owner, start))
+    }
+
+    /// The term of a cluster's first entry, on which all members agree; 1 if no data directory has it any more.
+    fn first_entry_term(&self, cluster: u64) -> Term {
+        let held = self.members.iter().filter(|member| member.starts() > 0);
+        let all = self
+            .detached_data_dirs
+            .values()
+            .cloned()
+            .chain(held.map(Member::clone_data_directory));
+        let all = all.filter(|data| data.owner.cluster == cluster);
+        let mut terms = all.filter_map(|data| {
+            let state = data.persistent_state();
+            let first = state.entry(Index(1)).map(|entry| entry.term);
+            first.or_else(|| (state.snapshot.index == Index(1)).then_some(state.snapshot.term))
+        });
+        terms.next().unwrap_or(Term(1))
+    }
+
+    /// The machine and the flags with which a member starts if its own data are missing, or were replaced by those of
+    /// another one.
+    pub(super) fn relaunch_if_data_lost(&self, id: NodeId) -> Option<(NodeId, Launch)> {
+        let member = self.members.get(id)?;
+        let is_empty = !member.has_data() && self.options.behaviour().empty_disk_fails_startup();
+        if !is_empty && self.detached_data_dirs.get(&member.data_dir()).is_none() {
+            return None;
+        }
+        let known = member.launch_config().cloned();
+        let launch = known.unwrap_or_else(|| self.default_launch(member));
+        Some((member.machine(), launch))
+    }
+
+    /// The flags of a member that was started without any. One that was added later joins the existing cluster.
+    fn default_launch(&self, member: &Member) -> Launch {
+        let mut launch = Launch::for_machine(member.machine(), &self.options);
+        launch.existing = !self.options.member_ids().any(|first| first == member.id());
+        if launch.existing {
+            (launch.name, launch.data_dir) = (member.name(), member.data_dir());
+            let mut all = vec![format!("{}={}", launch.name, launch.peer_urls.join(","))];
+            let mut others = self.membership();
+            others.retain(|(id, _)| *id != member.id());
+            for (_, info) in others {
+                let urls = info.peer_urls.iter();
+                all.extend(urls.map(|url| format!("{}={url}", info.name)));
+            }
+            launch.initial_cluster = all.join(",");
+        }
+        launch
+    }
+
+    /// The member whose running process uses a data directory, so that it cannot be changed.
+    pub(super) fn member_using_data_dir(&self, directory: &str) -> Option<NodeId> {
+        let holder = self.data_dir_holder(directory)?;
+        self.members.get(holder)?.server().map(|_| holder)
+    }
+
+    /// Asks a process to end.
+    pub(super) fn stop_member(&mut self, id: NodeId) {
+        self.update_active_peers(id);
+        self.with_member(id, |member, out| member.stop_gracefully(out));
+    }
+}
+
+impl BootstrapCluster {
+    fn node_ids(&self) -> impl Iterator<Item = NodeId> {
+        self.members.iter().map(|(id, _)| *id)
+    }
+
+    /// The founder with this name, which was checked to exist.
+    fn data_dir_owner(&self, name: &str) -> DataDirOwner {
+        let named = self.members.iter().find(|(_, info)| info.name == name);
+        let (node, info) = named.expect("the flags name the member itself");
+        DataDirOwner {
+            node: *node,
+            member: info.id,
+            cluster: self.cluster_id,
+        }
+    }
+
+    /// The snapshot with which the cluster begins.
+    fn initial_snapshot(&self, index: Index, term: Term, mut store: Store) -> Arc<Snapshot> {
+        store.advance_v2_index(self.members.len() as u64);
+        let membership = ClusterMembership::from_initial_members(self.members.clone());
+        Arc::new(Snapshot {
+            index,
+            term,
+            conf: ConfState::from_voters(self.node_ids()),
+            data: SnapshotData::new(StateSnapshot::new(store, Arc::new(membership))),
+        })
+    }
+}
+
+/// The text by which etcd's log describes a cluster.
+fn format_cluster(peer: &Member, membership: &ClusterMembership) -> String {
+    let members = membership.members().map(|(_, info)| {
+        format!(
+            "&{{ID:{:x} RaftAttributes:{{PeerURLs:[{}] IsLearner:{}}} Attributes:{{Name:{} ClientURLs:[{}]}}}}",
+            info.id,
+            info.peer_urls.join(" "),
+            info.is_learner,
+            info.name,
+            info.client_urls.join(" ")
+        )
+    });
+    let members: Vec<String> = members.collect();
+    format!(
+        "{{ClusterID:{:x} Members:[{}]}}",
+        peer.data_dir_owner().cluster,
+        members.join(" ")
+    )
+}

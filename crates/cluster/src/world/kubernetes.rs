@@ -1,0 +1,232 @@
+//! The shop of a world: starts its programs, stands for its API server, and says how it is.
+
+use super::World;
+use crate::action_error::ActionError;
+use crate::client::ClientId;
+use crate::client_runtime::{ComponentRole, ControllerManager, KubeComponent, Kubelet};
+use crate::kubernetes::{
+    API_SERVER_ENDPOINT, KubernetesStatus, MAX_PODS, MAX_WORKERS, Objects, Pod, Timings, Worker,
+};
+use crate::member::Member;
+use crate::program::Program;
+use crate::require::require;
+use quorum_base::CollectByInsert;
+use quorum_raft::NodeId;
+use quorum_sim::{FaultId, SmallMap};
+use std::collections::BTreeSet;
+
+/// What a world keeps of its shop, besides the programs.
+#[derive(Clone, Debug, Default)]
+pub(super) struct KubernetesState {
+    worker_count: u8,
+    initial_pod_count: u8,
+    /// The workers that are down, each with the fault that ends this by itself.
+    crashed_workers: SmallMap<ClientId, Option<FaultId>>,
+    /// What the last worker knew that crashed. Customers still go there when no worker knows anything.
+    last_known_objects: Objects,
+}
+
+impl World {
+    /// Returns whether a shop was opened.
+    pub fn has_kubernetes(&self) -> bool {
+        self.kubernetes.is_some()
+    }
+
+    /// How the shop is, if there is one.
+    pub fn kubernetes_status(&self) -> Option<KubernetesStatus> {
+        let state = self.kubernetes.as_ref()?;
+        let component = self.kube_component(ClientId::CONTROLLERS)?;
+        let ComponentRole::Controllers(controllers) = &component.role else {
+            return None;
+        };
+        let crashed = state.crashed_workers.iter();
+        let crashed = crashed.filter_map(|(client, _)| client.worker_number());
+        let known = self.latest_worker_objects(state);
+        let workers =
+            (1..=state.worker_count).map(|number| self.worker_status(state, number, known));
+        Some(KubernetesStatus {
+            workers: workers.collect(),
+            controllers: controllers.status(&component.object_cache, crashed, component.timings),
+            wanted: component.object_cache.wanted,
+            seen: component.object_cache.available_pods().len(),
+        })
+    }
+
+    fn kube_component(&self, client: ClientId) -> Option<&KubeComponent> {
+        let process = self
+            .processes
+            .values()
+            .find(|process| process.client == client)?;
+        process.kube_component.as_deref()
+    }
+
+    /// The newest objects that a worker has read.
+    fn latest_worker_objects<'a>(&'a self, state: &'a KubernetesState) -> &'a Objects {
+        let kubelets =
+            (1..=state.worker_count).filter_map(|it| self.kube_component(ClientId::worker(it)));
+        let known = kubelets.map(|kubelet| &kubelet.object_cache);
+        let read = known.filter(|objects| objects.revision.0 > 0);
+        let newest = read.max_by_key(|objects| objects.revision);
+        newest.unwrap_or(&state.last_known_objects)
+    }
+
+    fn worker_status(&self, state: &KubernetesState, number: u8, known: &Objects) -> Worker {
+        let client = ClientId::worker(number);
+        let running = self
+            .kube_component(client)
+            .and_then(|local| match &local.role {
+                ComponentRole::Kubelet(kubelet) => Some(&kubelet.running_pods),
+                ComponentRole::Controllers(_) => None,
+            });
+        let has_address = |pod: &u64| known.addresses.contains(pod);
+        // A worker that runs may only be about to hear of a pod.
+        let believed = known.pods_of(number);
+        let believed = believed.filter(|pod| running.is_none() || has_address(pod));
+        let local = running.into_iter().flat_map(|running| running.keys());
+        let all: BTreeSet<u64> = local.copied().chain(believed).collect_by_insert();
+        let new_us = Timings::from_options(&self.options).gives_up_us;
+        let pod = |number: u64| {
+            let since = running.and_then(|running| running.get(&number));
+            let is_young = since
+                .copied()
+                .flatten()
+                .is_some_and(|added| self.now().since(added) < new_us);
+            Pod {
+                number,
+                runs: since.is_some(),
+                has_address: has_address(&number),
+                is_new: is_young && number > state.initial_pod_count.into(),
+            }
+        };
+        Worker {
+            client,
+            runs: running.is_some(),
+            pods: all.into_iter().map(pod).collect(),
+        }
+    }
+
+    /// The member that a client of the shop reaches if it connects now. Each control-plane machine has an API server that
+    /// asks its own member, and a load balancer prefers those that get answers.
+    pub(super) fn api_server_backend(&self, client: ClientId) -> Option<NodeId> {
+        let health = |member: &Member| {
+            let node = member.server().map(|server| server.node());
+            let serves =
+                !member.settings().paused && !self.has_expired_certificates(member.machine());
+            let votes = node.is_some_and(|node| node.conf().voters.contains(&member.id()));
+            (
+                votes,
+                votes && serves,
+                self.can_serve_linearizable_read(member),
+            )
+        };
+        let mut candidates: Vec<_> = self
+            .visible_members()
+            .map(|it| (health(it), it.id()))
+            .collect();
+        let (best, _) = *candidates.iter().max()?;
+        candidates.retain(|(health, _)| *health == best);
+        let turn = usize::from(client.0.saturating_sub(ClientId::KUBECTL.0));
+        Some(candidates[turn % candidates.len()].1)
+    }
+
+    pub(super) fn check_start_kubernetes(&self, workers: u8, pods: u8) -> Result<(), ActionError> {
+        let fits = (1..=MAX_WORKERS).contains(&workers) && pods <= MAX_PODS;
+        require(fits, ActionError::ShopSize)?;
+        require(!self.has_kubernetes(), ActionError::HasShop)
+    }
+
+    /// Checks that a client of a shop exists.
+    pub(super) fn check_kubernetes_client(&self, client: ClientId) -> Result<(), ActionError> {
+        let state = self.kubernetes.as_ref().ok_or(ActionError::NoShop)?;
+        let exists = client
+            .worker_number()
+            .is_none_or(|it| it <= state.worker_count);
+        require(exists, ActionError::NoSuchWorker(client))
+    }
+
+    /// Checks that a client is a worker that runs, or one that does not.
+    pub(super) fn check_worker_state(
+        &self,
+        client: ClientId,
+        expect_running: bool,
+    ) -> Result<(), ActionError> {
+        let is_worker = client.worker_number().is_some();
+        require(is_worker, ActionError::NoWorker(client))?;
+        self.check_kubernetes_client(client)?;
+        match (self.kube_component(client).is_some(), expect_running) {
+            (true, false) => Err(ActionError::WorkerRuns(client)),
+            (false, true) => Err(ActionError::WorkerIsDown(client)),
+            _ => Ok(()),
+        }
+    }
+
+    pub(super) fn start_kubernetes(&mut self, workers: u8, pods: u8) {
+        self.kubernetes = Some(Box::new(KubernetesState {
+            worker_count: workers,
+            initial_pod_count: pods,
+            ..KubernetesState::default()
+        }));
+        for number in 1..=workers {
+            self.restart_worker(ClientId::worker(number));
+        }
+        let role = ComponentRole::Controllers(ControllerManager::new(workers, pods));
+        let first_us = Timings::from_options(&self.options).controllers_renew_us;
+        self.start_kube_component(ClientId::CONTROLLERS, role, first_us);
+    }
+
+    pub(super) fn restart_worker(&mut self, client: ClientId) {
+        let (Some(state), Some(number)) = (&mut self.kubernetes, client.worker_number()) else {
+            return;
+        };
+        state.crashed_workers.remove(&client);
+        // The workers write one after the other.
+        let period_us = Timings::from_options(&self.options).worker_renews_us;
+        let first_us =
+            period_us + period_us * u64::from(number - 1) / u64::from(state.worker_count);
+        self.start_kube_component(
+            client,
+            ComponentRole::Kubelet(Kubelet::new(number)),
+            first_us,
+        );
+    }
+
+    fn start_kube_component(&mut self, client: ClientId, role: ComponentRole, first_delay_us: u64) {
+        let (timings, first) = (
+            Timings::from_options(&self.options),
+            self.now().after(first_delay_us),
+        );
+        let program = Program {
+            endpoints: vec![API_SERVER_ENDPOINT.to_owned()],
+            ..Program::default()
+        };
+        let id = self.add_process(client, program);
+        self.with_process(id, |process, out| {
+            process.start_kube_component(out, role, timings, first)
+        });
+    }
+
+    /// Must be called before the process of a client is killed.
+    pub(super) fn record_worker_crash(&mut self, client: ClientId, fault: Option<FaultId>) {
+        let Some(state) = self
+            .kubernetes
+            .as_ref()
+            .filter(|_| client.is_kube_component())
+        else {
+            return;
+        };
+        let known = self.latest_worker_objects(state).clone();
+        if let Some(state) = &mut self.kubernetes {
+            state.last_known_objects = known;
+            state.crashed_workers.insert(client, fault);
+        }
+    }
+
+    /// Returns whether a worker is down because of this fault.
+    pub(super) fn is_worker_crashed_by(&self, client: ClientId, fault: FaultId) -> bool {
+        let crashed = self
+            .kubernetes
+            .as_ref()
+            .and_then(|it| it.crashed_workers.get(&client));
+        crashed == Some(&Some(fault))
+    }
+}

@@ -1,0 +1,213 @@
+//! The requests that a workload makes up.
+
+use crate::call::Call;
+use crate::client::{ClientId, Outcome};
+use crate::workload::{KeyChoice, Workload};
+use bytes::Bytes;
+use quorum_kv::{
+    Compare, CompareTarget, KvError, LeaseGrantRequest, LeaseId, PutRequest, RangeRequest, Request,
+    RequestOp, ResponseBody, TxnRequest,
+};
+use quorum_sim::rng_stream;
+use rand::RngExt;
+use rand_pcg::Pcg32;
+
+/// The weight of the first key with [`KeyChoice::Zipf`]: large, so that the weights of the later
+/// ones differ, too.
+const ZIPF_BASE_WEIGHT: u64 = 1 << 32;
+
+/// Makes up the requests of a client, and the time between them.
+#[derive(Clone, Debug)]
+pub(super) struct RequestGenerator {
+    pub workload: Workload,
+    /// The number of the workload in the run.
+    pub workload_id: u64,
+    client: ClientId,
+    rng: Pcg32,
+    /// The number of requests that were made up.
+    request_count: u64,
+    /// The revision at which the client last saw each key; 0 for one that it never saw.
+    seen_revisions: Vec<i64>,
+    /// The lease in use, and for how many puts it was used: 0 while it is still being granted.
+    current_lease: Option<(LeaseId, u64)>,
+    lease_count: u64,
+}
+
+impl RequestGenerator {
+    pub fn new(
+        workload: Workload,
+        workload_id: u64,
+        client: ClientId,
+        seed: u64,
+    ) -> RequestGenerator {
+        let keys = usize::try_from(workload.keys).unwrap_or(0);
+        RequestGenerator {
+            workload,
+            workload_id,
+            client,
+            rng: rng_stream(seed, "load", [u64::from(client.0), workload_id]),
+            request_count: 0,
+            seen_revisions: vec![0; keys],
+            current_lease: None,
+            lease_count: 0,
+        }
+    }
+
+    /// The time until the next request, in microseconds.
+    pub fn next_delay_us(&mut self) -> u64 {
+        let twice = 2_000_000 / self.workload.per_second;
+        self.rng.random_range(0..=twice).max(1)
+    }
+
+    /// Called when a request has ended: remembers what the client saw of the key.
+    pub fn record_outcome(&mut self, call: &Call, outcome: &Outcome) {
+        let Outcome::Answered(call_response) = outcome else {
+            if *outcome == Outcome::Failed(KvError::LeaseNotFound.into()) {
+                self.current_lease = None;
+            }
+            return;
+        };
+        let (Call::Store(request), Some(response)) = (call, call_response.response()) else {
+            return;
+        };
+        let key = match request {
+            Request::Txn(txn) => txn.compare.first().map(|compare| &compare.key),
+            other => other.key(),
+        };
+        let number = key.and_then(|key| parse_key_index(key));
+        let Some(seen) = number.and_then(|number| self.seen_revisions.get_mut(number)) else {
+            return;
+        };
+        let found = match &response.body {
+            ResponseBody::Txn(txn) if !txn.succeeded => txn.responses.first().map(|r| &r.body),
+            body => Some(body),
+        };
+        *seen = match found {
+            Some(ResponseBody::Range(range)) => {
+                range.kvs.first().map_or(0, |kv| kv.mod_revision.0 as i64)
+            }
+            _ => response.revision.0 as i64,
+        };
+    }
+
+    /// Makes up a request. Returns it with its number, which decides who is asked.
+    pub fn next_request(&mut self) -> (Request, u64) {
+        let sequence_number = self.request_count;
+        self.request_count += 1;
+        let number = self.choose_key();
+        let key = format_key(number);
+        let sample = self.rng.random_range(0..100);
+        if sample < self.workload.reads {
+            let stale =
+                self.workload.stale > 0 && self.rng.random_range(0..100) < self.workload.stale;
+            return (Request::get(key, stale), sequence_number);
+        }
+        let value = self.unique_value();
+        if sample >= self.workload.reads + self.workload.swaps {
+            let leased =
+                self.workload.leased > 0 && self.rng.random_range(0..100) < self.workload.leased;
+            let request = match leased {
+                true => self.next_leased_request(key, value),
+                false => Request::put(key, value),
+            };
+            return (request, sequence_number);
+        }
+        let compare = Compare {
+            key: key.clone(),
+            target: CompareTarget::Mod(self.seen_revisions[number]),
+            ..Compare::default()
+        };
+        let put = PutRequest {
+            key: key.clone(),
+            value,
+            ..PutRequest::default()
+        };
+        let get = RangeRequest {
+            key,
+            ..RangeRequest::default()
+        };
+        let swap = TxnRequest {
+            compare: vec![compare],
+            success: vec![RequestOp::Put(put)],
+            failure: vec![RequestOp::Range(get)],
+        };
+        (Request::Txn(swap), sequence_number)
+    }
+
+    /// A put with a lease, or the grant or the end of a lease that has to come first.
+    fn next_leased_request(&mut self, key: Bytes, value: Bytes) -> Request {
+        let Some((id, puts)) = &mut self.current_lease else {
+            self.lease_count += 1;
+            let parts = [
+                u64::from(self.client.0) + 1,
+                self.workload_id,
+                self.lease_count,
+            ];
+            let id = parts
+                .iter()
+                .fold(0, |id, part| id << 20 | (part & 0xf_ffff));
+            let id = LeaseId(i64::try_from(id & i64::MAX as u64).unwrap_or(1));
+            self.current_lease = Some((id, 0));
+            return Request::LeaseGrant(LeaseGrantRequest {
+                ttl: Workload::LEASE_SECONDS,
+                id,
+            });
+        };
+        let lease = *id;
+        if *puts == Workload::PUTS_PER_LEASE {
+            self.current_lease = None;
+            if self.lease_count.is_multiple_of(2) {
+                return Request::LeaseRevoke(lease);
+            }
+            return Request::put(key, value);
+        }
+        *puts += 1;
+        Request::Put(PutRequest {
+            key,
+            value,
+            lease,
+            ..PutRequest::default()
+        })
+    }
+
+    /// A value that no other request writes.
+    fn unique_value(&self) -> Bytes {
+        let mut value = format!(
+            "{}.{}.{}",
+            self.client.0, self.workload_id, self.request_count
+        )
+        .into_bytes();
+        let length = usize::try_from(self.workload.value_bytes).unwrap_or(0);
+        if value.len() < length {
+            value.resize(length, b'.');
+        }
+        value.into()
+    }
+
+    fn choose_key(&mut self) -> usize {
+        let keys = self.workload.keys;
+        let number = match self.workload.choice {
+            KeyChoice::Uniform => self.rng.random_range(0..keys),
+            KeyChoice::Zipf => {
+                let total_weight = (1..=keys).map(|rank| ZIPF_BASE_WEIGHT / rank).sum();
+                let mut sample = self.rng.random_range(0..total_weight);
+                let mut number = 0;
+                while sample >= ZIPF_BASE_WEIGHT / (number + 1) {
+                    sample -= ZIPF_BASE_WEIGHT / (number + 1);
+                    number += 1;
+                }
+                number
+            }
+        };
+        usize::try_from(number).unwrap_or(0)
+    }
+}
+
+fn format_key(number: usize) -> Bytes {
+    format!("load/{number}").into()
+}
+
+fn parse_key_index(key: &[u8]) -> Option<usize> {
+    let text = str::from_utf8(key).ok()?;
+    text.strip_prefix("load/")?.parse().ok()
+}
