@@ -121,7 +121,7 @@ impl<'a> CheckedRun<'a> {
         if let Some(refutation) = self.refuter.observe(&facts, &self.world) {
             self.fail(Failure::Uncertain(refutation));
         }
-        if self.checker.undecided() > 0 {
+        if self.checker.undecided_count() > 0 {
             self.fail(Failure::Undecided);
         }
         self.judge(&facts, &violations);

@@ -7,17 +7,17 @@ use quorum_cluster::{Evidence, Observation, Property};
 use quorum_raft::{ConfState, Entry, Index, NodeId, PersistentState, Term};
 
 /// The entry that a disk holds at the index.
-pub(super) fn entry_on(disk: &PersistentState, index: Index) -> Option<&Entry> {
+pub(super) fn persisted_entry(disk: &PersistentState, index: Index) -> Option<&Entry> {
     // Counted from the end, which is usually near.
     let behind = disk.entries.last()?.index.0.checked_sub(index.0)?;
-    let place = (disk.entries.len() - 1).checked_sub(usize::try_from(behind).ok()?)?;
-    disk.entries.get(place)
+    let position = (disk.entries.len() - 1).checked_sub(usize::try_from(behind).ok()?)?;
+    disk.entries.get(position)
 }
 
 /// The term of the entry that a disk holds at the index. It is also known for the entry before the
 /// first one.
-pub(super) fn term_on(disk: &PersistentState, index: Index) -> Option<Term> {
-    if let Some(entry) = entry_on(disk, index) {
+pub(super) fn persisted_term(disk: &PersistentState, index: Index) -> Option<Term> {
+    if let Some(entry) = persisted_entry(disk, index) {
         return Some(entry.term);
     }
     match disk.entries.first() {
@@ -27,68 +27,72 @@ pub(super) fn term_on(disk: &PersistentState, index: Index) -> Option<Term> {
 }
 
 /// Returns whether a disk has the entry of this term, in its log or covered by its snapshot.
-pub(super) fn has(disk: &PersistentState, index: Index, term: Term) -> bool {
-    disk.snapshot.index >= index || term_on(disk, index) == Some(term)
+pub(super) fn is_persisted(disk: &PersistentState, index: Index, term: Term) -> bool {
+    disk.snapshot.index >= index || persisted_term(disk, index) == Some(term)
 }
 
 /// Checks an entry that is considered committed for the first time, as `claim` says. The
 /// configuration may have changed in the same step, so the entry must be on the disks of a quorum
 /// of the one before or the one after.
-pub(super) fn expect_on_quorum(
+pub(super) fn check_persisted_on_quorum(
     report: &mut Report,
-    claim: Evidence,
+    evidence: Evidence,
     index: Index,
     [before, after]: [&ConfState; 2],
-    holds: impl Fn(NodeId) -> bool,
+    has_entry: impl Fn(NodeId) -> bool,
 ) {
-    let durable = is_quorum(after, &holds) || is_quorum(before, &holds);
-    report.expect(Property::CommittedIsDurable, durable, || {
-        (claim, durable_on(index, after, holds))
+    let durable = is_quorum(after, &has_entry) || is_quorum(before, &has_entry);
+    report.check(Property::CommittedIsDurable, durable, || {
+        (evidence, durable_on_observation(index, after, has_entry))
     });
 }
 
 /// Checks that a member has an entry on its disk, as `claim` says: that it has applied the entry, or a leader believes
 /// that it has stored it. If it had only applied it, its state machine would be ahead of its log after a crash.
-pub(super) fn expect_on_disk(
+pub(super) fn check_persisted_on_member(
     report: &mut Report,
     property: Property,
-    claim: Observation,
+    observation: Observation,
     member: NodeId,
     (index, term): (Index, Term),
     disk: &PersistentState,
 ) {
     let now = report.now();
-    report.expect(property, has(disk, index, term), || {
+    report.check(property, is_persisted(disk, index, term), || {
         let lacks = Observation::NotDurable {
             member,
             index,
-            instead: term_on(disk, index),
+            instead: persisted_term(disk, index),
         };
-        (now.saw(claim), lacks)
+        (now.to_evidence(observation), lacks)
     });
 }
 
 /// Checks a committed entry after a part of a log on a disk was replaced, or a disk was damaged.
 /// The newest configuration may have come later, and so may have voters without the entry, but
 /// never so many that they are a quorum.
-pub(super) fn expect_still_needed(
+pub(super) fn check_entry_not_lost(
     report: &mut Report,
-    claim: Evidence,
+    evidence: Evidence,
     index: Index,
     conf: &ConfState,
-    holds: impl Fn(NodeId) -> bool,
+    has_entry: impl Fn(NodeId) -> bool,
 ) {
-    let lost = is_quorum(conf, |id| !holds(id));
-    report.expect(Property::CommittedIsDurable, !lost, || {
-        (claim, durable_on(index, conf, holds))
+    let lost = is_quorum(conf, |id| !has_entry(id));
+    report.check(Property::CommittedIsDurable, !lost, || {
+        (evidence, durable_on_observation(index, conf, has_entry))
     });
 }
 
-fn durable_on(index: Index, conf: &ConfState, holds: impl Fn(NodeId) -> bool) -> Observation {
+fn durable_on_observation(
+    index: Index,
+    conf: &ConfState,
+    has_entry: impl Fn(NodeId) -> bool,
+) -> Observation {
     let mut members = [&conf.voters[..], &conf.voters_outgoing].concat();
     members.sort();
     members.dedup();
-    members.retain(|id| holds(*id));
+    members.retain(|id| has_entry(*id));
     Observation::DurableOn {
         index,
         members,
@@ -99,7 +103,7 @@ fn durable_on(index: Index, conf: &ConfState, holds: impl Fn(NodeId) -> bool) ->
 /// Checks a leader's belief that a member has stored everything up to `index`, where the leader has
 /// an entry of the term `entry_term`. A member in a later term may have replaced the entry since,
 /// so its disk proves nothing.
-pub(super) fn expect_match(
+pub(super) fn check_match_index_persisted(
     report: &mut Report,
     (leader, term): (NodeId, Term),
     member: NodeId,
@@ -107,20 +111,20 @@ pub(super) fn expect_match(
     disk: &PersistentState,
 ) {
     if disk.hard_state.term <= term {
-        let claim = Observation::Matches {
+        let observation = Observation::Matches {
             leader,
             term,
             member,
             index,
         };
         let (property, entry) = (Property::MatchIsTrue, (index, entry_term));
-        expect_on_disk(report, property, claim, member, entry, disk);
+        check_persisted_on_member(report, property, observation, member, entry, disk);
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::super::report::Moment;
+    use super::super::report::StepTime;
     use super::*;
     use quorum_raft::Payload;
 
@@ -142,8 +146,8 @@ mod tests {
         ConfState::from_voters((1..=count).map(NodeId))
     }
 
-    fn committed() -> Evidence {
-        Moment::default().saw(Observation::Committed {
+    fn commit_evidence() -> Evidence {
+        StepTime::default().to_evidence(Observation::Committed {
             member: NodeId(1),
             term: Term(2),
             index: Index(1),
@@ -152,81 +156,106 @@ mod tests {
     }
 
     #[test]
-    fn a_commit_needs_the_disks_of_a_majority() {
-        let verdict = |of: u64, on: u64| {
+    fn commit_must_be_persisted_on_majority() {
+        let violations_for = |voter_count: u64, persisted_count: u64| {
             let mut report = Report::default();
-            let conf = voters(of);
-            expect_on_quorum(&mut report, committed(), Index(1), [&conf, &conf], |id| {
-                id.0 <= on
-            });
-            report.violated()
+            let conf = voters(voter_count);
+            check_persisted_on_quorum(
+                &mut report,
+                commit_evidence(),
+                Index(1),
+                [&conf, &conf],
+                |id| id.0 <= persisted_count,
+            );
+            report.take_violated_properties()
         };
-        assert_eq!(verdict(5, 3), []);
-        assert_eq!(verdict(5, 2), [Property::CommittedIsDurable]);
-        assert_eq!(verdict(4, 2), [Property::CommittedIsDurable]);
+        assert_eq!(violations_for(5, 3), []);
+        assert_eq!(violations_for(5, 2), [Property::CommittedIsDurable]);
+        assert_eq!(violations_for(4, 2), [Property::CommittedIsDurable]);
     }
 
     #[test]
-    fn what_is_committed_may_be_on_a_minority_that_every_quorum_meets() {
-        let verdict = |on: u64| {
+    fn entry_is_not_lost_while_every_quorum_has_it() {
+        let violations_for = |persisted_count: u64| {
             let mut report = Report::default();
-            let holds = |id: NodeId| id.0 <= on;
-            expect_still_needed(&mut report, committed(), Index(1), &voters(4), holds);
-            report.violated()
+            let has_entry = |id: NodeId| id.0 <= persisted_count;
+            check_entry_not_lost(
+                &mut report,
+                commit_evidence(),
+                Index(1),
+                &voters(4),
+                has_entry,
+            );
+            report.take_violated_properties()
         };
-        assert_eq!(verdict(2), []);
-        assert_eq!(verdict(1), [Property::CommittedIsDurable]);
+        assert_eq!(violations_for(2), []);
+        assert_eq!(violations_for(1), [Property::CommittedIsDurable]);
     }
 
     #[test]
-    fn a_match_is_judged_by_the_disk() {
-        let verdict = |index, disk: &PersistentState| {
+    fn match_index_is_checked_against_disk() {
+        let violations_for = |index, disk: &PersistentState| {
             let mut report = Report::default();
             let leader = (NodeId(1), Term(3));
             let matched = (Index(index), Term(2));
-            expect_match(&mut report, leader, NodeId(2), matched, disk);
-            report.violated()
+            check_match_index_persisted(&mut report, leader, NodeId(2), matched, disk);
+            report.take_violated_properties()
         };
-        assert_eq!(verdict(2, &disk(3, &[1, 2])), []);
+        assert_eq!(violations_for(2, &disk(3, &[1, 2])), []);
         let untrue = [Property::MatchIsTrue];
-        assert_eq!(verdict(3, &disk(3, &[1, 2])), untrue, "too short");
-        assert_eq!(verdict(2, &disk(3, &[1, 1])), untrue, "another entry");
-        assert_eq!(verdict(2, &disk(4, &[1])), [], "replaced in a later term");
+        assert_eq!(violations_for(3, &disk(3, &[1, 2])), untrue, "too short");
+        assert_eq!(
+            violations_for(2, &disk(3, &[1, 1])),
+            untrue,
+            "another entry"
+        );
+        assert_eq!(
+            violations_for(2, &disk(4, &[1])),
+            [],
+            "replaced in a later term"
+        );
     }
 
     #[test]
-    fn what_is_applied_must_be_on_the_members_own_disk() {
-        let verdict = |entries: &[u64]| {
+    fn applied_entry_must_be_persisted_locally() {
+        let violations_for = |entries: &[u64]| {
             let mut report = Report::default();
-            let (claim, place) = (committed().claim, (Index(2), Term(2)));
+            let (observation, entry_id) = (commit_evidence().claim, (Index(2), Term(2)));
             let (property, disk) = (Property::CommittedIsDurable, disk(2, entries));
-            expect_on_disk(&mut report, property, claim, NodeId(1), place, &disk);
-            report.violated()
+            check_persisted_on_member(
+                &mut report,
+                property,
+                observation,
+                NodeId(1),
+                entry_id,
+                &disk,
+            );
+            report.take_violated_properties()
         };
-        assert_eq!(verdict(&[1, 2]), []);
-        assert_eq!(verdict(&[1]), [Property::CommittedIsDurable]);
-        assert_eq!(verdict(&[1, 1]), [Property::CommittedIsDurable]);
+        assert_eq!(violations_for(&[1, 2]), []);
+        assert_eq!(violations_for(&[1]), [Property::CommittedIsDurable]);
+        assert_eq!(violations_for(&[1, 1]), [Property::CommittedIsDurable]);
     }
 
     #[test]
-    fn entries_are_found_behind_those_that_were_dropped() {
+    fn entry_lookup_works_after_compaction() {
         let mut disk = disk(3, &[1, 2, 2, 3]);
         disk.entries.trim_front(2);
         disk.prev_term = Term(2);
-        let terms = (0..6).map(|index| term_on(&disk, Index(index)));
+        let terms = (0..6).map(|index| persisted_term(&disk, Index(index)));
         let known = [None, None, Some(2), Some(2), Some(3), None];
         assert_eq!(terms.collect::<Vec<_>>(), known.map(|term| term.map(Term)));
-        assert_eq!(entry_on(&disk, Index(2)), None);
+        assert_eq!(persisted_entry(&disk, Index(2)), None);
     }
 
     #[test]
-    fn a_snapshot_holds_everything_up_to_its_index() {
+    fn snapshot_covers_entries_up_to_its_index() {
         let mut compacted = disk(3, &[]);
         let mut snapshot = (*compacted.snapshot).clone();
         (snapshot.index, snapshot.term) = (Index(4), Term(3));
         compacted.snapshot = snapshot.into();
-        assert!(has(&compacted, Index(4), Term(3)));
-        assert!(has(&compacted, Index(2), Term(1)));
-        assert!(!has(&compacted, Index(5), Term(3)));
+        assert!(is_persisted(&compacted, Index(4), Term(3)));
+        assert!(is_persisted(&compacted, Index(2), Term(1)));
+        assert!(!is_persisted(&compacted, Index(5), Term(3)));
     }
 }

@@ -34,27 +34,28 @@
 //! not by its memory in between. And an entry that is replaced in the middle of a log in memory,
 //! under an unchanged end, is noticed only when it reaches the disk.
 
-mod answers;
-mod applied;
-mod backwards;
-mod by_index;
 mod checker;
-mod clusters;
-mod commits;
-mod configurations;
+mod cluster_filter;
+mod deprecated;
 mod durability;
-mod elections;
-mod histories;
+mod election_safety;
+mod index_vec;
+mod key_history;
+mod leader_completeness;
 pub mod linear;
-mod logs;
-mod messages;
-mod one_revision;
-mod past;
+mod linearizability;
+mod log_matching;
+mod message_integrity;
+mod monotonicity;
 mod quorum;
+mod quorum_overlap;
+mod read_atomicity;
+mod read_freshness;
 mod report;
+mod single_vote;
 pub mod spec;
-mod votes;
-mod watches;
+mod state_machine_safety;
+mod watch_completeness;
 
 pub use checker::Checker;
 pub use report::Count;

@@ -4,26 +4,28 @@ use quorum_raft::{ConfState, NodeId};
 
 /// Returns whether the members for which `has` is true are a quorum: more than half of the voters
 /// and, while the configuration is joint, also more than half of the old ones.
-pub(super) fn is_quorum(conf: &ConfState, has: impl Fn(NodeId) -> bool) -> bool {
-    let most = |voters: &[NodeId]| voters.iter().filter(|id| has(**id)).count() * 2 > voters.len();
-    most(&conf.voters) && (conf.voters_outgoing.is_empty() || most(&conf.voters_outgoing))
+pub(super) fn is_quorum(conf: &ConfState, in_set: impl Fn(NodeId) -> bool) -> bool {
+    let has_majority =
+        |voters: &[NodeId]| voters.iter().filter(|id| in_set(**id)).count() * 2 > voters.len();
+    has_majority(&conf.voters)
+        && (conf.voters_outgoing.is_empty() || has_majority(&conf.voters_outgoing))
 }
 
 /// Returns whether every quorum of one configuration shares a member with every quorum of the
 /// other. It tries all groups: configurations are small and seldom change.
-pub(super) fn overlap(one: &ConfState, other: &ConfState) -> bool {
+pub(super) fn quorums_overlap(one: &ConfState, other: &ConfState) -> bool {
     let lists = [
         &one.voters,
         &one.voters_outgoing,
         &other.voters,
         &other.voters_outgoing,
     ];
-    let mut everybody: Vec<NodeId> = lists.into_iter().flatten().copied().collect();
-    everybody.sort();
-    everybody.dedup();
-    let position = |id| everybody.iter().position(|other| *other == id);
-    (0..1_u64 << everybody.len()).all(|group| {
-        let inside = |id| position(id).is_some_and(|place| group >> place & 1 == 1);
+    let mut all_voters: Vec<NodeId> = lists.into_iter().flatten().copied().collect();
+    all_voters.sort();
+    all_voters.dedup();
+    let position = |id| all_voters.iter().position(|other| *other == id);
+    (0..1_u64 << all_voters.len()).all(|subset| {
+        let inside = |id| position(id).is_some_and(|bit| subset >> bit & 1 == 1);
         !(is_quorum(one, inside) && is_quorum(other, |id| !inside(id)))
     })
 }
@@ -40,7 +42,7 @@ mod tests {
     }
 
     #[test]
-    fn a_quorum_is_more_than_half() {
+    fn quorum_requires_strict_majority() {
         let four = conf(&[1, 2, 3, 4], &[]);
         assert!(!is_quorum(&four, |id| id.0 <= 2));
         assert!(is_quorum(&four, |id| id.0 <= 3));
@@ -51,21 +53,24 @@ mod tests {
     }
 
     #[test]
-    fn one_voter_more_or_less_overlaps_and_two_do_not() {
-        assert!(overlap(&conf(&[1, 2, 3], &[]), &conf(&[1, 2, 3, 4], &[])));
-        assert!(overlap(&conf(&[1, 2], &[]), &conf(&[2], &[])));
-        assert!(!overlap(
+    fn quorums_overlap_after_one_voter_change_but_not_two() {
+        assert!(quorums_overlap(
+            &conf(&[1, 2, 3], &[]),
+            &conf(&[1, 2, 3, 4], &[])
+        ));
+        assert!(quorums_overlap(&conf(&[1, 2], &[]), &conf(&[2], &[])));
+        assert!(!quorums_overlap(
             &conf(&[1, 2, 3], &[]),
             &conf(&[1, 2, 3, 4, 5], &[])
         ));
-        assert!(!overlap(&conf(&[1, 2], &[]), &conf(&[3, 4], &[])));
+        assert!(!quorums_overlap(&conf(&[1, 2], &[]), &conf(&[3, 4], &[])));
     }
 
     #[test]
-    fn a_joint_configuration_overlaps_with_both_its_halves() {
+    fn joint_config_overlaps_with_both_halves() {
         let joint = conf(&[4, 5, 6], &[1, 2, 3]);
-        assert!(overlap(&joint, &conf(&[1, 2, 3], &[])));
-        assert!(overlap(&joint, &conf(&[4, 5, 6], &[])));
-        assert!(!overlap(&joint, &conf(&[7, 8, 9], &[])));
+        assert!(quorums_overlap(&joint, &conf(&[1, 2, 3], &[])));
+        assert!(quorums_overlap(&joint, &conf(&[4, 5, 6], &[])));
+        assert!(!quorums_overlap(&joint, &conf(&[7, 8, 9], &[])));
     }
 }

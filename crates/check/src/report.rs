@@ -5,7 +5,7 @@ use quorum_sim::SimTime;
 
 /// The number of violations of each property that are reported in full; the rest is only counted. A
 /// property that is violated once is often violated again and again.
-const REPORTED: u64 = 20;
+const MAX_REPORTS_PER_PROPERTY: u64 = 20;
 
 /// How often a property was checked.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -18,7 +18,7 @@ pub struct Count {
 
 impl Count {
     /// The sum of both.
-    pub(super) fn plus(self, other: Count) -> Count {
+    pub(super) fn sum(self, other: Count) -> Count {
         Count {
             checked: self.checked + other.checked,
             violated: self.violated + other.violated,
@@ -28,18 +28,18 @@ impl Count {
 
 /// The step and the time at which something was seen.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub(super) struct Moment {
+pub(super) struct StepTime {
     pub step: u64,
     pub time: SimTime,
 }
 
-impl Moment {
+impl StepTime {
     /// A claim that was seen then.
-    pub fn saw(self, claim: Observation) -> Evidence {
+    pub fn to_evidence(self, observation: Observation) -> Evidence {
         Evidence {
             step: self.step,
             time: self.time,
-            claim,
+            claim: observation,
         }
     }
 }
@@ -47,75 +47,75 @@ impl Moment {
 /// Collects the violations of one step, and the counts of the whole run.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Report {
-    now: Moment,
+    now: StepTime,
     counts: [Count; Property::ALL.len()],
-    found: Vec<Violation>,
+    violations: Vec<Violation>,
     /// Whether an operator has started the cluster anew. Then what the old one had agreed on does
     /// not count any more, except for what clients were told.
-    begun_anew: bool,
+    after_disaster_recovery: bool,
     /// How that was done, which is the cause of what clients miss.
-    loss: Option<RecoveryMethod>,
+    recovery_method: Option<RecoveryMethod>,
 }
 
 impl Report {
     /// Begins the checks of another step.
-    pub fn begin(&mut self, now: Moment) {
+    pub fn begin_step(&mut self, now: StepTime) {
         self.now = now;
     }
 
     /// The step that is being checked.
-    pub fn now(&self) -> Moment {
+    pub fn now(&self) -> StepTime {
         self.now
     }
 
     /// Called when a cluster is started anew, by `--force-new-cluster` or from a snapshot. Violations name the loss,
     /// except in runs that were recorded before they did.
-    pub fn begin_anew(&mut self, loss: Option<RecoveryMethod>) {
-        self.begun_anew = true;
-        self.loss = loss;
+    pub fn on_disaster_recovery(&mut self, recovery: Option<RecoveryMethod>) {
+        self.after_disaster_recovery = true;
+        self.recovery_method = recovery;
     }
 
     /// Notes the result of a check. `contradiction` returns the earlier claim, with when it was
     /// seen, and the claim of this step that contradicts it.
     #[inline]
-    pub fn expect(
+    pub fn check(
         &mut self,
         property: Property,
         holds: bool,
         contradiction: impl FnOnce() -> (Evidence, Observation),
     ) {
-        self.holds(property);
-        if !holds && self.is_broken(property) {
-            let (earlier, mut claim) = contradiction();
-            if let Some(loss) = self.loss {
-                claim = Observation::AfterLoss {
-                    loss,
-                    claim: claim.into(),
+        self.record_check(property);
+        if !holds && self.record_violation(property) {
+            let (earlier, mut observation) = contradiction();
+            if let Some(recovery) = self.recovery_method {
+                observation = Observation::AfterLoss {
+                    loss: recovery,
+                    claim: observation.into(),
                 };
             }
-            self.found.push(Violation {
+            self.violations.push(Violation {
                 property,
                 earlier,
-                later: self.now.saw(claim),
+                later: self.now.to_evidence(observation),
             });
         }
     }
 
     /// Notes a check in which the property holds.
     #[inline]
-    pub fn holds(&mut self, property: Property) {
+    pub fn record_check(&mut self, property: Property) {
         self.counts[property as usize].checked += 1;
     }
 
     /// Notes a violation. Returns whether to report it.
     #[cold]
-    fn is_broken(&mut self, property: Property) -> bool {
-        if self.begun_anew && !is_seen_by_clients(property) {
+    fn record_violation(&mut self, property: Property) -> bool {
+        if self.after_disaster_recovery && !is_client_visible(property) {
             return false;
         }
         let count = &mut self.counts[property as usize];
         count.violated += 1;
-        count.violated <= REPORTED
+        count.violated <= MAX_REPORTS_PER_PROPERTY
     }
 
     pub fn count(&self, property: Property) -> Count {
@@ -123,13 +123,13 @@ impl Report {
     }
 
     /// The violations since the last call.
-    pub fn take(&mut self) -> Vec<Violation> {
-        std::mem::take(&mut self.found)
+    pub fn take_violations(&mut self) -> Vec<Violation> {
+        std::mem::take(&mut self.violations)
     }
 }
 
 /// Returns whether a property is about answers, and not about the agreement between the members.
-fn is_seen_by_clients(property: Property) -> bool {
+fn is_client_visible(property: Property) -> bool {
     matches!(
         property,
         Property::FreshAnswers
@@ -142,8 +142,8 @@ fn is_seen_by_clients(property: Property) -> bool {
 #[cfg(test)]
 impl Report {
     /// For tests: begins this step.
-    pub fn at(&mut self, step: u64) -> &mut Report {
-        self.begin(Moment {
+    pub fn at_step(&mut self, step: u64) -> &mut Report {
+        self.begin_step(StepTime {
             step,
             time: SimTime(step * 1000),
         });
@@ -151,10 +151,10 @@ impl Report {
     }
 
     /// For tests: the properties that were found violated since the last call.
-    pub fn violated(&mut self) -> Vec<Property> {
-        self.take()
+    pub fn take_violated_properties(&mut self) -> Vec<Property> {
+        self.take_violations()
             .into_iter()
-            .map(|found| found.property)
+            .map(|violation| violation.property)
             .collect()
     }
 }
@@ -166,21 +166,27 @@ mod tests {
     use quorum_raft::NodeId;
 
     #[test]
-    fn a_flood_of_violations_is_counted_and_reported_only_in_part() {
+    fn violations_beyond_limit_are_only_counted() {
         let mut report = Report::default();
-        let claim = |value| Observation::Stands {
+        let observation = |value| Observation::Stands {
             member: NodeId(1),
             counter: Counter::Term,
             value,
         };
         for step in 0..100 {
             report
-                .at(step)
-                .expect(Property::NothingGoesBack, false, || {
-                    (Moment::default().saw(claim(step + 1)), claim(step))
+                .at_step(step)
+                .check(Property::NothingGoesBack, false, || {
+                    (
+                        StepTime::default().to_evidence(observation(step + 1)),
+                        observation(step),
+                    )
                 });
         }
-        assert_eq!(report.take().len() as u64, REPORTED);
+        assert_eq!(
+            report.take_violations().len() as u64,
+            MAX_REPORTS_PER_PROPERTY
+        );
         let count = report.count(Property::NothingGoesBack);
         assert_eq!((count.checked, count.violated), (100, 100));
         assert_eq!(report.count(Property::LogMatching), Count::default());

@@ -2,7 +2,7 @@
 
 use bytes::Bytes;
 use quorum_check::linear::Operation;
-use quorum_check::spec::{Compare, Input, Output, Relation, Reply, Seen, Span, Target};
+use quorum_check::spec::{Compare, Input, ObservedRecord, Output, Relation, Reply, Span, Target};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Why a history cannot be read.
@@ -126,7 +126,7 @@ impl Events {
     pub fn finish(self) -> History {
         let known = |operation: Operation| match operation.returned {
             Some(_) => vec![operation],
-            None => Operation::unknown(operation.id, operation.input, operation.called),
+            None => Operation::indeterminate(operation.id, operation.input, operation.called),
         };
         let operations = self.operations.into_iter().flatten().flat_map(known);
         History {
@@ -212,10 +212,10 @@ pub(super) fn got_all(values: Vec<(Bytes, Bytes)>) -> Output {
     }
 }
 
-pub(super) fn seen(value: Bytes) -> Seen {
-    Seen {
+pub(super) fn seen(value: Bytes) -> ObservedRecord {
+    ObservedRecord {
         value: Some(value),
-        ..Seen::default()
+        ..ObservedRecord::default()
     }
 }
 

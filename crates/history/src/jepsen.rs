@@ -3,7 +3,7 @@
 use super::events::{Call, Events, History, Unreadable, cas, compared, get, got, put};
 use bytes::Bytes;
 use clojure_reader::parse::NodeKind;
-use quorum_check::spec::{Input, Output, Reply, Seen, Span};
+use quorum_check::spec::{Input, ObservedRecord, Output, Reply, Span};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The types of events.
@@ -125,10 +125,10 @@ fn answer_with_version(
         }
     };
     let of = version.map_or(String::new(), |version| format!(", version {version}"));
-    let seen = |value, modified| Seen {
+    let seen = |value, modified| ObservedRecord {
         value,
         modified,
-        ..Seen::default()
+        ..ObservedRecord::default()
     };
     let before = version.map(|version| (version > 1).then(|| seen(None, Some(version - 1))));
     let (output, words) = match input {

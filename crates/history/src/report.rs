@@ -4,7 +4,7 @@ use super::events::History;
 use super::initial::advice;
 use super::versions::{Count, count};
 use bytes::Bytes;
-use quorum_check::linear::{Contradiction, Verdict, judge};
+use quorum_check::linear::{Contradiction, Verdict, check_linearizable};
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Outcome {
@@ -26,7 +26,7 @@ const TOLD: usize = 10;
 
 /// Judges a history. `budget` is the most steps for each group of keys that belong together.
 pub fn report(history: &History, budget: u64) -> Report {
-    let (outcome, details) = match judge(&history.operations, budget) {
+    let (outcome, details) = match check_linearizable(&history.operations, budget) {
         Verdict::Linearizable => with_versions(history, budget),
         Verdict::NotLinearizable(found) => (Outcome::NotLinearizable, tell(history, &found)),
         Verdict::Unknown => (Outcome::Unknown, String::new()),

@@ -4,8 +4,8 @@
 use super::brute_force::is_linearizable;
 use bytes::Bytes;
 use proptest::prelude::*;
-use quorum::check::linear::{BUDGET, Operation, Verdict, judge};
-use quorum::check::spec::{Compare, Input, Output, Relation, Reply, Seen, Span, Target};
+use quorum::check::linear::{BUDGET, Operation, Verdict, check_linearizable};
+use quorum::check::spec::{Compare, Input, ObservedRecord, Output, Relation, Reply, Span, Target};
 
 /// What a client does.
 #[derive(Clone, Copy, Debug)]
@@ -73,9 +73,9 @@ fn input(deed: Deed) -> Input {
 }
 
 fn got(register: Option<u8>) -> Output {
-    let seen = |register| Seen {
+    let seen = |register| ObservedRecord {
         value: Some(value(register)),
-        ..Seen::default()
+        ..ObservedRecord::default()
     };
     Output::Got {
         records: register
@@ -130,7 +130,7 @@ fn simulate(draws: &[Draw]) -> Vec<Operation> {
         let (id, [called, _, returned]) = (who as u64, times[who]);
         let input = input(draw.deed);
         if draw.lost {
-            history.extend(Operation::unknown(id, input, called));
+            history.extend(Operation::indeterminate(id, input, called));
         } else {
             history.push(Operation {
                 id,
@@ -165,7 +165,7 @@ proptest! {
 
     #[test]
     fn what_a_register_does_is_linearizable(draws in draws(12)) {
-        prop_assert_eq!(judge(&simulate(&draws), BUDGET), Verdict::Linearizable);
+        prop_assert_eq!(check_linearizable(&simulate(&draws), BUDGET), Verdict::Linearizable);
     }
 
     #[test]
@@ -178,7 +178,7 @@ proptest! {
         for (place, to) in changes {
             mutate(&mut history, place, to);
         }
-        let verdict = judge(&history, BUDGET);
+        let verdict = check_linearizable(&history, BUDGET);
         prop_assert_eq!(verdict == Verdict::Linearizable, is_linearizable(&history));
         if let Verdict::NotLinearizable(contradiction) = verdict {
             // The reported operations contradict each other even if nothing is known of the others.
@@ -188,7 +188,7 @@ proptest! {
                     if operation.returned.is_none() || contradiction.operations.contains(&operation.id) {
                         vec![operation.clone()]
                     } else {
-                        Operation::unknown(operation.id, operation.input.clone(), operation.called)
+                        Operation::indeterminate(operation.id, operation.input.clone(), operation.called)
                     }
                 })
                 .collect();

@@ -11,32 +11,38 @@ use std::sync::Arc;
 impl Checker {
     /// Called when a client sends a request.
     #[inline(never)]
-    pub(super) fn called(
+    pub(super) fn on_invoke(
         &mut self,
         operation: OperationId,
         member: NodeId,
         call: &Arc<Call>,
-        question: Option<RpcId>,
+        rpc: Option<RpcId>,
         world: &World,
     ) {
         match &**call {
             Call::Store(request) => {
                 if let Request::Range(range) = request {
-                    self.one_revision
-                        .called(&self.past, operation, member, range);
+                    self.read_atomicity
+                        .on_invoke(&self.key_history, operation, member, range);
                 }
                 if !request.is_serializable() {
-                    self.answers.called(operation);
-                    self.histories.called(&mut self.report, operation, call);
+                    self.freshness.on_invoke(operation);
+                    self.linearizability
+                        .on_invoke(&mut self.report, operation, call);
                 }
             }
             Call::Watch(watch) => {
-                if let Some(question) = question {
-                    let running = world.program(question.run);
-                    let told =
+                if let Some(rpc) = rpc {
+                    let running = world.program(rpc.run);
+                    let prints_events =
                         running.is_some_and(|it| matches!(it.job, ClientSubcommand::Watch(_)));
-                    self.watches
-                        .called(&self.report, operation, question, &watch.request, told);
+                    self.watches.on_stream_opened(
+                        &self.report,
+                        operation,
+                        rpc,
+                        &watch.request,
+                        prints_events,
+                    );
                 }
             }
             _ => {}
@@ -45,54 +51,69 @@ impl Checker {
 
     /// Called when an operation has ended, with an answer or an error.
     #[inline(never)]
-    pub(super) fn returned(&mut self, operation: OperationId, outcome: &Outcome) {
+    pub(super) fn on_return(&mut self, operation: OperationId, outcome: &Outcome) {
         let report = &mut self.report;
-        let past = &self.past;
+        let past = &self.key_history;
         match outcome {
-            Outcome::Answered(answer) => {
-                self.answers.answered(report, operation, answer.revision());
-                let response = answer.response();
-                let found = response.and_then(|response| match &response.body {
-                    ResponseBody::Range(found) => Some((response.revision, found)),
+            Outcome::Answered(call_response) => {
+                self.freshness
+                    .on_response(report, operation, call_response.revision());
+                let response = call_response.response();
+                let range_response = response.and_then(|response| match &response.body {
+                    ResponseBody::Range(range_response) => {
+                        Some((response.revision, range_response))
+                    }
                     _ => None,
                 });
-                self.one_revision.returned(report, past, operation, found);
-                self.watches.returned(report, past, operation, Some(answer));
+                self.read_atomicity
+                    .on_return(report, past, operation, range_response);
+                self.watches
+                    .on_stream_closed(report, past, operation, Some(call_response));
                 if let Some(response) = response {
-                    self.histories.answered(report, operation, response);
+                    self.linearizability
+                        .on_response(report, operation, response);
                 }
             }
             Outcome::Failed(error) => {
-                self.answers.failed(operation);
-                self.one_revision.returned(report, past, operation, None);
-                self.watches.returned(report, past, operation, None);
-                let never = error.is_definite_failure();
-                self.histories.failed(report, operation, never);
+                self.freshness.on_failure(operation);
+                self.read_atomicity.on_return(report, past, operation, None);
+                self.watches.on_stream_closed(report, past, operation, None);
+                let definite_failure = error.is_definite_failure();
+                self.linearizability
+                    .on_failure(report, operation, definite_failure);
             }
         }
     }
 
     /// Called when a message reaches a client.
-    pub(super) fn streamed(&mut self, packet: &Packet) {
+    pub(super) fn on_stream_message(&mut self, packet: &Packet) {
         if let Packet::Streamed {
             operation,
             number,
-            answer,
+            answer: call_response,
         } = packet
         {
-            let part = (*operation, *number);
-            self.watches
-                .arrived(&mut self.report, &self.past, part, answer);
+            let message_id = (*operation, *number);
+            self.watches.on_stream_message(
+                &mut self.report,
+                &self.key_history,
+                message_id,
+                call_response,
+            );
         }
     }
 
     /// Called when a program reports an event.
-    pub(super) fn ran(&mut self, run: ProcessId, event: &ProgramEvent) {
+    pub(super) fn on_program_event(&mut self, process: ProcessId, event: &ProgramEvent) {
         match event {
-            ProgramEvent::Watched { answer, .. } => {
-                self.watches.says(&mut self.report, run, answer);
+            ProgramEvent::Watched {
+                answer: call_response,
+                ..
+            } => {
+                self.watches
+                    .check_printed_response(&mut self.report, process, call_response);
             }
-            ProgramEvent::Ended(_) => self.watches.ended(run),
+            ProgramEvent::Ended(_) => self.watches.on_process_exit(process),
             _ => {}
         }
     }

@@ -1,8 +1,10 @@
 //! Checks what is on the disks of the members.
 
-use super::super::clusters::Clusters;
-use super::super::durability::{entry_on, expect_still_needed, has, term_on};
-use super::super::logs::LogEnd;
+use super::super::cluster_filter::ClusterFilter;
+use super::super::durability::{
+    check_entry_not_lost, is_persisted, persisted_entry, persisted_term,
+};
+use super::super::log_matching::LogEnd;
 use super::Checker;
 use quorum_cluster::{CLUSTER_ID, Counter, Member, World};
 use quorum_raft::{Index, NodeId, PersistentState, Term};
@@ -10,60 +12,74 @@ use quorum_raft::{Index, NodeId, PersistentState, Term};
 impl Checker {
     /// Called when a process has started from what its disk holds.
     #[inline(never)]
-    pub(super) fn started(&mut self, place: usize, world: &World) {
+    pub(super) fn on_member_started(&mut self, slot: usize, world: &World) {
         let now = self.report.now();
-        let seen = &mut self.members[place];
-        let Some(member) = world.member(seen.id) else {
+        let observed = &mut self.members[slot];
+        let Some(member) = world.member(observed.id) else {
             return;
         };
         let disk = member.persistent_state();
-        seen.term.reset(disk.hard_state.term.0, now);
-        seen.commit.reset(0, now);
-        seen.applied.reset(0, now);
-        seen.leads = None;
-        seen.stored_end = end_of(disk);
-        let end = seen.stored_end;
-        let term = term_on(disk, end).unwrap_or_default();
-        seen.end = (LogEnd { index: end, term }, now);
-        seen.checked_commit = disk.snapshot.index;
+        observed.term.reset(disk.hard_state.term.0, now);
+        observed.commit_index.reset(0, now);
+        observed.applied_index.reset(0, now);
+        observed.leadership = None;
+        observed.last_persisted_index = last_persisted_index(disk);
+        let end = observed.last_persisted_index;
+        let term = persisted_term(disk, end).unwrap_or_default();
+        observed.log_end = (LogEnd { index: end, term }, now);
+        observed.checked_commit_index = disk.snapshot.index;
         let applied = disk.applied.max(disk.snapshot.index);
-        seen.prefix = (applied, self.applied.prefix_at(applied));
+        observed.applied_prefix_hash = (applied, self.applied_entries.prefix_hash_at(applied));
         // The disk may have been wiped, or replaced by an older one.
         let is_first = member.data_dir_owner().cluster == CLUSTER_ID;
         if is_first && world.options().behaviour().checks_durability_on_start() {
-            self.expect_committed_is_needed(world);
+            self.check_commit_not_lost(world);
         }
     }
 
     /// Called when a write has become durable.
     #[inline(never)]
-    pub(super) fn synced(&mut self, place: usize, entries: Option<(Index, Index)>, world: &World) {
-        let id = self.members[place].id;
+    pub(super) fn on_disk_synced(
+        &mut self,
+        slot: usize,
+        entries: Option<(Index, Index)>,
+        world: &World,
+    ) {
+        let id = self.members[slot].id;
         let Some(disk) = world.member(id).map(|member| member.persistent_state()) else {
             return;
         };
-        let (seen, report) = (&mut self.members[place], &mut self.report);
+        let (observed, report) = (&mut self.members[slot], &mut self.report);
         let term = disk.hard_state.term;
-        seen.stored_term.is(report, id, Counter::StoredTerm, term.0);
+        observed
+            .persisted_term
+            .check_and_update(report, id, Counter::StoredTerm, term.0);
         let snapshot = disk.snapshot.index;
-        if snapshot.0 != seen.stored_snapshot.value() {
-            seen.stored_snapshot
-                .is(report, id, Counter::StoredSnapshot, snapshot.0);
-            self.applied.has_snapshot(report, id, &disk.snapshot);
+        if snapshot.0 != observed.persisted_snapshot_index.value() {
+            observed.persisted_snapshot_index.check_and_update(
+                report,
+                id,
+                Counter::StoredSnapshot,
+                snapshot.0,
+            );
+            self.applied_entries
+                .check_snapshot(report, id, &disk.snapshot);
         }
         if let Some((first, last)) = entries {
-            for entry in (first.0..=last.0).filter_map(|index| entry_on(disk, Index(index))) {
-                let prev_term = term_on(disk, entry.index.prev()).unwrap_or_default();
-                self.logs.holds(report, id, prev_term, entry);
+            for entry in (first.0..=last.0).filter_map(|index| persisted_entry(disk, Index(index)))
+            {
+                let prev_term = persisted_term(disk, entry.index.prev()).unwrap_or_default();
+                self.log_matching.check_entry(report, id, prev_term, entry);
             }
-            let replaced = first <= seen.stored_end && first <= self.commits.last();
-            seen.stored_end = end_of(disk);
+            let replaced = first <= observed.last_persisted_index
+                && first <= self.commits.last_committed_index();
+            observed.last_persisted_index = last_persisted_index(disk);
             if replaced {
-                self.expect_committed_is_needed(world);
+                self.check_commit_not_lost(world);
             }
         }
         if let Some(candidate) = disk.hard_state.vote {
-            self.voted(place, term, candidate);
+            self.check_vote(slot, term, candidate);
         }
     }
 
@@ -72,39 +88,42 @@ impl Checker {
     /// but one overlap with those of the newest. An even older one is known only to members that
     /// lack the entry of the last but one, or do not know that it is committed, and they need the
     /// vote of a member that has it.
-    fn expect_committed_is_needed(&mut self, world: &World) {
-        let index = self.commits.last();
-        let claim = self.commits.first_claim(index);
-        let conf = self.configurations.newest();
-        if let (Some(claim), Some(term), Some(conf)) = (claim, self.commits.term_at(index), conf) {
-            let holds = |id| holds(&self.clusters, world, id, index, term);
-            expect_still_needed(&mut self.report, claim, index, conf, holds);
+    fn check_commit_not_lost(&mut self, world: &World) {
+        let index = self.commits.last_committed_index();
+        let evidence = self.commits.commit_evidence(index);
+        let conf = self.quorum_overlap.newest_config();
+        if let (Some(evidence), Some(term), Some(conf)) =
+            (evidence, self.commits.term_at(index), conf)
+        {
+            let has_entry = |id| is_persisted_on(&self.cluster_filter, world, id, index, term);
+            check_entry_not_lost(&mut self.report, evidence, index, conf, has_entry);
         }
     }
 }
 
 /// Returns whether the disk of a member holds an entry.
-pub(super) fn holds(
-    clusters: &Clusters,
+pub(super) fn is_persisted_on(
+    clusters: &ClusterFilter,
     world: &World,
     id: NodeId,
     index: Index,
     term: Term,
 ) -> bool {
     world.member(id).is_some_and(|member| {
-        is_gone(clusters, member) || has(member.persistent_state(), index, term)
+        is_wiped_or_foreign(clusters, member)
+            || is_persisted(member.persistent_state(), index, term)
     })
 }
 
 /// Returns whether a member has lost all its data and does not run, or has gone to another cluster.
 /// It did hold what it has confirmed, and no quorum can use it against that: it comes back as
 /// another member, or not at all.
-pub(super) fn is_gone(clusters: &Clusters, member: &Member) -> bool {
-    (member.server().is_none() && !member.has_data()) || !clusters.has(member)
+pub(super) fn is_wiped_or_foreign(clusters: &ClusterFilter, member: &Member) -> bool {
+    (member.server().is_none() && !member.has_data()) || !clusters.contains_member(member)
 }
 
 /// The index of the last entry on a disk, or that of the snapshot if there is none.
-pub(super) fn end_of(disk: &PersistentState) -> Index {
+pub(super) fn last_persisted_index(disk: &PersistentState) -> Index {
     let last = disk.entries.last().map(|entry| entry.index);
     last.unwrap_or(disk.snapshot.index)
 }

@@ -6,25 +6,25 @@
 
 mod clients;
 mod disks;
-mod memory;
 mod protocol;
+mod volatile_state;
 
-use super::answers::Answers;
-use super::applied::Applied;
-use super::backwards::Monotonic;
-use super::clusters::Clusters;
-use super::commits::Commits;
-use super::configurations::Configurations;
-use super::elections::Elections;
-use super::histories::Histories;
-use super::logs::{LogEnd, Logs};
-use super::messages::{Flight, Messages};
-use super::one_revision::OneRevision;
-use super::past::Past;
-use super::report::{Count, Moment, Report};
-use super::votes::Votes;
-use super::watches::Watches;
-use disks::end_of;
+use super::cluster_filter::ClusterFilter;
+use super::election_safety::ElectionSafetyChecker;
+use super::key_history::KeyHistory;
+use super::leader_completeness::CommitChecker;
+use super::linearizability::LinearizabilityChecker;
+use super::log_matching::{LogEnd, LogMatchingChecker};
+use super::message_integrity::{MessageIntegrityChecker, SentMessage};
+use super::monotonicity::MonotonicCounter;
+use super::quorum_overlap::QuorumOverlapChecker;
+use super::read_atomicity::ReadAtomicityChecker;
+use super::read_freshness::FreshnessChecker;
+use super::report::{Count, Report, StepTime};
+use super::single_vote::SingleVoteChecker;
+use super::state_machine_safety::ApplyChecker;
+use super::watch_completeness::WatchChecker;
+use disks::last_persisted_index;
 use quorum_cluster::{
     Action, Address, DataChange, Packet, Property, RecoveryMethod, TraceEvent, TraceEventKind,
     Violation, World,
@@ -37,67 +37,70 @@ use std::sync::Arc;
 #[derive(Clone, Debug, Default)]
 pub struct Checker {
     report: Report,
-    elections: Elections,
-    votes: Votes,
-    logs: Logs,
-    commits: Commits,
-    applied: Applied,
-    configurations: Configurations,
-    messages: Messages,
-    answers: Answers,
-    histories: Histories,
-    past: Past,
-    one_revision: OneRevision,
-    watches: Watches,
-    members: Vec<SeenMember>,
-    clusters: Clusters,
+    election_safety: ElectionSafetyChecker,
+    votes: SingleVoteChecker,
+    log_matching: LogMatchingChecker,
+    commits: CommitChecker,
+    applied_entries: ApplyChecker,
+    quorum_overlap: QuorumOverlapChecker,
+    message_integrity: MessageIntegrityChecker,
+    freshness: FreshnessChecker,
+    linearizability: LinearizabilityChecker,
+    key_history: KeyHistory,
+    read_atomicity: ReadAtomicityChecker,
+    watches: WatchChecker,
+    members: Vec<ObservedMember>,
+    cluster_filter: ClusterFilter,
     /// The checkers of the clusters that were founded beside the first one.
-    beside: Vec<Checker>,
+    other_cluster_checkers: Vec<Checker>,
 }
 
 /// What was seen of a member so far.
 #[derive(Clone, Debug, Default)]
-struct SeenMember {
+struct ObservedMember {
     id: NodeId,
-    term: Monotonic,
-    commit: Monotonic,
-    applied: Monotonic,
-    stored_term: Monotonic,
-    stored_snapshot: Monotonic,
+    term: MonotonicCounter,
+    commit_index: MonotonicCounter,
+    applied_index: MonotonicCounter,
+    persisted_term: MonotonicCounter,
+    persisted_snapshot_index: MonotonicCounter,
     /// The last vote that was checked.
-    voted: Option<(Term, NodeId)>,
+    last_checked_vote: Option<(Term, NodeId)>,
     /// The last term in which it sent messages as a leader.
-    spoke: Option<Term>,
+    last_sent_as_leader: Option<Term>,
     /// The term that it leads, and the last match index that it had for each member.
-    leads: Option<(Term, SmallMap<NodeId, Monotonic>)>,
+    leadership: Option<(Term, SmallMap<NodeId, MonotonicCounter>)>,
     /// The end of its log, and when that was seen.
-    end: (LogEnd, Moment),
+    log_end: (LogEnd, StepTime),
     /// The last index on its disk.
-    stored_end: Index,
+    last_persisted_index: Index,
     /// Up to here, its committed entries were compared with those of the others.
-    checked_commit: Index,
+    checked_commit_index: Index,
     conf: Arc<ConfState>,
     /// The last entry that it applied, and the fingerprint of everything up to there.
-    prefix: (Index, u64),
+    applied_prefix_hash: (Index, u64),
 }
 
 /// The members that a step was about.
 #[derive(Default)]
-struct Step {
+struct StepActivity {
     /// One bit for each of the members, by its place in the list.
-    touched: u64,
+    touched_members: u64,
     /// The last of them that was looked up, and its place.
-    last: Option<(NodeId, usize)>,
+    last_member_lookup: Option<(NodeId, usize)>,
     /// The receiver and the sender of a Raft message that arrived.
-    arrived: Option<(NodeId, NodeId)>,
-    synced: bool,
+    delivered_message: Option<(NodeId, NodeId)>,
+    disk_synced: bool,
 }
 
 impl Checker {
     /// How often a property was checked, and how often it was violated.
     pub fn count(&self, property: Property) -> Count {
-        let beside = self.beside.iter().map(|other| other.count(property));
-        beside.fold(self.report.count(property), Count::plus)
+        let others = self
+            .other_cluster_checkers
+            .iter()
+            .map(|other| other.count(property));
+        others.fold(self.report.count(property), Count::sum)
     }
 
     /// Returns whether any property was ever violated.
@@ -110,49 +113,57 @@ impl Checker {
     /// The number of groups of keys for which it takes too long to decide whether their history is
     /// linearizable. (One more is counted if an entry was applied that nobody saw, so that watches
     /// and past states cannot be checked any more.)
-    pub fn undecided(&self) -> u64 {
-        let beside = self.beside.iter().map(Checker::undecided);
-        self.histories.undecided + u64::from(self.past.blind) + beside.sum::<u64>()
+    pub fn undecided_count(&self) -> u64 {
+        let others = self
+            .other_cluster_checkers
+            .iter()
+            .map(Checker::undecided_count);
+        self.linearizability.undecided_groups
+            + u64::from(self.key_history.is_incomplete)
+            + others.sum::<u64>()
     }
 
     /// The number of watches that were not told yet of a change of their keys.
     pub fn watches_behind(&self) -> usize {
-        let beside = self.beside.iter().map(Checker::watches_behind);
-        self.watches.behind(&self.past) + beside.sum::<usize>()
+        let others = self
+            .other_cluster_checkers
+            .iter()
+            .map(Checker::watches_behind);
+        self.watches.lagging_count(&self.key_history) + others.sum::<usize>()
     }
 
     /// Checks a step, and returns the violations that it has revealed. This must be called after
     /// every single step. `facts` are all facts of the step (those of the start, before the first
     /// step, count as one), and `world` is the world after it.
-    pub fn observe(&mut self, facts: &[TraceEvent], world: &World) -> Vec<Violation> {
-        let Some(first) = facts.first() else {
+    pub fn observe(&mut self, events: &[TraceEvent], world: &World) -> Vec<Violation> {
+        let Some(first) = events.first() else {
             return Vec::new();
         };
-        self.report.begin(Moment {
+        self.report.begin_step(StepTime {
             step: first.step,
             time: first.time,
         });
-        let mut step = Step::default();
-        for event in facts {
-            self.see(&event.fact, world, &mut step);
+        let mut step = StepActivity::default();
+        for event in events {
+            self.handle_event(&event.fact, world, &mut step);
         }
-        let mut touched = step.touched;
+        let mut touched = step.touched_members;
         while touched != 0 {
-            let place = touched.trailing_zeros() as usize;
+            let slot = touched.trailing_zeros() as usize;
             touched &= touched - 1;
-            self.look_at(place, world, &step);
+            self.check_member(slot, world, &step);
         }
         self.watches.end_step(&mut self.report);
-        let mut found = self.report.take();
-        for other in &mut self.beside {
-            found.extend(other.observe(facts, world));
+        let mut violations = self.report.take_violations();
+        for other in &mut self.other_cluster_checkers {
+            violations.extend(other.observe(events, world));
         }
-        found
+        violations
     }
 
     /// Handles one fact. The frequent ones come first.
-    fn see(&mut self, fact: &TraceEventKind, world: &World, step: &mut Step) {
-        match fact {
+    fn handle_event(&mut self, kind: &TraceEventKind, world: &World, step: &mut StepActivity) {
+        match kind {
             TraceEventKind::Sent {
                 flight,
                 from,
@@ -160,12 +171,12 @@ impl Checker {
                 packet,
                 ..
             } => {
-                self.begins(*flight, (*from, *to), packet);
+                self.on_message_sent(*flight, (*from, *to), packet);
                 if let Address::Member(member) = from
-                    && let Some(place) = self.touch(*member, world, step)
+                    && let Some(slot) = self.touch_member(*member, world, step)
                     && let Packet::Raft(envelope) = &**packet
                 {
-                    self.says(place, envelope);
+                    self.on_raft_message_sent(slot, envelope);
                 }
             }
             TraceEventKind::Delivered {
@@ -175,28 +186,28 @@ impl Checker {
                 packet,
                 ..
             } => {
-                self.ends(*flight, (*from, *to), packet);
+                self.on_delivered_or_lost(*flight, (*from, *to), packet);
                 match (from, to) {
                     (Address::Member(sender), Address::Member(member)) => {
-                        if self.touch(*member, world, step).is_some() {
-                            step.arrived = Some((*member, *sender));
+                        if self.touch_member(*member, world, step).is_some() {
+                            step.delivered_message = Some((*member, *sender));
                         }
                     }
                     (Address::Client(_), Address::Member(member)) => {
-                        self.touch(*member, world, step);
+                        self.touch_member(*member, world, step);
                     }
-                    (_, Address::Client(_)) => self.streamed(packet),
+                    (_, Address::Client(_)) => self.on_stream_message(packet),
                 }
             }
             TraceEventKind::Learned { member, event } => {
-                if let Some(place) = self.touch(*member, world, step) {
-                    self.learned(place, event);
+                if let Some(slot) = self.touch_member(*member, world, step) {
+                    self.on_raft_event(slot, event);
                 }
             }
             TraceEventKind::Synced { member, entries } => {
-                if let Some(place) = self.touch(*member, world, step) {
-                    step.synced = true;
-                    self.synced(place, *entries, world);
+                if let Some(slot) = self.touch_member(*member, world, step) {
+                    step.disk_synced = true;
+                    self.on_disk_synced(slot, *entries, world);
                 }
             }
             TraceEventKind::Applied {
@@ -205,65 +216,70 @@ impl Checker {
                 operation,
                 revision,
             } => {
-                if let Some(place) = self.touch(*member, world, step) {
-                    self.applies(place, (*index, *operation), *revision, world);
+                if let Some(slot) = self.touch_member(*member, world, step) {
+                    self.on_entry_applied(slot, (*index, *operation), *revision, world);
                 }
             }
             TraceEventKind::Wrote { member, .. } | TraceEventKind::Held { member, .. } => {
-                self.touch(*member, world, step);
+                self.touch_member(*member, world, step);
             }
             TraceEventKind::Called {
                 operation,
                 member,
                 call,
-                question,
+                question: rpc,
                 ..
-            } if self.clusters.may_have(*member, world) => {
-                self.called(*operation, *member, call, *question, world);
+            } if self.cluster_filter.contains_or_unknown(*member, world) => {
+                self.on_invoke(*operation, *member, call, *rpc, world);
             }
             TraceEventKind::Returned {
                 operation, outcome, ..
-            } => self.returned(*operation, outcome),
+            } => self.on_return(*operation, outcome),
             TraceEventKind::Duplicated {
                 flight,
                 from,
                 to,
                 packet,
                 ..
-            } => self.begins(*flight, (*from, *to), packet),
+            } => self.on_message_sent(*flight, (*from, *to), packet),
             TraceEventKind::Lost {
                 flight,
                 from,
                 to,
                 packet,
                 ..
-            } => self.ends(*flight, (*from, *to), packet),
+            } => self.on_delivered_or_lost(*flight, (*from, *to), packet),
             TraceEventKind::Started { member } => {
-                if let Some(cluster) = self.clusters.meet(*member, world) {
-                    self.beside.push(Checker {
-                        clusters: Clusters::only(cluster),
+                if let Some(cluster) = self.cluster_filter.detect_new_cluster(*member, world) {
+                    self.other_cluster_checkers.push(Checker {
+                        cluster_filter: ClusterFilter::for_cluster(cluster),
                         ..Checker::default()
                     });
                 }
-                if let Some(place) = self.touch(*member, world, step) {
-                    self.started(place, world);
-                    self.one_revision.started(*member);
-                    self.histories.by_log = true;
+                if let Some(slot) = self.touch_member(*member, world, step) {
+                    self.on_member_started(slot, world);
+                    self.read_atomicity.on_member_started(*member);
+                    self.linearizability.use_log_hints = true;
                 }
             }
             TraceEventKind::Crashed { member, .. } => {
-                if let Some(place) = self.touch(*member, world, step) {
-                    self.members[place].leads = None;
+                if let Some(slot) = self.touch_member(*member, world, step) {
+                    self.members[slot].leadership = None;
                 }
             }
-            TraceEventKind::Ran { run, event, .. } => self.ran(*run, event),
+            TraceEventKind::Ran {
+                run: process,
+                event,
+                ..
+            } => self.on_program_event(*process, event),
             TraceEventKind::Acted(action) => {
-                if let Some(loss) = loss_by(action) {
+                if let Some(recovery) = recovery_method(action) {
                     let is_named = world
                         .options()
                         .behaviour()
                         .attributes_data_loss_to_restore();
-                    self.report.begin_anew(is_named.then_some(loss));
+                    self.report
+                        .on_disaster_recovery(is_named.then_some(recovery));
                 }
             }
             // Messages that wait concern no member yet; the remaining facts say what is done to the
@@ -273,55 +289,77 @@ impl Checker {
     }
 
     /// Called when a message is sent. The network belongs to no cluster, so one checker watches it.
-    fn begins(&mut self, id: FlightId, (from, to): (Address, Address), packet: &Arc<Packet>) {
-        if self.clusters.is_first() {
+    fn on_message_sent(
+        &mut self,
+        id: FlightId,
+        (from, to): (Address, Address),
+        packet: &Arc<Packet>,
+    ) {
+        if self.cluster_filter.is_original_cluster() {
             let packet = packet.clone();
-            self.messages.sent(id, Flight { from, to, packet });
+            self.message_integrity
+                .on_sent(id, SentMessage { from, to, packet });
         }
     }
 
     /// Called when a message is delivered or lost.
-    fn ends(&mut self, id: FlightId, ends: (Address, Address), packet: &Arc<Packet>) {
-        if self.clusters.is_first() {
-            self.messages.ended(&mut self.report, id, ends, packet);
+    fn on_delivered_or_lost(
+        &mut self,
+        id: FlightId,
+        endpoints: (Address, Address),
+        packet: &Arc<Packet>,
+    ) {
+        if self.cluster_filter.is_original_cluster() {
+            self.message_integrity
+                .on_delivered_or_lost(&mut self.report, id, endpoints, packet);
         }
     }
 
     /// The place of a member in the list; `None` if it belongs to another cluster. Notes that the step is about this
     /// member.
     #[inline(always)]
-    fn touch(&mut self, id: NodeId, world: &World, step: &mut Step) -> Option<usize> {
+    fn touch_member(
+        &mut self,
+        id: NodeId,
+        world: &World,
+        step: &mut StepActivity,
+    ) -> Option<usize> {
         // Most facts of a step are about one member.
-        match step.last {
-            Some((last, place)) if last == id => Some(place),
-            _ => self.touch_another(id, world, step),
+        match step.last_member_lookup {
+            Some((last, slot)) if last == id => Some(slot),
+            _ => self.touch_member_uncached(id, world, step),
         }
     }
 
     #[inline(never)]
-    fn touch_another(&mut self, id: NodeId, world: &World, step: &mut Step) -> Option<usize> {
-        if !self.clusters.may_have(id, world) {
+    fn touch_member_uncached(
+        &mut self,
+        id: NodeId,
+        world: &World,
+        step: &mut StepActivity,
+    ) -> Option<usize> {
+        if !self.cluster_filter.contains_or_unknown(id, world) {
             return None;
         }
         // Fast path: ids usually count from 1.
         let guess = id.0.wrapping_sub(1) as usize;
-        let place = match self.members.get(guess) {
-            Some(seen) if seen.id == id => guess,
-            _ => self.place_of(id, world),
+        let slot = match self.members.get(guess) {
+            Some(observed) if observed.id == id => guess,
+            _ => self.member_slot(id, world),
         };
-        step.touched |= 1 << place;
-        step.last = Some((id, place));
-        Some(place)
+        step.touched_members |= 1 << slot;
+        step.last_member_lookup = Some((id, slot));
+        Some(slot)
     }
 
-    fn place_of(&mut self, id: NodeId, world: &World) -> usize {
-        let known = self.members.iter().position(|seen| seen.id == id);
+    fn member_slot(&mut self, id: NodeId, world: &World) -> usize {
+        let known = self.members.iter().position(|observed| observed.id == id);
         known.unwrap_or_else(|| {
             let disk = world.member(id).map(|member| member.persistent_state());
-            self.members.push(SeenMember {
+            self.members.push(ObservedMember {
                 id,
-                stored_end: disk.map(end_of).unwrap_or_default(),
-                ..SeenMember::default()
+                last_persisted_index: disk.map(last_persisted_index).unwrap_or_default(),
+                ..ObservedMember::default()
             });
             self.members.len() - 1
         })
@@ -329,7 +367,7 @@ impl Checker {
 }
 
 /// Whether and how an operator gives up what the members had agreed on.
-fn loss_by(action: &Action) -> Option<RecoveryMethod> {
+fn recovery_method(action: &Action) -> Option<RecoveryMethod> {
     match action {
         Action::Launch { launch, .. } => launch.force_new_cluster.then_some(RecoveryMethod::Forced),
         Action::Data { change } => {
@@ -346,42 +384,53 @@ mod tests {
     use quorum_kv::Revision;
 
     #[test]
-    fn a_step_concerns_every_member_that_its_facts_are_about() {
+    fn step_touches_every_member_in_its_events() {
         let world = World::new(WorldOptions::with_members(4), 1).unwrap();
-        let (mut checker, mut step) = (Checker::default(), Step::default());
-        let facts = [1, 1, 3, 2, 2, 3].map(NodeId);
-        let places = facts.map(|id| checker.touch(id, &world, &mut step).unwrap());
-        assert_eq!(places.map(|place| checker.members[place].id), facts);
-        assert_eq!(step.touched, 0b111);
+        let (mut checker, mut step) = (Checker::default(), StepActivity::default());
+        let ids = [1, 1, 3, 2, 2, 3].map(NodeId);
+        let slots = ids.map(|id| checker.touch_member(id, &world, &mut step).unwrap());
+        assert_eq!(slots.map(|slot| checker.members[slot].id), ids);
+        assert_eq!(step.touched_members, 0b111);
     }
 
     #[test]
-    fn what_is_found_in_another_cluster_counts_too() {
+    fn counts_include_other_clusters() {
         const PROPERTY: Property = Property::NothingGoesBack;
-        let claim = |value| Observation::Stands {
+        let observation = |value| Observation::Stands {
             member: NodeId(1),
             counter: Counter::Term,
             value,
         };
-        let with = |checks: u64, violations: u64, beside: Vec<Checker>| {
+        let checker_with = |checks: u64, violations: u64, others: Vec<Checker>| {
             let mut checker = Checker {
-                beside,
+                other_cluster_checkers: others,
                 ..Checker::default()
             };
             for check in 0..checks {
                 let holds = check >= violations;
-                let found = || (Moment::default().saw(claim(1)), claim(0));
-                checker.report.expect(PROPERTY, holds, found);
+                let found = || {
+                    (
+                        StepTime::default().to_evidence(observation(1)),
+                        observation(0),
+                    )
+                };
+                checker.report.check(PROPERTY, holds, found);
             }
             // Nobody has seen this entry, so what follows it cannot be decided.
-            let now = Moment::default();
-            checker.past.takes_in(now, Index(1), None, Revision(0));
+            let now = StepTime::default();
+            checker
+                .key_history
+                .apply_entry(now, Index(1), None, Revision(0));
             checker
         };
-        let first = with(4, 0, vec![with(3, 1, vec![]), with(5, 2, vec![])]);
+        let first = checker_with(
+            4,
+            0,
+            vec![checker_with(3, 1, vec![]), checker_with(5, 2, vec![])],
+        );
         let count = first.count(PROPERTY);
         assert_eq!((count.checked, count.violated), (12, 3));
         assert!(first.is_violated());
-        assert_eq!(first.undecided(), 3);
+        assert_eq!(first.undecided_count(), 3);
     }
 }

@@ -5,8 +5,8 @@ use quorum_raft::{Envelope, Event, Message, NodeId, Role, Term, VoteVerdict};
 
 impl Checker {
     /// Called when a member sends a message of Raft. It may send it as a leader, or grant its vote.
-    pub(super) fn says(&mut self, place: usize, envelope: &Envelope) {
-        let seen = &mut self.members[place];
+    pub(super) fn on_raft_message_sent(&mut self, slot: usize, envelope: &Envelope) {
+        let observed = &mut self.members[slot];
         let Some(term) = envelope.term else {
             return;
         };
@@ -15,39 +15,44 @@ impl Checker {
             | Message::Heartbeat { .. }
             | Message::SnapshotRequest { .. }
             | Message::TimeoutNow => {
-                if seen.spoke != Some(term) {
-                    seen.spoke = Some(term);
-                    self.elections.leads(&mut self.report, seen.id, term);
+                if observed.last_sent_as_leader != Some(term) {
+                    observed.last_sent_as_leader = Some(term);
+                    self.election_safety
+                        .check_leader(&mut self.report, observed.id, term);
                 }
                 return;
             }
-            Message::VoteRequest { .. } => seen.id,
+            Message::VoteRequest { .. } => observed.id,
             Message::VoteResponse {
                 verdict: VoteVerdict::Granted,
             } => envelope.to,
             _ => return,
         };
-        self.voted(place, term, vote);
+        self.check_vote(slot, term, vote);
     }
 
-    pub(super) fn voted(&mut self, place: usize, term: Term, candidate: NodeId) {
-        let seen = &mut self.members[place];
-        if seen.voted != Some((term, candidate)) {
-            seen.voted = Some((term, candidate));
-            self.votes.voted(&mut self.report, seen.id, term, candidate);
+    pub(super) fn check_vote(&mut self, slot: usize, term: Term, candidate: NodeId) {
+        let observed = &mut self.members[slot];
+        if observed.last_checked_vote != Some((term, candidate)) {
+            observed.last_checked_vote = Some((term, candidate));
+            self.votes
+                .check_vote(&mut self.report, observed.id, term, candidate);
         }
     }
 
-    pub(super) fn learned(&mut self, place: usize, event: &Event) {
-        let seen = &mut self.members[place];
+    pub(super) fn on_raft_event(&mut self, slot: usize, event: &Event) {
+        let observed = &mut self.members[slot];
         match event {
             Event::RoleChanged {
                 role: Role::Leader,
                 term,
                 ..
-            } => self.elections.leads(&mut self.report, seen.id, *term),
+            } => self
+                .election_safety
+                .check_leader(&mut self.report, observed.id, *term),
             Event::SnapshotRestored { index, .. } => {
-                seen.prefix = (*index, self.applied.prefix_at(*index));
+                observed.applied_prefix_hash =
+                    (*index, self.applied_entries.prefix_hash_at(*index));
             }
             _ => {}
         }

@@ -16,22 +16,22 @@
 //!
 //! [`judge`](judge()) judges whole histories, and also finds the shortest contradiction (`core`).
 
-mod bits;
-mod config;
-mod core;
-mod in_order;
-mod judge;
+mod bitset;
+mod entry_list;
+mod fast_path;
 mod key_group;
-mod list;
-mod partition;
-mod pending;
+mod key_partition;
 mod problem;
-mod reached;
+mod pruning;
 mod search;
+mod search_state;
+mod shrink;
+mod verdict;
+mod visited;
 
-pub use judge::{BUDGET, Contradiction, Verdict, judge};
-pub(super) use key_group::{CheckError, Fate, KeyGroup};
-pub(super) use partition::Partition;
+pub(super) use key_group::{CheckError, KeyGroupHistory, LogOutcome};
+pub(super) use key_partition::KeyPartition;
+pub use verdict::{BUDGET, Contradiction, Verdict, check_linearizable};
 
 use super::spec::{Input, Output, Reply};
 
@@ -51,7 +51,7 @@ pub struct Operation {
 
 impl Operation {
     /// Returns whether the operation has changed nothing, whatever the state was.
-    fn only_reads(&self) -> bool {
+    fn is_read_only(&self) -> bool {
         match (&self.input, &self.reply.output) {
             (
                 Input::Txn {
@@ -68,8 +68,8 @@ impl Operation {
 
     /// The operations that stand for one whose outcome is unknown: none for a read; for a
     /// transaction one for each branch that writes.
-    pub fn unknown(id: u64, input: Input, called: u64) -> Vec<Operation> {
-        let with = |input: Input, output| Operation {
+    pub fn indeterminate(id: u64, input: Input, called: u64) -> Vec<Operation> {
+        let operation_with = |input: Input, output| Operation {
             id,
             input,
             reply: Reply {
@@ -84,7 +84,7 @@ impl Operation {
         } = &input
         else {
             return match input.is_write() {
-                true => vec![with(input, None)],
+                true => vec![operation_with(input, None)],
                 false => Vec::new(),
             };
         };
@@ -92,10 +92,14 @@ impl Operation {
         let writes = branches
             .into_iter()
             .filter(|(_, branch)| branch.iter().any(Input::is_write));
-        let ways = writes.map(|(succeeded, _)| {
+        let alternatives = writes.map(|(succeeded, _)| {
             let outputs = None;
-            with(input.clone(), Some(Output::Txn { succeeded, outputs }))
+            operation_with(input.clone(), Some(Output::Txn { succeeded, outputs }))
         });
-        ways.collect()
+        alternatives.collect()
     }
+}
+
+quorum_base::renamed! {
+    "check_linearizable" => pub fn judge(operations: &[Operation], budget: u64) -> Verdict { check_linearizable(operations, budget) }
 }

@@ -2,105 +2,108 @@
 
 use super::super::spec::State;
 use super::Operation;
-use super::bits::Bits;
-use super::config::Config;
-use super::list::{List, NOWHERE};
-use super::pending::Pending;
-use super::problem::Problem;
-use super::reached::Reached;
+use super::bitset::BitSet;
+use super::entry_list::{EntryList, NO_ENTRY};
+use super::problem::SearchProblem;
+use super::pruning::WritePruner;
+use super::search_state::SearchState;
+use super::visited::VisitedStates;
 use rustc_hash::FxHashMap;
 
 /// A search, with what it has found out so far. Its results are `None` if it needs more steps than it may take.
 pub(super) struct Search<'a> {
-    problem: Problem<'a>,
-    entries: Vec<Entry>,
+    problem: SearchProblem<'a>,
+    entries: Vec<HistoryEntry>,
     /// For each operation with an answer, the places of its call and its return.
-    places: Vec<(u32, u32)>,
+    call_return_positions: Vec<(u32, u32)>,
     /// For each unknown operation, an earlier one that is just the same.
-    twins: Vec<Option<u32>>,
-    pending: Pending,
+    earlier_duplicates: Vec<Option<u32>>,
+    pruner: WritePruner,
     /// The operations whose answers show a revision, sorted by it.
-    by_revision: Vec<(u64, u32)>,
+    ops_by_revision: Vec<(u64, u32)>,
     /// Whether all answers show a revision. Then the revisions say what can come next, and the list
     /// has only the returns.
-    ordered: bool,
-    reached: Reached,
+    all_have_revisions: bool,
+    visited: VisitedStates,
     /// The number of steps that are left.
-    pub budget: u64,
-    longest: Vec<Which>,
+    pub remaining_steps: u64,
+    longest_linearization: Vec<OpIndex>,
     /// The time of the last return that any order has reached. If there is no order, this return makes it impossible.
     /// Everything before it can be put in order, since the best attempt has come that far.
-    pub blocked: u64,
+    pub blocking_return_time: u64,
 }
 
 /// A call or a return.
 #[derive(Clone, Copy)]
-struct Entry {
+struct HistoryEntry {
     time: u64,
-    operation: u32,
+    op_index: u32,
     is_return: bool,
 }
 
 /// An operation, by its place among those with an answer or among the unknown ones.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-enum Which {
-    Certain(u32),
-    Unknown(u32),
+enum OpIndex {
+    Completed(u32),
+    Indeterminate(u32),
 }
 
-impl Which {
+impl OpIndex {
     /// Notes that the operation has not taken place after all.
-    fn undo(self, config: &mut Config) {
+    fn unmark_linearized(self, state: &mut SearchState) {
         match self {
-            Which::Certain(place) => config.done.remove(place as usize),
-            Which::Unknown(place) => config.used.remove(place as usize),
+            OpIndex::Completed(index) => state.linearized.remove(index as usize),
+            OpIndex::Indeterminate(index) => state.linearized_indeterminate.remove(index as usize),
         }
     }
 }
 
 /// How far the search for the next operation has come.
 #[derive(Clone, Copy)]
-enum Cursor {
+enum CandidateCursor {
     /// At this place of the list, among those that only read: one that fits the present state may as well come first, and nothing
     /// else need be tried then. And whether one of them fits, but teaches something.
-    Reads(u32, bool),
+    ReadOnly(u32, bool),
     /// At this place of the list, and whether it is worth while to try again what only reads.
-    Certain(u32, bool),
+    Completed(u32, bool),
     /// At this unknown operation. It must have been called before the given time.
-    Unknown(u32, u64),
+    Indeterminate(u32, u64),
     /// No other operation needs to be tried.
-    Settled,
+    Exhausted,
 }
 
 /// A decision that can be undone.
-struct Turn {
-    which: Which,
-    before: State,
-    lowest: usize,
-    resume: Cursor,
+struct BacktrackFrame {
+    op: OpIndex,
+    previous_model: State,
+    min_revision_index: usize,
+    resume_cursor: CandidateCursor,
 }
 
 /// The present state of the search.
-struct Here<'s> {
-    list: &'s List,
-    config: &'s Config,
+struct SearchPosition<'s> {
+    remaining_entries: &'s EntryList,
+    state: &'s SearchState,
     /// The place in `by_revision` of the first operation that has not taken place.
-    lowest: usize,
+    min_revision_index: usize,
     /// The operation that came last.
-    last: Option<Which>,
+    last_linearized: Option<OpIndex>,
 }
 
 impl<'a> Search<'a> {
     /// A search that may take `budget` steps of the specification.
-    pub fn new(problem: Problem<'a>, budget: u64) -> Search<'a> {
-        let ordered = problem.certain.iter().all(|o| o.reply.revision.is_some());
-        let mut entries = Vec::with_capacity(problem.certain.len() * 2);
-        for (place, operation) in (0..).zip(problem.certain) {
+    pub fn new(problem: SearchProblem<'a>, budget: u64) -> Search<'a> {
+        let all_have_revisions = problem
+            .completed_ops
+            .iter()
+            .all(|o| o.reply.revision.is_some());
+        let mut entries = Vec::with_capacity(problem.completed_ops.len() * 2);
+        for (index, operation) in (0..).zip(problem.completed_ops) {
             let mut add = |time, is_return| {
-                if time < problem.until && (is_return || !ordered) {
-                    entries.push(Entry {
+                if time < problem.cutoff_time && (is_return || !all_have_revisions) {
+                    entries.push(HistoryEntry {
                         time,
-                        operation: place,
+                        op_index: index,
                         is_return,
                     });
                 }
@@ -109,40 +112,42 @@ impl<'a> Search<'a> {
             add(operation.returned.unwrap_or(u64::MAX), true);
         }
         entries.sort_unstable_by_key(|entry| entry.time);
-        let mut places = vec![(NOWHERE, NOWHERE); problem.certain.len()];
+        let mut positions = vec![(NO_ENTRY, NO_ENTRY); problem.completed_ops.len()];
         for (at, entry) in (0..).zip(&entries) {
-            let place = &mut places[entry.operation as usize];
+            let index = &mut positions[entry.op_index as usize];
             match entry.is_return {
-                false => place.0 = at,
-                true => place.1 = at,
+                false => index.0 = at,
+                true => index.1 = at,
             }
         }
-        let shown = (0..).zip(problem.certain).filter_map(|(place, operation)| {
-            let called = operation.called < problem.until;
-            Some((operation.reply.revision.filter(|_| called)?, place))
-        });
-        let mut by_revision: Vec<(u64, u32)> = shown.collect();
+        let with_revision = (0..)
+            .zip(problem.completed_ops)
+            .filter_map(|(index, operation)| {
+                let called = operation.called < problem.cutoff_time;
+                Some((operation.reply.revision.filter(|_| called)?, index))
+            });
+        let mut by_revision: Vec<(u64, u32)> = with_revision.collect();
         by_revision.sort_unstable();
         Search {
             problem,
-            by_revision,
-            ordered,
+            ops_by_revision: by_revision,
+            all_have_revisions,
             entries,
-            places,
-            twins: twins(problem.unknown),
-            pending: Pending::of(problem),
-            reached: Reached::default(),
-            budget,
-            longest: Vec::new(),
-            blocked: 0,
+            call_return_positions: positions,
+            earlier_duplicates: find_earlier_duplicates(problem.indeterminate_ops),
+            pruner: WritePruner::new(problem),
+            visited: VisitedStates::default(),
+            remaining_steps: budget,
+            longest_linearization: Vec::new(),
+            blocking_return_time: 0,
         }
     }
 
     /// Returns whether there is an order that begins at one of these configurations.
-    pub fn any(&mut self, from: &[Config]) -> Option<bool> {
+    pub fn is_linearizable(&mut self, start_states: &[SearchState]) -> Option<bool> {
         let mut found = false;
-        for config in from {
-            self.run(config, &mut |_| {
+        for state in start_states {
+            self.run(state, &mut |_| {
                 found = true;
                 false
             })?;
@@ -154,10 +159,10 @@ impl<'a> Search<'a> {
     }
 
     /// The configurations at the ends of all orders that begin at any of these.
-    pub fn ends(&mut self, from: &[Config]) -> Option<Vec<Config>> {
-        let mut ends: Vec<Config> = Vec::new();
-        for config in from {
-            self.run(config, &mut |end| {
+    pub fn all_end_states(&mut self, start_states: &[SearchState]) -> Option<Vec<SearchState>> {
+        let mut ends: Vec<SearchState> = Vec::new();
+        for state in start_states {
+            self.run(state, &mut |end| {
                 ends.push(end.clone());
                 true
             })?;
@@ -165,167 +170,207 @@ impl<'a> Search<'a> {
         // A later end may have used fewer unknown operations than an earlier one.
         let all = ends.clone();
         ends.retain(|end| {
-            let better = |other: &Config| {
+            let dominates = |other: &SearchState| {
                 other != end
-                    && other.used.is_within(&end.used)
-                    && other.done == end.done
-                    && other.state == end.state
+                    && other
+                        .linearized_indeterminate
+                        .is_subset(&end.linearized_indeterminate)
+                    && other.linearized == end.linearized
+                    && other.model == end.model
             };
-            !all.iter().any(better)
+            !all.iter().any(dominates)
         });
         Some(ends)
     }
 
     /// The longest order that was given up, as ids of operations.
-    pub fn longest(&self) -> Vec<u64> {
-        let id = |which: &Which| self.operation(*which).id;
-        self.longest.iter().map(id).collect()
+    pub fn longest_linearization(&self) -> Vec<u64> {
+        let id = |op: &OpIndex| self.operation(*op).id;
+        self.longest_linearization.iter().map(id).collect()
     }
 
-    fn operation(&self, which: Which) -> &'a Operation {
-        match which {
-            Which::Certain(place) => &self.problem.certain[place as usize],
-            Which::Unknown(place) => &self.problem.unknown[place as usize],
+    fn operation(&self, op: OpIndex) -> &'a Operation {
+        match op {
+            OpIndex::Completed(index) => &self.problem.completed_ops[index as usize],
+            OpIndex::Indeterminate(index) => &self.problem.indeterminate_ops[index as usize],
         }
     }
 
     /// Searches for orders. `ended` is called at the end of each, and returns whether to search for
     /// another one.
-    fn run(&mut self, from: &Config, ended: &mut dyn FnMut(&Config) -> bool) -> Option<()> {
-        let mut list = List::new(self.entries.len());
-        let mut config = from.clone();
-        let mut open = self.entries.iter().filter(|entry| entry.is_return).count();
-        for (operation, place) in self.places.iter().enumerate() {
-            if config.done.contains(operation) {
-                open -= list.lift(*place);
+    fn run(
+        &mut self,
+        start: &SearchState,
+        on_end_state: &mut dyn FnMut(&SearchState) -> bool,
+    ) -> Option<()> {
+        let mut list = EntryList::new(self.entries.len());
+        let mut state = start.clone();
+        let mut remaining_returns = self.entries.iter().filter(|entry| entry.is_return).count();
+        for (operation, index) in self.call_return_positions.iter().enumerate() {
+            if state.linearized.contains(operation) {
+                remaining_returns -= list.lift(*index);
             }
         }
-        let mut turns: Vec<Turn> = Vec::new();
-        let mut lowest = self.lowest(0, &config.done);
-        let mut cursor = self.start(&list, lowest);
+        let mut stack: Vec<BacktrackFrame> = Vec::new();
+        let mut min_revision_index = self.next_min_revision_index(0, &state.linearized);
+        let mut cursor = self.initial_cursor(&list, min_revision_index);
         loop {
-            let next = match open {
-                0 if !ended(&config) => return Some(()),
+            let next = match remaining_returns {
+                0 if !on_end_state(&state) => return Some(()),
                 0 => None,
                 _ => {
-                    let here = Here {
-                        list: &list,
-                        config: &config,
-                        lowest,
-                        last: turns.last().map(|turn| turn.which),
+                    let position = SearchPosition {
+                        remaining_entries: &list,
+                        state: &state,
+                        min_revision_index,
+                        last_linearized: stack.last().map(|frame| frame.op),
                     };
-                    self.candidate(&here, &mut cursor)
+                    self.next_candidate(&position, &mut cursor)
                 }
             };
-            let Some(which) = next else {
+            let Some(op) = next else {
                 // No operation can come next, or none needs to.
-                if turns.len() > self.longest.len() {
-                    self.longest = turns.iter().map(|turn| turn.which).collect();
+                if stack.len() > self.longest_linearization.len() {
+                    self.longest_linearization = stack.iter().map(|frame| frame.op).collect();
                 }
-                let Some(turn) = turns.pop() else {
+                let Some(frame) = stack.pop() else {
                     return Some(());
                 };
-                turn.which.undo(&mut config);
-                if let Which::Certain(place) = turn.which {
-                    open += list.put_back(self.places[place as usize]);
+                frame.op.unmark_linearized(&mut state);
+                if let OpIndex::Completed(index) = frame.op {
+                    remaining_returns += list.unlift(self.call_return_positions[index as usize]);
                 }
-                (config.state, cursor, lowest) = (turn.before, turn.resume, turn.lowest);
-                if matches!(cursor, Cursor::Unknown(..)) {
-                    self.listen(&list, &config.done, lowest);
+                (state.model, cursor, min_revision_index) = (
+                    frame.previous_model,
+                    frame.resume_cursor,
+                    frame.min_revision_index,
+                );
+                if matches!(cursor, CandidateCursor::Indeterminate(..)) {
+                    self.collect_candidate_reads(&list, &state.linearized, min_revision_index);
                 }
                 continue;
             };
-            self.budget = self.budget.checked_sub(1)?;
-            let operation = self.operation(which);
+            self.remaining_steps = self.remaining_steps.checked_sub(1)?;
+            let operation = self.operation(op);
             // Revisions never go back: an operation that shows a lower one cannot wait.
-            let waits = self.by_revision.get(lowest).map(|(revision, _)| *revision);
-            if operation.reply.revision.is_some() && operation.reply.revision > waits {
+            let min_revision = self
+                .ops_by_revision
+                .get(min_revision_index)
+                .map(|(revision, _)| *revision);
+            if operation.reply.revision.is_some() && operation.reply.revision > min_revision {
                 continue;
             }
-            let Some(after) = config.state.step(&operation.input, &operation.reply) else {
+            let Some(after) = state.model.step(&operation.input, &operation.reply) else {
                 continue;
             };
             // An operation that only reads, and reveals nothing new, may as well come first:
             // whatever could come before it can come after it.
-            let settled =
-                operation.returned.is_some() && operation.only_reads() && after == config.state;
-            if let Cursor::Reads(_, teaches) = &mut cursor
-                && !settled
+            let is_noop_read =
+                operation.returned.is_some() && operation.is_read_only() && after == state.model;
+            if let CandidateCursor::ReadOnly(_, refines_model) = &mut cursor
+                && !is_noop_read
             {
-                *teaches = true;
+                *refines_model = true;
                 continue;
             }
-            match which {
-                Which::Certain(place) => config.done.insert(place as usize),
-                Which::Unknown(place) => config.used.insert(place as usize),
+            match op {
+                OpIndex::Completed(index) => state.linearized.insert(index as usize),
+                OpIndex::Indeterminate(index) => {
+                    state.linearized_indeterminate.insert(index as usize)
+                }
             }
-            if !self.reached.insert(&after, &config.done, &config.used) {
-                which.undo(&mut config);
-                if settled {
+            if !self
+                .visited
+                .insert(&after, &state.linearized, &state.linearized_indeterminate)
+            {
+                op.unmark_linearized(&mut state);
+                if is_noop_read {
                     // Whatever could come of this was tried from there.
-                    cursor = Cursor::Settled;
+                    cursor = CandidateCursor::Exhausted;
                 }
                 continue;
             }
-            if let Which::Certain(place) = which {
-                open -= list.lift(self.places[place as usize]);
+            if let OpIndex::Completed(index) = op {
+                remaining_returns -= list.lift(self.call_return_positions[index as usize]);
             }
-            turns.push(Turn {
-                which,
-                lowest,
-                before: std::mem::replace(&mut config.state, after),
-                resume: if settled { Cursor::Settled } else { cursor },
+            stack.push(BacktrackFrame {
+                op,
+                min_revision_index,
+                previous_model: std::mem::replace(&mut state.model, after),
+                resume_cursor: if is_noop_read {
+                    CandidateCursor::Exhausted
+                } else {
+                    cursor
+                },
             });
-            lowest = self.lowest(lowest, &config.done);
-            cursor = self.start(&list, lowest);
+            min_revision_index =
+                self.next_min_revision_index(min_revision_index, &state.linearized);
+            cursor = self.initial_cursor(&list, min_revision_index);
         }
     }
 
     /// The place in `by_revision`, from this one on, of the first operation that has not taken
     /// place.
-    fn lowest(&self, from: usize, done: &Bits) -> usize {
-        let rest = self.by_revision[from..].iter();
+    fn next_min_revision_index(&self, from: usize, linearized: &BitSet) -> usize {
+        let rest = self.ops_by_revision[from..].iter();
         from + rest
-            .take_while(|(_, place)| done.contains(*place as usize))
+            .take_while(|(_, index)| linearized.contains(*index as usize))
             .count()
     }
 
     /// Where the search for the next operation begins.
-    fn start(&self, list: &List, lowest: usize) -> Cursor {
-        match self.ordered {
-            true => Cursor::Certain(lowest as u32, true),
-            false => Cursor::Reads(list.first(), false),
+    fn initial_cursor(&self, list: &EntryList, min_revision_index: usize) -> CandidateCursor {
+        match self.all_have_revisions {
+            true => CandidateCursor::Completed(min_revision_index as u32, true),
+            false => CandidateCursor::ReadOnly(list.first(), false),
         }
     }
 
     /// The next operation to try: first those that must take place, then those that may.
-    fn candidate(&mut self, here: &Here<'_>, cursor: &mut Cursor) -> Option<Which> {
+    fn next_candidate(
+        &mut self,
+        position: &SearchPosition<'_>,
+        cursor: &mut CandidateCursor,
+    ) -> Option<OpIndex> {
         loop {
             match *cursor {
-                Cursor::Reads(at, teaches) => match self.call_at(at) {
+                CandidateCursor::ReadOnly(at, refines_model) => match self.call_at(at) {
                     Some(operation) => {
-                        *cursor = Cursor::Reads(here.list.next(at), teaches);
-                        if self.problem.certain[operation as usize].only_reads() {
-                            return Some(Which::Certain(operation));
+                        *cursor = CandidateCursor::ReadOnly(
+                            position.remaining_entries.next(at),
+                            refines_model,
+                        );
+                        if self.problem.completed_ops[operation as usize].is_read_only() {
+                            return Some(OpIndex::Completed(operation));
                         }
                     }
-                    None => *cursor = Cursor::Certain(here.list.first(), teaches),
+                    None => {
+                        *cursor = CandidateCursor::Completed(
+                            position.remaining_entries.first(),
+                            refines_model,
+                        )
+                    }
                 },
-                Cursor::Certain(at, reads) => {
-                    let (next, operation) = self.certain(here, at, reads)?;
+                CandidateCursor::Completed(at, retry_reads) => {
+                    let (next, operation) =
+                        self.next_completed_candidate(position, at, retry_reads)?;
                     *cursor = next;
                     if let Some(operation) = operation {
-                        return Some(Which::Certain(operation));
+                        return Some(OpIndex::Completed(operation));
                     }
-                    self.listen(here.list, &here.config.done, here.lowest);
+                    self.collect_candidate_reads(
+                        position.remaining_entries,
+                        &position.state.linearized,
+                        position.min_revision_index,
+                    );
                 }
-                Cursor::Settled => return None,
-                Cursor::Unknown(place, before) => {
-                    let operation = self.problem.unknown.get(place as usize)?;
-                    *cursor = Cursor::Unknown(place + 1, before);
+                CandidateCursor::Exhausted => return None,
+                CandidateCursor::Indeterminate(index, before) => {
+                    let operation = self.problem.indeterminate_ops.get(index as usize)?;
+                    *cursor = CandidateCursor::Indeterminate(index + 1, before);
                     let called = operation.called < before;
-                    if called && self.is_of_use(here, place, operation) {
-                        return Some(Which::Unknown(place));
+                    if called && self.is_worth_trying(position, index, operation) {
+                        return Some(OpIndex::Indeterminate(index));
                     }
                 }
             }
@@ -335,116 +380,148 @@ impl<'a> Search<'a> {
     /// The operation that is called at a place of the list.
     fn call_at(&self, at: u32) -> Option<u32> {
         let entry = self.entries.get(at as usize)?;
-        (!entry.is_return).then_some(entry.operation)
+        (!entry.is_return).then_some(entry.op_index)
     }
 
     /// The next operation with an answer that can take place, and where to go on. `None` if no
     /// operation must take place any more.
-    fn certain(
+    fn next_completed_candidate(
         &mut self,
-        here: &Here<'_>,
+        position: &SearchPosition<'_>,
         mut at: u32,
-        reads: bool,
-    ) -> Option<(Cursor, Option<u32>)> {
-        let at = match self.ordered {
+        retry_reads: bool,
+    ) -> Option<(CandidateCursor, Option<u32>)> {
+        let at = match self.all_have_revisions {
             false => {
                 while let Some(operation) = self.call_at(at) {
-                    let next = here.list.next(at);
-                    if reads || !self.problem.certain[operation as usize].only_reads() {
-                        return Some((Cursor::Certain(next, reads), Some(operation)));
+                    let next = position.remaining_entries.next(at);
+                    if retry_reads || !self.problem.completed_ops[operation as usize].is_read_only()
+                    {
+                        return Some((
+                            CandidateCursor::Completed(next, retry_reads),
+                            Some(operation),
+                        ));
                     }
                     at = next;
                 }
                 at
             }
             true => {
-                let first = here.list.first();
+                let first = position.remaining_entries.first();
                 let returned = self.entries.get(first as usize)?.time;
                 let next = self
-                    .eligible(&here.config.done, here.lowest, at as usize, returned)
+                    .min_revision_candidates(
+                        &position.state.linearized,
+                        position.min_revision_index,
+                        at as usize,
+                        returned,
+                    )
                     .next();
-                if let Some((at, place)) = next {
-                    return Some((Cursor::Certain(at as u32 + 1, reads), Some(place)));
+                if let Some((at, index)) = next {
+                    return Some((
+                        CandidateCursor::Completed(at as u32 + 1, retry_reads),
+                        Some(index),
+                    ));
                 }
                 first
             }
         };
         let returned = self.entries[at as usize].time;
-        self.blocked = self.blocked.max(returned);
-        Some((Cursor::Unknown(0, returned), None))
+        self.blocking_return_time = self.blocking_return_time.max(returned);
+        Some((CandidateCursor::Indeterminate(0, returned), None))
     }
 
     /// Of the operations that have not taken place, those that show the lowest revision, if they
     /// were called before the first return. Begins at a place of `by_revision`.
-    fn eligible<'s>(
+    fn min_revision_candidates<'s>(
         &'s self,
-        done: &'s Bits,
-        lowest: usize,
+        linearized: &'s BitSet,
+        min_revision_index: usize,
         from: usize,
         returned: u64,
     ) -> impl Iterator<Item = (usize, u32)> + 's {
-        let revision = self.by_revision.get(lowest).map(|(revision, _)| *revision);
-        let rest = self.by_revision.iter().enumerate().skip(from);
+        let revision = self
+            .ops_by_revision
+            .get(min_revision_index)
+            .map(|(revision, _)| *revision);
+        let rest = self.ops_by_revision.iter().enumerate().skip(from);
         let same = rest.take_while(move |(_, (other, _))| Some(*other) == revision);
-        let places = same.map(|(at, (_, place))| (at, *place));
-        places.filter(move |(_, place)| {
-            let called = self.problem.certain[*place as usize].called;
-            !done.contains(*place as usize) && called < returned
+        let candidates = same.map(|(at, (_, index))| (at, *index));
+        candidates.filter(move |(_, index)| {
+            let called = self.problem.completed_ops[*index as usize].called;
+            !linearized.contains(*index as usize) && called < returned
         })
     }
 
     /// Collects what the operations that can come next must find.
-    fn listen(&mut self, list: &List, done: &Bits, lowest: usize) {
-        if !self.pending.matter() {
+    fn collect_candidate_reads(
+        &mut self,
+        list: &EntryList,
+        linearized: &BitSet,
+        min_revision_index: usize,
+    ) {
+        if !self.pruner.can_prune() {
             return;
         }
-        let mut heard = std::mem::take(&mut self.pending.heard);
-        heard.clear();
+        let mut reads = std::mem::take(&mut self.pruner.candidate_reads);
+        reads.clear();
         let mut at = list.first();
-        if self.ordered {
+        if self.all_have_revisions {
             let returned = self.entries.get(at as usize).map_or(0, |entry| entry.time);
-            let eligible = self.eligible(done, lowest, lowest, returned);
-            heard.extend(eligible.map(|(_, place)| self.pending.certain[place as usize]));
+            let eligible = self.min_revision_candidates(
+                linearized,
+                min_revision_index,
+                min_revision_index,
+                returned,
+            );
+            reads.extend(eligible.map(|(_, index)| self.pruner.completed_reads[index as usize]));
         } else {
-            let is_call = |entry: &&Entry| !entry.is_return;
+            let is_call = |entry: &&HistoryEntry| !entry.is_return;
             while let Some(entry) = self.entries.get(at as usize).filter(is_call) {
-                heard.push(self.pending.certain[entry.operation as usize]);
+                reads.push(self.pruner.completed_reads[entry.op_index as usize]);
                 at = list.next(at);
             }
         }
-        self.pending.heard = heard;
+        self.pruner.candidate_reads = reads;
     }
 
     /// Returns whether an unknown operation can explain anything that others cannot.
-    fn is_of_use(&self, here: &Here<'_>, place: u32, operation: &Operation) -> bool {
-        let used = &here.config.used;
-        if used.contains(place as usize) || !self.pending.fulfils(place) {
+    fn is_worth_trying(
+        &self,
+        position: &SearchPosition<'_>,
+        index: u32,
+        operation: &Operation,
+    ) -> bool {
+        let used = &position.state.linearized_indeterminate;
+        if used.contains(index as usize) || !self.pruner.may_be_read(index) {
             return false;
         }
         // Of identical ones, the one that was called first is used first.
-        let twin = self.twins[place as usize];
-        if twin.is_some_and(|twin| !used.contains(twin as usize)) {
+        let duplicate = self.earlier_duplicates[index as usize];
+        if duplicate.is_some_and(|duplicate| !used.contains(duplicate as usize)) {
             return false;
         }
         // Nobody has seen the effect of an unknown write if the next unknown write overwrites the
         // same key.
-        let unseen = match here.last {
-            Some(Which::Unknown(last)) => self.problem.unknown[last as usize].input.overwrites(),
+        let unread_key = match position.last_linearized {
+            Some(OpIndex::Indeterminate(last)) => self.problem.indeterminate_ops[last as usize]
+                .input
+                .blind_write_key(),
             _ => None,
         };
-        unseen.is_none() || unseen != operation.input.overwrites()
+        unread_key.is_none() || unread_key != operation.input.blind_write_key()
     }
 }
 
 /// For each operation, the last identical one that was called before it.
-fn twins(operations: &[Operation]) -> Vec<Option<u32>> {
-    let mut twins = vec![None; operations.len()];
+fn find_earlier_duplicates(operations: &[Operation]) -> Vec<Option<u32>> {
+    let mut duplicates = vec![None; operations.len()];
     let mut order: Vec<u32> = (0..).take(operations.len()).collect();
-    order.sort_by_key(|place| operations[*place as usize].called);
+    order.sort_by_key(|index| operations[*index as usize].called);
     let mut last = FxHashMap::default();
-    for place in order {
-        let operation = &operations[place as usize];
-        twins[place as usize] = last.insert((&operation.input, &operation.reply), place);
+    for index in order {
+        let operation = &operations[index as usize];
+        duplicates[index as usize] = last.insert((&operation.input, &operation.reply), index);
     }
-    twins
+    duplicates
 }

@@ -1,6 +1,6 @@
 //! Comparisons of transactions.
 
-use super::{Mark, Record, Span};
+use super::{Record, RevisionBound, Span};
 use bytes::Bytes;
 /// How the record must compare with the given value.
 pub use quorum_kv::CompareResult as Relation;
@@ -31,7 +31,7 @@ pub enum Target {
     Lease(i64),
 }
 
-fn holds(relation: Relation, ordering: Ordering) -> bool {
+fn satisfies(relation: Relation, ordering: Ordering) -> bool {
     match relation {
         Relation::Equal => ordering.is_eq(),
         Relation::NotEqual => ordering.is_ne(),
@@ -41,7 +41,7 @@ fn holds(relation: Relation, ordering: Ordering) -> bool {
 }
 
 /// Returns whether all of these hold; `None` if that depends on unknown numbers.
-pub(super) fn all(results: impl Iterator<Item = Option<bool>>) -> Option<bool> {
+pub(super) fn all_hold(results: impl Iterator<Item = Option<bool>>) -> Option<bool> {
     let mut all = Some(true);
     for holds in results {
         match holds {
@@ -60,40 +60,44 @@ impl Compare {
         if records.is_empty() {
             return Some(self.holds_without_record());
         }
-        all(records.iter().map(|(_, record)| self.holds_for(record)))
+        all_hold(
+            records
+                .iter()
+                .map(|(_, record)| self.holds_for_record(record)),
+        )
     }
 
     /// Returns whether the comparison holds if there is no record.
     pub fn holds_without_record(&self) -> bool {
-        let than_nothing = match &self.target {
+        let ordering = match &self.target {
             Target::Value(_) => return false,
             Target::Version(number) | Target::Created(number) | Target::Modified(number) => {
                 0.cmp(number)
             }
             Target::Lease(lease) => 0.cmp(lease),
         };
-        holds(self.relation, than_nothing)
+        satisfies(self.relation, ordering)
     }
 
-    fn holds_for(&self, record: &Record) -> Option<bool> {
+    fn holds_for_record(&self, record: &Record) -> Option<bool> {
         match &self.target {
-            Target::Value(value) => Some(holds(self.relation, record.value.cmp(value))),
-            Target::Lease(lease) => Some(holds(self.relation, record.lease.cmp(lease))),
+            Target::Value(value) => Some(satisfies(self.relation, record.value.cmp(value))),
+            Target::Lease(lease) => Some(satisfies(self.relation, record.lease.cmp(lease))),
             // A key that exists was put at least once, and never before revision 1.
-            Target::Version(number) => self.number_holds(record.version, 1, *number),
-            Target::Created(number) => self.number_holds(record.created, 1, *number),
+            Target::Version(number) => self.holds_for_number(record.version, 1, *number),
+            Target::Created(number) => self.holds_for_number(record.created, 1, *number),
             Target::Modified(number) => match record.modified {
-                Mark::Is(revision) => self.number_holds(Some(revision), 1, *number),
-                Mark::After(floor) => self.number_holds(None, floor + 1, *number),
+                RevisionBound::Is(revision) => self.holds_for_number(Some(revision), 1, *number),
+                RevisionBound::After(floor) => self.holds_for_number(None, floor + 1, *number),
             },
         }
     }
 
     /// Compares a number. One that is unknown is at least `least`.
-    fn number_holds(&self, known: Option<u64>, least: u64, number: u64) -> Option<bool> {
+    fn holds_for_number(&self, known: Option<u64>, lower_bound: u64, number: u64) -> Option<bool> {
         match known {
-            Some(known) => Some(holds(self.relation, known.cmp(&number))),
-            None if number < least => Some(holds(self.relation, Ordering::Greater)),
+            Some(known) => Some(satisfies(self.relation, known.cmp(&number))),
+            None if number < lower_bound => Some(satisfies(self.relation, Ordering::Greater)),
             None => None,
         }
     }
@@ -111,7 +115,7 @@ mod tests {
         }
     }
 
-    fn record(version: Option<u64>, modified: Mark) -> Vec<(Bytes, Record)> {
+    fn record(version: Option<u64>, modified: RevisionBound) -> Vec<(Bytes, Record)> {
         let record = Record {
             value: "5".into(),
             created: None,
@@ -123,9 +127,9 @@ mod tests {
     }
 
     #[test]
-    fn values_compare_as_bytes_and_never_with_what_is_not_there() {
+    fn value_compare_is_bytewise_and_fails_on_missing_key() {
         let equal = |value: &'static str| compare(Relation::Equal, Target::Value(value.into()));
-        let found = record(None, Mark::After(0));
+        let found = record(None, RevisionBound::After(0));
         assert_eq!(equal("5").holds(&found), Some(true));
         assert_eq!(equal("6").holds(&found), Some(false));
         let less = compare(Relation::Less, Target::Value("6".into()));
@@ -135,7 +139,7 @@ mod tests {
     }
 
     #[test]
-    fn a_missing_key_has_zeros_for_numbers() {
+    fn missing_key_compares_as_zero() {
         let never = compare(Relation::Equal, Target::Created(0));
         assert_eq!(never.holds(&[]), Some(true));
         assert_eq!(
@@ -143,17 +147,20 @@ mod tests {
             Some(false)
         );
         // Whatever the unknown revision is, it is not 0.
-        assert_eq!(never.holds(&record(None, Mark::After(0))), Some(false));
+        assert_eq!(
+            never.holds(&record(None, RevisionBound::After(0))),
+            Some(false)
+        );
     }
 
     #[test]
-    fn unknown_numbers_decide_nothing_that_they_could_change() {
+    fn compare_is_undecided_if_unknown_number_matters() {
         let modified = |relation, number| compare(relation, Target::Modified(number));
-        let unknown = record(None, Mark::After(7));
+        let unknown = record(None, RevisionBound::After(7));
         assert_eq!(modified(Relation::Greater, 7).holds(&unknown), Some(true));
         assert_eq!(modified(Relation::Equal, 7).holds(&unknown), Some(false));
         assert_eq!(modified(Relation::Equal, 8).holds(&unknown), None);
-        let known = record(Some(2), Mark::Is(8));
+        let known = record(Some(2), RevisionBound::Is(8));
         assert_eq!(modified(Relation::Equal, 8).holds(&known), Some(true));
         let version = compare(Relation::Less, Target::Version(3));
         assert_eq!(version.holds(&known), Some(true));
@@ -161,13 +168,13 @@ mod tests {
     }
 
     #[test]
-    fn a_comparison_with_a_range_asks_all_its_records() {
+    fn range_compare_must_hold_for_all_records() {
         let mut all = compare(Relation::Equal, Target::Value("5".into()));
         all.span = Span::range(&"a".into(), &"z".into());
-        let mut records = record(None, Mark::After(0));
+        let mut records = record(None, RevisionBound::After(0));
         assert_eq!(all.holds(&records), Some(true));
         assert_eq!(all.holds(&[]), Some(false));
-        records.extend(record(None, Mark::After(0)));
+        records.extend(record(None, RevisionBound::After(0)));
         records[1].1.value = "6".into();
         assert_eq!(all.holds(&records), Some(false));
     }

@@ -6,7 +6,7 @@
 //! the store that the members run.
 //!
 //! A client often sees less than there is, and a state must not pretend to know more: a number that
-//! nobody has seen is `None`, or known to be above another one ([`Mark`]). It becomes known with
+//! nobody has seen is `None`, or known to be above another one ([`RevisionBound`]). It becomes known with
 //! the first reply that shows it, and no later reply may contradict that. A plain register is a
 //! store with one key, whose numbers nobody ever sees.
 
@@ -16,7 +16,7 @@ mod state;
 
 pub use compare::{Compare, Relation, Target};
 pub use span::Span;
-pub use state::{Mark, Record, State};
+pub use state::{Record, RevisionBound, State};
 
 use bytes::Bytes;
 
@@ -68,7 +68,7 @@ impl Input {
     }
 
     /// The key that the request overwrites without looking at anything; `None` for other requests.
-    pub fn overwrites(&self) -> Option<&Bytes> {
+    pub fn blind_write_key(&self) -> Option<&Bytes> {
         match self {
             Input::Put {
                 key,
@@ -82,11 +82,11 @@ impl Input {
     /// The keys that the request reads or changes. (Those of a lease are not known.)
     pub fn spans(&self) -> Vec<Span> {
         let mut spans = Vec::new();
-        self.add_spans(&mut spans);
+        self.collect_spans(&mut spans);
         spans
     }
 
-    fn add_spans(&self, spans: &mut Vec<Span>) {
+    fn collect_spans(&self, spans: &mut Vec<Span>) {
         match self {
             Input::Get { span, .. } | Input::Delete { span } => spans.push(span.clone()),
             Input::Put { key, .. } => spans.push(Span::key(key)),
@@ -98,7 +98,7 @@ impl Input {
             } => {
                 spans.extend(compare.iter().map(|compare| compare.span.clone()));
                 for input in then.iter().chain(otherwise) {
-                    input.add_spans(spans);
+                    input.collect_spans(spans);
                 }
             }
         }
@@ -110,19 +110,19 @@ impl Input {
 pub enum Output {
     Got {
         /// The records, in the order of the answer.
-        records: Vec<(Bytes, Seen)>,
+        records: Vec<(Bytes, ObservedRecord)>,
         /// The number of records that exist.
         count: Option<u64>,
     },
     Put {
         /// The previous record; `Some(None)` if there was none.
-        before: Option<Option<Seen>>,
+        before: Option<Option<ObservedRecord>>,
     },
     Deleted {
         /// The number of keys.
         count: Option<u64>,
         /// The previous records.
-        before: Option<Vec<(Bytes, Seen)>>,
+        before: Option<Vec<(Bytes, ObservedRecord)>>,
     },
     Txn {
         /// Whether all comparisons held.
@@ -134,7 +134,7 @@ pub enum Output {
 
 /// The parts of a record that an answer shows.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
-pub struct Seen {
+pub struct ObservedRecord {
     pub value: Option<Bytes>,
     /// The revision that created the key.
     pub created: Option<u64>,
@@ -152,4 +152,9 @@ pub struct Reply {
     pub revision: Option<u64>,
     /// `None` if nobody knows what the answer would have been.
     pub output: Option<Output>,
+}
+
+quorum_base::renamed! {
+    "ObservedRecord" => pub type Seen = ObservedRecord;
+    "RevisionBound" => pub use self::RevisionBound as Mark;
 }

@@ -76,7 +76,7 @@ mod tests {
     }
 
     #[test]
-    fn a_key_alone_is_not_the_next_one() {
+    fn single_key_span_excludes_successor() {
         let span = range("a", "");
         assert!(span.is_key() && span.contains(b"a"));
         assert!(!span.contains(b"a\0") && !span.contains(b"b") && !span.contains(b""));
@@ -85,13 +85,13 @@ mod tests {
     }
 
     #[test]
-    fn ends_are_outside_and_a_zero_byte_means_no_end() {
+    fn end_is_exclusive_and_zero_byte_is_unbounded() {
         assert!(range("a", "c").contains(b"b\xff") && !range("a", "c").contains(b"c"));
         assert!(range("b", "\0").contains(b"\xff\xff") && !range("b", "\0").contains(b"a"));
     }
 
     #[test]
-    fn neighbours_do_not_overlap() {
+    fn adjacent_spans_do_not_overlap() {
         assert!(!range("a", "b").overlaps(&range("b", "c")));
         assert!(!range("b", "c").overlaps(&range("a", "b")));
         assert!(range("a", "b\0").overlaps(&range("b", "c")));
@@ -100,7 +100,7 @@ mod tests {
     }
 
     #[test]
-    fn a_join_holds_both() {
+    fn join_covers_both_spans() {
         assert_eq!(range("a", "c").join(&range("b", "d")), range("a", "d"));
         assert_eq!(range("b", "\0").join(&range("a", "d")), range("a", "\0"));
     }

@@ -1,13 +1,13 @@
 //! The contents of the store, as far as the replies to clients show them.
 
-use super::compare::all;
-use super::{Compare, Input, Output, Reply, Seen, Span};
+use super::compare::all_hold;
+use super::{Compare, Input, ObservedRecord, Output, Reply, Span};
 use bytes::Bytes;
 use quorum_base::SharedSort;
 
 /// A revision that is known exactly, or only to be above another one.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Mark {
+pub enum RevisionBound {
     /// Exactly this revision.
     Is(u64),
     /// A revision above this one.
@@ -21,7 +21,7 @@ pub struct Record {
     /// The revision that created the key; `None` if it is unknown.
     pub created: Option<u64>,
     /// The revision of the last put.
-    pub modified: Mark,
+    pub modified: RevisionBound,
     /// The number of puts since the key was created; `None` if it is unknown.
     pub version: Option<u64>,
     /// 0 for no lease. A record with a lease may be gone without any request.
@@ -32,38 +32,38 @@ pub struct Record {
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct State {
     /// The highest revision that the store is known to have had.
-    floor: u64,
+    min_revision: u64,
     /// Whether there may be writes that nobody knows of. Then versions cannot be counted.
-    blurred: bool,
+    hidden_writes_possible: bool,
     records: Vec<(Bytes, Record)>,
 }
 
 /// The reply is impossible.
-struct Impossible;
+struct ImpossibleReply;
 
 /// Carries out a request.
-struct Turn<'a> {
+struct RequestExecutor<'a> {
     state: &'a mut State,
     /// The revision of the store afterwards, if it is known.
     revision: Option<u64>,
-    wrote: bool,
+    has_written: bool,
     /// Whether keys with a lease end only by a request.
-    leases_known: bool,
-    changed: &'a mut dyn FnMut(&Bytes, Option<&Record>),
+    explicit_lease_expiry: bool,
+    on_key_changed: &'a mut dyn FnMut(&Bytes, Option<&Record>),
 }
 
 impl State {
     /// An empty store of which clients only ever see values.
-    pub fn without_numbers() -> State {
+    pub fn values_only() -> State {
         State {
-            blurred: true,
+            hidden_writes_possible: true,
             ..State::default()
         }
     }
 
     /// Sets whether there may be writes from now on that nobody knows of.
-    pub fn set_blurred(&mut self, blurred: bool) {
-        self.blurred = blurred;
+    pub fn set_hidden_writes(&mut self, hidden_writes: bool) {
+        self.hidden_writes_possible = hidden_writes;
     }
 
     /// All records, in the order of their keys.
@@ -74,59 +74,61 @@ impl State {
     /// The state after the request; `None` if the reply is impossible.
     pub fn step(&self, input: &Input, reply: &Reply) -> Option<State> {
         let mut next = self.clone();
-        next.take(input, reply).then_some(next)
+        next.step_in_place(input, reply).then_some(next)
     }
 
     /// Carries out the request in place. Returns `false` if the reply is impossible; then the state
     /// must not be used any more.
-    pub fn take(&mut self, input: &Input, reply: &Reply) -> bool {
-        let floor = self.floor;
-        let mut turn = Turn {
+    pub fn step_in_place(&mut self, input: &Input, reply: &Reply) -> bool {
+        let min_revision = self.min_revision;
+        let mut executor = RequestExecutor {
             state: self,
             revision: reply.revision,
-            wrote: false,
-            leases_known: false,
-            changed: &mut |_, _| (),
+            has_written: false,
+            explicit_lease_expiry: false,
+            on_key_changed: &mut |_, _| (),
         };
-        if turn.run(input, reply.output.as_ref()).is_err() {
+        if executor.execute(input, reply.output.as_ref()).is_err() {
             return false;
         }
-        let wrote = turn.wrote;
+        let wrote = executor.has_written;
         let Some(revision) = reply.revision else {
             return true;
         };
-        self.floor = revision;
+        self.min_revision = revision;
         if wrote {
-            revision > floor
+            revision > min_revision
         } else {
-            revision >= floor
+            revision >= min_revision
         }
     }
 
     /// Carries out a request of the log, which has created this revision. `changed` is called for each change of a key,
     /// with its record afterwards. Returns `false` if the request is impossible.
-    pub(crate) fn carry_out(
+    pub(crate) fn apply_committed(
         &mut self,
         input: &Input,
         revision: u64,
-        changed: &mut dyn FnMut(&Bytes, Option<&Record>),
+        on_key_changed: &mut dyn FnMut(&Bytes, Option<&Record>),
     ) -> bool {
-        let mut turn = Turn {
+        let mut executor = RequestExecutor {
             state: self,
             revision: Some(revision),
-            wrote: false,
-            leases_known: true,
-            changed,
+            has_written: false,
+            explicit_lease_expiry: true,
+            on_key_changed,
         };
-        turn.run(input, None).is_ok()
+        executor.execute(input, None).is_ok()
     }
 
     /// Returns whether all comparisons hold; `None` if that depends on unknown numbers.
-    pub(crate) fn holds(&self, compare: &[Compare]) -> Option<bool> {
-        let records = |compare: &Compare| &self.records[self.places_in(&compare.span)];
-        all(compare
-            .iter()
-            .map(|compare| compare.holds(records(compare))))
+    pub(crate) fn evaluate_compares(&self, compare: &[Compare]) -> Option<bool> {
+        let records = |compare: &Compare| &self.records[self.index_range(&compare.span)];
+        all_hold(
+            compare
+                .iter()
+                .map(|compare| compare.holds(records(compare))),
+        )
     }
 
     /// The state of the keys of both.
@@ -135,25 +137,25 @@ impl State {
         let mut records: Vec<(Bytes, Record)> = both.cloned().collect();
         records.shared_sort_by(|one, other| one.0.cmp(&other.0));
         State {
-            floor: self.floor.min(other.floor),
-            blurred: self.blurred || other.blurred,
+            min_revision: self.min_revision.min(other.min_revision),
+            hidden_writes_possible: self.hidden_writes_possible || other.hidden_writes_possible,
             records,
         }
     }
 
-    fn place_of(&self, key: &Bytes) -> Result<usize, usize> {
+    fn find_key(&self, key: &Bytes) -> Result<usize, usize> {
         self.records.binary_search_by(|(other, _)| other.cmp(key))
     }
 
-    fn places_in(&self, span: &Span) -> std::ops::Range<usize> {
+    fn index_range(&self, span: &Span) -> std::ops::Range<usize> {
         let start = self.records.partition_point(|(key, _)| *key < span.start);
         let inside = &self.records[start..];
         start..start + inside.partition_point(|(key, _)| span.contains(key))
     }
 }
 
-impl Turn<'_> {
-    fn run(&mut self, input: &Input, output: Option<&Output>) -> Result<(), Impossible> {
+impl RequestExecutor<'_> {
+    fn execute(&mut self, input: &Input, output: Option<&Output>) -> Result<(), ImpossibleReply> {
         match (input, output) {
             (Input::Get { .. }, None) => Ok(()),
             (
@@ -168,7 +170,7 @@ impl Turn<'_> {
                 let before = match output {
                     None => None,
                     Some(Output::Put { before }) => before.as_ref(),
-                    Some(_) => return Err(Impossible),
+                    Some(_) => return Err(ImpossibleReply),
                 };
                 self.put(key, value.as_ref(), *lease, before)
             }
@@ -177,16 +179,16 @@ impl Turn<'_> {
                 self.delete(span, *count, before.as_deref())
             }
             (Input::Revoke { lease }, _) => {
-                let ends =
+                let has_lease =
                     |(_, record): &mut (Bytes, Record)| record.lease == *lease && *lease != 0;
-                for (key, _) in self.state.records.extract_if(.., ends) {
-                    self.wrote = true;
-                    (self.changed)(&key, None);
+                for (key, _) in self.state.records.extract_if(.., has_lease) {
+                    self.has_written = true;
+                    (self.on_key_changed)(&key, None);
                 }
                 Ok(())
             }
             (Input::Txn { .. }, output) => self.txn(input, output),
-            (Input::Get { .. } | Input::Delete { .. }, Some(_)) => Err(Impossible),
+            (Input::Get { .. } | Input::Delete { .. }, Some(_)) => Err(ImpossibleReply),
         }
     }
 
@@ -195,47 +197,52 @@ impl Turn<'_> {
         &mut self,
         span: &Span,
         (limit, filtered): (u64, bool),
-        seen: &[(Bytes, Seen)],
+        observed: &[(Bytes, ObservedRecord)],
         count: Option<u64>,
-    ) -> Result<(), Impossible> {
-        let places = self.state.places_in(span);
+    ) -> Result<(), ImpossibleReply> {
+        let indexes = self.state.index_range(span);
         // Sorted by key, since a request may ask for another order.
-        let mut seen: Vec<&(Bytes, Seen)> = seen.iter().collect();
-        seen.shared_sort_by(|one, other| one.0.cmp(&other.0));
-        let cut = limit > 0 && seen.len() as u64 == limit;
-        let last = seen.last().map(|(key, _)| key.clone());
-        let mut seen = seen.into_iter().peekable();
-        let mut place = places.start;
+        let mut observed: Vec<&(Bytes, ObservedRecord)> = observed.iter().collect();
+        observed.shared_sort_by(|one, other| one.0.cmp(&other.0));
+        let is_truncated = limit > 0 && observed.len() as u64 == limit;
+        let last = observed.last().map(|(key, _)| key.clone());
+        let mut observed = observed.into_iter().peekable();
+        let mut index = indexes.start;
         let mut found = 0;
-        for _ in places {
-            let (key, record) = &mut self.state.records[place];
-            if let Some((_, shown)) = seen.next_if(|(other, _)| other == key) {
-                learn(record, shown, self.revision)?;
-            } else if filtered || (cut && last.as_ref().is_some_and(|last| last < key)) {
+        for _ in indexes {
+            let (key, record) = &mut self.state.records[index];
+            if let Some((_, observed_record)) = observed.next_if(|(other, _)| other == key) {
+                refine_record(record, observed_record, self.revision)?;
+            } else if filtered || (is_truncated && last.as_ref().is_some_and(|last| last < key)) {
                 // The answer may leave it out.
             } else if record.lease != 0 {
-                self.state.records.remove(place);
+                self.state.records.remove(index);
                 continue;
             } else {
-                return Err(Impossible);
+                return Err(ImpossibleReply);
             }
-            place += 1;
+            index += 1;
             found += 1;
         }
         // Every record in the answer must exist.
-        expect(seen.next().is_none())?;
-        self.expect_count(span, found, count)
+        ensure(observed.next().is_none())?;
+        self.check_count(span, found, count)
     }
 
     /// Compares the number of records with the one in the answer. Records with a lease may have
     /// expired.
-    fn expect_count(&self, span: &Span, found: u64, count: Option<u64>) -> Result<(), Impossible> {
+    fn check_count(
+        &self,
+        span: &Span,
+        found: u64,
+        count: Option<u64>,
+    ) -> Result<(), ImpossibleReply> {
         let Some(count) = count else {
             return Ok(());
         };
-        let records = &self.state.records[self.state.places_in(span)];
+        let records = &self.state.records[self.state.index_range(span)];
         let leased = records.iter().filter(|(_, record)| record.lease != 0);
-        expect(count <= found && count + leased.count() as u64 >= found)
+        ensure(count <= found && count + leased.count() as u64 >= found)
     }
 
     fn put(
@@ -243,43 +250,43 @@ impl Turn<'_> {
         key: &Bytes,
         value: Option<&Bytes>,
         lease: Option<i64>,
-        before: Option<&Option<Seen>>,
-    ) -> Result<(), Impossible> {
-        let blurred = self.state.blurred;
-        let mut place = self.state.place_of(key);
-        if let (Ok(at), Some(shown)) = (place, before) {
+        before: Option<&Option<ObservedRecord>>,
+    ) -> Result<(), ImpossibleReply> {
+        let hidden_writes = self.state.hidden_writes_possible;
+        let mut index = self.state.find_key(key);
+        if let (Ok(at), Some(observed)) = (index, before) {
             let record = &mut self.state.records[at].1;
-            match shown {
-                Some(shown) => learn(record, shown, self.revision)?,
+            match observed {
+                Some(observed) => refine_record(record, observed, self.revision)?,
                 None if record.lease != 0 => {
                     self.state.records.remove(at);
-                    place = Err(at);
+                    index = Err(at);
                 }
-                None => return Err(Impossible),
+                None => return Err(ImpossibleReply),
             }
         }
-        let old = place.ok().map(|place| &self.state.records[place].1);
-        expect(old.is_some() || before.is_none_or(Option::is_none))?;
+        let old = index.ok().map(|index| &self.state.records[index].1);
+        ensure(old.is_some() || before.is_none_or(Option::is_none))?;
         let revision = self.revision;
-        let certain = |number: Option<u64>| number.filter(|_| !blurred);
+        let if_exact = |number: Option<u64>| number.filter(|_| !hidden_writes);
         // The key may have expired in between.
-        let may_be_new = |old: &Record| old.lease != 0 && !self.leases_known;
+        let may_be_new = |old: &Record| old.lease != 0 && !self.explicit_lease_expiry;
         let record = Record {
             value: match (value, old) {
                 (Some(value), _) => value.clone(),
                 (None, Some(old)) => old.value.clone(),
-                (None, None) => return Err(Impossible),
+                (None, None) => return Err(ImpossibleReply),
             },
-            created: certain(match old {
+            created: if_exact(match old {
                 Some(old) if may_be_new(old) => None,
                 Some(old) => old.created,
                 None => revision,
             }),
             modified: match revision {
-                Some(revision) => Mark::Is(revision),
-                None => Mark::After(self.state.floor),
+                Some(revision) => RevisionBound::Is(revision),
+                None => RevisionBound::After(self.state.min_revision),
             },
-            version: certain(match old {
+            version: if_exact(match old {
                 Some(old) if may_be_new(old) => None,
                 Some(old) => old.version.map(|version| version + 1),
                 None => Some(1),
@@ -287,14 +294,14 @@ impl Turn<'_> {
             lease: match (lease, old) {
                 (Some(lease), _) => lease,
                 (None, Some(old)) => old.lease,
-                (None, None) => return Err(Impossible),
+                (None, None) => return Err(ImpossibleReply),
             },
         };
-        self.wrote = true;
-        (self.changed)(key, Some(&record));
-        match place {
-            Ok(place) => self.state.records[place].1 = record,
-            Err(place) => self.state.records.insert(place, (key.clone(), record)),
+        self.has_written = true;
+        (self.on_key_changed)(key, Some(&record));
+        match index {
+            Ok(index) => self.state.records[index].1 = record,
+            Err(index) => self.state.records.insert(index, (key.clone(), record)),
         }
         Ok(())
     }
@@ -303,46 +310,46 @@ impl Turn<'_> {
         &mut self,
         span: &Span,
         count: Option<u64>,
-        before: Option<&[(Bytes, Seen)]>,
-    ) -> Result<(), Impossible> {
+        before: Option<&[(Bytes, ObservedRecord)]>,
+    ) -> Result<(), ImpossibleReply> {
         if let Some(before) = before {
             self.get(span, (0, false), before, None)?;
         }
-        let places = self.state.places_in(span);
-        let found = places.len() as u64;
-        self.expect_count(span, found, count)?;
+        let indexes = self.state.index_range(span);
+        let found = indexes.len() as u64;
+        self.check_count(span, found, count)?;
         if count == Some(0) {
-            self.state.records.drain(places);
+            self.state.records.drain(indexes);
         } else {
-            self.remove(places);
+            self.remove_records(indexes);
         }
         Ok(())
     }
 
-    fn remove(&mut self, places: std::ops::Range<usize>) {
-        for (key, _) in self.state.records.drain(places) {
-            self.wrote = true;
-            (self.changed)(&key, None);
+    fn remove_records(&mut self, indexes: std::ops::Range<usize>) {
+        for (key, _) in self.state.records.drain(indexes) {
+            self.has_written = true;
+            (self.on_key_changed)(&key, None);
         }
     }
 
     /// Carries out a transaction. All comparisons, including those of nested transactions, are made
     /// before anything is written.
-    fn txn(&mut self, input: &Input, output: Option<&Output>) -> Result<(), Impossible> {
+    fn txn(&mut self, input: &Input, output: Option<&Output>) -> Result<(), ImpossibleReply> {
         let mut operations = Vec::new();
-        self.decide(input, output, &mut operations)?;
+        self.resolve_txn_branches(input, output, &mut operations)?;
         let mut operations = operations.into_iter();
-        operations.try_for_each(|(input, output)| self.run(input, output))
+        operations.try_for_each(|(input, output)| self.execute(input, output))
     }
 
     /// Decides for a transaction, and for those in it, whether all comparisons hold. Collects the operations that are
     /// to be carried out then, each with its answer if that is known.
-    fn decide<'a>(
+    fn resolve_txn_branches<'a>(
         &mut self,
         input: &'a Input,
         output: Option<&'a Output>,
         operations: &mut Vec<(&'a Input, Option<&'a Output>)>,
-    ) -> Result<(), Impossible> {
+    ) -> Result<(), ImpossibleReply> {
         let Input::Txn {
             compare,
             then,
@@ -352,72 +359,79 @@ impl Turn<'_> {
             operations.push((input, output));
             return Ok(());
         };
-        let (told, outputs) = match output {
+        let (reported, outputs) = match output {
             None => (None, None),
             Some(Output::Txn { succeeded, outputs }) => (Some(*succeeded), outputs.as_ref()),
-            Some(_) => return Err(Impossible),
+            Some(_) => return Err(ImpossibleReply),
         };
-        if let Some(succeeded) = told {
-            self.let_leases_end(compare, succeeded);
+        if let Some(succeeded) = reported {
+            self.infer_lease_expiry(compare, succeeded);
         }
-        let succeeded = match (told, self.state.holds(compare)) {
-            (Some(told), holds) => {
-                expect(holds.is_none_or(|holds| holds == told))?;
-                told
+        let succeeded = match (reported, self.state.evaluate_compares(compare)) {
+            (Some(reported), holds) => {
+                ensure(holds.is_none_or(|holds| holds == reported))?;
+                reported
             }
             (None, Some(holds)) => holds,
             // The client was not told, and the state does not decide it. To try both, a caller puts
             // the result into `output`.
-            (None, None) => return Err(Impossible),
+            (None, None) => return Err(ImpossibleReply),
         };
         let branch = if succeeded { then } else { otherwise };
-        expect(outputs.is_none_or(|outputs| outputs.len() == branch.len()))?;
-        for (place, input) in branch.iter().enumerate() {
-            let output = outputs.map(|outputs| &outputs[place]);
-            self.decide(input, output, operations)?;
+        ensure(outputs.is_none_or(|outputs| outputs.len() == branch.len()))?;
+        for (index, input) in branch.iter().enumerate() {
+            let output = outputs.map(|outputs| &outputs[index]);
+            self.resolve_txn_branches(input, output, operations)?;
         }
         Ok(())
     }
 
     /// Removes records with a lease if only their expiry explains the result of a transaction.
-    fn let_leases_end(&mut self, compare: &[Compare], succeeded: bool) {
+    fn infer_lease_expiry(&mut self, compare: &[Compare], succeeded: bool) {
         for compare in compare {
-            let places = self.state.places_in(&compare.span);
-            let records = &self.state.records[places.clone()];
+            let indexes = self.state.index_range(&compare.span);
+            let records = &self.state.records[indexes.clone()];
             let leased = !records.is_empty() && records.iter().all(|(_, r)| r.lease != 0);
             let holds = compare.holds(records);
             if leased && holds == Some(!succeeded) && compare.holds_without_record() == succeeded {
-                self.state.records.drain(places);
+                self.state.records.drain(indexes);
             }
         }
     }
 }
 
-fn expect(holds: bool) -> Result<(), Impossible> {
-    if holds { Ok(()) } else { Err(Impossible) }
+fn ensure(holds: bool) -> Result<(), ImpossibleReply> {
+    if holds { Ok(()) } else { Err(ImpossibleReply) }
 }
 
 /// Takes over what a reply shows of a record, unless that contradicts what is known.
-fn learn(record: &mut Record, seen: &Seen, revision: Option<u64>) -> Result<(), Impossible> {
+fn refine_record(
+    record: &mut Record,
+    observed: &ObservedRecord,
+    revision: Option<u64>,
+) -> Result<(), ImpossibleReply> {
     let same = |value: &Bytes| *value == record.value;
-    expect(seen.value.as_ref().is_none_or(same))?;
-    expect(seen.lease.is_none_or(|lease| lease == record.lease))?;
-    if let Some(shown) = seen.modified {
-        expect(match record.modified {
-            Mark::Is(known) => known == shown,
-            Mark::After(floor) => shown > floor && revision.is_none_or(|now| shown <= now),
+    ensure(observed.value.as_ref().is_none_or(same))?;
+    ensure(observed.lease.is_none_or(|lease| lease == record.lease))?;
+    if let Some(observed_revision) = observed.modified {
+        ensure(match record.modified {
+            RevisionBound::Is(known) => known == observed_revision,
+            RevisionBound::After(min_revision) => {
+                observed_revision > min_revision
+                    && revision.is_none_or(|now| observed_revision <= now)
+            }
         })?;
-        record.modified = Mark::Is(shown);
+        record.modified = RevisionBound::Is(observed_revision);
     }
-    learn_number(&mut record.created, seen.created)?;
-    learn_number(&mut record.version, seen.version)
+    refine_number(&mut record.created, observed.created)?;
+    refine_number(&mut record.version, observed.version)
 }
 
-fn learn_number(known: &mut Option<u64>, shown: Option<u64>) -> Result<(), Impossible> {
-    let Some(shown) = shown else {
+fn refine_number(known: &mut Option<u64>, observed: Option<u64>) -> Result<(), ImpossibleReply> {
+    let Some(observed) = observed else {
         return Ok(());
     };
-    expect(known.is_none_or(|known| known == shown))?;
-    *known = Some(shown);
+    ensure(known.is_none_or(|known| known == observed))?;
+    *known = Some(observed);
     Ok(())
 }

@@ -128,7 +128,7 @@ pub fn broken(session: &Session) -> Vec<Broken> {
 /// The results of all checks up to the playhead.
 pub fn checks(session: &Session) -> ChecksView {
     let checker = session.checker();
-    let undecided = checker.undecided();
+    let undecided = checker.undecided_count();
     let mut view = ChecksView {
         now: session.position(),
         ..ChecksView::default()

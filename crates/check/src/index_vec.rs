@@ -1,0 +1,50 @@
+//! A growing list by log index that is cheap to clone.
+
+use quorum_base::SharedVec;
+use quorum_raft::Index;
+
+/// One place for each log index from 0 on, all empty at first. Clones share memory, since a
+/// checkpoint of a session clones its checker.
+#[derive(Clone, Debug, Default)]
+pub(super) struct LogIndexVec<T> {
+    slots: SharedVec<T>,
+}
+
+impl<T: Clone + Default> LogIndexVec<T> {
+    /// The place of the index; `None` beyond the highest one that was ever changed.
+    pub fn get(&self, index: Index) -> Option<&T> {
+        self.slots.get(slot_of(index))
+    }
+
+    /// The place of the index, to be changed. It is created if necessary.
+    pub fn get_or_default_mut(&mut self, index: Index) -> &mut T {
+        let slot = slot_of(index);
+        while self.slots.len() <= slot {
+            self.slots.push(T::default());
+        }
+        self.slots.get_mut(slot).expect("it was just made")
+    }
+}
+
+fn slot_of(index: Index) -> usize {
+    usize::try_from(index.0).unwrap_or(usize::MAX)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn clone_is_unaffected_by_later_changes() {
+        let mut list = LogIndexVec::<Option<char>>::default();
+        *list.get_or_default_mut(Index(0)) = Some('a');
+        *list.get_or_default_mut(Index(200)) = Some('b');
+        let before = list.clone();
+        *list.get_or_default_mut(Index(0)) = Some('c');
+        assert_eq!(before.get(Index(0)), Some(&Some('a')));
+        assert_eq!(list.get(Index(0)), Some(&Some('c')));
+        assert_eq!(list.get(Index(200)), Some(&Some('b')));
+        assert_eq!(list.get(Index(100)), Some(&None));
+        assert_eq!(list.get(Index(201)), None);
+    }
+}

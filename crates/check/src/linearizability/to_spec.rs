@@ -1,0 +1,149 @@
+//! Translates the requests and answers of the store into those of the specification.
+
+use super::super::spec::{Compare, Input, ObservedRecord, Output, Reply, Span, Target};
+use bytes::Bytes;
+use quorum_kv::{
+    self as kv, CompareTarget, KeyValue, RangeRequest, Request, RequestOp, Response, ResponseBody,
+    SortOrder, SortTarget,
+};
+
+/// A request about keys, as if it was in a transaction.
+fn to_request_op(request: &Request) -> Option<RequestOp> {
+    Some(match request {
+        Request::Range(op) => RequestOp::Range(op.clone()),
+        Request::Put(op) => RequestOp::Put(op.clone()),
+        Request::DeleteRange(op) => RequestOp::DeleteRange(op.clone()),
+        Request::Txn(op) => RequestOp::Txn(op.clone()),
+        _ => return None,
+    })
+}
+
+/// Translates a request; `None` if it has no place in the order of all operations.
+pub(in super::super) fn request_to_input(request: &Request) -> Option<Input> {
+    match to_request_op(request)? {
+        RequestOp::Range(range) if range.serializable || range.revision > 0 => None,
+        request => Some(op_to_input(&request)),
+    }
+}
+
+/// Translates an answer.
+pub(in super::super) fn response_to_reply(request: &Request, response: &Response) -> Reply {
+    Reply {
+        revision: Some(response.revision.0),
+        output: to_request_op(request)
+            .and_then(|request| response_to_output(&request, &response.body)),
+    }
+}
+
+fn op_to_input(request: &RequestOp) -> Input {
+    let branch = |ops: &[RequestOp]| ops.iter().map(op_to_input).collect();
+    match request {
+        RequestOp::Range(range) => Input::Get {
+            span: Span::range(&range.key, &range.range_end),
+            limit: u64::try_from(range.limit).unwrap_or(0),
+            filtered: !is_unfiltered_range(range) || range.revision > 0,
+        },
+        RequestOp::Put(put) => Input::Put {
+            key: put.key.clone(),
+            value: (!put.ignore_value).then(|| put.value.clone()),
+            lease: (!put.ignore_lease).then_some(put.lease.0),
+        },
+        RequestOp::DeleteRange(delete) => Input::Delete {
+            span: Span::range(&delete.key, &delete.range_end),
+        },
+        RequestOp::Txn(txn) => Input::Txn {
+            compare: txn.compare.iter().map(to_spec_compare).collect(),
+            then: branch(&txn.success),
+            otherwise: branch(&txn.failure),
+        },
+    }
+}
+
+/// Returns whether an answer has the keys in their order.
+pub(in super::super) fn is_sorted_by_key(range: &RangeRequest) -> bool {
+    range.sort_target == SortTarget::Key && range.sort_order != SortOrder::Descend
+}
+
+/// Returns whether an answer has the first keys, in their order, and leaves out none for other reasons.
+pub(in super::super) fn is_unfiltered_range(range: &RangeRequest) -> bool {
+    let bounds = [
+        range.min_mod_revision,
+        range.max_mod_revision,
+        range.min_create_revision,
+        range.max_create_revision,
+    ];
+    is_sorted_by_key(range) && !range.count_only && bounds == [0; 4]
+}
+
+fn to_spec_compare(compare: &kv::Compare) -> Compare {
+    // A negative number compares like 0: it is less than the number of any key that exists.
+    let number = |number: i64| u64::try_from(number).unwrap_or(0);
+    Compare {
+        span: Span::range(&compare.key, &compare.range_end),
+        relation: compare.result,
+        target: match &compare.target {
+            CompareTarget::Version(operand) => Target::Version(number(*operand)),
+            CompareTarget::Create(operand) => Target::Created(number(*operand)),
+            CompareTarget::Mod(operand) => Target::Modified(number(*operand)),
+            CompareTarget::Value(value) => Target::Value(value.clone()),
+            CompareTarget::Lease(lease) => Target::Lease(*lease),
+        },
+    }
+}
+
+fn response_to_output(request: &RequestOp, body: &ResponseBody) -> Option<Output> {
+    Some(match (request, body) {
+        // A read of the past says nothing about the present.
+        (RequestOp::Range(range), _) if range.revision > 0 => Output::Got {
+            records: Vec::new(),
+            count: None,
+        },
+        (RequestOp::Range(range), ResponseBody::Range(result)) => Output::Got {
+            records: result
+                .kvs
+                .iter()
+                .map(|kv| to_observed_record(kv, !range.keys_only))
+                .collect(),
+            count: Some(result.count),
+        },
+        (RequestOp::Put(put), ResponseBody::Put(before)) => Output::Put {
+            before: put
+                .prev_kv
+                .then(|| before.as_ref().map(|kv| to_observed_record(kv, true).1)),
+        },
+        (RequestOp::DeleteRange(delete), ResponseBody::DeleteRange(result)) => Output::Deleted {
+            count: Some(result.deleted),
+            before: delete.prev_kv.then(|| {
+                result
+                    .prev_kvs
+                    .iter()
+                    .map(|kv| to_observed_record(kv, true))
+                    .collect()
+            }),
+        },
+        (RequestOp::Txn(txn), ResponseBody::Txn(result)) => {
+            let branch = match result.succeeded {
+                true => &txn.success,
+                false => &txn.failure,
+            };
+            let parts = branch.iter().zip(&result.responses);
+            let outputs = parts.map(|(op, response)| response_to_output(op, &response.body));
+            Output::Txn {
+                succeeded: result.succeeded,
+                outputs: outputs.collect(),
+            }
+        }
+        _ => return None,
+    })
+}
+
+fn to_observed_record(kv: &KeyValue, with_value: bool) -> (Bytes, ObservedRecord) {
+    let observed = ObservedRecord {
+        value: with_value.then(|| kv.value.clone()),
+        created: Some(kv.create_revision.0),
+        modified: Some(kv.mod_revision.0),
+        version: Some(kv.version),
+        lease: Some(kv.lease.0),
+    };
+    (kv.key.clone(), observed)
+}

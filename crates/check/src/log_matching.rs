@@ -1,0 +1,210 @@
+//! Log Matching and Leader Append-Only.
+//!
+//! Two logs that have an entry with the same index and term are the same up to there. By induction
+//! this follows from two things that can be checked one entry at a time: index and term identify
+//! the content of the entry, and the term of the entry before it. So a table of all entries that
+//! were ever seen is enough, and an entry is checked only where it is new: in the memory of a
+//! member, and again when it reaches its disk.
+
+use super::index_vec::LogIndexVec;
+use super::report::{Report, StepTime};
+use quorum_cluster::{Observation, Property};
+use quorum_raft::{Entry, Index, NodeId, Payload, Term};
+use quorum_sim::SmallMap;
+use xxhash_rust::xxh3::{xxh3_64, xxh3_64_with_seed};
+
+/// Every entry that was ever seen in any log.
+#[derive(Clone, Debug, Default)]
+pub(super) struct LogMatchingChecker {
+    /// The first entry that was seen at each index. There is almost never another one.
+    first_entry_by_index: LogIndexVec<Option<ObservedEntry>>,
+    /// Entries of other terms at the same index.
+    conflicting_entries: SmallMap<(Index, Term), ObservedEntry>,
+}
+
+/// An entry, and the member that was first seen to have it.
+#[derive(Clone, Copy, Debug)]
+struct ObservedEntry {
+    term: Term,
+    prev_term: Term,
+    digest: u64,
+    member: NodeId,
+    observed_at: StepTime,
+}
+
+/// Where a log ends.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub(super) struct LogEnd {
+    pub index: Index,
+    pub term: Term,
+}
+
+impl LogMatchingChecker {
+    /// Checks an entry in a member's log, where it follows one of `prev_term`.
+    pub fn check_entry(
+        &mut self,
+        report: &mut Report,
+        member: NodeId,
+        prev_term: Term,
+        entry: &Entry,
+    ) {
+        let current = ObservedEntry {
+            term: entry.term,
+            prev_term,
+            digest: payload_digest(&entry.payload),
+            member,
+            observed_at: report.now(),
+        };
+        let index = entry.index;
+        // Most entries are known. Then nothing is written, which is cheaper, also for the copies of
+        // a checker.
+        let first = match self.first_entry_by_index.get(index) {
+            Some(Some(known)) if known.term == entry.term => *known,
+            Some(Some(_)) => *self
+                .conflicting_entries
+                .get_or_insert((index, entry.term), current),
+            _ => *self
+                .first_entry_by_index
+                .get_or_default_mut(index)
+                .insert(current),
+        };
+        let same = first.digest == current.digest && first.prev_term == prev_term;
+        report.check(Property::LogMatching, same, || {
+            (
+                first.observed_at.to_evidence(first.observation(index)),
+                current.observation(index),
+            )
+        });
+    }
+}
+
+impl ObservedEntry {
+    fn observation(&self, index: Index) -> Observation {
+        Observation::Holds {
+            member: self.member,
+            index,
+            term: self.term,
+            prev_term: self.prev_term,
+            digest: self.digest,
+        }
+    }
+}
+
+/// Checks that a leader has kept its log. In an earlier step of the same leadership it ended at
+/// `before`, and the entry there now has the term `there`.
+pub(super) fn check_leader_append_only(
+    report: &mut Report,
+    leader: NodeId,
+    term: Term,
+    (old_end, observed_at): (LogEnd, StepTime),
+    term_at_old_end: Option<Term>,
+) {
+    let kept = term_at_old_end == Some(old_end.term);
+    report.check(Property::LeaderAppendOnly, kept, || {
+        let leads = Observation::Leads {
+            member: leader,
+            term,
+        };
+        let lacks = Observation::Lacks {
+            member: leader,
+            term,
+            index: old_end.index,
+            instead: term_at_old_end,
+        };
+        (observed_at.to_evidence(leads), lacks)
+    });
+}
+
+/// The fingerprint of an entry's content.
+pub(super) fn payload_digest(payload: &Payload) -> u64 {
+    match payload {
+        Payload::Noop => 0,
+        Payload::Command(data) => xxh3_64(data),
+        Payload::ConfChange(change) => {
+            let bytes = postcard::to_stdvec(change).expect("a change is plain data");
+            xxh3_64_with_seed(&bytes, 1)
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn entry(index: u64, term: u64, command: &'static str) -> Entry {
+        Entry {
+            index: Index(index),
+            term: Term(term),
+            payload: Payload::Command(command.into()),
+        }
+    }
+
+    fn violations(held: &[(u64, u64, Entry)]) -> Vec<Property> {
+        let mut logs = LogMatchingChecker::default();
+        let mut report = Report::default();
+        for (step, (member, prev_term, entry)) in (1..).zip(held) {
+            logs.check_entry(
+                report.at_step(step),
+                NodeId(*member),
+                Term(*prev_term),
+                entry,
+            );
+        }
+        report.take_violated_properties()
+    }
+
+    #[test]
+    fn same_index_and_term_with_other_payload_is_reported() {
+        let logs = [(1, 1, entry(4, 2, "a")), (2, 1, entry(4, 2, "b"))];
+        assert_eq!(violations(&logs), [Property::LogMatching]);
+    }
+
+    #[test]
+    fn same_entry_with_different_prev_term_is_reported() {
+        let logs = [(1, 1, entry(4, 2, "a")), (2, 2, entry(4, 2, "a"))];
+        assert_eq!(violations(&logs), [Property::LogMatching]);
+    }
+
+    #[test]
+    fn different_terms_at_same_index_are_accepted() {
+        let logs = [
+            (1, 1, entry(4, 2, "a")),
+            (2, 1, entry(4, 3, "b")),
+            (3, 1, entry(4, 2, "a")),
+        ];
+        assert_eq!(violations(&logs), []);
+    }
+
+    #[test]
+    fn all_terms_at_same_index_are_checked() {
+        let logs = [
+            (1, 1, entry(4, 2, "a")),
+            (2, 1, entry(4, 3, "b")),
+            (3, 1, entry(4, 3, "c")),
+        ];
+        assert_eq!(violations(&logs), [Property::LogMatching]);
+    }
+
+    #[test]
+    fn leader_dropping_or_replacing_last_entry_is_reported() {
+        let old_end = LogEnd {
+            index: Index(5),
+            term: Term(2),
+        };
+        let violations_for = |term_at_old_end| {
+            let mut report = Report::default();
+            let observed_at = StepTime::default();
+            check_leader_append_only(
+                report.at_step(2),
+                NodeId(1),
+                Term(2),
+                (old_end, observed_at),
+                term_at_old_end,
+            );
+            report.take_violated_properties()
+        };
+        assert_eq!(violations_for(None), [Property::LeaderAppendOnly]);
+        assert_eq!(violations_for(Some(Term(3))), [Property::LeaderAppendOnly]);
+        assert_eq!(violations_for(Some(Term(2))), []);
+    }
+}

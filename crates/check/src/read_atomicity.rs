@@ -1,0 +1,245 @@
+//! Reads show one revision. Every read promises this, even one that may be stale, or one of the
+//! past.
+//!
+//! etcd says of serializable reads that they are answered by the member alone and may be stale
+//! "with respect to the quorum" (API guarantees). What is left is this: the answer is a state that
+//! the cluster was in, with all keys as one committed revision left them, which is the one in the
+//! header or the one that was asked for. And since a store never goes back while its process runs,
+//! a client that asks the same process again sees no older state. (A process that has restarted may
+//! be behind its predecessor.)
+//!
+//! How recent the state must be that a linearizable read shows is checked by the histories. That it
+//! is a state of the cluster is checked here where the histories cannot: they know only what
+//! clients were told, not when a key with a lease has expired, nor what a sorted or filtered answer
+//! leaves out.
+
+use super::key_history::{KeyHistory, RecordDigest};
+use super::linearizability::{is_sorted_by_key, is_unfiltered_range};
+use super::read_freshness::ObservedRevision;
+use super::report::Report;
+use super::spec::Span;
+use bytes::Bytes;
+use quorum_cluster::{Observation, OperationId, Property};
+use quorum_kv::{KeyValue, RangeRequest, RangeResponse, Revision};
+use quorum_raft::NodeId;
+use quorum_sim::SmallMap;
+
+/// The reads that are under way, and the newest state that each process has shown.
+#[derive(Clone, Debug, Default)]
+pub(super) struct ReadAtomicityChecker {
+    member_processes: SmallMap<NodeId, MemberProcess>,
+    pending_reads: Vec<PendingRead>,
+}
+
+/// The present process of a member.
+#[derive(Clone, Copy, Debug, Default)]
+struct MemberProcess {
+    starts: u64,
+    /// The newest state that it has shown in an answer that may be stale.
+    highest_served_revision: Option<ObservedRevision>,
+}
+
+/// A read that waits for its answer.
+#[derive(Clone, Debug)]
+struct PendingRead {
+    operation: OperationId,
+    request: RangeRequest,
+    /// For a read that may be stale: the member, the number of its start, and what it had shown by
+    /// then.
+    monotonic_read_bound: Option<(NodeId, u64, Option<ObservedRevision>)>,
+}
+
+impl ReadAtomicityChecker {
+    /// Called when a process starts.
+    pub fn on_member_started(&mut self, member: NodeId) {
+        let process = self
+            .member_processes
+            .get_or_insert(member, MemberProcess::default());
+        process.starts += 1;
+        process.highest_served_revision = None;
+    }
+
+    /// Called when a client reads keys.
+    pub fn on_invoke(
+        &mut self,
+        history: &KeyHistory,
+        operation: OperationId,
+        member: NodeId,
+        range: &RangeRequest,
+    ) {
+        let checked_by_search =
+            !range.serializable && range.revision <= 0 && is_unfiltered_range(range);
+        if checked_by_search && !history.has_leased_keys {
+            return;
+        }
+        let bound = range.serializable.then(|| {
+            let process = self
+                .member_processes
+                .get_or_insert(member, MemberProcess::default());
+            (member, process.starts, process.highest_served_revision)
+        });
+        self.pending_reads.push(PendingRead {
+            operation,
+            request: range.clone(),
+            monotonic_read_bound: bound,
+        });
+    }
+
+    /// Checks the answer to a read.
+    pub fn on_return(
+        &mut self,
+        report: &mut Report,
+        history: &KeyHistory,
+        operation: OperationId,
+        result: Option<(Revision, &RangeResponse)>,
+    ) {
+        let pending = |pending: &PendingRead| pending.operation == operation;
+        let Some(position) = self.pending_reads.iter().position(pending) else {
+            return;
+        };
+        let pending = self.pending_reads.swap_remove(position);
+        let Some((revision, response)) = result else {
+            return;
+        };
+        if !history.is_incomplete {
+            check_against_history(report, history, &pending, revision, response);
+        }
+        let Some((member, starts, bound)) = pending.monotonic_read_bound else {
+            return;
+        };
+        if let Some(process) = self.member_processes.get_mut(&member)
+            && process.starts == starts
+        {
+            let observed = ObservedRevision {
+                operation,
+                revision,
+                observed_at: report.now(),
+            };
+            observed.check_not_stale(
+                report,
+                Property::OneRevision,
+                bound,
+                &mut process.highest_served_revision,
+            );
+        }
+    }
+}
+
+/// Checks that the answer is the state after one revision.
+fn check_against_history(
+    report: &mut Report,
+    history: &KeyHistory,
+    pending: &PendingRead,
+    header_revision: Revision,
+    response: &RangeResponse,
+) {
+    let range = &pending.request;
+    let read_revision = match u64::try_from(range.revision) {
+        Ok(requested) if requested > 0 => requested,
+        _ => header_revision.0,
+    };
+    let span = Span::range(&range.key, &range.range_end);
+    let expected = history.range_at_revision(&span, read_revision);
+    let mismatch = match () {
+        // This revision does not exist yet.
+        () if header_revision.0 > history.current_revision => Some(Bytes::new()),
+        () => first_mismatched_key(range, &expected, response),
+    };
+    report.check(Property::OneRevision, mismatch.is_none(), || {
+        let key = mismatch.unwrap_or_default();
+        let actual_state = expected.iter().find(|(other, _)| *other == key);
+        let read = response.kvs.iter().find(|kv| kv.key == key);
+        let observed_at = history
+            .changes_at(read_revision)
+            .map(|changes| changes.observed_at);
+        let actual_state = Observation::Stood {
+            revision: read_revision,
+            key: key.clone(),
+            print: actual_state.map(|(_, digest)| (digest.mod_revision, digest.value_hash)),
+        };
+        let read = Observation::Read {
+            operation: pending.operation,
+            revision: read_revision,
+            key,
+            print: read
+                .map(RecordDigest::from_key_value)
+                .map(|digest| (digest.mod_revision, digest.value_hash)),
+        };
+        (
+            observed_at.unwrap_or_default().to_evidence(actual_state),
+            read,
+        )
+    });
+}
+
+/// The first key for which the answer differs from the state.
+fn first_mismatched_key(
+    range: &RangeRequest,
+    expected: &[(Bytes, RecordDigest)],
+    response: &RangeResponse,
+) -> Option<Bytes> {
+    let within = |low: i64, high: i64, number: u64| {
+        let number = i64::try_from(number).unwrap_or(i64::MAX);
+        (low == 0 || number >= low) && (high == 0 || number <= high)
+    };
+    let matching = expected.iter().filter(|(_, digest)| {
+        let (modified, created) = (digest.mod_revision, digest.create_revision);
+        within(range.min_mod_revision, range.max_mod_revision, modified)
+            && within(
+                range.min_create_revision,
+                range.max_create_revision,
+                created,
+            )
+    });
+    let matching: Vec<&(Bytes, RecordDigest)> = matching.collect();
+    let limit = match range.limit {
+        _ if range.count_only => 0,
+        ..=0 => usize::MAX,
+        limit => usize::try_from(limit).unwrap_or(usize::MAX),
+    };
+    let count = matching.len().min(limit);
+    for kv in &response.kvs {
+        let same = |(key, digest): &&&(Bytes, RecordDigest)| {
+            let returned = RecordDigest::from_key_value(kv);
+            let hidden = range.keys_only && kv.value.is_empty();
+            let value = if hidden {
+                digest.value_hash
+            } else {
+                returned.value_hash
+            };
+            *key == kv.key
+                && *digest
+                    == RecordDigest {
+                        value_hash: value,
+                        ..returned
+                    }
+        };
+        if matching.iter().find(same).is_none() {
+            return Some(kv.key.clone());
+        }
+    }
+    let is_returned = |key: &Bytes| response.kvs.iter().any(|kv| kv.key == *key);
+    let left_out = || {
+        matching
+            .iter()
+            .map(|(key, _)| key)
+            .find(|key| !is_returned(key))
+    };
+    let duplicate = response
+        .kvs
+        .windows(2)
+        .find(|pair| pair[0].key == pair[1].key);
+    let in_order = |pair: &[KeyValue]| pair[0].key < pair[1].key;
+    let mut pairs = response.kvs.iter().zip(&matching);
+    let mut are_first = || pairs.all(|(kv, (key, _))| kv.key == *key);
+    let is_correct = response.kvs.len() == count
+        && response.count == expected.len() as u64
+        && response.more == (count < matching.len() && !range.count_only)
+        && duplicate.is_none()
+        && (!is_sorted_by_key(range) || (response.kvs.windows(2).all(in_order) && are_first()));
+    let culprit = || left_out().or(expected.first().map(|(key, _)| key));
+    (!is_correct).then(|| culprit().cloned().unwrap_or_default())
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,161 @@
+//! Fresh answers: no client sees a state older than one that any client saw before it asked.
+//!
+//! Every answer carries the revision of the store that it shows, and revisions are in the order
+//! of the log. So linearizability in real time needs one number: the highest revision that any
+//! client had seen when the question was asked. Serializable reads promise nothing and are left
+//! out. (That answers hold the right values for their revision follows from State Machine Safety.)
+
+use super::report::{Report, StepTime};
+use quorum_cluster::{Observation, OperationId, Property};
+use quorum_kv::Revision;
+use quorum_sim::SmallMap;
+
+/// The revisions that clients have seen.
+#[derive(Clone, Debug, Default)]
+pub(super) struct FreshnessChecker {
+    /// The answer with the highest revision so far.
+    highest_observed: Option<ObservedRevision>,
+    /// For each waiting operation, what had been seen when it was called.
+    pending_min_revisions: SmallMap<OperationId, Option<ObservedRevision>>,
+}
+
+/// A revision that the answer to an operation has shown.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct ObservedRevision {
+    pub operation: OperationId,
+    pub revision: Revision,
+    pub observed_at: StepTime,
+}
+
+impl ObservedRevision {
+    /// Checks that this answer is not older than one that was seen before, and keeps the newer one in `newest`.
+    pub fn check_not_stale(
+        self,
+        report: &mut Report,
+        property: Property,
+        before: Option<ObservedRevision>,
+        newest: &mut Option<ObservedRevision>,
+    ) {
+        let fresh = before.is_none_or(|before| self.revision >= before.revision);
+        report.check(property, fresh, || {
+            let before = before.expect("a stale answer is older than another one");
+            (
+                before.observed_at.to_evidence(before.to_observation()),
+                self.to_observation(),
+            )
+        });
+        if newest.is_none_or(|newest| self.revision > newest.revision) {
+            *newest = Some(self);
+        }
+    }
+
+    fn to_observation(self) -> Observation {
+        Observation::Saw {
+            operation: self.operation,
+            revision: self.revision,
+        }
+    }
+}
+
+impl FreshnessChecker {
+    /// Called when a client sends a request that must see the newest state.
+    pub fn on_invoke(&mut self, operation: OperationId) {
+        self.pending_min_revisions
+            .get_or_insert(operation, self.highest_observed);
+    }
+
+    /// Called when an operation has ended without an answer.
+    pub fn on_failure(&mut self, operation: OperationId) {
+        self.pending_min_revisions.remove(&operation);
+    }
+
+    /// Checks the answer to an operation.
+    pub fn on_response(&mut self, report: &mut Report, operation: OperationId, revision: Revision) {
+        let Some(min_revision) = self.pending_min_revisions.remove(&operation) else {
+            return;
+        };
+        let observed = ObservedRevision {
+            operation,
+            revision,
+            observed_at: report.now(),
+        };
+        observed.check_not_stale(
+            report,
+            Property::FreshAnswers,
+            min_revision,
+            &mut self.highest_observed,
+        );
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Checks calls (`None`) and answers with a revision, each with the number of its operation.
+    fn violations(events: &[(u64, Option<u64>)]) -> Vec<Property> {
+        let mut checker = FreshnessChecker::default();
+        let mut report = Report::default();
+        for (step, (operation, revision)) in (1..).zip(events) {
+            let operation = OperationId(*operation);
+            match revision {
+                None => checker.on_invoke(operation),
+                Some(revision) => {
+                    checker.on_response(report.at_step(step), operation, Revision(*revision));
+                }
+            }
+        }
+        report.take_violated_properties()
+    }
+
+    #[test]
+    fn stale_response_is_reported() {
+        let stale = [(1, None), (1, Some(5)), (2, None), (2, Some(4))];
+        assert_eq!(violations(&stale), [Property::FreshAnswers]);
+    }
+
+    #[test]
+    fn response_is_compared_with_highest_prior_revision() {
+        let first = [(1, None), (1, Some(5)), (2, None), (2, Some(7))];
+        let between = [(3, None), (3, Some(6))];
+        assert_eq!(
+            violations(&[&first[..], &between].concat()),
+            [Property::FreshAnswers]
+        );
+    }
+
+    #[test]
+    fn concurrent_operations_may_see_either_revision() {
+        let overlapping = [(1, None), (2, None), (1, Some(5)), (2, Some(4))];
+        assert_eq!(violations(&overlapping), []);
+    }
+
+    #[test]
+    fn failed_operation_is_no_longer_pending() {
+        let (mut checker, mut report) = (FreshnessChecker::default(), Report::default());
+        for operation in [1, 2].map(OperationId) {
+            checker.on_invoke(operation);
+        }
+        checker.on_failure(OperationId(1));
+        assert!(
+            checker
+                .pending_min_revisions
+                .iter()
+                .map(|(id, _)| *id)
+                .eq([OperationId(2)])
+        );
+        checker.on_response(&mut report, OperationId(1), Revision(5));
+        assert!(
+            checker.highest_observed.is_none(),
+            "the client never saw it"
+        );
+    }
+
+    #[test]
+    fn equal_revision_is_not_stale() {
+        assert_eq!(
+            violations(&[(1, None), (1, Some(5)), (2, None), (2, Some(5))]),
+            []
+        );
+    }
+}

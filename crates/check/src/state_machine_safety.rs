@@ -1,0 +1,298 @@
+//! State Machine Safety: all members apply the same entries in the same order.
+//!
+//! Each applied entry is mixed into the fingerprint of all entries before it. So two members have the same fingerprint
+//! at an index if and only if they agree on everything up to there. The store's revision is compared, too, and
+//! snapshots of the same index must have the same contents.
+
+use super::index_vec::LogIndexVec;
+use super::report::{Report, StepTime};
+use quorum_cluster::{Observation, Property, StateSnapshot};
+use quorum_kv::{KeyValue, Revision, Store};
+use quorum_raft::{Index, NodeId, Snapshot, SnapshotData, SnapshotSource, Term};
+use quorum_sim::SmallMap;
+use xxhash_rust::xxh3::{xxh3_64, xxh3_64_with_seed};
+
+/// What was applied at each index, and the snapshots that were seen.
+#[derive(Clone, Debug, Default)]
+pub(super) struct ApplyChecker {
+    first_applied: LogIndexVec<Option<AppliedEntry>>,
+    snapshots: SmallMap<Index, (SnapshotDigest, NodeId, StepTime)>,
+    /// The keys in the last snapshot of each member, with their fingerprint: most of them are in its next snapshot,
+    /// too.
+    last_snapshot_keys: SmallMap<NodeId, (Store, u64)>,
+}
+
+/// The member that applied an index first, and the result.
+#[derive(Clone, Copy, Debug)]
+struct AppliedEntry {
+    prefix_hash: u64,
+    revision: Revision,
+    member: NodeId,
+    observed_at: StepTime,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+struct SnapshotDigest {
+    term: Term,
+    digest: u64,
+}
+
+/// The fingerprint of everything up to an entry. `prefix` is that of everything before it.
+pub(super) fn extend_prefix_hash(prefix_hash: u64, term: Term, digest: u64) -> u64 {
+    let mut bytes = [0; 16];
+    bytes[..8].copy_from_slice(&term.0.to_le_bytes());
+    bytes[8..].copy_from_slice(&digest.to_le_bytes());
+    xxh3_64_with_seed(&bytes, prefix_hash)
+}
+
+impl ApplyChecker {
+    /// The fingerprint of everything up to the index; 0 if no member has applied it.
+    pub fn prefix_hash_at(&self, index: Index) -> u64 {
+        let first = self.first_applied.get(index).and_then(Option::as_ref);
+        first.map_or(0, |first| first.prefix_hash)
+    }
+
+    /// Checks an entry that a member has applied, and returns that claim.
+    pub fn check_applied_entry(
+        &mut self,
+        report: &mut Report,
+        member: NodeId,
+        index: Index,
+        prefix_hash: u64,
+        revision: Revision,
+    ) -> Observation {
+        let current = AppliedEntry {
+            prefix_hash,
+            revision,
+            member,
+            observed_at: report.now(),
+        };
+        let known = self.first_applied.get(index).copied().flatten();
+        let first =
+            known.unwrap_or_else(|| *self.first_applied.get_or_default_mut(index).insert(current));
+        let same = first.prefix_hash == prefix_hash && first.revision == revision;
+        report.check(Property::StateMachineSafety, same, || {
+            (
+                first.observed_at.to_evidence(first.observation(index)),
+                current.observation(index),
+            )
+        });
+        current.observation(index)
+    }
+
+    /// Checks a snapshot that a member has.
+    pub fn check_snapshot(&mut self, report: &mut Report, member: NodeId, snapshot: &Snapshot) {
+        let conf = postcard::to_stdvec(&snapshot.conf).expect("a configuration is plain data");
+        let current = SnapshotDigest {
+            term: snapshot.term,
+            digest: self.hash_snapshot(member, &snapshot.data, xxh3_64(&conf)),
+        };
+        let index = snapshot.index;
+        let now = report.now();
+        let known = *self.snapshots.get_or_insert(index, (current, member, now));
+        report.check(Property::StateMachineSafety, known.0 == current, || {
+            let (first, first_member, observed_at) = known;
+            let earlier = observed_at.to_evidence(first.observation(first_member, index));
+            (earlier, current.observation(member, index))
+        });
+    }
+
+    /// The fingerprint of a member's snapshot. Only the keys that are new since its last snapshot are read: to read all
+    /// of them each time would make long runs slow.
+    fn hash_snapshot(&mut self, member: NodeId, data: &SnapshotData, seed: u64) -> u64 {
+        let Some(state) = StateSnapshot::from_snapshot_data(data) else {
+            return xxh3_64_with_seed(&data.bytes(), seed);
+        };
+        let store = state.store();
+        let latest = self.last_snapshot_keys.remove(&member);
+        // If versions of the last snapshot are gone, all keys are read.
+        let mut known = latest.into_iter().chain([Default::default()]);
+        let keys_hash = known.find_map(|(earlier, keys_hash)| {
+            let new_versions = store.changes_since(&earlier)?;
+            Some(new_versions.fold(keys_hash, hash_key_version))
+        });
+        let keys_hash = keys_hash.unwrap_or_default();
+        self.last_snapshot_keys
+            .get_or_insert(member, (store.clone(), keys_hash));
+        xxh3_64_with_seed(&state.without_keys().bytes(), seed ^ keys_hash)
+    }
+}
+
+/// Adds a version to the fingerprint of those before it.
+fn hash_key_version(before: u64, version: &KeyValue) -> u64 {
+    let KeyValue {
+        key,
+        value,
+        create_revision,
+        mod_revision,
+        version,
+        lease,
+    } = version;
+    let numbers = [create_revision.0, mod_revision.0, *version, lease.0 as u64];
+    let bytes = numbers.map(u64::to_le_bytes);
+    let key_value_hash = xxh3_64_with_seed(value, xxh3_64_with_seed(key, before));
+    xxh3_64_with_seed(bytes.as_flattened(), key_value_hash)
+}
+
+impl AppliedEntry {
+    fn observation(&self, index: Index) -> Observation {
+        Observation::Applied {
+            member: self.member,
+            index,
+            prefix: self.prefix_hash,
+            revision: self.revision,
+        }
+    }
+}
+
+impl SnapshotDigest {
+    fn observation(&self, member: NodeId, index: Index) -> Observation {
+        Observation::Snapshotted {
+            member,
+            index,
+            term: self.term,
+            digest: self.digest,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use quorum_kv::Request;
+    use quorum_raft::ConfState;
+    use std::sync::Arc;
+
+    /// Lets each member apply entries of these terms, without content, one after the other.
+    fn violations(members: &[&[u64]]) -> Vec<Property> {
+        let mut checker = ApplyChecker::default();
+        let mut report = Report::default();
+        for (member, terms) in (1..).zip(members) {
+            let mut prefix_hash = 0;
+            for (index, term) in (1..).zip(*terms) {
+                prefix_hash = extend_prefix_hash(prefix_hash, Term(*term), 0);
+                let report = report.at_step(member);
+                checker.check_applied_entry(
+                    report,
+                    NodeId(member),
+                    Index(index),
+                    prefix_hash,
+                    Revision(index),
+                );
+            }
+        }
+        report.take_violated_properties()
+    }
+
+    #[test]
+    fn divergence_is_reported_at_every_later_index() {
+        let twice = [Property::StateMachineSafety; 2];
+        assert_eq!(violations(&[&[1, 1, 2], &[1, 2, 2]]), twice);
+    }
+
+    #[test]
+    fn lagging_member_is_accepted() {
+        assert_eq!(violations(&[&[1, 1, 2], &[1, 1], &[1, 1, 2, 3]]), []);
+    }
+
+    #[test]
+    fn different_revision_for_same_entry_is_reported() {
+        let violations_for = |second| {
+            let mut checker = ApplyChecker::default();
+            let mut report = Report::default();
+            for (member, revision) in [(1, 5), (2, second)] {
+                let report = report.at_step(member);
+                checker.check_applied_entry(
+                    report,
+                    NodeId(member),
+                    Index(1),
+                    7,
+                    Revision(revision),
+                );
+            }
+            report.take_violated_properties()
+        };
+        assert_eq!(violations_for(6), [Property::StateMachineSafety]);
+        assert_eq!(violations_for(5), []);
+    }
+
+    /// Checks snapshots of these members, at these indexes.
+    fn snapshot_violations(
+        snapshots: impl IntoIterator<Item = (u64, u64, SnapshotData)>,
+    ) -> Vec<Property> {
+        let mut checker = ApplyChecker::default();
+        let mut report = Report::default();
+        for (member, index, data) in snapshots {
+            let snapshot = Snapshot {
+                index: Index(index),
+                term: Term(2),
+                conf: ConfState::from_voters([NodeId(1)]),
+                data,
+            };
+            checker.check_snapshot(report.at_step(member), NodeId(member), &snapshot);
+        }
+        report.take_violated_properties()
+    }
+
+    #[test]
+    fn different_snapshots_at_same_index_are_reported() {
+        let second = |index, data: &'static str| [(1, 4, "a".into()), (2, index, data.into())];
+        assert_eq!(
+            snapshot_violations(second(4, "b")),
+            [Property::StateMachineSafety]
+        );
+        assert_eq!(snapshot_violations(second(4, "a")), []);
+        assert_eq!(snapshot_violations(second(5, "b")), []);
+    }
+
+    #[test]
+    fn snapshot_hash_covers_keys_shared_with_previous_snapshot() {
+        let put = |store: &mut Store, number: u8| {
+            let request = Request::put(vec![number % 7], vec![number]);
+            store.apply(&request).expect("there is room");
+        };
+        let image =
+            |store: &Store| SnapshotData::new(StateSnapshot::new(store.clone(), Arc::default()));
+        let (mut right, mut wrong) = (Store::default(), Store::default());
+        for number in 0..100 {
+            put(&mut right, number);
+            put(&mut wrong, if number == 3 { 10 } else { number });
+        }
+        let (early, other_early) = (image(&right), image(&wrong));
+        (100..110).for_each(|number| put(&mut right, number));
+        (100..110).for_each(|number| put(&mut wrong, number));
+        let (late, other_late) = (image(&right), image(&wrong));
+        let after = |member, data: &SnapshotData| {
+            vec![
+                (1, 4, early.clone()),
+                (1, 8, late.clone()),
+                (member, 8, data.clone()),
+            ]
+        };
+        // Read from a disk, so that no memory is shared.
+        assert_eq!(snapshot_violations(after(2, &late.bytes().into())), []);
+        assert_eq!(
+            snapshot_violations(after(2, &other_late)),
+            [Property::StateMachineSafety]
+        );
+        // A member whose own past has changed.
+        let before = [(2, 4, early.clone())];
+        let changed = before.into_iter().chain(after(2, &other_late));
+        assert_eq!(snapshot_violations(changed), [Property::StateMachineSafety]);
+        // Two members that diverged separately are found at their first snapshots, and what these share stays wrong.
+        let diverged = after(2, &late)
+            .into_iter()
+            .chain([(2, 4, other_early), (2, 8, other_late)]);
+        assert_eq!(
+            snapshot_violations(diverged),
+            [Property::StateMachineSafety; 2]
+        );
+        // The keys are the same, but something else in the store is not.
+        let mut counted = right;
+        counted.advance_v2_index(1);
+        assert_eq!(
+            snapshot_violations(after(2, &image(&counted))),
+            [Property::StateMachineSafety]
+        );
+    }
+}

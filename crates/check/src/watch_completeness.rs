@@ -1,0 +1,398 @@
+//! Whole watches: a watch reports every change of its keys once, in order, with all changes of a
+//! revision together, even if it has to begin again at another member.
+//!
+//! Two things are compared with the past of the keys ([`KeyHistory`]): the messages of each stream as the
+//! client accepts them, and what the client's program reports of them. A program that opens a
+//! stream again asks the same question, so the state of a watch goes on from stream to stream.
+
+use super::key_history::{KeyChange, KeyHistory, RecordDigest};
+use super::report::{Report, StepTime};
+use super::spec::Span;
+use bytes::Bytes;
+use quorum_cluster::{
+    CallResponse, CallResponseBody, Observation, OperationId, ProcessId, Property, RpcId,
+    WatchRequest, WatchResponse,
+};
+use quorum_kv::{Event, EventType};
+use std::sync::Arc;
+
+/// All watches that are under way.
+#[derive(Clone, Debug, Default)]
+pub(super) struct WatchChecker {
+    active_watches: Vec<TrackedWatch>,
+    /// The messages that programs have accepted in this step, and still have to report.
+    unprinted_responses: Vec<(ProcessId, Arc<CallResponse>)>,
+}
+
+#[derive(Clone, Debug)]
+struct TrackedWatch {
+    rpc_id: RpcId,
+    request: Arc<WatchRequest>,
+    key_range: Span,
+    /// Whether its program reports what it receives.
+    prints_events: bool,
+    /// The first revision that was not received yet; `None` before the watch is set up.
+    next_revision: Option<u64>,
+    /// When that was last found out.
+    last_progress_at: StepTime,
+    /// Its present stream, and the number of messages that have come on it.
+    current_stream: Option<(OperationId, u64)>,
+}
+
+impl WatchChecker {
+    /// Called when a stream begins.
+    pub fn on_stream_opened(
+        &mut self,
+        report: &Report,
+        operation: OperationId,
+        rpc_id: RpcId,
+        request: &WatchRequest,
+        prints_events: bool,
+    ) {
+        let stream = Some((operation, 0));
+        let known = |watch: &&mut TrackedWatch| watch.rpc_id == rpc_id;
+        if let Some(watch) = self.active_watches.iter_mut().find(known) {
+            watch.current_stream = stream;
+            return;
+        }
+        self.active_watches.push(TrackedWatch {
+            rpc_id,
+            key_range: Span::range(&request.key, &request.range_end),
+            request: Arc::new(request.clone()),
+            prints_events,
+            next_revision: None,
+            last_progress_at: report.now(),
+            current_stream: stream,
+        });
+    }
+
+    /// Called when a stream ends. Its watch may go on with another one.
+    pub fn on_stream_closed(
+        &mut self,
+        report: &mut Report,
+        history: &KeyHistory,
+        operation: OperationId,
+        response: Option<&Arc<CallResponse>>,
+    ) {
+        let Some(position) = self.find_by_stream(operation) else {
+            return;
+        };
+        if let Some(response) = response
+            && let CallResponseBody::Watch(watch_response) = &response.body
+        {
+            self.active_watches[position].check_compaction_cancel(
+                report,
+                history,
+                operation,
+                watch_response,
+            );
+        }
+        self.active_watches[position].current_stream = None;
+    }
+
+    /// Called when a program ends, and its watches with it.
+    pub fn on_process_exit(&mut self, process: ProcessId) {
+        self.active_watches
+            .retain(|watch| watch.rpc_id.run != process);
+    }
+
+    /// Called when a message of a stream reaches its client, which accepts it if it is the next
+    /// one.
+    pub fn on_stream_message(
+        &mut self,
+        report: &mut Report,
+        history: &KeyHistory,
+        (operation, number): (OperationId, u64),
+        response: &Arc<CallResponse>,
+    ) {
+        let Some(position) = self.find_by_stream(operation) else {
+            return;
+        };
+        let watch = &mut self.active_watches[position];
+        let (Some((_, received_count)), CallResponseBody::Watch(watch_response)) =
+            (&mut watch.current_stream, &response.body)
+        else {
+            return;
+        };
+        if number != *received_count + 1 {
+            return;
+        }
+        *received_count = number;
+        if watch_response.created {
+            let start_revision = u64::try_from(watch.request.start_revision).unwrap_or(0);
+            let from_now = response.header.revision + 1;
+            watch.next_revision.get_or_insert(if start_revision > 0 {
+                start_revision
+            } else {
+                from_now
+            });
+            watch.last_progress_at = report.now();
+            return;
+        }
+        watch.check_response(
+            report,
+            history,
+            operation,
+            watch_response,
+            response.header.revision,
+        );
+        if watch.prints_events {
+            self.unprinted_responses
+                .push((watch.rpc_id.run, response.clone()));
+        }
+    }
+
+    /// Checks what a program reports to its user.
+    pub fn check_printed_response(
+        &mut self,
+        report: &mut Report,
+        process: ProcessId,
+        response: &CallResponse,
+    ) {
+        let CallResponseBody::Watch(watch_response) = &response.body else {
+            return;
+        };
+        // The watch may be one of another cluster.
+        let is_known = self
+            .active_watches
+            .iter()
+            .any(|watch| watch.rpc_id.run == process);
+        if watch_response.canceled.is_some() || !is_known {
+            return;
+        }
+        let is_of_process = |(other, _): &(ProcessId, Arc<CallResponse>)| *other == process;
+        let position = self.unprinted_responses.iter().position(is_of_process);
+        let received = position.map(|position| self.unprinted_responses.remove(position).1);
+        let same = received.as_deref() == Some(response);
+        self.report_output_check(report, process, same, &watch_response.events);
+    }
+
+    /// Called at the end of a step: programs must have reported everything that they have accepted.
+    pub fn end_step(&mut self, report: &mut Report) {
+        if self.unprinted_responses.is_empty() {
+            return;
+        }
+        for (process, response) in std::mem::take(&mut self.unprinted_responses) {
+            // The program may have ended in the same step.
+            if let CallResponseBody::Watch(watch_response) = &response.body
+                && self
+                    .active_watches
+                    .iter()
+                    .any(|watch| watch.rpc_id.run == process)
+            {
+                self.report_output_check(report, process, false, &watch_response.events);
+            }
+        }
+    }
+
+    /// The number of watches that are set up and have not received everything yet, of programs that
+    /// still run.
+    pub fn lagging_count(&self, history: &KeyHistory) -> usize {
+        let behind = self.active_watches.iter().filter(|watch| {
+            let next = watch.next_revision.unwrap_or(u64::MAX);
+            (next..=history.current_revision)
+                .any(|revision| watch.matching_changes(history, revision).next().is_some())
+        });
+        behind.count()
+    }
+
+    fn find_by_stream(&self, operation: OperationId) -> Option<usize> {
+        let is_on_stream = |watch: &TrackedWatch| {
+            watch
+                .current_stream
+                .is_some_and(|(stream_id, _)| stream_id == operation)
+        };
+        self.active_watches.iter().position(is_on_stream)
+    }
+
+    fn report_output_check(
+        &self,
+        report: &mut Report,
+        process: ProcessId,
+        same: bool,
+        events: &[Event],
+    ) {
+        let is_of_process = |watch: &&TrackedWatch| watch.rpc_id.run == process;
+        report.check(Property::WholeWatches, same, || {
+            let watch = self.active_watches.iter().find(is_of_process);
+            let (operation, next, last_progress_at) =
+                watch.map_or_else(Default::default, |watch| {
+                    let operation = watch.current_stream.map(|(operation, _)| operation);
+                    (
+                        operation.unwrap_or_default(),
+                        watch.next_revision,
+                        watch.last_progress_at,
+                    )
+                });
+            let revision = |event: &Event| event.kv.mod_revision.0;
+            let progress = Observation::Knows {
+                operation,
+                before: next.unwrap_or_default(),
+            };
+            let observation = Observation::Told {
+                operation,
+                revision: events.first().map_or(0, revision),
+                keys: events.iter().map(|event| event.kv.key.clone()).collect(),
+            };
+            (last_progress_at.to_evidence(progress), observation)
+        });
+    }
+}
+
+impl TrackedWatch {
+    /// The changes of a revision that the watch asks for.
+    fn matching_changes<'a>(
+        &'a self,
+        history: &'a KeyHistory,
+        revision: u64,
+    ) -> impl Iterator<Item = &'a KeyChange> {
+        let list = history
+            .changes_at(revision)
+            .map_or(&[][..], |changes| &changes.key_changes);
+        list.iter().filter(|change| {
+            let unwanted = match change.new_record {
+                Some(_) => self.request.no_put,
+                None => self.request.no_delete,
+            };
+            !unwanted && self.key_range.contains(&change.key)
+        })
+    }
+
+    /// Checks a message: events, or none, which says that there are none up to the store's
+    /// revision.
+    fn check_response(
+        &mut self,
+        report: &mut Report,
+        history: &KeyHistory,
+        operation: OperationId,
+        watch_response: &WatchResponse,
+        revision: u64,
+    ) {
+        let (Some(next), false) = (self.next_revision, history.is_incomplete) else {
+            return;
+        };
+        let last = watch_response
+            .events
+            .last()
+            .map(|event| event.kv.mod_revision.0);
+        let up_to = last.unwrap_or(revision);
+        let mut events = watch_response.events.iter().peekable();
+        let mut mismatch = None;
+        // Events from before, or of a revision that does not exist yet, match none of these
+        // changes.
+        for revision in next..=up_to.min(history.current_revision) {
+            for change in self.matching_changes(history, revision) {
+                if events
+                    .next_if(|event| self.event_matches_change(history, event, revision, change))
+                    .is_none()
+                {
+                    mismatch = mismatch.or(Some(revision));
+                }
+            }
+            if mismatch.is_some() {
+                break;
+            }
+        }
+        if let Some(event) = events.peek() {
+            mismatch = mismatch.or(Some(event.kv.mod_revision.0));
+        }
+        let is_complete = mismatch.is_none() && up_to <= history.current_revision;
+        let last_progress_at = self.last_progress_at;
+        report.check(Property::WholeWatches, is_complete, || {
+            let revision = mismatch.unwrap_or(up_to);
+            let is_at_revision = |event: &&Event| event.kv.mod_revision.0 == revision;
+            let keys = watch_response
+                .events
+                .iter()
+                .filter(is_at_revision)
+                .map(|event| event.kv.key.clone());
+            let observation = Observation::Told {
+                operation,
+                revision,
+                keys: keys.collect(),
+            };
+            match history.changes_at(revision) {
+                Some(changes) if revision >= next => {
+                    let keys = self
+                        .matching_changes(history, revision)
+                        .map(|change| change.key.clone());
+                    let keys: Vec<Bytes> = keys.collect();
+                    (
+                        changes
+                            .observed_at
+                            .to_evidence(Observation::Changed { revision, keys }),
+                        observation,
+                    )
+                }
+                _ => {
+                    let before = next;
+                    (
+                        last_progress_at.to_evidence(Observation::Knows { operation, before }),
+                        observation,
+                    )
+                }
+            }
+        });
+        self.next_revision = Some(next.max(up_to + 1));
+        self.last_progress_at = report.now();
+    }
+
+    /// Returns whether an event describes a change correctly.
+    fn event_matches_change(
+        &self,
+        history: &KeyHistory,
+        event: &Event,
+        revision: u64,
+        change: &KeyChange,
+    ) -> bool {
+        let new_record = match event.kind {
+            EventType::Put => Some(RecordDigest::from_key_value(&event.kv)),
+            EventType::Delete => None,
+        };
+        let same = event.kv.key == change.key
+            && event.kv.mod_revision.0 == revision
+            && new_record == change.new_record;
+        let before = history.key_change_at(&change.key, change.prev_revision);
+        let before = before.and_then(|before| before.new_record);
+        let prev_record = event.prev_kv.as_ref().map(RecordDigest::from_key_value);
+        same && match (self.request.prev_kv, prev_record) {
+            (true, None) => before.is_none() || revision <= history.compact_revision,
+            (true, prev_record) => prev_record == before,
+            (false, prev_record) => prev_record.is_none(),
+        }
+    }
+
+    /// Checks the end of a stream. If the member says that what the watch asks for is compacted, it
+    /// must be.
+    fn check_compaction_cancel(
+        &mut self,
+        report: &mut Report,
+        history: &KeyHistory,
+        operation: OperationId,
+        watch_response: &WatchResponse,
+    ) {
+        let compact_revision = watch_response.compact_revision;
+        if compact_revision == 0 || history.is_incomplete {
+            return;
+        }
+        let start_revision = u64::try_from(self.request.start_revision).unwrap_or(0);
+        let next = self.next_revision.unwrap_or(start_revision);
+        let is_justified = next < compact_revision && compact_revision <= history.compact_revision;
+        let last_progress_at = self.last_progress_at;
+        report.check(Property::WholeWatches, is_justified, || {
+            let before = next;
+            let observation = Observation::Told {
+                operation,
+                revision: compact_revision,
+                keys: Vec::new(),
+            };
+            (
+                last_progress_at.to_evidence(Observation::Knows { operation, before }),
+                observation,
+            )
+        });
+    }
+}
+
+#[cfg(test)]
+mod tests;
