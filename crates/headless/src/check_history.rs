@@ -3,7 +3,7 @@
 use super::{Status, name_of, read_text};
 use clap::ValueEnum;
 use quorum_check::linear;
-use quorum_history::{self as history, Initial, Outcome, Unreadable};
+use quorum_history::{self as history, InitialValues, Outcome, ParseError};
 use std::io::{Read, Write};
 use std::path::PathBuf;
 
@@ -66,14 +66,14 @@ pub(super) fn run(options: &CheckHistory, input: &mut impl Read, out: &mut impl 
         Format::Edn => history::Format::Edn,
         Format::Txt => history::Format::Columns,
     });
-    let initial = Initial {
+    let initial = InitialValues {
         all: options.initial.clone(),
         own: options.initial_of.iter().cloned().collect(),
     };
     let read = history::read(&text, format)
-        .map_err(|Unreadable { line, message }| format!("{name}:{line}: {message}"))?;
+        .map_err(|ParseError { line, message }| format!("{name}:{line}: {message}"))?;
     let read = read
-        .beginning_with(&initial)
+        .with_initial_values(&initial)
         .map_err(|why| format!("{name}: {why}"))?;
     let report = history::report(&read, options.budget);
     write!(out, "{}", report.text)?;

@@ -1,56 +1,60 @@
 //! Histories in EDN, as Jepsen and Knossos write them.
 
-use super::events::{History, Unreadable};
-use super::jepsen::{Reader, WrittenEvent};
+use super::events::{History, ParseError};
+use super::jepsen::{JepsenHistoryBuilder, RawEvent};
 use clojure_reader::parse::{Node, NodeKind, SourceReader, parse};
 
 /// Reads events, one after the other or in one vector.
-pub(super) fn read(text: &str) -> Result<History, Unreadable> {
+pub(super) fn parse_history(text: &str) -> Result<History, ParseError> {
     let mut reader = SourceReader::new(text);
-    let mut events = Reader::default();
+    let mut builder = JepsenHistoryBuilder::default();
     loop {
         let node = parse(&mut reader).map_err(|error| {
-            let why = format!("invalid EDN: {:?}", error.code);
-            Unreadable::new(error.line.unwrap_or(1), why)
+            let message = format!("invalid EDN: {:?}", error.code);
+            ParseError::new(error.line.unwrap_or(1), message)
         })?;
-        let end = reader.remaining().is_empty();
-        if end && node.kind == NodeKind::Nil {
-            return Ok(events.finish());
+        let at_end = reader.remaining().is_empty();
+        if at_end && node.kind == NodeKind::Nil {
+            return Ok(builder.finish());
         }
-        take(&mut events, &node, DEPTH)?;
+        collect_events(&mut builder, &node, MAX_NESTING_DEPTH)?;
     }
 }
 
 /// How deep events may be nested: tagged maps in a list.
-const DEPTH: usize = 3;
+const MAX_NESTING_DEPTH: usize = 3;
 
-fn take(events: &mut Reader, node: &Node<'_>, depth: usize) -> Result<(), Unreadable> {
+fn collect_events(
+    builder: &mut JepsenHistoryBuilder,
+    node: &Node<'_>,
+    depth: usize,
+) -> Result<(), ParseError> {
     match &node.kind {
         NodeKind::Vector(nodes, _) | NodeKind::List(nodes, _) if depth > 0 => nodes
             .iter()
-            .try_for_each(|node| take(events, node, depth - 1)),
+            .try_for_each(|node| collect_events(builder, node, depth - 1)),
         // `#jepsen.history.Op{…}` and the like.
-        NodeKind::Tagged(_, _, node) if depth > 0 => take(events, node, depth - 1),
-        NodeKind::Map(fields, _) => match event(node, fields)? {
-            Some(event) => events.happen(&event),
+        NodeKind::Tagged(_, _, node) if depth > 0 => collect_events(builder, node, depth - 1),
+        NodeKind::Map(fields, _) => match parse_event(node, fields)? {
+            Some(event) => builder.handle_event(&event),
             None => Ok(()),
         },
-        _ => Err(wrong(
+        _ => Err(error_at_node(
             node,
             "an operation must be a map such as {:process 0, :type :invoke, :f :read, :value nil}",
         )),
     }
 }
 
-fn wrong(node: &Node<'_>, why: impl Into<String>) -> Unreadable {
-    Unreadable::new(node.span().0.line, why)
+fn error_at_node(node: &Node<'_>, message: impl Into<String>) -> ParseError {
+    ParseError::new(node.span().0.line, message)
 }
 
 /// Reads the fields of an event; `None` if it is not a client's.
-fn event<'e>(
+fn parse_event<'e>(
     node: &'e Node<'e>,
     fields: &'e [(Node<'e>, Node<'e>)],
-) -> Result<Option<WrittenEvent<'e>>, Unreadable> {
+) -> Result<Option<RawEvent<'e>>, ParseError> {
     const NIL: &NodeKind<'_> = &NodeKind::Nil;
     let field = |name: &str| {
         let mut fields = fields.iter();
@@ -62,7 +66,7 @@ fn event<'e>(
         Some(NodeKind::Str(process)) if process.parse::<u64>().is_ok() => (*process).to_owned(),
         Some(_) => return Ok(None),
         None => {
-            return Err(wrong(
+            return Err(error_at_node(
                 node,
                 "this operation has no :process; add a process number",
             ));
@@ -70,16 +74,16 @@ fn event<'e>(
     };
     let name = |key: &'static str, choices: &str| match field(key) {
         Some(NodeKind::Key(name)) => Ok(*name),
-        _ => Err(wrong(
+        _ => Err(error_at_node(
             node,
             format!("this operation has no :{key}; use one of {choices}"),
         )),
     };
-    Ok(Some(WrittenEvent {
+    Ok(Some(RawEvent {
         line: node.span().0.line,
         process,
         kind: name("type", ":invoke, :ok, :fail, :info")?,
-        f: name("f", ":read, :write, :cas")?,
+        function: name("f", ":read, :write, :cas")?,
         value: field("value").unwrap_or(NIL),
     }))
 }

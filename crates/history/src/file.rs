@@ -1,7 +1,7 @@
 //! Finds out how a history is written, and reads it.
 
-use super::events::{History, Unreadable};
-use super::{columns, edn, json_lines};
+use super::events::{History, ParseError};
+use super::{edn, jepsen_text, json_lines};
 use quorum_base::pasted;
 
 /// How a history is written.
@@ -16,69 +16,71 @@ pub enum Format {
 }
 
 /// An example for people whose history has no operations.
-const EXAMPLE: &str = r#"{"process": 0, "type": "invoke", "op": "put", "key": "x", "value": 1}"#;
+const EXAMPLE_LINE: &str =
+    r#"{"process": 0, "type": "invoke", "op": "put", "key": "x", "value": 1}"#;
 
 /// Reads a history. Without a format, the text tells.
 ///
 /// # Errors
 /// The first line that cannot be read, and why.
-pub fn read(text: &str, format: Option<Format>) -> Result<History, Unreadable> {
+pub fn read(text: &str, format: Option<Format>) -> Result<History, ParseError> {
     let (text, history) = pasted::parse_with_cleanup(text, |text| match format {
-        Some(format) => read_as(text, format),
+        Some(format) => parse_with_format(text, format),
         // A log of Jepsen has maps, too, but none of them is an operation.
-        None => read_as(text, format_of(after_title(text).1)).or_else(|wrong| {
-            match columns::has_operations(text) {
-                true => read_as(text, Format::Columns),
-                false => Err(wrong),
+        None => parse_with_format(text, detect_format(skip_title(text).1)).or_else(|error| {
+            match jepsen_text::has_operations(text) {
+                true => parse_with_format(text, Format::Columns),
+                false => Err(error),
             }
         }),
     });
-    history.map_err(|mut wrong| {
-        let line = text.lines().nth(wrong.line.saturating_sub(1));
+    history.map_err(|mut error| {
+        let line = text.lines().nth(error.line.saturating_sub(1));
         if line.is_some_and(|line| line.contains(['“', '”'])) {
-            wrong.message += ". If “ and ” are meant as quotes, replace them with \"";
+            error.message += ". If “ and ” are meant as quotes, replace them with \"";
         }
-        wrong
+        error
     })
 }
 
-fn read_as(text: &str, format: Format) -> Result<History, Unreadable> {
-    let (title, rest) = after_title(text);
-    let below = |Unreadable { line, message }| Unreadable::new(title + line, message);
+fn parse_with_format(text: &str, format: Format) -> Result<History, ParseError> {
+    let (title_lines, rest) = skip_title(text);
+    let offset_error = |ParseError { line, message }| ParseError::new(title_lines + line, message);
     let history = match format {
-        Format::Json => json_lines::read(rest).map_err(below)?,
-        Format::Edn => edn::read(rest).map_err(below)?,
-        Format::Columns => return with_calls(columns::read(text)?),
+        Format::Json => json_lines::parse_history(rest).map_err(offset_error)?,
+        Format::Edn => edn::parse_history(rest).map_err(offset_error)?,
+        Format::Columns => return require_invocations(jepsen_text::parse_history(text)?),
     };
-    with_calls(history.below(title))
+    require_invocations(history.with_line_offset(title_lines))
 }
 
-fn with_calls(history: History) -> Result<History, Unreadable> {
-    let why =
-        format!("no client operations found; an operation starts with a line such as {EXAMPLE}");
+fn require_invocations(history: History) -> Result<History, ParseError> {
+    let message = format!(
+        "no client operations found; an operation starts with a line such as {EXAMPLE_LINE}"
+    );
     history
-        .has_calls()
+        .has_invocations()
         .then_some(history)
-        .ok_or(Unreadable::new(1, why))
+        .ok_or(ParseError::new(1, message))
 }
 
 /// Skips the title and comments at the top: returns the number of their lines, and the rest of the text.
-fn after_title(text: &str) -> (usize, &str) {
-    let begins = |line: &str| {
+fn skip_title(text: &str) -> (usize, &str) {
+    let starts_history = |line: &str| {
         line.trim_start().starts_with(['{', '[', '(', '#', ';']) && !line.starts_with("# ")
     };
-    let mut at = 0;
+    let mut offset = 0;
     for (number, line) in text.split_inclusive('\n').enumerate() {
-        if begins(line) {
-            return (number, &text[at..]);
+        if starts_history(line) {
+            return (number, &text[offset..]);
         }
-        at += line.len();
+        offset += line.len();
     }
     (0, text)
 }
 
 /// The format of a text by its first characters.
-fn format_of(text: &str) -> Format {
+fn detect_format(text: &str) -> Format {
     let text = text.trim_start();
     // Some write all events into one list.
     let text = text.strip_prefix('[').unwrap_or(text).trim_start();

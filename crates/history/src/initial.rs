@@ -1,6 +1,6 @@
 //! What keys hold before the first operation.
 
-use super::events::{History, put, written};
+use super::events::{History, possible_writes, put_input};
 use bytes::Bytes;
 use quorum_check::linear::Operation;
 use quorum_check::spec::{Input, Output, Reply, Span, Target};
@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// What keys hold before the first operation. By default they do not exist.
 #[derive(Clone, Default, Debug)]
-pub struct Initial {
+pub struct InitialValues {
     /// The value of every key that an operation names, unless it has one of its own.
     pub all: Option<String>,
     /// The keys with a value of their own.
@@ -20,12 +20,13 @@ impl History {
     ///
     /// # Errors
     /// No operation is about one of the keys.
-    pub fn beginning_with(mut self, initial: &Initial) -> Result<History, String> {
+    pub fn with_initial_values(mut self, initial: &InitialValues) -> Result<History, String> {
         let spans = self.operations.iter().flat_map(|o| o.input.spans());
         let spans: Vec<Span> = spans.collect();
         let keys = spans.iter().filter(|span| span.is_key());
-        let all = keys.filter_map(|span| Some((span.start.clone(), initial.all.clone()?.into())));
-        let mut values: BTreeMap<Bytes, Bytes> = all.collect();
+        let defaults =
+            keys.filter_map(|span| Some((span.start.clone(), initial.all.clone()?.into())));
+        let mut values: BTreeMap<Bytes, Bytes> = defaults.collect();
         for (name, value) in &initial.own {
             let key = Bytes::from(name.clone());
             if !spans.iter().any(|span| span.contains(&key)) {
@@ -34,31 +35,32 @@ impl History {
             values.insert(key, value.clone().into());
         }
         // No two events have the same time.
-        let before = 2 * values.len() as u64;
+        let time_offset = 2 * values.len() as u64;
         for operation in &mut self.operations {
-            operation.called += before;
-            operation.returned = operation.returned.map(|time| time + before);
+            operation.called += time_offset;
+            operation.returned = operation.returned.map(|time| time + time_offset);
         }
-        let first = (0..).zip(&values).map(|(place, (key, value))| Operation {
-            id: self.calls() + place,
-            input: put(key, value.clone()),
+        let initial_puts = (0..).zip(&values).map(|(index, (key, value))| Operation {
+            id: self.invocation_count() + index,
+            input: put_input(key, value.clone()),
             reply: Reply::default(),
-            called: 2 * place,
-            returned: Some(2 * place + 1),
+            called: 2 * index,
+            returned: Some(2 * index + 1),
         });
-        self.operations.splice(0..0, first.collect::<Vec<_>>());
-        self.initial = values;
+        self.operations
+            .splice(0..0, initial_puts.collect::<Vec<_>>());
+        self.initial_values = values;
         Ok(self)
     }
 }
 
 /// The key, and the value that an operation has found there.
-fn found(operation: &Operation) -> Option<(&Bytes, &Bytes)> {
+fn observed_key_value(operation: &Operation) -> Option<(&Bytes, &Bytes)> {
     operation.returned?;
     match (&operation.input, operation.reply.output.as_ref()?) {
         (_, Output::Got { records, .. }) => {
-            let (key, seen) = records.first()?;
-            Some((key, seen.value.as_ref()?))
+            let (key, record) = records.first()?;
+            Some((key, record.value.as_ref()?))
         }
         (
             Input::Txn { compare, .. },
@@ -77,20 +79,20 @@ fn found(operation: &Operation) -> Option<(&Bytes, &Bytes)> {
 }
 
 /// The options that may explain a contradiction: an operation has found a value that nobody had tried to write.
-pub(super) fn advice(history: &History, contradiction: &[u64]) -> Option<String> {
+pub(super) fn suggest_initial_values(history: &History, contradiction: &[u64]) -> Option<String> {
     let mut first_written = BTreeMap::new();
-    for operation in history.operations.iter().chain(&history.failed) {
-        for write in written(&operation.input) {
+    for operation in history.operations.iter().chain(&history.failed_operations) {
+        for write in possible_writes(&operation.input) {
             let first = first_written.entry(write).or_insert(operation.called);
             *first = operation.called.min(*first);
         }
     }
     let mut values = BTreeMap::new();
-    let (mut looked_at, mut explains) = (BTreeSet::new(), false);
+    let (mut accessed_keys, mut explains) = (BTreeSet::new(), false);
     for operation in &history.operations {
-        looked_at.extend(operation.input.spans().into_iter().map(|span| span.start));
-        if let Some((key, value)) = found(operation)
-            && !history.initial.contains_key(key)
+        accessed_keys.extend(operation.input.spans().into_iter().map(|span| span.start));
+        if let Some((key, value)) = observed_key_value(operation)
+            && !history.initial_values.contains_key(key)
             && (first_written.get(&(key, value))).is_none_or(|at| Some(*at) > operation.returned)
         {
             let first = *values.entry(key).or_insert(value);
@@ -99,7 +101,7 @@ pub(super) fn advice(history: &History, contradiction: &[u64]) -> Option<String>
     }
     let value = values.values().next().filter(|_| explains)?;
     let text = |bytes: &Bytes| String::from_utf8_lossy(bytes).into_owned();
-    if values.len() == looked_at.len() && values.values().all(|other| other == value) {
+    if values.len() == accessed_keys.len() && values.values().all(|other| other == value) {
         let value = text(value);
         return Some(format!(
             "if the keys hold {value} before the first operation, add --initial {value}"

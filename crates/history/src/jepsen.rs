@@ -1,79 +1,86 @@
 //! What the events of Jepsen and Knossos mean, however a file has them.
 
-use super::events::{Call, Events, History, Unreadable, cas, compared, get, got, put};
+use super::events::{
+    History, HistoryBuilder, Invocation, ParseError, cas_input, get_input, get_output, put_input,
+    txn_output,
+};
 use bytes::Bytes;
 use clojure_reader::parse::NodeKind;
 use quorum_check::spec::{Input, ObservedRecord, Output, Reply, Span};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The types of events.
-pub(super) const TYPES: [&str; 4] = ["invoke", "ok", "fail", "info"];
+pub(super) const EVENT_TYPES: [&str; 4] = ["invoke", "ok", "fail", "info"];
 
 /// An event as it is written.
-pub(super) struct WrittenEvent<'e> {
+pub(super) struct RawEvent<'e> {
     pub line: usize,
     pub process: String,
     pub kind: &'e str,
-    pub f: &'e str,
+    pub function: &'e str,
     pub value: &'e NodeKind<'e>,
 }
 
 /// Builds a history from events.
 #[derive(Default)]
-pub(super) struct Reader {
-    events: Events,
+pub(super) struct JepsenHistoryBuilder {
+    inner: HistoryBuilder,
     /// The key of each process whose open call has a place for a version.
-    asks_version: BTreeMap<String, Bytes>,
-    versioned: BTreeSet<Bytes>,
+    pending_versioned_keys: BTreeMap<String, Bytes>,
+    versioned_keys: BTreeSet<Bytes>,
 }
 
-impl Reader {
-    pub fn happen(&mut self, event: &WrittenEvent<'_>) -> Result<(), Unreadable> {
+impl JepsenHistoryBuilder {
+    pub fn handle_event(&mut self, event: &RawEvent<'_>) -> Result<(), ParseError> {
         let (line, process) = (event.line, &event.process);
-        let versioned = self.asks_version.remove(process);
+        let versioned_key = self.pending_versioned_keys.remove(process);
         match event.kind {
-            "invoke" if !["read", "write", "cas"].contains(&event.f) => {
-                let why = format!("unknown :f :{}; use :read, :write or :cas", event.f);
-                Err(bad(event, why))
+            "invoke" if !["read", "write", "cas"].contains(&event.function) => {
+                let message = format!("unknown :f :{}; use :read, :write or :cas", event.function);
+                Err(error_at_event(event, message))
             }
             "invoke" => {
-                let (key, value) = match without_version(event)? {
+                let (key, value) = match parse_versioned_invocation(event)? {
                     Some((key, value)) => {
-                        self.asks_version.insert(process.clone(), key.clone());
-                        self.versioned.insert(key.clone());
+                        self.pending_versioned_keys
+                            .insert(process.clone(), key.clone());
+                        self.versioned_keys.insert(key.clone());
                         (key, value)
                     }
-                    None => keyed(event)?,
+                    None => split_key_value(event)?,
                 };
-                self.events
-                    .call(line, process.clone(), call(event, key, value)?)
+                self.inner.record_invoke(
+                    line,
+                    process.clone(),
+                    parse_invocation(event, key, value)?,
+                )
             }
             "ok" => {
-                let (operation, input) = self.events.end(line, process)?;
-                let (reply, words) = match versioned {
-                    Some(key) => answer_with_version(event, &input, &key)?,
-                    None => answer(event, &input)?,
+                let (operation, input) = self.inner.take_pending(line, process)?;
+                let (reply, description) = match versioned_key {
+                    Some(key) => parse_versioned_reply(event, &input, &key)?,
+                    None => parse_reply(event, &input)?,
                 };
-                self.events.answered(line, operation, reply, words);
+                self.inner.record_ok(line, operation, reply, description);
                 Ok(())
             }
-            "fail" => self.events.never(line, process),
-            "info" => self.events.unknown(line, process),
+            "fail" => self.inner.record_fail(line, process),
+            "info" => self.inner.record_indeterminate(line, process),
             other => {
-                let why = format!("unknown :type :{other}; use :invoke, :ok, :fail or :info");
-                Err(bad(event, why))
+                let message = format!("unknown :type :{other}; use :invoke, :ok, :fail or :info");
+                Err(error_at_event(event, message))
             }
         }
     }
 
     pub fn finish(self) -> History {
-        let mut history = self.events.finish();
-        history.versioned = self.versioned;
+        let mut history = self.inner.finish();
+        history.versioned_keys = self.versioned_keys;
         history
     }
 }
 
-fn pair<'e>(value: &'e NodeKind<'e>) -> Option<(&'e NodeKind<'e>, &'e NodeKind<'e>)> {
+fn as_pair<'e>(value: &'e NodeKind<'e>) -> Option<(&'e NodeKind<'e>, &'e NodeKind<'e>)> {
     match value {
         NodeKind::Vector(items, _) if items.len() == 2 => Some((&items[0].kind, &items[1].kind)),
         _ => None,
@@ -82,69 +89,73 @@ fn pair<'e>(value: &'e NodeKind<'e>) -> Option<(&'e NodeKind<'e>, &'e NodeKind<'
 
 /// The key and the value proper of a call that leaves the version open: `[key [nil value]]`, or `[nil value]` in the
 /// history of one key. `None` for any other call.
-fn without_version<'e>(
-    event: &WrittenEvent<'e>,
-) -> Result<Option<(Bytes, &'e NodeKind<'e>)>, Unreadable> {
-    let open = |value| match pair(value) {
+fn parse_versioned_invocation<'e>(
+    event: &RawEvent<'e>,
+) -> Result<Option<(Bytes, &'e NodeKind<'e>)>, ParseError> {
+    let strip_nil_version = |value| match as_pair(value) {
         // `[nil 2]` is a cas from nil.
-        Some((NodeKind::Nil, value)) if event.f != "cas" || pair(value).is_some() => Some(value),
+        Some((NodeKind::Nil, value)) if event.function != "cas" || as_pair(value).is_some() => {
+            Some(value)
+        }
         _ => None,
     };
-    if let Some(value) = open(event.value) {
+    if let Some(value) = strip_nil_version(event.value) {
         return Ok(Some((Bytes::new(), value)));
     }
-    match pair(event.value).and_then(|(key, inner)| Some((key, open(inner)?))) {
-        Some((key, value)) => Ok(text(event, key)?.map(|key| (key, value))),
+    match as_pair(event.value).and_then(|(key, inner)| Some((key, strip_nil_version(inner)?))) {
+        Some((key, value)) => Ok(value_to_bytes(event, key)?.map(|key| (key, value))),
         None => Ok(None),
     }
 }
 
 /// Reads the `:ok` to such a call. The search takes a version as the revision of a store that has only this key.
-fn answer_with_version(
-    event: &WrittenEvent<'_>,
+fn parse_versioned_reply(
+    event: &RawEvent<'_>,
     input: &Input,
     key: &Bytes,
-) -> Result<(Reply, String), Unreadable> {
-    let inner = match pair(event.value) {
+) -> Result<(Reply, String), ParseError> {
+    let inner = match as_pair(event.value) {
         _ if key.is_empty() => Some(event.value),
-        Some((named, inner)) if text(event, named)?.as_ref() == Some(key) => Some(inner),
+        Some((reply_key, inner)) if value_to_bytes(event, reply_key)?.as_ref() == Some(key) => {
+            Some(inner)
+        }
         _ => None,
     };
-    let Some((version, value)) = inner.and_then(pair) else {
-        let why = "a completion must match its invocation's form and key: [key [version value]] or [version value]";
-        return Err(bad(event, why));
+    let Some((version, value)) = inner.and_then(as_pair) else {
+        let message = "a completion must match its invocation's form and key: [key [version value]] or [version value]";
+        return Err(error_at_event(event, message));
     };
     let mut version = match version {
         NodeKind::Nil => None,
         NodeKind::Int(version) if *version >= 0 => Some(version.unsigned_abs()),
         _ => {
-            return Err(bad(
+            return Err(error_at_event(
                 event,
                 "a version must be nil or a non-negative integer",
             ));
         }
     };
-    let of = version.map_or(String::new(), |version| format!(", version {version}"));
-    let seen = |value, modified| ObservedRecord {
+    let version_suffix = version.map_or(String::new(), |version| format!(", version {version}"));
+    let observed = |value, modified| ObservedRecord {
         value,
         modified,
         ..ObservedRecord::default()
     };
-    let before = version.map(|version| (version > 1).then(|| seen(None, Some(version - 1))));
-    let (output, words) = match input {
+    let before = version.map(|version| (version > 1).then(|| observed(None, Some(version - 1))));
+    let (output, description) = match input {
         Input::Get { .. } => {
-            let value = text(event, value)?;
-            let words = shown(value.as_ref());
+            let value = value_to_bytes(event, value)?;
+            let description = format_value(value.as_ref());
             let exists = value.is_some() || version > Some(0);
             version = version.or((!exists).then_some(0));
-            let record = exists.then(|| (key.clone(), seen(value, version)));
+            let record = exists.then(|| (key.clone(), observed(value, version)));
             let records = record.into_iter().collect();
             (
                 Output::Got {
                     records,
                     count: None,
                 },
-                words,
+                description,
             )
         }
         Input::Txn { .. } => {
@@ -164,92 +175,111 @@ fn answer_with_version(
             revision: version,
             output: Some(output),
         },
-        words + &of,
+        description + &version_suffix,
     ))
 }
 
 /// Reads what an `:invoke` asks for.
-fn call(event: &WrittenEvent<'_>, key: Bytes, value: &NodeKind<'_>) -> Result<Call, Unreadable> {
-    let of = match key.is_empty() {
+fn parse_invocation(
+    event: &RawEvent<'_>,
+    key: Bytes,
+    value: &NodeKind<'_>,
+) -> Result<Invocation, ParseError> {
+    let key_suffix = match key.is_empty() {
         true => String::new(),
         false => format!(" {}", String::from_utf8_lossy(&key)),
     };
-    let (input, words) = match (event.f, value) {
-        ("read", _) => (get(Span::key(&key)), format!("read{of}")),
+    let (input, description) = match (event.function, value) {
+        ("read", _) => (get_input(Span::key(&key)), format!("read{key_suffix}")),
         ("write", value) => {
-            let Some(value) = text(event, value)? else {
-                return Err(bad(event, "a write needs a non-nil :value"));
+            let Some(value) = value_to_bytes(event, value)? else {
+                return Err(error_at_event(event, "a write needs a non-nil :value"));
             };
-            let words = format!("write{of} {}", String::from_utf8_lossy(&value));
-            (put(&key, value), words)
+            let description = format!("write{key_suffix} {}", String::from_utf8_lossy(&value));
+            (put_input(&key, value), description)
         }
         ("cas", NodeKind::Vector(pair, _)) if pair.len() == 2 => {
-            let (from, to) = (text(event, &pair[0].kind)?, text(event, &pair[1].kind)?);
+            let (from, to) = (
+                value_to_bytes(event, &pair[0].kind)?,
+                value_to_bytes(event, &pair[1].kind)?,
+            );
             let Some(to) = to else {
-                return Err(bad(event, "a cas cannot write nil"));
+                return Err(error_at_event(event, "a cas cannot write nil"));
             };
-            let words = format!("cas{of} {} {}", shown(from.as_ref()), shown(Some(&to)));
-            (cas(&key, from, to), words)
+            let description = format!(
+                "cas{key_suffix} {} {}",
+                format_value(from.as_ref()),
+                format_value(Some(&to))
+            );
+            (cas_input(&key, from, to), description)
         }
-        _ => return Err(bad(event, "a cas needs a :value of the form [from to]")),
+        _ => {
+            return Err(error_at_event(
+                event,
+                "a cas needs a :value of the form [from to]",
+            ));
+        }
     };
-    Ok(Call { input, words })
+    Ok(Invocation { input, description })
 }
 
 /// Reads the answer in an `:ok`.
-fn answer(event: &WrittenEvent<'_>, input: &Input) -> Result<(Reply, String), Unreadable> {
-    let (output, words) = match input {
+fn parse_reply(event: &RawEvent<'_>, input: &Input) -> Result<(Reply, String), ParseError> {
+    let (output, description) = match input {
         Input::Get { span, .. } => {
-            let (_, value) = keyed(event)?;
-            let value = text(event, value)?;
-            let words = shown(value.as_ref());
-            (got(&span.start, value), words)
+            let (_, value) = split_key_value(event)?;
+            let value = value_to_bytes(event, value)?;
+            let description = format_value(value.as_ref());
+            (get_output(&span.start, value), description)
         }
-        Input::Txn { .. } => (compared(true), "ok".to_owned()),
+        Input::Txn { .. } => (txn_output(true), "ok".to_owned()),
         _ => (Output::Put { before: None }, "ok".to_owned()),
     };
     let (revision, output) = (None, Some(output));
-    Ok((Reply { revision, output }, words))
+    Ok((Reply { revision, output }, description))
 }
 
 /// The key and the value proper: several registers have values such as `[key value]`, and
 /// `[key [from to]]` for a cas.
-fn keyed<'e>(event: &WrittenEvent<'e>) -> Result<(Bytes, &'e NodeKind<'e>), Unreadable> {
+fn split_key_value<'e>(event: &RawEvent<'e>) -> Result<(Bytes, &'e NodeKind<'e>), ParseError> {
     let NodeKind::Vector(pair, _) = event.value else {
         return Ok((Bytes::new(), event.value));
     };
-    match (event.f, &pair[..]) {
+    match (event.function, &pair[..]) {
         ("cas", [_, second]) if !matches!(second.kind, NodeKind::Vector(..)) => {
             Ok((Bytes::new(), event.value))
         }
-        (_, [key, value]) => match text(event, &key.kind)? {
+        (_, [key, value]) => match value_to_bytes(event, &key.kind)? {
             Some(key) => Ok((key, &value.kind)),
-            None => Err(bad(event, "the key of a [key value] pair must not be nil")),
+            None => Err(error_at_event(
+                event,
+                "the key of a [key value] pair must not be nil",
+            )),
         },
-        _ => Err(bad(
+        _ => Err(error_at_event(
             event,
             "a vector :value must have two items: [key value] or [from to]",
         )),
     }
 }
 
-fn bad(event: &WrittenEvent<'_>, why: impl Into<String>) -> Unreadable {
-    Unreadable::new(event.line, why)
+fn error_at_event(event: &RawEvent<'_>, message: impl Into<String>) -> ParseError {
+    ParseError::new(event.line, message)
 }
 
 /// A value as bytes; `None` for nil.
-fn text(event: &WrittenEvent<'_>, value: &NodeKind<'_>) -> Result<Option<Bytes>, Unreadable> {
+fn value_to_bytes(event: &RawEvent<'_>, value: &NodeKind<'_>) -> Result<Option<Bytes>, ParseError> {
     let text = match value {
         NodeKind::Nil => return Ok(None),
         NodeKind::Int(number) => number.to_string(),
         NodeKind::Double(number) => number.to_string(),
-        NodeKind::Bool(truth) => truth.to_string(),
+        NodeKind::Bool(flag) => flag.to_string(),
         NodeKind::Str(text) => (*text).to_owned(),
         NodeKind::Key(name) => format!(":{name}"),
         NodeKind::Symbol(name) => (*name).to_owned(),
         NodeKind::Char(letter) => letter.to_string(),
         _ => {
-            return Err(bad(
+            return Err(error_at_event(
                 event,
                 "a value must be nil, a number, a string, a keyword or a boolean",
             ));
@@ -258,7 +288,7 @@ fn text(event: &WrittenEvent<'_>, value: &NodeKind<'_>) -> Result<Option<Bytes>,
     Ok(Some(text.into()))
 }
 
-fn shown(value: Option<&Bytes>) -> String {
+fn format_value(value: Option<&Bytes>) -> String {
     value.map_or("nil".to_owned(), |value| {
         String::from_utf8_lossy(value).into_owned()
     })

@@ -1,7 +1,8 @@
 //! Histories as JSON, one event per line: `docs/history.md`.
 
 use super::events::{
-    Call, Events, History, Unreadable, cas, compared, get, got, got_all, has, put, seen,
+    History, HistoryBuilder, Invocation, ParseError, cas_input, compare_equals, get_input,
+    get_output, observed_value, put_input, range_output, txn_output,
 };
 use bytes::Bytes;
 use quorum_check::spec::{Input, Output, Reply, Span};
@@ -11,7 +12,7 @@ use serde_json::{Map, Value};
 
 /// An event as it is written.
 #[derive(Deserialize)]
-struct WrittenEvent {
+struct RawEvent {
     process: Value,
     #[serde(rename = "type")]
     kind: String,
@@ -21,24 +22,24 @@ struct WrittenEvent {
 }
 
 /// Fields that are allowed and ignored.
-const COMMENTS: [&str; 4] = ["time", "index", "error", "comment"];
+const IGNORED_FIELDS: [&str; 4] = ["time", "index", "error", "comment"];
 
-type Fields = Map<String, Value>;
+type JsonObject = Map<String, Value>;
 
 /// Reads events, one on each line. Skips empty lines and comments, and the brackets and commas that make a JSON list of
 /// the lines.
-pub(super) fn read(text: &str) -> Result<History, Unreadable> {
-    let mut events = Events::default();
+pub(super) fn parse_history(text: &str) -> Result<History, ParseError> {
+    let mut builder = HistoryBuilder::default();
     // Other programs write one list, with a line for each field.
-    if let Ok(all) = serde_json::from_str::<Vec<&RawValue>>(text) {
-        let (mut line, mut seen) = (1, 0);
-        for event in all {
-            let at = event.get().as_ptr().addr() - text.as_ptr().addr();
-            line += text[seen..at].matches('\n').count();
-            seen = at;
-            happen(&mut events, line, event.get())?;
+    if let Ok(raw_events) = serde_json::from_str::<Vec<&RawValue>>(text) {
+        let (mut line, mut prev_offset) = (1, 0);
+        for event in raw_events {
+            let offset = event.get().as_ptr().addr() - text.as_ptr().addr();
+            line += text[prev_offset..offset].matches('\n').count();
+            prev_offset = offset;
+            handle_event(&mut builder, line, event.get())?;
         }
-        return Ok(events.finish());
+        return Ok(builder.finish());
     }
     for (line, text) in (1..).zip(text.lines()) {
         let text = text
@@ -46,18 +47,20 @@ pub(super) fn read(text: &str) -> Result<History, Unreadable> {
             .trim_start_matches('[')
             .trim_end_matches([',', ']']);
         if !text.is_empty() && !text.starts_with('#') && !text.starts_with("//") {
-            happen(&mut events, line, text)?;
+            handle_event(&mut builder, line, text)?;
         }
     }
-    Ok(events.finish())
+    Ok(builder.finish())
 }
 
-fn happen(events: &mut Events, line: usize, text: &str) -> Result<(), Unreadable> {
-    let wrong = |why: String| Unreadable::new(line, why);
-    let event: WrittenEvent = serde_json::from_str(text)
-        .map_err(|error| wrong(format!("invalid event: {}", without_place(&error))))?;
+fn handle_event(builder: &mut HistoryBuilder, line: usize, text: &str) -> Result<(), ParseError> {
+    let line_error = |message: String| ParseError::new(line, message);
+    let event: RawEvent = serde_json::from_str(text)
+        .map_err(|error| line_error(format!("invalid event: {}", format_json_error(&error))))?;
     let mut fields = event.fields;
-    COMMENTS.iter().for_each(|name| drop(fields.remove(*name)));
+    IGNORED_FIELDS
+        .iter()
+        .for_each(|name| drop(fields.remove(*name)));
     let process = match event.process {
         Value::Number(process) => process.to_string(),
         // As spreadsheets and some programs write numbers.
@@ -66,30 +69,33 @@ fn happen(events: &mut Events, line: usize, text: &str) -> Result<(), Unreadable
         }
         // Jepsen's nemesis has a name in place of a number. Its faults are no operations of clients.
         Value::String(_) => return Ok(()),
-        _ => return Err(wrong("\"process\" must be a number".to_owned())),
+        _ => return Err(line_error("\"process\" must be a number".to_owned())),
     };
     match event.kind.trim().to_lowercase().as_str() {
         "invoke" => {
-            let call = call(&mut fields).map_err(wrong)?;
-            events.call(line, process, call)
+            let invocation = parse_invocation(&mut fields).map_err(line_error)?;
+            builder.record_invoke(line, process, invocation)
         }
         "ok" => {
-            let (operation, input) = events.end(line, &process)?;
-            let reply = reply(&input, &mut fields).map_err(wrong)?;
-            let words = reply.output.as_ref().map_or_else(String::new, told);
-            events.answered(line, operation, reply, words);
+            let (operation, input) = builder.take_pending(line, &process)?;
+            let reply = parse_reply(&input, &mut fields).map_err(line_error)?;
+            let description = reply
+                .output
+                .as_ref()
+                .map_or_else(String::new, describe_output);
+            builder.record_ok(line, operation, reply, description);
             Ok(())
         }
-        "fail" => events.never(line, &process),
-        "info" => events.unknown(line, &process),
-        other => Err(wrong(format!(
+        "fail" => builder.record_fail(line, &process),
+        "info" => builder.record_indeterminate(line, &process),
+        other => Err(line_error(format!(
             "unknown \"type\" {other:?}; use invoke, ok, fail or info"
         ))),
     }
 }
 
 /// The message of the JSON parser without its line number, which is always 1.
-fn without_place(error: &serde_json::Error) -> String {
+fn format_json_error(error: &serde_json::Error) -> String {
     let text = error.to_string();
     match text.split_once(" at line ") {
         Some((text, _)) => format!("{text} (column {})", error.column()),
@@ -98,66 +104,75 @@ fn without_place(error: &serde_json::Error) -> String {
 }
 
 /// Reads what an `invoke` asks for.
-fn call(fields: &mut Fields) -> Result<Call, String> {
-    let words = words(fields);
-    let input = input(fields)?;
-    nothing_else(fields)?;
-    Ok(Call { input, words })
+fn parse_invocation(fields: &mut JsonObject) -> Result<Invocation, String> {
+    let description = describe_invocation(fields);
+    let input = parse_input(fields)?;
+    reject_unknown_fields(fields)?;
+    Ok(Invocation { input, description })
 }
 
-fn input(fields: &mut Fields) -> Result<Input, String> {
+fn parse_input(fields: &mut JsonObject) -> Result<Input, String> {
     let op = match fields.remove("op") {
         Some(Value::String(op)) => op,
-        _ => return Err(format!("\"op\" must be one of {OPS}")),
+        _ => return Err(format!("\"op\" must be one of {OP_NAMES}")),
     };
     if op == "txn" {
         return Ok(Input::Txn {
-            compare: items(fields, "compare")?
+            compare: take_object_list(fields, "compare")?
                 .into_iter()
                 .map(|mut fields| {
-                    let (key, value) = (key(&mut fields)?, value(&mut fields, "value")?);
-                    nothing_else(&fields)?;
-                    Ok(has(&key, value))
+                    let (key, value) = (
+                        take_key(&mut fields)?,
+                        take_optional_value(&mut fields, "value")?,
+                    );
+                    reject_unknown_fields(&fields)?;
+                    Ok(compare_equals(&key, value))
                 })
                 .collect::<Result<_, String>>()?,
-            then: inputs(fields, "then")?,
-            otherwise: inputs(fields, "else")?,
+            then: parse_txn_branch(fields, "then")?,
+            otherwise: parse_txn_branch(fields, "else")?,
         });
     }
-    let key = key(fields)?;
+    let key = take_key(fields)?;
     match op.as_str() {
         "get" | "read" => {
             // Histories of registers have `"value": null` here, since the answer is not known yet.
             if let Some(Value::Null) = fields.get("value") {
                 fields.remove("value");
             }
-            Ok(get(span(key, fields)?))
+            Ok(get_input(take_key_range(key, fields)?))
         }
-        "put" | "write" => Ok(put(&key, some(fields, "value")?)),
+        "put" | "write" => Ok(put_input(&key, take_required_value(fields, "value")?)),
         "delete" => Ok(Input::Delete {
-            span: span(key, fields)?,
+            span: take_key_range(key, fields)?,
         }),
-        "cas" => Ok(cas(&key, value(fields, "from")?, some(fields, "to")?)),
-        other => Err(format!("unknown \"op\" {other:?}; use one of {OPS}")),
+        "cas" => Ok(cas_input(
+            &key,
+            take_optional_value(fields, "from")?,
+            take_required_value(fields, "to")?,
+        )),
+        other => Err(format!("unknown \"op\" {other:?}; use one of {OP_NAMES}")),
     }
 }
 
-const OPS: &str = "get, put, delete, cas, txn";
+const OP_NAMES: &str = "get, put, delete, cas, txn";
 
 /// Reads the parts of a transaction. They cannot be transactions themselves.
-fn inputs(fields: &mut Fields, name: &str) -> Result<Vec<Input>, String> {
-    let parts = items(fields, name)?.into_iter().map(|mut fields| {
-        match fields.get("op").and_then(Value::as_str) {
-            Some("get" | "put" | "delete") => {}
-            _ => return Err(format!("{name:?} can contain only get, put and delete")),
-        }
-        let input = input(&mut fields)?;
-        nothing_else(&fields).map(|()| input)
-    });
+fn parse_txn_branch(fields: &mut JsonObject, name: &str) -> Result<Vec<Input>, String> {
+    let parts = take_object_list(fields, name)?
+        .into_iter()
+        .map(|mut fields| {
+            match fields.get("op").and_then(Value::as_str) {
+                Some("get" | "put" | "delete") => {}
+                _ => return Err(format!("{name:?} can contain only get, put and delete")),
+            }
+            let input = parse_input(&mut fields)?;
+            reject_unknown_fields(&fields).map(|()| input)
+        });
     parts.collect()
 }
 
-fn items(fields: &mut Fields, name: &str) -> Result<Vec<Fields>, String> {
+fn take_object_list(fields: &mut JsonObject, name: &str) -> Result<Vec<JsonObject>, String> {
     let list = match fields.remove(name) {
         None => return Ok(Vec::new()),
         Some(Value::Array(list)) => list,
@@ -171,35 +186,38 @@ fn items(fields: &mut Fields, name: &str) -> Result<Vec<Fields>, String> {
 }
 
 /// Reads an `ok`.
-fn reply(input: &Input, fields: &mut Fields) -> Result<Reply, String> {
-    let revision = number(fields, "revision")?;
-    let output = Some(output(input, fields)?);
-    nothing_else(fields)?;
+fn parse_reply(input: &Input, fields: &mut JsonObject) -> Result<Reply, String> {
+    let revision = take_number(fields, "revision")?;
+    let output = Some(parse_output(input, fields)?);
+    reject_unknown_fields(fields)?;
     Ok(Reply { revision, output })
 }
 
 /// Reads the answer in an `ok`.
-fn output(input: &Input, fields: &mut Fields) -> Result<Output, String> {
+fn parse_output(input: &Input, fields: &mut JsonObject) -> Result<Output, String> {
     match input {
         Input::Get { span, .. } if span.is_key() => match fields.contains_key("value") {
-            true => Ok(got(&span.start, value(fields, "value")?)),
+            true => Ok(get_output(
+                &span.start,
+                take_optional_value(fields, "value")?,
+            )),
             false => Err("add \"value\": the value read, or null if none".to_owned()),
         },
         Input::Get { .. } => match fields.remove("values") {
-            Some(values) => Ok(got_all(records(values)?)),
+            Some(values) => Ok(range_output(parse_key_values(values)?)),
             None => Err("add \"values\": an object of the keys and values read".to_owned()),
         },
         Input::Put { .. } => {
             // The answer may repeat the value.
             fields.remove("value");
             let before = match fields.contains_key("before") {
-                true => Some(value(fields, "before")?.map(seen)),
+                true => Some(take_optional_value(fields, "before")?.map(observed_value)),
                 false => None,
             };
             Ok(Output::Put { before })
         }
         Input::Delete { .. } | Input::Revoke { .. } => Ok(Output::Deleted {
-            count: number(fields, "deleted")?,
+            count: take_number(fields, "deleted")?,
             before: None,
         }),
         Input::Txn {
@@ -213,10 +231,10 @@ fn output(input: &Input, fields: &mut Fields) -> Result<Output, String> {
             };
             let branch = if succeeded { then } else { otherwise };
             match fields.remove("results") {
-                None => Ok(compared(succeeded)),
+                None => Ok(txn_output(succeeded)),
                 Some(results) => Ok(Output::Txn {
                     succeeded,
-                    outputs: Some(outputs(branch, results)?),
+                    outputs: Some(parse_txn_outputs(branch, results)?),
                 }),
             }
         }
@@ -224,7 +242,7 @@ fn output(input: &Input, fields: &mut Fields) -> Result<Output, String> {
 }
 
 /// Reads the results of the parts of a transaction. Each is a bare value, without the name of its field.
-fn outputs(branch: &[Input], results: Value) -> Result<Vec<Output>, String> {
+fn parse_txn_outputs(branch: &[Input], results: Value) -> Result<Vec<Output>, String> {
     let results = match results {
         Value::Array(results) if results.len() == branch.len() => results,
         _ => {
@@ -239,44 +257,49 @@ fn outputs(branch: &[Input], results: Value) -> Result<Vec<Output>, String> {
             Input::Get { span, .. } if span.is_key() => "value",
             Input::Get { .. } => "values",
             Input::Delete { .. } if !result.is_null() => "deleted",
-            _ => return output(input, &mut Fields::new()),
+            _ => return parse_output(input, &mut JsonObject::new()),
         };
-        output(input, &mut Fields::from_iter([(name.to_owned(), result)]))
+        parse_output(
+            input,
+            &mut JsonObject::from_iter([(name.to_owned(), result)]),
+        )
     });
     outputs.collect()
 }
 
-fn records(values: Value) -> Result<Vec<(Bytes, Bytes)>, String> {
+fn parse_key_values(values: Value) -> Result<Vec<(Bytes, Bytes)>, String> {
     let Value::Object(values) = values else {
         return Err("\"values\" must be an object of keys and values".to_owned());
     };
-    let records = values.into_iter().map(|(key, value)| match bytes(value)? {
-        Some(value) => Ok((key.into(), value)),
-        None => Err("omit keys that do not exist from \"values\"".to_owned()),
-    });
+    let records = values
+        .into_iter()
+        .map(|(key, value)| match value_to_bytes(value)? {
+            Some(value) => Ok((key.into(), value)),
+            None => Err("omit keys that do not exist from \"values\"".to_owned()),
+        });
     records.collect()
 }
 
-fn key(fields: &mut Fields) -> Result<Bytes, String> {
-    Ok(value(fields, "key")?.unwrap_or_default())
+fn take_key(fields: &mut JsonObject) -> Result<Bytes, String> {
+    Ok(take_optional_value(fields, "key")?.unwrap_or_default())
 }
 
 /// One key, or all from it up to `end`.
-fn span(key: Bytes, fields: &mut Fields) -> Result<Span, String> {
-    let end = value(fields, "end")?;
+fn take_key_range(key: Bytes, fields: &mut JsonObject) -> Result<Span, String> {
+    let end = take_optional_value(fields, "end")?;
     Ok(end.map_or(Span::key(&key), |end| Span::range(&key, &end)))
 }
 
-fn value(fields: &mut Fields, name: &str) -> Result<Option<Bytes>, String> {
+fn take_optional_value(fields: &mut JsonObject, name: &str) -> Result<Option<Bytes>, String> {
     let value = fields.remove(name).unwrap_or(Value::Null);
-    bytes(value).map_err(|error| format!("{name:?}: {error}"))
+    value_to_bytes(value).map_err(|error| format!("{name:?}: {error}"))
 }
 
-fn some(fields: &mut Fields, name: &str) -> Result<Bytes, String> {
-    value(fields, name)?.ok_or_else(|| format!("{name:?} is missing"))
+fn take_required_value(fields: &mut JsonObject, name: &str) -> Result<Bytes, String> {
+    take_optional_value(fields, name)?.ok_or_else(|| format!("{name:?} is missing"))
 }
 
-fn number(fields: &mut Fields, name: &str) -> Result<Option<u64>, String> {
+fn take_number(fields: &mut JsonObject, name: &str) -> Result<Option<u64>, String> {
     let value = fields.remove(name);
     let read = |value: Value| match &value {
         Value::String(text) => text.trim().parse().ok(),
@@ -287,19 +310,19 @@ fn number(fields: &mut Fields, name: &str) -> Result<Option<u64>, String> {
 }
 
 /// Strings are taken as they are, numbers and booleans as they are written.
-fn bytes(value: Value) -> Result<Option<Bytes>, String> {
+fn value_to_bytes(value: Value) -> Result<Option<Bytes>, String> {
     match value {
         Value::Null => Ok(None),
         Value::String(text) => Ok(Some(text.into())),
         Value::Number(number) => Ok(Some(number.to_string().into())),
-        Value::Bool(truth) => Ok(Some(truth.to_string().into())),
+        Value::Bool(flag) => Ok(Some(flag.to_string().into())),
         Value::Array(_) | Value::Object(_) => {
             Err("a value must be a string, a number, a boolean or null".to_owned())
         }
     }
 }
 
-fn nothing_else(fields: &Fields) -> Result<(), String> {
+fn reject_unknown_fields(fields: &JsonObject) -> Result<(), String> {
     match fields.keys().next() {
         Some(name) => Err(format!("unexpected field {name:?}; remove it")),
         None => Ok(()),
@@ -307,28 +330,28 @@ fn nothing_else(fields: &Fields) -> Result<(), String> {
 }
 
 /// The fields of a call in one line, as they were written.
-fn words(fields: &Fields) -> String {
-    let mut words = String::new();
-    let told = [
+fn describe_invocation(fields: &JsonObject) -> String {
+    let mut description = String::new();
+    let field_names = [
         "op", "key", "end", "from", "to", "value", "compare", "then", "else",
     ];
-    for name in told {
+    for name in field_names {
         match fields.get(name) {
             None | Some(Value::Null) => {}
-            Some(Value::String(text)) if name != "value" => words += &format!("{text} "),
-            Some(value) => words += &format!("{value} "),
+            Some(Value::String(text)) if name != "value" => description += &format!("{text} "),
+            Some(value) => description += &format!("{value} "),
         }
     }
-    words.trim_end().to_owned()
+    description.trim_end().to_owned()
 }
 
 /// An answer in words.
-fn told(output: &Output) -> String {
+fn describe_output(output: &Output) -> String {
     let text = |value: &Bytes| String::from_utf8_lossy(value).into_owned();
     match output {
         Output::Got { records, .. } => match &records[..] {
             [] => "nothing".to_owned(),
-            [(_, seen)] => seen.value.as_ref().map_or(String::new(), text),
+            [(_, record)] => record.value.as_ref().map_or(String::new(), text),
             records => format!("{} keys", records.len()),
         },
         Output::Put { .. } => "ok".to_owned(),

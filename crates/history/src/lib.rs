@@ -4,17 +4,20 @@
 //!
 //! [`read`] turns a text into a [`History`], and [`report`] judges that with the search of `quorum-check`.
 
-mod columns;
+mod deprecated;
 mod edn;
 mod events;
 mod file;
 mod initial;
 mod jepsen;
+mod jepsen_text;
 mod json_lines;
 mod report;
 mod versions;
 
-pub use events::{History, Unreadable};
+pub use events::{History, ParseError};
 pub use file::{Format, read};
-pub use initial::Initial;
+pub use initial::InitialValues;
 pub use report::{Outcome, Report, report};
+
+pub use deprecated::*;

@@ -1,8 +1,8 @@
 //! The verdict on a history, in words.
 
 use super::events::History;
-use super::initial::advice;
-use super::versions::{Count, count};
+use super::initial::suggest_initial_values;
+use super::versions::{VersionCheck, check_versions};
 use bytes::Bytes;
 use quorum_check::linear::{Contradiction, Verdict, check_linearizable};
 
@@ -22,16 +22,19 @@ pub struct Report {
 }
 
 /// How many operations of the longest order are printed.
-const TOLD: usize = 10;
+const MAX_PRINTED_OPERATIONS: usize = 10;
 
 /// Judges a history. `budget` is the most steps for each group of keys that belong together.
 pub fn report(history: &History, budget: u64) -> Report {
     let (outcome, details) = match check_linearizable(&history.operations, budget) {
-        Verdict::Linearizable => with_versions(history, budget),
-        Verdict::NotLinearizable(found) => (Outcome::NotLinearizable, tell(history, &found)),
+        Verdict::Linearizable => report_version_check(history, budget),
+        Verdict::NotLinearizable(contradiction) => (
+            Outcome::NotLinearizable,
+            describe_contradiction(history, &contradiction),
+        ),
         Verdict::Unknown => (Outcome::Unknown, String::new()),
     };
-    let size = history.size();
+    let size = history.describe_size();
     let text = match outcome {
         Outcome::Linearizable => format!("linearizable: {size}\n{details}"),
         Outcome::NotLinearizable => format!("not linearizable: {size}\n{details}"),
@@ -43,42 +46,42 @@ pub fn report(history: &History, budget: u64) -> Report {
 }
 
 /// The verdict on a history whose operations have an order, and what there is to say about its versions.
-fn with_versions(history: &History, budget: u64) -> (Outcome, String) {
+fn report_version_check(history: &History, budget: u64) -> (Outcome, String) {
     let name = |key: &Bytes| match key.is_empty() {
         true => "the register".to_owned(),
         false => format!("key {}", String::from_utf8_lossy(key)),
     };
     let (mut outcome, mut text) = (Outcome::Linearizable, String::new());
-    for (key, count) in count(history, budget) {
-        match count {
-            Count::Right => {}
-            Count::Wrong(version, operation) => {
-                let (key, operation) = (name(key), history.describe(operation));
+    for (key, result) in check_versions(history, budget) {
+        match result {
+            VersionCheck::Consistent => {}
+            VersionCheck::Inconsistent(version, operation) => {
+                let (key, operation) = (name(key), history.describe_operation(operation));
                 let text = format!(
                     "\ninconsistent versions: no remaining write can have created version {version} of {key} before this operation:\n  {operation}\n"
                 );
                 return (Outcome::NotLinearizable, text);
             }
-            Count::NotShown => {
+            VersionCheck::MissingVersions => {
                 text += &format!(
                     "some responses for {} have no version; the rest are in order, but were not checked for gaps\n",
                     name(key)
                 );
             }
-            Count::Unknown => outcome = Outcome::Unknown,
+            VersionCheck::BudgetExhausted => outcome = Outcome::Unknown,
         }
     }
     (outcome, text)
 }
 
 /// Which operations contradict each other, and the longest order that was possible.
-fn tell(history: &History, contradiction: &Contradiction) -> String {
+fn describe_contradiction(history: &History, contradiction: &Contradiction) -> String {
     let Contradiction {
         operations,
         longest,
     } = contradiction;
     let lines = |operations: &[u64]| -> String {
-        let line = |operation: &u64| format!("  {}\n", history.describe(*operation));
+        let line = |operation: &u64| format!("  {}\n", history.describe_operation(*operation));
         operations.iter().map(line).collect()
     };
     let mut text = format!(
@@ -87,11 +90,11 @@ fn tell(history: &History, contradiction: &Contradiction) -> String {
         longest.len(),
         if longest.is_empty() { "" } else { ":" }
     );
-    let left_out = longest.len().saturating_sub(TOLD);
-    if left_out > 0 {
-        text += &format!("  … {left_out} earlier\n");
+    let omitted = longest.len().saturating_sub(MAX_PRINTED_OPERATIONS);
+    if omitted > 0 {
+        text += &format!("  … {omitted} earlier\n");
     }
-    text += &lines(&longest[left_out..]);
-    text.extend(advice(history, operations).map(|advice| format!("\n{advice}\n")));
+    text += &lines(&longest[omitted..]);
+    text.extend(suggest_initial_values(history, operations).map(|advice| format!("\n{advice}\n")));
     text
 }

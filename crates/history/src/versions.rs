@@ -3,7 +3,7 @@
 //! The search for an order takes versions as revisions, and so finds out all but one thing: whether the versions that no
 //! answered write has made can each be made by a write with an unknown outcome. This file finds that out.
 
-use super::events::{History, written};
+use super::events::{History, possible_writes};
 use bytes::Bytes;
 use quorum_check::linear::Operation;
 use quorum_check::spec::{Input, Output, Target};
@@ -11,23 +11,23 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// What came of counting the versions of a register.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Count {
-    Right,
+pub(super) enum VersionCheck {
+    Consistent,
     /// No write can have made this version, which the operation with this id needs.
-    Wrong(u64, u64),
+    Inconsistent(u64, u64),
     /// Some answers show no version, so there is nothing to count.
-    NotShown,
+    MissingVersions,
     /// The budget is too small.
-    Unknown,
+    BudgetExhausted,
 }
 
 /// What a register holds; `None` if it does not exist.
-type Value<'a> = Option<&'a Bytes>;
+type RegisterValue<'a> = Option<&'a Bytes>;
 
 /// A write: the value that it must find, if it looks, and the one that it leaves.
-type Write<'a> = (Option<Value<'a>>, &'a Bytes);
+type RegisterWrite<'a> = (Option<RegisterValue<'a>>, &'a Bytes);
 
-fn write_of(input: &Input) -> Option<Write<'_>> {
+fn to_register_write(input: &Input) -> Option<RegisterWrite<'_>> {
     let from = match input {
         Input::Txn { compare, .. } => Some(match &compare.first()?.target {
             Target::Value(value) => Some(value),
@@ -35,129 +35,152 @@ fn write_of(input: &Input) -> Option<Write<'_>> {
         }),
         _ => None,
     };
-    Some((from, written(input).first()?.1))
+    Some((from, possible_writes(input).first()?.1))
 }
 
 /// Counts the versions of each register that has any, in a history for which the search has found an order.
-pub(super) fn count(history: &History, budget: u64) -> Vec<(&Bytes, Count)> {
-    let keys = history.versioned.iter();
+pub(super) fn check_versions(history: &History, budget: u64) -> Vec<(&Bytes, VersionCheck)> {
+    let keys = history.versioned_keys.iter();
     let mut registers: BTreeMap<&Bytes, Vec<&Operation>> =
         keys.map(|key| (key, Vec::new())).collect();
-    for operation in history.operations.iter().filter(|o| o.id < history.calls()) {
+    for operation in history
+        .operations
+        .iter()
+        .filter(|o| o.id < history.invocation_count())
+    {
         if let Some(span) = operation.input.spans().first()
             && let Some(operations) = registers.get_mut(&span.start)
         {
             operations.push(operation);
         }
     }
-    let counted = registers.into_iter().map(|(key, operations)| {
-        let count = |register: Register<'_>| register.count(history.initial.get(key), budget);
+    let results = registers.into_iter().map(|(key, operations)| {
+        let check = |register: RegisterHistory<'_>| {
+            register.check_version_gaps(history.initial_values.get(key), budget)
+        };
         (
             key,
-            Register::of(&operations).map_or(Count::NotShown, count),
+            RegisterHistory::from_operations(&operations)
+                .map_or(VersionCheck::MissingVersions, check),
         )
     });
-    counted.collect()
+    results.collect()
 }
 
 #[derive(Default)]
-struct Register<'a> {
+struct RegisterHistory<'a> {
     /// The values of the versions that answered writes have made.
-    made: BTreeMap<u64, &'a Bytes>,
+    written_by_version: BTreeMap<u64, &'a Bytes>,
     /// The values that operations have found, by their versions.
-    found: BTreeMap<u64, &'a Bytes>,
+    observed_by_version: BTreeMap<u64, &'a Bytes>,
     /// For each version in an answer, the first return that shows it or a later one: its time, and its operation.
-    due: BTreeMap<u64, (u64, u64)>,
+    deadline_by_version: BTreeMap<u64, (u64, u64)>,
     /// The writes with an unknown outcome: for each kind, when they were called.
-    unknown: BTreeMap<Write<'a>, Vec<u64>>,
+    indeterminate_writes: BTreeMap<RegisterWrite<'a>, Vec<u64>>,
 }
 
-impl<'a> Register<'a> {
+impl<'a> RegisterHistory<'a> {
     /// `None` if an answer shows no version.
-    fn of(operations: &[&'a Operation]) -> Option<Register<'a>> {
-        let mut register = Register::default();
+    fn from_operations(operations: &[&'a Operation]) -> Option<RegisterHistory<'a>> {
+        let mut register = RegisterHistory::default();
         for operation in operations {
-            let write = write_of(&operation.input);
+            let write = to_register_write(&operation.input);
             let Some(returned) = operation.returned else {
                 register
-                    .unknown
+                    .indeterminate_writes
                     .entry(write?)
                     .or_default()
                     .push(operation.called);
                 continue;
             };
-            let (version, this) = (operation.reply.revision?, (returned, operation.id));
-            let due = register.due.entry(version).or_insert(this);
-            *due = this.min(*due);
+            let (version, completion) = (operation.reply.revision?, (returned, operation.id));
+            let deadline = register
+                .deadline_by_version
+                .entry(version)
+                .or_insert(completion);
+            *deadline = completion.min(*deadline);
             if let Some((from, to)) = write {
-                register.made.insert(version, to);
+                register.written_by_version.insert(version, to);
                 register
-                    .found
+                    .observed_by_version
                     .extend(version.checked_sub(1).zip(from.flatten()));
             } else if let Some(Output::Got { records, .. }) = &operation.reply.output {
-                let value = records.first().and_then(|(_, seen)| seen.value.as_ref());
-                register.found.extend(value.map(|value| (version, value)));
+                let value = records
+                    .first()
+                    .and_then(|(_, record)| record.value.as_ref());
+                register
+                    .observed_by_version
+                    .extend(value.map(|value| (version, value)));
             }
         }
         let mut first = (u64::MAX, 0);
-        for due in register.due.values_mut().rev() {
-            first = first.min(*due);
-            *due = first;
+        for deadline in register.deadline_by_version.values_mut().rev() {
+            first = first.min(*deadline);
+            *deadline = first;
         }
         Some(register)
     }
 
-    fn fits(&self, version: u64, value: &Bytes) -> bool {
-        self.found.get(&version).is_none_or(|found| *found == value)
+    fn matches_observed(&self, version: u64, value: &Bytes) -> bool {
+        self.observed_by_version
+            .get(&version)
+            .is_none_or(|found| *found == value)
     }
 
     /// The versions that the register may have at first. That of an initial value is not known.
-    fn beginnings(&self, initial: Value<'_>) -> Vec<u64> {
-        let (Some(value), Some(first)) = (initial, self.due.keys().next()) else {
+    fn possible_initial_versions(&self, initial: RegisterValue<'_>) -> Vec<u64> {
+        let (Some(value), Some(first)) = (initial, self.deadline_by_version.keys().next()) else {
             return vec![0];
         };
-        let last = first.saturating_sub(self.made.contains_key(first).into());
-        let writes: usize = self.unknown.values().map(Vec::len).sum();
+        let last = first.saturating_sub(self.written_by_version.contains_key(first).into());
+        let writes: usize = self.indeterminate_writes.values().map(Vec::len).sum();
         let all = last.saturating_sub(writes as u64).max(1)..=last;
-        all.filter(|version| self.fits(*version, value)).collect()
+        all.filter(|version| self.matches_observed(*version, value))
+            .collect()
     }
 
     /// Searches depth first. A state is a version, its value, and how many unknown writes of each kind have been used:
     /// those that were called first.
-    fn count(&self, initial: Value<'a>, mut budget: u64) -> Count {
-        let none_used = vec![0_u32; self.unknown.len()];
-        let beginnings = self.beginnings(initial).into_iter();
-        let mut open: Vec<_> = beginnings
+    fn check_version_gaps(&self, initial: RegisterValue<'a>, mut budget: u64) -> VersionCheck {
+        let none_used = vec![0_u32; self.indeterminate_writes.len()];
+        let initial_versions = self.possible_initial_versions(initial).into_iter();
+        let mut stack: Vec<_> = initial_versions
             .map(|version| (version, initial, none_used.clone()))
             .collect();
-        let mut reached = BTreeSet::new();
+        let mut visited = BTreeSet::new();
         let mut furthest = (0, 0);
-        while let Some((mut version, mut value, used)) = open.pop() {
-            while let Some(made) = self.made.get(&(version + 1)) {
-                (version, value) = (version + 1, Some(*made));
+        while let Some((mut version, mut value, used)) = stack.pop() {
+            while let Some(written_value) = self.written_by_version.get(&(version + 1)) {
+                (version, value) = (version + 1, Some(*written_value));
             }
             let next = version + 1;
-            let Some((_, (due, operation))) = self.due.range(next..).next() else {
-                return Count::Right;
+            let Some((_, (deadline, operation))) = self.deadline_by_version.range(next..).next()
+            else {
+                return VersionCheck::Consistent;
             };
             furthest = furthest.max((next, *operation));
-            for (kind, ((from, to), calls)) in self.unknown.iter().enumerate() {
-                let is_called = calls.get(used[kind] as usize).is_some_and(|at| at < due);
-                if !is_called || from.is_some_and(|from| from != value) || !self.fits(next, to) {
+            for (kind, ((from, to), calls)) in self.indeterminate_writes.iter().enumerate() {
+                let is_called = calls
+                    .get(used[kind] as usize)
+                    .is_some_and(|at| at < deadline);
+                if !is_called
+                    || from.is_some_and(|from| from != value)
+                    || !self.matches_observed(next, to)
+                {
                     continue;
                 }
                 // A large state counts as several steps, so that the budget limits the memory, too.
-                let Some(left) = budget.checked_sub(1 + used.len() as u64 / 4) else {
-                    return Count::Unknown;
+                let Some(remaining) = budget.checked_sub(1 + used.len() as u64 / 4) else {
+                    return VersionCheck::BudgetExhausted;
                 };
-                budget = left;
+                budget = remaining;
                 let mut state = (next, Some(*to), used.clone());
                 state.2[kind] += 1;
-                if reached.insert(state.clone()) {
-                    open.push(state);
+                if visited.insert(state.clone()) {
+                    stack.push(state);
                 }
             }
         }
-        Count::Wrong(furthest.0, furthest.1)
+        VersionCheck::Inconsistent(furthest.0, furthest.1)
     }
 }

@@ -1,19 +1,19 @@
 //! Histories as Jepsen writes them and as people paste them. `tests/histories` at the root has whole files.
 
-mod forms;
+mod formats;
 mod versions;
 
 use quorum_check::linear::BUDGET;
-use quorum_history::{Initial, Report, read, report};
+use quorum_history::{InitialValues, Report, read, report};
 
-fn judged(text: &str, initial: &[(&str, &str)]) -> Report {
-    let own = initial
+fn check_history(text: &str, initial: &[(&str, &str)]) -> Report {
+    let per_key = initial
         .iter()
         .map(|(key, value)| (key.to_string(), value.to_string()));
-    let initial = Initial {
+    let initial = InitialValues {
         all: None,
-        own: own.collect(),
+        own: per_key.collect(),
     };
-    let history = read(text, None).unwrap_or_else(|wrong| panic!("{wrong:?}\n{text}"));
-    report(&history.beginning_with(&initial).unwrap(), BUDGET)
+    let history = read(text, None).unwrap_or_else(|error| panic!("{error:?}\n{text}"));
+    report(&history.with_initial_values(&initial).unwrap(), BUDGET)
 }

@@ -1,32 +1,36 @@
 //! Registers with versions, as in Jepsen's test of etcd: the verdicts are those of trying every order.
 
-use super::judged;
+use super::check_history;
 use quorum_history::Outcome;
 
 /// A read has no value to write, and a write none to compare.
 #[derive(Clone, Copy, Debug)]
 struct Operation {
-    from: Option<u64>,
-    to: Option<u64>,
-    called: usize,
+    cas_expected: Option<u64>,
+    written_value: Option<u64>,
+    invoked_at: usize,
     /// When it returned, and the version and the value that it showed.
-    answer: Option<(usize, u64, Option<u64>)>,
+    response: Option<(usize, u64, Option<u64>)>,
 }
 
 /// Whether some order of the operations that are left fits, from this version and value on.
-fn has_order(left: &[Operation], version: u64, value: Option<u64>) -> bool {
-    let first_return = left.iter().filter_map(|o| Some(o.answer?.0)).min();
+fn has_linearization(remaining: &[Operation], version: u64, value: Option<u64>) -> bool {
+    let first_return = remaining.iter().filter_map(|op| Some(op.response?.0)).min();
     let Some(first_return) = first_return else {
         return true;
     };
-    left.iter().enumerate().any(|(place, o)| {
-        let after = (version + u64::from(o.to.is_some()), o.to.or(value));
-        o.called < first_return
-            && o.from.is_none_or(|from| Some(from) == value)
-            && o.answer
+    remaining.iter().enumerate().any(|(index, op)| {
+        let after = (
+            version + u64::from(op.written_value.is_some()),
+            op.written_value.or(value),
+        );
+        op.invoked_at < first_return
+            && op.cas_expected.is_none_or(|from| Some(from) == value)
+            && op
+                .response
                 .is_none_or(|(_, version, value)| (version, value) == after)
-            && has_order(
-                &[&left[..place], &left[place + 1..]].concat(),
+            && has_linearization(
+                &[&remaining[..index], &remaining[index + 1..]].concat(),
                 after.0,
                 after.1,
             )
@@ -36,7 +40,7 @@ fn has_order(left: &[Operation], version: u64, value: Option<u64>) -> bool {
 struct Random(u64);
 
 impl Random {
-    fn below(&mut self, end: u64) -> u64 {
+    fn int_below(&mut self, end: u64) -> u64 {
         self.0 = self
             .0
             .wrapping_mul(6_364_136_223_846_793_005)
@@ -46,88 +50,94 @@ impl Random {
 }
 
 /// Clients of a register that is wrong once in `wrong` answers, and loses one in `lost`: the text, and the operations.
-fn history(
+fn generate_history(
     random: &mut Random,
     calls: usize,
-    (wrong, lost): (u64, u64),
+    (wrong_one_in, lost_one_in): (u64, u64),
     mut state: (u64, Option<u64>),
 ) -> (String, Vec<Operation>) {
-    let shown = |value: Option<u64>| value.map_or("nil".to_owned(), |value| value.to_string());
-    let line = |o: &Operation, kind: &str, version: Option<u64>, read: Option<u64>| {
-        let (f, value) = match (o.from, o.to) {
+    let format_value =
+        |value: Option<u64>| value.map_or("nil".to_owned(), |value| value.to_string());
+    let line = |op: &Operation, kind: &str, version: Option<u64>, read: Option<u64>| {
+        let (f, value) = match (op.cas_expected, op.written_value) {
             (Some(from), Some(to)) => ("cas", format!("[{from} {to}]")),
             (_, Some(to)) => ("write", to.to_string()),
-            _ => ("read", shown(read)),
+            _ => ("read", format_value(read)),
         };
         format!(
             "{} :{kind} :{f} [k [{} {value}]]\n",
-            o.called,
-            shown(version)
+            op.invoked_at,
+            format_value(version)
         )
     };
-    let (mut lines, mut open, mut ended) = (Vec::new(), Vec::new(), Vec::new());
-    while lines.len() < 2 * calls || !open.is_empty() {
-        if lines.len() < 2 * calls && (open.is_empty() || open.len() < 5 && random.below(2) == 0) {
-            let kind = random.below(3);
+    let (mut lines, mut pending, mut completed) = (Vec::new(), Vec::new(), Vec::new());
+    while lines.len() < 2 * calls || !pending.is_empty() {
+        if lines.len() < 2 * calls
+            && (pending.is_empty() || pending.len() < 5 && random.int_below(2) == 0)
+        {
+            let kind = random.int_below(3);
             let (from, to) = (
-                (kind == 2).then(|| random.below(3)),
-                (kind > 0).then(|| random.below(3)),
+                (kind == 2).then(|| random.int_below(3)),
+                (kind > 0).then(|| random.int_below(3)),
             );
             let operation = Operation {
-                from,
-                to,
-                called: lines.len(),
-                answer: None,
+                cas_expected: from,
+                written_value: to,
+                invoked_at: lines.len(),
+                response: None,
             };
             lines.push(line(&operation, "invoke", None, None));
-            open.push(operation);
+            pending.push(operation);
             continue;
         }
-        let mut o = open.swap_remove(random.below(open.len() as u64) as usize);
+        let mut op = pending.swap_remove(random.int_below(pending.len() as u64) as usize);
         let (is_lost, fits) = (
-            random.below(lost) == 0,
-            o.from.is_none() || o.from == state.1,
+            random.int_below(lost_one_in) == 0,
+            op.cas_expected.is_none() || op.cas_expected == state.1,
         );
-        if fits && o.to.is_some() && !(is_lost && random.below(3) == 0) {
-            state = (state.0 + 1, o.to);
+        if fits && op.written_value.is_some() && !(is_lost && random.int_below(3) == 0) {
+            state = (state.0 + 1, op.written_value);
         }
-        if state.0 > 0 && random.below(wrong) == 0 {
-            state.0 = (state.0 + random.below(4)).max(2) - 1;
+        if state.0 > 0 && random.int_below(wrong_one_in) == 0 {
+            state.0 = (state.0 + random.int_below(4)).max(2) - 1;
         }
         if is_lost || !fits {
-            lines.push(line(&o, if is_lost { "info" } else { "fail" }, None, None));
-            ended.extend(is_lost.then_some(o));
+            lines.push(line(&op, if is_lost { "info" } else { "fail" }, None, None));
+            completed.extend(is_lost.then_some(op));
             continue;
         }
-        o.answer = Some((lines.len(), state.0, state.1));
+        op.response = Some((lines.len(), state.0, state.1));
         lines.push(line(
-            &o,
+            &op,
             "ok",
             Some(state.0).filter(|version| *version > 0),
             state.1,
         ));
-        ended.push(o);
+        completed.push(op);
     }
-    (lines.concat(), ended)
+    (lines.concat(), completed)
 }
 
 #[test]
-fn verdicts_are_those_of_trying_every_order() {
+fn verdicts_match_brute_force() {
     let mut random = Random(1);
-    let (mut good, mut miscounted) = (0, 0);
+    let (mut linearizable, mut miscounted) = (0, 0);
     for round in 0..20_000 {
         let has_initial = round % 4 == 0;
         let state = if has_initial { (5, Some(1)) } else { (0, None) };
-        let (text, operations) = history(&mut random, 7, (6, 2), state);
-        if operations.iter().all(|o| o.answer.is_none()) {
+        let (text, operations) = generate_history(&mut random, 7, (6, 2), state);
+        if operations.iter().all(|o| o.response.is_none()) {
             continue;
         }
         let (expected, report) = match has_initial {
             true => (
-                (1..30).any(|version| has_order(&operations, version, Some(1))),
-                judged(&text, &[("k", "1")]),
+                (1..30).any(|version| has_linearization(&operations, version, Some(1))),
+                check_history(&text, &[("k", "1")]),
             ),
-            false => (has_order(&operations, 0, None), judged(&text, &[])),
+            false => (
+                has_linearization(&operations, 0, None),
+                check_history(&text, &[]),
+            ),
         };
         let outcome = if expected {
             Outcome::Linearizable
@@ -139,30 +149,41 @@ fn verdicts_are_those_of_trying_every_order() {
             "{has_initial}\n{text}{}",
             report.text
         );
-        good += u32::from(expected);
+        linearizable += u32::from(expected);
         miscounted += u32::from(report.text.contains("inconsistent versions"));
     }
-    assert!(good > 5_000 && miscounted > 200, "{good} {miscounted}");
+    assert!(
+        linearizable > 5_000 && miscounted > 200,
+        "{linearizable} {miscounted}"
+    );
 }
 
 #[test]
-fn long_histories_with_many_lost_answers_are_judged_within_the_usual_budget() {
+fn long_lossy_histories_finish_within_default_budget() {
     let mut random = Random(2);
-    for (calls, lost) in [(200, 4), (300, 10), (5_000, 20)] {
+    for (calls, lost_one_in) in [(200, 4), (300, 10), (5_000, 20)] {
         for _ in 0..10 {
-            let (text, _) = history(&mut random, calls, (u64::MAX, lost), (0, None));
-            assert_eq!(judged(&text, &[]).outcome, Outcome::Linearizable, "{calls}");
+            let (text, _) =
+                generate_history(&mut random, calls, (u64::MAX, lost_one_in), (0, None));
+            assert_eq!(
+                check_history(&text, &[]).outcome,
+                Outcome::Linearizable,
+                "{calls}"
+            );
         }
     }
 }
 
 #[test]
-fn the_history_of_one_key_has_versions_without_a_key() {
+fn single_register_versions_need_no_key() {
     let text = "0 :invoke :write [nil 3]\n0 :ok :write [1 3]\n0 :invoke :cas [nil [3 3]]\n0 :ok :cas [2 [3 3]]\n0 :invoke :read [nil nil]\n0 :ok :read [2 3]\n";
-    assert_eq!(judged(text, &[]).text, "linearizable: 3 operations\n");
-    let stale = judged(&text.replace("[2 3]", "[1 3]"), &[]);
+    assert_eq!(
+        check_history(text, &[]).text,
+        "linearizable: 3 operations\n"
+    );
+    let stale = check_history(&text.replace("[2 3]", "[1 3]"), &[]);
     assert_eq!(stale.outcome, Outcome::NotLinearizable);
-    let hidden = judged(&text.replace("[2 3]", "[nil 3]"), &[]);
+    let hidden = check_history(&text.replace("[2 3]", "[nil 3]"), &[]);
     assert_eq!(hidden.outcome, Outcome::Linearizable);
     assert!(hidden.text.contains("not checked"), "{}", hidden.text);
 }

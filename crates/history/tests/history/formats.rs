@@ -1,9 +1,9 @@
 //! The same history in each form, and what is refused.
 
-use super::judged;
-use quorum_history::{Initial, Outcome, read};
+use super::check_history;
+use quorum_history::{InitialValues, Outcome, read};
 
-const STALE: &str = "\
+const STALE_READ_HISTORY: &str = "\
 0\t:invoke\t:write\t\"a b\"
 :nemesis\t:info\t:start\t{\"n1\" #{\"n2\"}, 1 :ok :read 2}
 0\t:ok\t:write\t\"a b\"
@@ -13,15 +13,15 @@ const STALE: &str = "\
 1\t:ok\t:read\tnil
 ";
 
-fn each_line(text: &str, before: &str, after: &str) -> String {
+fn wrap_lines(text: &str, before: &str, after: &str) -> String {
     text.lines()
         .map(|line| format!("{before}{line}{after}\n"))
         .collect()
 }
 
 #[test]
-fn columns_are_read_alone_in_a_log_and_pasted() {
-    let expected = judged(STALE, &[]);
+fn jepsen_text_parses_plain_logged_and_pasted() {
+    let expected = check_history(STALE_READ_HISTORY, &[]);
     assert_eq!(expected.outcome, Outcome::NotLinearizable);
     assert!(
         expected
@@ -30,29 +30,29 @@ fn columns_are_read_alone_in_a_log_and_pasted() {
     );
     let analysis = "{:valid? false,\n :op {:process 1, :type :ok, :f :read, :index 6}}\n";
     for text in [
-        STALE.replace('\t', "   "),
-        STALE.replace('\t', "\u{a0}"),
-        STALE.replacen("0\t:ok", "0\u{200b}\t:ok", 1),
-        STALE.replacen("1\t:ok", "\u{1b}[31m1\t:ok", 1),
-        each_line(STALE, "> ", ""),
-        each_line(STALE, "INFO  jepsen.util - ", "") + analysis,
-        each_line(
-            STALE,
+        STALE_READ_HISTORY.replace('\t', "   "),
+        STALE_READ_HISTORY.replace('\t', "\u{a0}"),
+        STALE_READ_HISTORY.replacen("0\t:ok", "0\u{200b}\t:ok", 1),
+        STALE_READ_HISTORY.replacen("1\t:ok", "\u{1b}[31m1\t:ok", 1),
+        wrap_lines(STALE_READ_HISTORY, "> ", ""),
+        wrap_lines(STALE_READ_HISTORY, "INFO  jepsen.util - ", "") + analysis,
+        wrap_lines(
+            STALE_READ_HISTORY,
             "INFO [2024-03-01 10:00:00,123] jepsen worker 0 - jepsen.util ",
             "",
         ),
-        each_line(
-            STALE,
+        wrap_lines(
+            STALE_READ_HISTORY,
             "2024-03-01 10:00:00,123{GMT}\tINFO\t[jepsen worker 0] jepsen.print: ",
             "",
         ),
     ] {
-        assert_eq!(judged(&text, &[]), expected, "{text}");
+        assert_eq!(check_history(&text, &[]), expected, "{text}");
     }
 }
 
 #[test]
-fn lines_keep_their_numbers_in_a_fence_and_below_a_title() {
+fn line_numbers_account_for_code_fence_and_title() {
     let json = "{\"process\": 0, \"type\": \"invoke\", \"op\": \"get\"}\n{\"process\": 0, \"type\": \"ok\", \"value\": 4}\n";
     let edn =
         "{:process 0, :type :invoke, :f :read}\n{:process 0, :type :ok, :f :read, :value 4}\n";
@@ -62,14 +62,17 @@ fn lines_keep_their_numbers_in_a_fence_and_below_a_title() {
             format!("\n~~~\n{}~~~", history.replace(' ', "\u{a0}")),
             format!("A title\n\n{}", history.replace('"', "”")),
         ] {
-            let said = judged(&text, &[]).text;
-            assert!(said.contains("lines 3 to 4, process 0"), "{text}\n{said}");
+            let report_text = check_history(&text, &[]).text;
+            assert!(
+                report_text.contains("lines 3 to 4, process 0"),
+                "{text}\n{report_text}"
+            );
         }
     }
 }
 
 #[test]
-fn a_damaged_line_is_not_skipped() {
+fn malformed_line_is_reported() {
     for (second, part) in [
         ("0 :okay :read 1", ":okay"),
         ("INFO jepsen.util - 0 :okay :read 1", ":okay"),
@@ -87,49 +90,59 @@ fn a_damaged_line_is_not_skipped() {
         ("INFO jepsen.core Running test:", "a second test"),
     ] {
         let text = format!("0 :invoke :read [0 [nil nil]]\n{second}\n");
-        let wrong = read(&text, None).unwrap_err();
+        let error = read(&text, None).unwrap_err();
         assert!(
-            wrong.line == 2 && wrong.message.contains(part),
-            "{second}: {wrong:?}"
+            error.line == 2 && error.message.contains(part),
+            "{second}: {error:?}"
         );
     }
 }
 
 #[test]
-fn no_part_of_a_history_panics() {
+fn truncated_history_does_not_panic() {
     let deep = format!("0 :invoke :read {}", "[".repeat(100_000));
     assert!(read(&deep, None).is_err());
     let text = format!(
-        "{STALE}3 :invoke :cas [ü [nil [1 2]]]\n3 :ok :cas [ü [9223372036854775807 [1 2]]]"
+        "{STALE_READ_HISTORY}3 :invoke :cas [ü [nil [1 2]]]\n3 :ok :cas [ü [9223372036854775807 [1 2]]]"
     );
     for (at, _) in text.char_indices() {
         for part in [&text[..at], &text[at..]] {
             if read(part, None).is_ok() {
-                judged(part, &[]);
+                check_history(part, &[]);
             }
         }
     }
 }
 
 #[test]
-fn each_register_may_begin_with_a_value_of_its_own() {
+fn initial_values_apply_per_key() {
     let text = "0 :invoke :read [a nil]\n0 :ok :read [a 1]\n0 :invoke :cas [b [2 1]]\n0 :ok :cas [b [2 1]]\n";
-    let said = judged(text, &[]).text;
+    let report_text = check_history(text, &[]).text;
     assert!(
-        said.ends_with("add --initial-of a=1 --initial-of b=2\n"),
-        "{said}"
+        report_text.ends_with("add --initial-of a=1 --initial-of b=2\n"),
+        "{report_text}"
     );
-    let said = judged(text, &[("a", "1")]).text;
-    assert!(said.ends_with("add --initial-of b=2\n"), "{said}");
+    let report_text = check_history(text, &[("a", "1")]).text;
+    assert!(
+        report_text.ends_with("add --initial-of b=2\n"),
+        "{report_text}"
+    );
     assert_eq!(
-        judged(text, &[("a", "1"), ("b", "2")]).outcome,
+        check_history(text, &[("a", "1"), ("b", "2")]).outcome,
         Outcome::Linearizable
     );
     assert_eq!(
-        judged(text, &[("a", "2"), ("b", "2")]).outcome,
+        check_history(text, &[("a", "2"), ("b", "2")]).outcome,
         Outcome::NotLinearizable
     );
-    let own = [("c".to_owned(), "1".to_owned())].into();
+    let per_key = [("c".to_owned(), "1".to_owned())].into();
     let history = read(text, None).unwrap();
-    assert!(history.beginning_with(&Initial { all: None, own }).is_err());
+    assert!(
+        history
+            .with_initial_values(&InitialValues {
+                all: None,
+                own: per_key
+            })
+            .is_err()
+    );
 }
