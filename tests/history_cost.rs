@@ -8,7 +8,7 @@
 use base64ct::{Base64UrlUnpadded, Encoding};
 use peak_alloc::PeakAlloc;
 use quorum::benchmark::SessionLoad;
-use quorum::timeline::{Landmark, OpenError, Saved, trace_hash};
+use quorum::timeline::{OpenError, Saved, StepFilter, trace_hash};
 use std::sync::{Mutex, PoisonError};
 use xxhash_rust::xxh3::xxh3_64;
 
@@ -57,7 +57,7 @@ fn facts_far_back_are_had_again_exactly_and_not_kept() {
     let _alone = ALONE.lock().unwrap_or_else(PoisonError::into_inner);
     let mut load = SessionLoad::new(3);
     load.play(120);
-    let known: Vec<_> = load.session().whole_trace().iter().cloned().collect();
+    let known: Vec<_> = load.session().branch_trace().iter().cloned().collect();
     assert_eq!(load.session().trace_hash(), trace_hash(&known));
     // After going to a moment, the session has only the facts around it.
     for thousandth in [3, 500, 499, 998, 10, 1_000] {
@@ -69,9 +69,9 @@ fn facts_far_back_are_had_again_exactly_and_not_kept() {
     drop(known);
     load.session_mut().go_live();
     let session = load.session_mut();
-    while session.step_back(Landmark::Election) {}
+    while session.step_back(StepFilter::Election) {}
     let few = MEMORY.current_usage();
-    let all = session.whole_trace().iter().count();
+    let all = session.branch_trace().iter().count();
     let many = MEMORY.current_usage();
     assert!(
         all > 100_000 && many > few + all * 30,

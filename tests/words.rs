@@ -250,7 +250,7 @@ fn carried() -> Vec<&'static str> {
     for (_, code) in files {
         let code = code.split("#[cfg(test)]").next().unwrap();
         let is_code = |line: &&str| {
-            !["//", "#[error", ".expect(", "const FILE_TITLE"]
+            !["//", "#[error", ".expect(", "const FILE_HEADER"]
                 .iter()
                 .any(|other| line.contains(other))
         };

@@ -7,7 +7,7 @@ use quorum::raft::rules::Rules;
 use quorum::raft::{Index, Term};
 use quorum::script::{Runner, SCENARIOS, Script, Verdict};
 use quorum::sim::SimTime;
-use quorum::timeline::{Fate, Position, RequestEnd, Session};
+use quorum::timeline::{EntryOutcome, Position, RequestEnd, Session};
 use quorum::view::certainty::{self, certainty, latest_write};
 use quorum::view::timeline::{Window, outage_summary, timeline};
 use quorum::view::what_if::{Figure, WhatIf};
@@ -28,9 +28,9 @@ fn scenario(name: &str) -> &'static str {
 
 /// The outline of a run looks at the world only when something may have changed. A script asks the world itself.
 fn scripts_agree_in_each_step(name: &str, session: &Session) {
-    session.look_through(Position::START, session.end(), &mut |world: &World| {
+    session.visit_range(Position::START, session.end(), &mut |world: &World| {
         let (step, time) = (world.steps(), world.now());
-        let outage = session.chronicle().outage_at(Position { step, time });
+        let outage = session.summary().outage_at(Position { step, time });
         assert_eq!(
             world.is_write_available(),
             outage.is_none(),
@@ -43,9 +43,9 @@ fn scripts_agree_in_each_step(name: &str, session: &Session) {
 /// microseconds.
 fn all_agree(name: &str, session: &Session) -> u64 {
     let (mut session, end) = (session.clone(), session.end().time);
-    let outages = session.chronicle().outages().to_vec();
-    assert!(outages[0].is_start(), "{name}");
-    let lasted: u64 = outages[1..].iter().map(|it| it.lasted_us(end)).sum();
+    let outages = session.summary().outages().to_vec();
+    assert!(outages[0].is_startup(), "{name}");
+    let lasted: u64 = outages[1..].iter().map(|it| it.duration_us(end)).sum();
     scripts_agree_in_each_step(name, &session);
 
     let mut options = session.options().clone();
@@ -58,16 +58,16 @@ fn all_agree(name: &str, session: &Session) -> u64 {
     let row = rows.iter().find(|row| row.figure == Figure::Leaderless);
     assert_eq!(row.expect(name).written[0], duration(lasted), "{name}");
 
-    let summary = outage_summary(session.chronicle(), end).unwrap_or_default();
+    let summary = outage_summary(session.summary(), end).unwrap_or_default();
     let told = format!("Writes unavailable for {} out of", duration(lasted));
     assert_eq!(summary.starts_with(&told), lasted > 0, "{name}: {summary}");
     // A pixel is a microsecond.
     let window = Window::whole(end);
     let bands = timeline(&session, window, window.span_us as u32).outages;
-    let seen = outages.iter().filter(|it| it.lasted_us(end) > 0);
+    let seen = outages.iter().filter(|it| it.duration_us(end) > 0);
     assert_eq!(bands.len(), seen.clone().count(), "{name}");
     for (outage, band) in seen.zip(&bands).skip(1) {
-        let (from, us) = (outage.from.time, outage.lasted_us(end));
+        let (from, us) = (outage.from.time, outage.duration_us(end));
         assert_eq!(u64::from(band.from), from.0, "{name}");
         assert!(band.label.ends_with(&duration(us)), "{name}: {band:?}");
         let header = |session: &Session| frame(session).vitals.writes;
@@ -188,20 +188,20 @@ fn the_sentence_below_the_stage_says_why_nobody_can_write_although_somebody_lead
 /// When the last write of a run became certain, and when its client heard OK, in milliseconds after it was sent. `None` if it
 /// never was, or did.
 fn certain_and_heard(session: &Session) -> [Option<u64>; 2] {
-    let (chronicle, requests) = (session.chronicle(), session.chronicle().requests());
+    let (chronicle, requests) = (session.summary(), session.summary().requests());
     let writes = (1..=requests.len()).rev();
     let mut entries = writes.filter_map(|id| {
         Some((
             id,
-            chronicle.fate_of(OperationId(id as u64), session.end())?,
+            chronicle.write_outcome(OperationId(id as u64), session.end())?,
         ))
     });
     let (id, fate) = entries.next().expect("somebody has written");
     let request = requests[id - 1];
     let after = |at: SimTime| at.since(request.called) / 1_000;
     let certain = match fate {
-        Fate::Certain(at) => Some(after(at.time)),
-        Fate::Gone(_) | Fate::Open => None,
+        EntryOutcome::Certain(at) => Some(after(at.time)),
+        EntryOutcome::Gone(_) | EntryOutcome::Open => None,
     };
     let answered = request.end == RequestEnd::Answered;
     [certain, request.returned.filter(|_| answered).map(after)]
@@ -299,11 +299,11 @@ fn an_entry_of_an_older_term_is_open_although_a_majority_has_it() {
         let session = play(script);
         all_agree("Figure 8", &session);
         session
-            .chronicle()
-            .fate(entry, Position::START, session.end())
+            .summary()
+            .entry_outcome(entry, Position::START, session.end())
     };
-    assert_eq!(fate(until_copied), Fate::Open);
-    assert!(matches!(fate(story), Fate::Gone(_)));
+    assert_eq!(fate(until_copied), EntryOutcome::Open);
+    assert!(matches!(fate(story), EntryOutcome::Gone(_)));
     let careless = until_copied.replace(
         "noop-at-start off",
         "noop-at-start off rule commit-own-term off",
@@ -311,7 +311,7 @@ fn an_entry_of_an_older_term_is_open_although_a_majority_has_it() {
     let careless = format!("{careless}\nwait until entry 2 is committed at infra1\nexpect safe");
     assert_eq!(
         fate(&careless),
-        Fate::Open,
+        EntryOutcome::Open,
         "and infra1 believes that it is committed"
     );
 }
@@ -372,16 +372,18 @@ put c 1 via old as C
 wait 100ms
 expect last = 2 at leader",
     );
-    let gone =
-        [1, 2, 3].map(
-            |id| match session.chronicle().fate_of(OperationId(id), session.end()) {
-                Some(Fate::Gone(at)) => at.time,
-                other => panic!("write {id}: {other:?}"),
-            },
-        );
+    let gone = [1, 2, 3].map(|id| {
+        match session
+            .summary()
+            .write_outcome(OperationId(id), session.end())
+        {
+            Some(EntryOutcome::Gone(at)) => at.time,
+            other => panic!("write {id}: {other:?}"),
+        }
+    });
     assert_eq!(gone[0], gone[1]);
     assert!(
-        gone[2] > session.chronicle().requests()[2].called,
+        gone[2] > session.summary().requests()[2].called,
         "not before it was sent"
     );
     let (index, term) = latest_write(&session).unwrap();
@@ -413,9 +415,11 @@ put e 1 via leader
 wait until answer is OK
 expect not safe",
     );
-    let chronicle = session.chronicle();
+    let chronicle = session.summary();
     for (request, id) in chronicle.requests().iter().zip(1..) {
-        let Some(Fate::Certain(at)) = chronicle.fate_of(OperationId(id), session.end()) else {
+        let Some(EntryOutcome::Certain(at)) =
+            chronicle.write_outcome(OperationId(id), session.end())
+        else {
             panic!("write {id} was certain in its cluster");
         };
         assert!(
@@ -427,8 +431,8 @@ expect not safe",
             ..at
         };
         assert_eq!(
-            chronicle.fate_of(OperationId(id), before),
-            Some(Fate::Open),
+            chronicle.write_outcome(OperationId(id), before),
+            Some(EntryOutcome::Open),
             "write {id}"
         );
     }
@@ -452,7 +456,7 @@ fn in_random_runs_what_is_told_of_outages_and_lost_writes_stays_true() {
             rules: Rules::all(),
         };
         let session = chaos::play(&case, |_| ()).recording.replay().unwrap();
-        let (name, chronicle) = (format!("{case:?}"), session.chronicle());
+        let (name, chronicle) = (format!("{case:?}"), session.summary());
         scripts_agree_in_each_step(&name, &session);
         let requests = chronicle.requests().iter().zip((1..).map(OperationId));
         let unknown = requests.filter(|(request, _)| request.end == RequestEnd::Unknown);
@@ -460,18 +464,18 @@ fn in_random_runs_what_is_told_of_outages_and_lost_writes_stays_true() {
             .filter_map(|(it, id)| Some((it.returned?, id)))
             .collect();
         let mut never: Vec<OperationId> = Vec::new();
-        session.look_through(Position::START, session.end(), &mut |world: &World| {
+        session.visit_range(Position::START, session.end(), &mut |world: &World| {
             let (step, time) = (world.steps(), world.now());
             unknown.retain(|(returned, id)| {
-                let fate = chronicle.fate_of(*id, Position { step, time });
+                let fate = chronicle.write_outcome(*id, Position { step, time });
                 let is_lost = *returned < time
                     && fate.map_or_else(
                         || !world.is_write_in_flight(*id),
-                        |it| matches!(it, Fate::Gone(_)),
+                        |it| matches!(it, EntryOutcome::Gone(_)),
                     );
                 if is_lost {
                     assert_eq!(
-                        chronicle.fate_of(*id, session.end()),
+                        chronicle.write_outcome(*id, session.end()),
                         fate,
                         "{name}: {id:?}"
                     );
@@ -481,7 +485,7 @@ fn in_random_runs_what_is_told_of_outages_and_lost_writes_stays_true() {
                 !is_lost
             });
         });
-        for event in session.whole_trace().iter() {
+        for event in session.branch_trace().iter() {
             if let TraceEventKind::Applied {
                 operation: Some(id),
                 ..

@@ -29,7 +29,7 @@ impl Refuter {
         if world.options().raft.rules != Rules::all() {
             return None;
         }
-        let (term, last) = self.certainty.last();
+        let (term, last) = self.certainty.last_certain();
         facts.iter().find_map(|event| {
             let TraceEventKind::Learned { member, event } = &event.fact else {
                 return None;

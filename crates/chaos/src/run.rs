@@ -9,7 +9,7 @@ use quorum_cluster::{
     Violation, World, WorldOptions,
 };
 use quorum_sim::SimTime;
-use quorum_timeline::{Moment, Operations, Position, RecordedAction, Recording, note};
+use quorum_timeline::{Moment, Operations, Position, RecordedAction, Recording, update_operations};
 
 /// Judges a moment of a run.
 pub type Judge<'a> = &'a dyn Fn(Moment<'_>) -> bool;
@@ -138,7 +138,9 @@ impl<'a> CheckedRun<'a> {
         let Some((judge, operations)) = &mut self.judged else {
             return;
         };
-        facts.iter().for_each(|event| note(operations, event));
+        facts
+            .iter()
+            .for_each(|event| update_operations(operations, event));
         let moment = Moment {
             world: &self.world,
             operations,

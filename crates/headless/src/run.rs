@@ -117,7 +117,7 @@ impl<W: Write> Teller<'_, W> {
             })
         };
         let names = Names::of(session.world());
-        for event in session.trace().from_position(self.told) {
+        for event in session.trace().iter_from(self.told) {
             let described = names.describe(event, &term_of);
             let is_major = described.as_ref().is_some_and(|described| described.major);
             let level = if is_major { Level::Story } else { Level::All };

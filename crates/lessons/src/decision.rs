@@ -73,7 +73,7 @@ impl Decision {
 impl Without {
     /// Repeats what the current branch does up to `stop`, each action at its time. One that is impossible now is left out.
     pub(super) fn play(rule: Rule, stop: Position, with: &Session) -> Option<Without> {
-        let story = with.recording().until(stop);
+        let story = with.recording().truncated_to(stop);
         let mut options = story.options;
         options.raft.rules = options.raft.rules.without(rule);
         let mut session = Session::new(options, story.seed).ok()?;
@@ -120,7 +120,7 @@ impl Without {
 /// Lets time pass up to a position of another run. Of the facts at that very time, as many happen as there. The numbers of
 /// steps would not do, since a rule may have a timer of its own.
 fn reach(session: &mut Session, other: &Session, Position { step, time }: Position) {
-    let then = other.whole_trace().between(time, time.after(1));
+    let then = other.branch_trace().between(time, time.after(1));
     let wanted = then.take_while(|event| event.step <= step).count();
     let lacks = |session: &Session| session.trace().between(time, time.after(1)).count() < wanted;
     while lacks(session) && session.world().next_time().is_some_and(|next| next <= time) {
@@ -133,10 +133,10 @@ fn reach(session: &mut Session, other: &Session, Position { step, time }: Positi
 
 impl Difference {
     fn between(with: &Session, without: &Session, stop: Position) -> Option<Difference> {
-        let one: Vec<&TraceEvent> = { with.whole_trace().iter() }
+        let one: Vec<&TraceEvent> = { with.branch_trace().iter() }
             .take_while(|event| event.step <= stop.step)
             .collect();
-        let other: Vec<&TraceEvent> = without.whole_trace().iter().collect();
+        let other: Vec<&TraceEvent> = without.branch_trace().iter().collect();
         let pairs = one.iter().zip(&other);
         let same = pairs
             .take_while(|(one, other)| (one.time, &one.fact) == (other.time, &other.fact))
@@ -162,7 +162,7 @@ impl Difference {
         let last = self
             .facts
             .checked_sub(1)
-            .and_then(|last| session.whole_trace().get(last));
+            .and_then(|last| session.branch_trace().get(last));
         match last.map_or((0, SimTime::ZERO), |last| (last.step, last.time)) {
             (step, time) if time == self.time => session.seek_step(step),
             _ => session.seek(SimTime(self.time.0 - 1)),

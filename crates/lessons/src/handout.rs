@@ -1,7 +1,7 @@
 //! Links that hold a whole lesson: `#l=…`. They need no file on a server. `docs/lessons.md` describes the format.
 
 use quorum_base::{Localize, Phrase, impl_localized_display, phrase};
-use quorum_timeline::{MAX_LINK, OpenError, letters};
+use quorum_timeline::{MAX_LINK, OpenError, link_codec};
 use thiserror::Error;
 use xxhash_rust::xxh3::xxh3_64;
 
@@ -77,7 +77,7 @@ impl Handout {
     }
 
     fn read(written: &str) -> Result<Handout, HandoutError> {
-        let body = letters::read(written).map_err(|error| match error {
+        let body = link_codec::read(written).map_err(|error| match error {
             OpenError::Newer(_) => HandoutError::Newer,
             _ => HandoutError::Damaged,
         })?;
@@ -104,7 +104,7 @@ impl Handout {
 
     /// The end of a link that holds the lesson: `#l=…`. Other programs may refuse to pass it on if it is too long.
     pub fn to_link(&self) -> String {
-        format!("#{LINK_KEY}{}", letters::write(self.body().as_bytes()))
+        format!("#{LINK_KEY}{}", link_codec::write(self.body().as_bytes()))
     }
 
     /// A name for a lesson that has no address. Stored progress and proofs use it. It is made from the text, so other

@@ -2,7 +2,7 @@
 //! describes the format.
 
 use super::proof::{Proof, ProofError, escaped, field, tidy};
-use quorum_timeline::{MAX_LINK, OpenError, Saved, letters};
+use quorum_timeline::{MAX_LINK, OpenError, Saved, link_codec};
 use std::collections::BTreeMap;
 
 /// The longest explanation, in characters.
@@ -67,7 +67,7 @@ impl Homework {
         });
         let body = runs.chain(explanations).collect::<Vec<_>>().join("\0");
         let (by, lesson) = (escaped(&tidy(&self.by)), escaped(&self.lesson));
-        let body = letters::write(body.as_bytes());
+        let body = link_codec::write(body.as_bytes());
         format!("#by={by}&lesson={lesson}&{LINK_KEY}={body}")
     }
 
@@ -90,7 +90,7 @@ impl Homework {
         let Some(body) = field(link, LINK_KEY) else {
             return Proof::from_link(link).map(Homework::from);
         };
-        let body = String::from_utf8(letters::read(&body)?).map_err(|_| OpenError::Damaged)?;
+        let body = String::from_utf8(link_codec::read(&body)?).map_err(|_| OpenError::Damaged)?;
         let mut homework = Homework {
             lesson: field(link, "lesson").ok_or(ProofError::NoTask)?,
             by: Homework::named_in(link),
@@ -122,7 +122,7 @@ impl From<Proof> for Homework {
         Homework {
             lesson: proof.lesson,
             by: proof.by,
-            runs: [(proof.step, proof.run.to_code())].into(),
+            runs: [(proof.step, proof.run.to_base64url())].into(),
             explanations: BTreeMap::new(),
         }
     }

@@ -206,7 +206,7 @@ impl Proof {
 
         let mut session = self.run.clone().replay()?;
         let recording = session.recording();
-        if !recording.is_like(&own.recording(), *from) {
+        if !recording.is_same_until(&own.recording(), *from) {
             return Err(ProofError::OtherRun);
         }
         session.seek_position(*from);

@@ -2,7 +2,7 @@
 
 use super::lesson::Goal;
 use quorum_script::Names;
-use quorum_timeline::{BranchId, Moment, Position, Session, Trail};
+use quorum_timeline::{BranchId, Moment, Position, Session, TraceCursor};
 
 /// Sees every step of a learner's run once, also those that pass between two frames.
 ///
@@ -11,9 +11,9 @@ use quorum_timeline::{BranchId, Moment, Position, Session, Trail};
 #[derive(Clone, Debug)]
 pub(super) struct Watch {
     /// The run at the beginning of the task.
-    begin: Trail,
+    begin: TraceCursor,
     /// How far the run has been looked at, and on which branch.
-    seen: (BranchId, Trail),
+    seen: (BranchId, TraceCursor),
     /// How many goals were reached until there.
     reached: usize,
 }
@@ -21,7 +21,7 @@ pub(super) struct Watch {
 impl Watch {
     /// Watches from the playhead on.
     pub(super) fn new(session: &Session) -> Watch {
-        let begin = session.trail();
+        let begin = session.trace_cursor();
         Watch {
             seen: (session.current_branch(), begin.clone()),
             begin,
@@ -58,7 +58,7 @@ impl Watch {
                 last = Some(moment.position());
             }
         };
-        session.follow(&mut self.seen.1, &mut see);
+        session.advance_cursor(&mut self.seen.1, &mut see);
         // Nothing may have happened, or only time have passed.
         see(session.moment());
         last
@@ -66,6 +66,6 @@ impl Watch {
 
     /// Goes on with the same run on the branch to which it has just been copied.
     pub(super) fn follow(&mut self, session: &Session) {
-        self.seen = (session.current_branch(), session.trail());
+        self.seen = (session.current_branch(), session.trace_cursor());
     }
 }

@@ -11,9 +11,9 @@ use std::sync::Arc;
 
 /// An action that was done, and the position after it.
 #[derive(Clone, Debug)]
-pub(super) struct Done {
-    pub at: Position,
-    pub what: StoredAction,
+pub(super) struct ActionRecord {
+    pub position: Position,
+    pub action: StoredAction,
 }
 
 #[derive(Clone, Debug)]
@@ -23,21 +23,21 @@ pub(super) enum StoredAction {
     Other(Arc<Action>),
 }
 
-impl Done {
+impl ActionRecord {
     /// The whole action. `operations` are those at the end of the branch.
-    pub fn unfold(&self, operations: &Operations) -> RecordedAction {
-        let action = match &self.what {
+    pub fn to_recorded(&self, operations: &Operations) -> RecordedAction {
+        let action = match &self.action {
             StoredAction::Other(action) => (**action).clone(),
-            StoredAction::Request(place) => {
-                let asked = &operations[*place];
+            StoredAction::Request(index) => {
+                let operation = &operations[*index];
                 Action::Request {
-                    client: asked.client,
-                    member: asked.member,
-                    request: asked.request().expect("it was a request").clone(),
+                    client: operation.client,
+                    member: operation.member,
+                    request: operation.request().expect("it was a request").clone(),
                 }
             }
         };
-        let Position { step, time } = self.at;
+        let Position { step, time } = self.position;
         RecordedAction { step, time, action }
     }
 }

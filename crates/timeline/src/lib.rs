@@ -3,10 +3,9 @@
 
 mod actions;
 mod certainty;
-mod chronicle;
+mod deprecated;
 mod hash;
 mod history;
-mod landmark;
 mod position;
 mod recording;
 mod replay;
@@ -14,29 +13,35 @@ mod run_state;
 mod saved;
 mod segment;
 mod session;
+mod step_filter;
+mod summary;
 mod trace;
 mod wire;
 
-pub use certainty::{Certain, Certainty};
-#[expect(deprecated, reason = "a released name")]
-pub use chronicle::Vacancy;
-pub use chronicle::{
-    Absence, Chronicle, Cut, Fate, Happening, Height, Lane, Mark, Outage, Request, RequestEnd,
-    RequestKind, Sign, Standing, Stretch, Waits,
-};
+pub use certainty::{CertainEntry, Certainty};
 pub use hash::trace_hash;
-pub use landmark::Landmark;
 pub use position::Position;
 pub use recording::{RecordedAction, Recording};
 pub use replay::{
     MAX_ACTIONS, MAX_BRANCHES, MAX_STEPS, MAX_TIME, Progress, Replay, ReplayError, Replayer,
 };
 pub use run_state::Operations;
-pub use run_state::note;
+pub use run_state::update_operations;
 pub use saved::{Saved, SavedBranch};
 pub use session::{
-    Aspect, BranchError, BranchId, BranchInfo, Comparison, Difference, Moment, Session, Trail,
+    BranchError, BranchId, BranchInfo, Comparison, Difference, MemberAttribute, Moment, Session,
+    TraceCursor,
+};
+pub use step_filter::StepFilter;
+#[expect(deprecated, reason = "a released name")]
+pub use summary::Vacancy;
+pub use summary::{
+    EntryOutcome, LatencyBucket, LatencyDistribution, Marker, MarkerKind, MemberStatus,
+    MemberTimeline, Outage, PartitionInterval, RemovalInterval, Request, RequestClass, RequestEnd,
+    RequestKind, RunSummary, StatusInterval,
 };
 pub use trace::Trace;
-pub use wire::letters;
+pub use wire::link_codec;
 pub use wire::{FILE_ENDING, FORMAT_VERSION, MAX_LINK, MAX_TEXT, OpenError, is_recording};
+
+pub use deprecated::*;

@@ -27,7 +27,7 @@ impl Position {
     }
 
     /// The position after the step of a fact.
-    pub(super) fn after(event: &TraceEvent) -> Position {
+    pub(super) fn after_event(event: &TraceEvent) -> Position {
         Position {
             step: event.step,
             time: event.time,

@@ -17,7 +17,7 @@ pub struct Recording {
 
 impl Recording {
     /// Returns whether both runs reach `until` and are the same up to there.
-    pub fn is_like(&self, other: &Recording, until: Position) -> bool {
+    pub fn is_same_until(&self, other: &Recording, until: Position) -> bool {
         let before = |recording: &Recording| {
             let actions = recording.actions.iter();
             actions
@@ -31,7 +31,7 @@ impl Recording {
     }
 
     /// The same run, cut off at `end`, which must not be after its end.
-    pub fn until(mut self, end: Position) -> Recording {
+    pub fn truncated_to(mut self, end: Position) -> Recording {
         self.actions.retain(|action| action.step <= end.step);
         self.end = end;
         self
@@ -50,7 +50,7 @@ pub struct RecordedAction {
 
 impl RecordedAction {
     /// The position right before the action.
-    pub(super) fn before(&self) -> Position {
+    pub(super) fn position_before(&self) -> Position {
         Position {
             step: self.step - 1,
             time: self.time,

@@ -80,9 +80,9 @@ pub struct Replayer {
     saved: Saved,
     session: Session,
     /// The branches that were opened so far, in the order of the saved ones.
-    ids: Vec<BranchId>,
+    branch_ids: Vec<BranchId>,
     /// The number of actions done on the last of these branches.
-    actions: usize,
+    applied_actions: usize,
     progress: Progress,
 }
 
@@ -136,7 +136,7 @@ impl Saved {
         if self.branches[0].fork != Position::START {
             return Err(self.branches[0].fork.into());
         }
-        let steps = self.steps();
+        let steps = self.total_steps();
         if steps > MAX_STEPS {
             return Err(ReplayError::TooManySteps(steps));
         }
@@ -144,14 +144,14 @@ impl Saved {
     }
 
     /// The number of steps of all branches, each counted from its fork.
-    fn steps(&self) -> u64 {
-        let steps = self.branches.iter().map(SavedBranch::steps);
+    fn total_steps(&self) -> u64 {
+        let steps = self.branches.iter().map(SavedBranch::steps_since_fork);
         steps.fold(0, u64::saturating_add)
     }
 }
 
 impl SavedBranch {
-    fn steps(&self) -> u64 {
+    fn steps_since_fork(&self) -> u64 {
         self.end.step.saturating_sub(self.fork.step)
     }
 
@@ -159,11 +159,11 @@ impl SavedBranch {
     fn check(&self) -> Result<(), ReplayError> {
         let mut last = self.fork;
         for action in &self.actions {
-            let place = action.position();
-            if place.step <= last.step || place.time < last.time {
-                return Err(place.into());
+            let position = action.position();
+            if position.step <= last.step || position.time < last.time {
+                return Err(position.into());
             }
-            last = place;
+            last = position;
         }
         if self.end.step < last.step || self.end.time < last.time {
             return Err(self.end.into());
@@ -199,15 +199,15 @@ impl Replayer {
     pub fn new(saved: Saved) -> Result<Replayer, ReplayError> {
         saved.check()?;
         let session = Session::new(saved.options.clone(), saved.seed)?;
-        let total = saved.steps();
+        let total = saved.total_steps();
         let mut replayer = Replayer {
-            ids: vec![session.current_branch()],
+            branch_ids: vec![session.current_branch()],
             session,
-            actions: 0,
+            applied_actions: 0,
             progress: Progress { done: 0, total },
             saved,
         };
-        replayer.name()?;
+        replayer.restore_branch_name()?;
         Ok(replayer)
     }
 
@@ -222,22 +222,24 @@ impl Replayer {
     pub fn advance(mut self: Box<Self>, steps: u64) -> Result<Replay, ReplayError> {
         let mut budget = steps.max(1);
         loop {
-            let branch = &self.saved.branches[self.ids.len() - 1];
-            let action = branch.actions.get(self.actions).cloned();
-            let until = action.as_ref().map_or(branch.end, RecordedAction::before);
-            if !self.play(until, &mut budget)? {
+            let branch = &self.saved.branches[self.branch_ids.len() - 1];
+            let action = branch.actions.get(self.applied_actions).cloned();
+            let until = action
+                .as_ref()
+                .map_or(branch.end, RecordedAction::position_before);
+            if !self.run_until(until, &mut budget)? {
                 return Ok(Replay::Running(self));
             }
             match action {
-                Some(action) => self.act(action, &mut budget)?,
-                None if self.ids.len() == self.saved.branches.len() => return self.finish(),
-                None => self.open()?,
+                Some(action) => self.apply_action(action, &mut budget)?,
+                None if self.branch_ids.len() == self.saved.branches.len() => return self.finish(),
+                None => self.open_next_branch()?,
             }
         }
     }
 
     /// Runs events up to a position. Returns `false` if the budget is used up before.
-    fn play(&mut self, until: Position, budget: &mut u64) -> Result<bool, ReplayError> {
+    fn run_until(&mut self, until: Position, budget: &mut u64) -> Result<bool, ReplayError> {
         while self.session.steps() < until.step {
             if *budget == 0 {
                 return Ok(false);
@@ -247,7 +249,7 @@ impl Replayer {
                 return Err(until.into());
             }
             self.session.step();
-            self.count(budget);
+            self.count_step(budget);
         }
         if !self.session.wait_until(until.time) {
             return Err(until.into());
@@ -255,45 +257,50 @@ impl Replayer {
         Ok(true)
     }
 
-    fn act(&mut self, action: RecordedAction, budget: &mut u64) -> Result<(), ReplayError> {
+    fn apply_action(
+        &mut self,
+        action: RecordedAction,
+        budget: &mut u64,
+    ) -> Result<(), ReplayError> {
         let RecordedAction { step, action, .. } = action;
         self.session
             .act(action)
             .map_err(|error| ReplayError::Action { step, error })?;
-        self.actions += 1;
-        self.count(budget);
+        self.applied_actions += 1;
+        self.count_step(budget);
         Ok(())
     }
 
-    fn count(&mut self, budget: &mut u64) {
+    fn count_step(&mut self, budget: &mut u64) {
         self.progress.done += 1;
         *budget = budget.saturating_sub(1);
     }
 
-    fn open(&mut self) -> Result<(), ReplayError> {
-        let branch = &self.saved.branches[self.ids.len()];
+    fn open_next_branch(&mut self) -> Result<(), ReplayError> {
+        let branch = &self.saved.branches[self.branch_ids.len()];
         let parent = branch.parent.unwrap_or(0);
-        self.session.switch_branch(self.ids[parent])?;
+        self.session.switch_branch(self.branch_ids[parent])?;
         self.session.seek_position(branch.fork);
         if self.session.position() != branch.fork {
             return Err(branch.fork.into());
         }
         self.session.fork();
-        self.ids.push(self.session.current_branch());
-        self.actions = 0;
-        self.name()
+        self.branch_ids.push(self.session.current_branch());
+        self.applied_actions = 0;
+        self.restore_branch_name()
     }
 
     /// Gives the branch that was opened last its saved name.
-    fn name(&mut self) -> Result<(), ReplayError> {
-        let name = &self.saved.branches[self.ids.len() - 1].name;
+    fn restore_branch_name(&mut self) -> Result<(), ReplayError> {
+        let name = &self.saved.branches[self.branch_ids.len() - 1].name;
         let id = self.session.current_branch();
         Ok(self.session.rename_branch(id, name)?)
     }
 
     fn finish(mut self: Box<Self>) -> Result<Replay, ReplayError> {
         let playhead = self.saved.playhead;
-        self.session.switch_branch(self.ids[self.saved.current])?;
+        self.session
+            .switch_branch(self.branch_ids[self.saved.current])?;
         self.session.seek_position(playhead);
         if self.session.position() != playhead {
             return Err(playhead.into());

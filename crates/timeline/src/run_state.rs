@@ -1,6 +1,6 @@
 //! A world with its clients' operations and its checkers. It can be cloned cheaply at any moment.
 
-use super::certainty::{Certain, Certainty};
+use super::certainty::{CertainEntry, Certainty};
 use super::position::Position;
 use quorum_check::Checker;
 use quorum_cluster::{
@@ -19,15 +19,15 @@ pub(super) struct RunState {
     pub world: World,
     pub operations: Operations,
     pub checker: Checker,
-    certainty: Certainty,
+    certainty_tracker: Certainty,
     /// The entry that has become certain in the last step.
-    pub certain: Option<Certain>,
+    pub newly_certain: Option<CertainEntry>,
     /// What the checkers have found, oldest first.
     pub violations: Arc<Vec<Violation>>,
     /// The number of facts so far.
-    pub facts: usize,
+    pub event_count: usize,
     /// A buffer that is reused: empty between steps.
-    news: Vec<TraceEvent>,
+    event_buffer: Vec<TraceEvent>,
 }
 
 impl RunState {
@@ -35,19 +35,19 @@ impl RunState {
     pub fn new(
         options: WorldOptions,
         seed: u64,
-        facts: &mut dyn FnMut(TraceEvent),
+        on_event: &mut dyn FnMut(TraceEvent),
     ) -> Result<RunState, WorldOptionsError> {
         let mut state = RunState {
             world: World::new(options, seed)?,
             operations: Operations::new_sync(),
             checker: Checker::default(),
-            certainty: Certainty::default(),
-            certain: None,
+            certainty_tracker: Certainty::default(),
+            newly_certain: None,
             violations: Arc::default(),
-            facts: 0,
-            news: Vec::new(),
+            event_count: 0,
+            event_buffer: Vec::new(),
         };
-        state.collect(facts);
+        state.process_step_events(on_event);
         Ok(state)
     }
 
@@ -56,40 +56,40 @@ impl RunState {
     }
 
     /// Runs the next event. Returns `false` if there is none.
-    pub fn step(&mut self, facts: &mut dyn FnMut(TraceEvent)) -> bool {
-        let happened = self.world.step();
-        self.collect(facts);
-        happened
+    pub fn step(&mut self, on_event: &mut dyn FnMut(TraceEvent)) -> bool {
+        let stepped = self.world.step();
+        self.process_step_events(on_event);
+        stepped
     }
 
-    pub fn apply(
+    pub fn apply_action(
         &mut self,
         action: Action,
-        facts: &mut dyn FnMut(TraceEvent),
+        on_event: &mut dyn FnMut(TraceEvent),
     ) -> Result<(), ActionError> {
         self.world.act(action)?;
-        self.collect(facts);
+        self.process_step_events(on_event);
         Ok(())
     }
 
     /// Passes the facts of the last step to the checkers, then these facts and any violations to
     /// `facts`.
-    fn collect(&mut self, facts: &mut dyn FnMut(TraceEvent)) {
-        let mut news = std::mem::take(&mut self.news);
-        self.world.swap_trace(&mut news);
-        let violations = self.checker.observe(&news, &self.world);
-        self.certain = self.certainty.observe(&news, &self.world);
-        self.facts += news.len() + violations.len();
-        for event in news.drain(..) {
-            note(&mut self.operations, &event);
-            facts(event);
+    fn process_step_events(&mut self, on_event: &mut dyn FnMut(TraceEvent)) {
+        let mut events = std::mem::take(&mut self.event_buffer);
+        self.world.swap_trace(&mut events);
+        let violations = self.checker.observe(&events, &self.world);
+        self.newly_certain = self.certainty_tracker.observe(&events, &self.world);
+        self.event_count += events.len() + violations.len();
+        for event in events.drain(..) {
+            update_operations(&mut self.operations, &event);
+            on_event(event);
         }
-        self.news = news;
+        self.event_buffer = events;
         if !violations.is_empty() {
             Arc::make_mut(&mut self.violations).extend_from_slice(&violations);
         }
         for violation in violations {
-            facts(TraceEvent {
+            on_event(TraceEvent {
                 time: self.world.now(),
                 step: self.world.steps(),
                 fact: TraceEventKind::Violated(Box::new(violation)),
@@ -100,7 +100,7 @@ impl RunState {
 
 /// Adds an operation when a client calls it, and its outcome when it returns. Ignores all other
 /// facts.
-pub fn note(operations: &mut Operations, event: &TraceEvent) {
+pub fn update_operations(operations: &mut Operations, event: &TraceEvent) {
     match &event.fact {
         TraceEventKind::Called {
             operation,
@@ -119,9 +119,9 @@ pub fn note(operations: &mut Operations, event: &TraceEvent) {
         TraceEventKind::Returned {
             operation, outcome, ..
         } => {
-            let place = usize::try_from(operation.0 - 1).unwrap_or(usize::MAX);
-            if let Some(ended) = operations.get_mut(place) {
-                ended.returned = Some((event.time, outcome.clone()));
+            let index = usize::try_from(operation.0 - 1).unwrap_or(usize::MAX);
+            if let Some(completed) = operations.get_mut(index) {
+                completed.returned = Some((event.time, outcome.clone()));
             }
         }
         _ => {}

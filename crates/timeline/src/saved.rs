@@ -52,13 +52,13 @@ impl Session {
     /// Saves all branches and the playhead, for a file or the browser's storage.
     pub fn save(&self) -> Saved {
         let infos: Vec<_> = self.branches().collect();
-        let place = |id: BranchId| infos.iter().position(|info| info.id == id);
+        let index_of = |id: BranchId| infos.iter().position(|info| info.id == id);
         let branches = infos.iter().filter_map(|info| {
-            let history = self.history_of(info.id).ok()?;
-            let before = history.actions_until(info.fork.step);
+            let history = self.branch_history(info.id).ok()?;
+            let before = history.count_actions_until(info.fork.step);
             Some(SavedBranch {
                 name: info.name.clone(),
-                parent: info.parent.and_then(place),
+                parent: info.parent.and_then(index_of),
                 fork: info.fork,
                 actions: history.actions_from(before).collect(),
                 end: info.end,
@@ -68,7 +68,7 @@ impl Session {
             options: self.options().clone(),
             seed: self.seed(),
             branches: branches.collect(),
-            current: place(self.current_branch()).unwrap_or(0),
+            current: index_of(self.current_branch()).unwrap_or(0),
             playhead: self.position(),
         }
     }

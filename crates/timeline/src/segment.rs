@@ -10,80 +10,81 @@
 //! from the end of the run, the longer they get. So the number of checkpoints grows only with the logarithm of the
 //! run's length.
 
-use super::landmark::LandmarkSet;
 use super::position::Position;
 use super::run_state::RunState;
+use super::step_filter::StepFilterSet;
 use quorum_cluster::TraceEvent;
 use std::sync::{Arc, OnceLock};
 
 /// The length of a new segment, in steps.
-const SPACING: u64 = 2_500;
+const NEW_SEGMENT_STEPS: u64 = 2_500;
 
 /// A new segment may be longer by this many steps, to end at a moment at which a checkpoint is cheap: when all members
 /// have applied the same entries.
-const PATIENCE_STEPS: u64 = 300;
+const MAX_EXTRA_STEPS: u64 = 300;
 
 /// The number of latest segments whose facts are cached. They should include what the page shows all the time, as any
 /// other segment has to be replayed in full to get its facts.
-pub(super) const AT_HAND: usize = 4;
+pub(super) const CACHED_SEGMENTS: usize = 4;
 
 /// The length that older segments may always have, in steps. It limits how many steps must be replayed to reach a
 /// moment near the end of the run.
-pub(super) const LENGTH: u64 = 4 * (SPACING + PATIENCE_STEPS);
+pub(super) const MERGED_SEGMENT_STEPS: u64 = 4 * (NEW_SEGMENT_STEPS + MAX_EXTRA_STEPS);
 
 /// A segment may also be as long as the distance from its start to the end of the run, divided by this. So the first
 /// segments get longer after about twenty minutes of a busy cluster.
-pub(super) const FINE: u64 = 60;
+pub(super) const AGE_TO_LENGTH_RATIO: u64 = 60;
 
 #[derive(Clone, Debug)]
 pub(super) struct Segment {
     /// The checkpoint: the run at the start of the segment.
-    pub start: Arc<RunState>,
+    pub checkpoint: Arc<RunState>,
     /// The landmarks among its steps; empty until the segment has ended.
-    pub landmarks: LandmarkSet,
+    pub matched_filters: StepFilterSet,
     /// The facts, if the segment has ended and they are cached.
-    pub facts: OnceLock<Arc<[TraceEvent]>>,
+    pub cached_events: OnceLock<Arc<[TraceEvent]>>,
 }
 
 impl Segment {
-    pub fn new(start: &RunState) -> Segment {
+    pub fn new(checkpoint: &RunState) -> Segment {
         Segment {
-            start: Arc::new(start.clone()),
-            landmarks: LandmarkSet::default(),
-            facts: OnceLock::new(),
+            checkpoint: Arc::new(checkpoint.clone()),
+            matched_filters: StepFilterSet::default(),
+            cached_events: OnceLock::new(),
         }
     }
 
     /// The position at which the segment starts.
-    pub fn position(&self) -> Position {
-        self.start.position()
+    pub fn start_position(&self) -> Position {
+        self.checkpoint.position()
     }
 
     /// Returns whether the segment is long enough to end at `now`, the end of the run. It may get a bit longer, until a
     /// moment at which a checkpoint is cheap.
-    pub fn is_full(&self, now: &RunState) -> bool {
-        let steps = now.position().step - self.position().step;
-        steps >= SPACING && (now.world.is_converged() || steps >= SPACING + PATIENCE_STEPS)
+    pub fn is_full(&self, head: &RunState) -> bool {
+        let steps = head.position().step - self.start_position().step;
+        steps >= NEW_SEGMENT_STEPS
+            && (head.world.is_converged() || steps >= NEW_SEGMENT_STEPS + MAX_EXTRA_STEPS)
     }
 }
 
 /// Merges segments that are shorter than they need to be at their distance from the end of the run. The last segment,
 /// which has not ended, and those with cached facts stay as they are.
-pub(super) fn thin(segments: &mut Vec<Segment>) {
-    let Some(end) = segments.last().map(|last| last.position().step) else {
+pub(super) fn merge_old_segments(segments: &mut Vec<Segment>) {
+    let Some(end) = segments.last().map(|last| last.start_position().step) else {
         return;
     };
-    let mut place = 1;
-    while place + AT_HAND + 1 < segments.len() {
-        let before = segments[place - 1].position().step;
-        let after = segments[place + 1].position().step;
-        if after - before > LENGTH.max((end - before) / FINE) {
-            place += 1;
+    let mut index = 1;
+    while index + CACHED_SEGMENTS + 1 < segments.len() {
+        let before = segments[index - 1].start_position().step;
+        let after = segments[index + 1].start_position().step;
+        if after - before > MERGED_SEGMENT_STEPS.max((end - before) / AGE_TO_LENGTH_RATIO) {
+            index += 1;
             continue;
         }
-        let joined = segments.remove(place);
-        let before = &mut segments[place - 1];
-        before.landmarks = before.landmarks.and(joined.landmarks);
-        before.facts = OnceLock::new();
+        let merged = segments.remove(index);
+        let before = &mut segments[index - 1];
+        before.matched_filters = before.matched_filters.union(merged.matched_filters);
+        before.cached_events = OnceLock::new();
     }
 }

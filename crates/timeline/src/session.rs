@@ -3,21 +3,21 @@
 mod branches;
 mod compare;
 mod moment;
-mod near;
+mod nearby_checkpoints;
 mod playhead;
 
 pub use branches::{BranchError, BranchId, BranchInfo};
-pub use compare::{Aspect, Comparison, Difference};
-pub use moment::{Moment, Trail};
+pub use compare::{Comparison, Difference, MemberAttribute};
+pub use moment::{Moment, TraceCursor};
 
-use super::chronicle::Chronicle;
-use super::history::{History, SeekTarget};
+use super::history::{BranchHistory, SeekTarget};
 use super::position::Position;
 use super::recording::Recording;
 use super::run_state::{Operations, RunState};
+use super::summary::RunSummary;
 use super::trace::Trace;
 use branches::Branches;
-use near::NearbyCheckpoints;
+use nearby_checkpoints::NearbyCheckpoints;
 use quorum_check::Checker;
 use quorum_cluster::{
     Action, ActionError, TraceEvent, Violation, World, WorldOptions, WorldOptionsError,
@@ -34,19 +34,19 @@ use quorum_sim::SimTime;
 pub struct Session {
     branches: Branches,
     /// The run at the playhead; `None` if the playhead is at the end of its branch.
-    past: Option<Past>,
-    near: NearbyCheckpoints,
+    rewound: Option<RewoundPlayhead>,
+    nearby_checkpoints: NearbyCheckpoints,
     edits: u64,
 }
 
 /// The playhead before the end of its branch.
 #[derive(Clone, Debug)]
-struct Past {
+struct RewoundPlayhead {
     state: RunState,
     /// The segment that the playhead is in.
-    segment: usize,
+    segment_index: usize,
     /// The facts of the segment up to the playhead; `None` if the branch has them cached.
-    facts: Option<Vec<TraceEvent>>,
+    segment_events: Option<Vec<TraceEvent>>,
 }
 
 impl Session {
@@ -59,15 +59,15 @@ impl Session {
     /// The options are invalid.
     pub fn new(options: WorldOptions, seed: u64) -> Result<Session, WorldOptionsError> {
         Ok(Session {
-            branches: Branches::new(History::new(options, seed)?),
-            past: None,
-            near: NearbyCheckpoints::default(),
+            branches: Branches::new(BranchHistory::new(options, seed)?),
+            rewound: None,
+            nearby_checkpoints: NearbyCheckpoints::default(),
             edits: 0,
         })
     }
 
     pub fn world(&self) -> &World {
-        &self.state().world
+        &self.playhead_state().world
     }
 
     pub fn options(&self) -> &WorldOptions {
@@ -91,7 +91,7 @@ impl Session {
 
     /// The position of the playhead.
     pub fn position(&self) -> Position {
-        self.state().position()
+        self.playhead_state().position()
     }
 
     /// The end of the current branch.
@@ -101,55 +101,59 @@ impl Session {
 
     /// Returns whether the playhead is at the end of its branch.
     pub fn is_live(&self) -> bool {
-        self.past.is_none()
+        self.rewound.is_none()
     }
 
     /// All facts before the playhead.
     pub fn trace(&self) -> Trace<'_> {
-        let window = self.past.as_ref().and_then(|past| {
-            let facts = past.facts.as_ref()?;
-            Some((past.segment, &facts[..]))
+        let window = self.rewound.as_ref().and_then(|rewound| {
+            let events = rewound.segment_events.as_ref()?;
+            Some((rewound.segment_index, &events[..]))
         });
-        Trace::new(self.history(), self.state().facts, window)
+        Trace::new(self.history(), self.playhead_state().event_count, window)
     }
 
     /// All facts of the current branch, including those after the playhead.
-    pub fn whole_trace(&self) -> Trace<'_> {
-        Trace::new(self.history(), self.history().head().facts, None)
+    pub fn branch_trace(&self) -> Trace<'_> {
+        Trace::new(
+            self.history(),
+            self.history().head_state().event_count,
+            None,
+        )
     }
 
     /// The outline of the current branch, including what is after the playhead.
-    pub fn chronicle(&self) -> &Chronicle {
-        self.history().chronicle()
+    pub fn summary(&self) -> &RunSummary {
+        self.history().summary()
     }
 
     /// The hash of [`Session::trace`].
     pub fn trace_hash(&self) -> u64 {
-        self.history().hash(self.state().facts)
+        self.history().trace_hash(self.playhead_state().event_count)
     }
 
     /// The operations that clients called before the playhead, oldest first. The operation with the
     /// id `n` is the `n`th.
     pub fn operations(&self) -> &Operations {
-        &self.state().operations
+        &self.playhead_state().operations
     }
 
     /// All operations that clients called on the current branch, including those after the
     /// playhead.
-    pub fn whole_operations(&self) -> &Operations {
-        &self.history().head().operations
+    pub fn branch_operations(&self) -> &Operations {
+        &self.history().head_state().operations
     }
 
     /// The violations on the current branch that are reported in full, oldest first, including
     /// those after the playhead.
-    pub fn whole_violations(&self) -> &[Violation] {
-        &self.history().head().violations
+    pub fn branch_violations(&self) -> &[Violation] {
+        &self.history().head_state().violations
     }
 
     /// What the checkers have checked before the playhead. The violations that they found are in
     /// the trace, as [`Fact::Violated`](quorum_cluster::Fact::Violated).
     pub fn checker(&self) -> &Checker {
-        &self.state().checker
+        &self.playhead_state().checker
     }
 
     /// Everything that is needed to replay the current branch up to its end.
@@ -168,12 +172,12 @@ impl Session {
     /// # Errors
     /// The action is impossible now, and nothing has changed.
     pub fn act(&mut self, action: Action) -> Result<(), ActionError> {
-        match &self.past {
-            None => self.branches.history_mut().append(action)?,
+        match &self.rewound {
+            None => self.branches.current_history_mut().append_action(action)?,
             Some(_) => {
-                let mut history = self.history_until_here();
-                history.append(action)?;
-                self.open(history);
+                let mut history = self.history_until_playhead();
+                history.append_action(action)?;
+                self.open_branch(history);
             }
         }
         self.edits += 1;
@@ -189,11 +193,11 @@ impl Session {
     /// Moves the playhead to just after the next event. Returns `false` if there is none: nothing
     /// will happen until the user acts.
     pub fn step(&mut self) -> bool {
-        if self.past.is_some() {
+        if self.rewound.is_some() {
             self.seek_step(self.steps() + 1);
             return true;
         }
-        self.branches.history_mut().step()
+        self.branches.current_history_mut().step()
     }
 
     /// Moves the playhead forward by this many microseconds, and runs all events on the way.
@@ -203,13 +207,15 @@ impl Session {
 
     /// Like [`Session::advance`], but stops after `budget` steps. Returns whether the whole time
     /// has passed.
-    pub fn advance_within(&mut self, us: u64, budget: u64) -> bool {
+    pub fn advance_within(&mut self, us: u64, max_steps: u64) -> bool {
         let target = self.now().after(us);
-        if self.past.is_some() {
-            self.seek_within(target, budget);
+        if self.rewound.is_some() {
+            self.seek_within(target, max_steps);
         }
         if self.is_live() && self.now() < target {
-            self.branches.history_mut().advance_to(target, budget);
+            self.branches
+                .current_history_mut()
+                .advance_to(target, max_steps);
         }
         self.now() >= target
     }
@@ -217,39 +223,39 @@ impl Session {
     /// Opens a branch at the playhead and makes it the current one. The old branch keeps what
     /// happened after the playhead.
     pub fn fork(&mut self) {
-        self.open(self.history_until_here());
+        self.open_branch(self.history_until_playhead());
     }
 
     /// The history of the current branch up to the playhead.
-    fn history_until_here(&self) -> History {
-        let (history, state) = (self.history(), self.state().clone());
+    fn history_until_playhead(&self) -> BranchHistory {
+        let (history, state) = (self.history(), self.playhead_state().clone());
         let segment = history.segment_at(SeekTarget::Step(state.position().step));
-        let facts = self.trace().from_position(history.first_fact(segment));
-        history.until(state, facts.cloned().collect())
+        let events = self.trace().iter_from(history.first_event_index(segment));
+        history.truncated_to(state, events.cloned().collect())
     }
 
     /// Adds a branch that was forked at the playhead, and moves the playhead to its end.
-    fn open(&mut self, history: History) {
+    fn open_branch(&mut self, history: BranchHistory) {
         let fork = self.position();
         self.edits += 1;
-        self.branches.open(history, fork);
-        self.near.forget_after(fork.step);
-        self.past = None;
+        self.branches.add_fork(history, fork);
+        self.nearby_checkpoints.discard_after(fork.step);
+        self.rewound = None;
     }
 
     /// Moves the clock at the end of the branch to `time` without running events. Returns `false`,
     /// and changes nothing, if an event is due before, if that time is over, or if the playhead is
     /// not at the end.
     pub(super) fn wait_until(&mut self, time: SimTime) -> bool {
-        self.is_live() && self.branches.history_mut().wait_until(time)
+        self.is_live() && self.branches.current_history_mut().wait_until(time)
     }
 
-    fn history(&self) -> &History {
-        self.branches.history()
+    fn history(&self) -> &BranchHistory {
+        self.branches.current_history()
     }
 
-    fn state(&self) -> &RunState {
-        let past = self.past.as_ref().map(|past| &past.state);
-        past.unwrap_or_else(|| self.history().head())
+    fn playhead_state(&self) -> &RunState {
+        let rewound = self.rewound.as_ref().map(|rewound| &rewound.state);
+        rewound.unwrap_or_else(|| self.history().head_state())
     }
 }

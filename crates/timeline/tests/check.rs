@@ -23,16 +23,16 @@ fn violations(session: &Session) -> Vec<&Violation> {
 }
 
 /// Clients write and read through all members while members crash and the network is partitioned.
-fn rough_day(session: &mut Session) {
+fn run_workload_with_faults(session: &mut Session) {
     let members: Vec<NodeId> = session.options().member_ids().collect();
     for round in 0..30 {
         let member = members[round % members.len()];
         if round % 10 == 0 {
-            watch(session, &members);
+            start_watch(session, &members);
         }
         for _ in 0..4 {
             for (client, member) in (0..).zip(&members) {
-                put(session, client, *member);
+                put_and_get(session, client, *member);
             }
             session.advance(SECOND / 20);
         }
@@ -55,7 +55,7 @@ fn rough_day(session: &mut Session) {
 }
 
 /// The last client watches the key from revision 1.
-fn watch(session: &mut Session, members: &[NodeId]) {
+fn start_watch(session: &mut Session, members: &[NodeId]) {
     let request = WatchRequest {
         key: "name".into(),
         start_revision: 1,
@@ -67,28 +67,28 @@ fn watch(session: &mut Session, members: &[NodeId]) {
     run(session, ClientId(ClientId::COUNT - 1), program);
 }
 
-fn put(session: &mut Session, client: u8, member: NodeId) {
+fn put_and_get(session: &mut Session, client: u8, member: NodeId) {
     let request = Request::put("name", format!("{client} {}", session.steps()));
     let range = Request::get("name", false);
     let stale = Request::get("name", true);
     for request in [request, range, stale] {
         let client = ClientId(client);
-        let asked = session.act(Action::Request {
+        let result = session.act(Action::Request {
             client,
             member,
             request,
         });
-        asked.expect("members exist");
+        result.expect("members exist");
     }
 }
 
 #[test]
-fn with_all_rules_nothing_is_violated_and_everything_is_checked() {
+fn all_properties_are_checked_and_hold_with_all_rules() {
     let mut checked = [0; Property::ALL.len()];
     for seed in 0..6 {
         for members in [3, 5] {
             let mut session = session(members, seed);
-            rough_day(&mut session);
+            run_workload_with_faults(&mut session);
             assert_eq!(violations(&session), Vec::<&Violation>::new());
             for (sum, property) in checked.iter_mut().zip(Property::ALL) {
                 *sum += session.checker().count(property).checked;
@@ -99,10 +99,10 @@ fn with_all_rules_nothing_is_violated_and_everything_is_checked() {
 }
 
 #[test]
-fn without_a_majority_two_leaders_are_found_and_the_run_goes_on() {
+fn disabled_majority_quorum_violates_election_safety() {
     let found = (50..80).find_map(|seed| {
         let mut session = session_without(Rule::MajorityQuorum, 4, seed);
-        rough_day(&mut session);
+        run_workload_with_faults(&mut session);
         let safety = |found: &&Violation| found.property == Property::ElectionSafety;
         let violation = violations(&session).into_iter().find(safety)?.clone();
         Some((session, violation))
@@ -110,13 +110,13 @@ fn without_a_majority_two_leaders_are_found_and_the_run_goes_on() {
     let (session, violation) = found.expect("four members elect two leaders in one term");
     assert!(violation.later.step < session.steps(), "the run goes on");
     assert!(session.checker().is_violated(), "the verdict stays");
-    let told = session.trace().iter().find(|event| match &event.fact {
+    let reported = session.trace().iter().find(|event| match &event.fact {
         TraceEventKind::Violated(found) => **found == violation,
         _ => false,
     });
-    let told = told.expect("a violation is an event of the trace");
+    let reported = reported.expect("a violation is an event of the trace");
     assert_eq!(
-        (told.step, told.time),
+        (reported.step, reported.time),
         (violation.later.step, violation.later.time)
     );
 }
@@ -124,10 +124,10 @@ fn without_a_majority_two_leaders_are_found_and_the_run_goes_on() {
 /// In etcd, one transaction may put a key and delete a range that contains it. So a key may change
 /// twice in one revision.
 #[test]
-fn a_key_that_changes_twice_in_one_revision_violates_nothing() {
+fn key_changed_twice_in_one_revision_is_no_violation() {
     let mut session = cluster(3, 1);
     let members: Vec<NodeId> = session.options().member_ids().collect();
-    watch(&mut session, &members);
+    start_watch(&mut session, &members);
     let put = |value: &'static str| {
         RequestOp::Put(PutRequest {
             key: "name".into(),
@@ -157,17 +157,17 @@ fn a_key_that_changes_twice_in_one_revision_violates_nothing() {
         let (client, member) = (ClientId(client), members[usize::from(client % 3)]);
         let gets = [Request::get("name", false), Request::get("name", true)];
         for request in [request].into_iter().chain(gets) {
-            let asked = Action::Request {
+            let action = Action::Request {
                 client,
                 member,
                 request,
             };
-            session.act(asked).unwrap();
+            session.act(action).unwrap();
             session.advance(SECOND);
         }
     }
     for revision in 1..=6 {
-        let asked = Action::Request {
+        let action = Action::Request {
             client: ClientId(0),
             member: members[0],
             request: Request::Range(RangeRequest {
@@ -176,13 +176,13 @@ fn a_key_that_changes_twice_in_one_revision_violates_nothing() {
                 ..RangeRequest::default()
             }),
         };
-        session.act(asked).unwrap();
+        session.act(action).unwrap();
         session.advance(SECOND);
     }
     let _ = session.act(Action::Crash { member: members[1] });
     session.advance(SECOND);
     session.act(Action::Restart { member: members[1] }).unwrap();
-    watch(&mut session, &members);
+    start_watch(&mut session, &members);
     session.advance(2 * SECOND);
     assert!(
         violations(&session).is_empty(),

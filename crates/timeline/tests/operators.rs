@@ -13,40 +13,40 @@ use quorum_cluster::{
 use quorum_raft::NodeId;
 use quorum_timeline::Session;
 
-fn copy(session: &mut Session, from: &str, to: &str) {
+fn copy_data_dir(session: &mut Session, from: &str, to: &str) {
     let (from, to) = (from.to_owned(), to.to_owned());
     let change = Box::new(DataChange::Copy(DataCopy { from, to }));
     act(session, Action::Data { change });
 }
 
-fn directory(session: &Session, id: NodeId) -> String {
+fn data_dir(session: &Session, id: NodeId) -> String {
     member(session, id).data_dir()
 }
 
 /// The value of `name` in the store of a member.
-fn value(session: &Session, id: NodeId) -> String {
+fn stored_value(session: &Session, id: NodeId) -> String {
     let server = member(session, id).server().expect("it runs");
     let found = server.store().get(b"name").expect("it was put");
     String::from_utf8_lossy(&found.value).into_owned()
 }
 
 #[test]
-fn who_is_asked_to_end_hands_over_first() {
+fn stopped_leader_transfers_leadership_first() {
     let mut session = cluster(3, 4);
-    let l = leader(&session);
-    put(&mut session, l, "joe");
-    act(&mut session, Action::Stop { member: l });
+    let leader_id = leader(&session);
+    put(&mut session, leader_id, "joe");
+    act(&mut session, Action::Stop { member: leader_id });
     session.advance(60 * MS);
-    assert!(member(&session, l).server().is_none());
+    assert!(member(&session, leader_id).server().is_none());
     // Sooner than any election timeout.
-    assert_ne!(leader(&session), l);
-    act(&mut session, Action::Restart { member: l });
+    assert_ne!(leader(&session), leader_id);
+    act(&mut session, Action::Restart { member: leader_id });
     session.advance(SECOND);
-    assert!(member(&session, l).server().is_some());
+    assert!(member(&session, leader_id).server().is_some());
 }
 
 #[test]
-fn the_survivor_goes_on_alone_and_the_others_join_anew() {
+fn force_new_cluster_keeps_data_and_accepts_new_members() {
     let mut session = cluster(3, 5);
     let (survivor, lost) = (leader(&session), followers(&session));
     put(&mut session, survivor, "joe");
@@ -70,7 +70,7 @@ fn the_survivor_goes_on_alone_and_the_others_join_anew() {
     );
     session.advance(SECOND);
     assert_eq!(leader(&session), survivor);
-    assert_eq!(value(&session, survivor), "joe");
+    assert_eq!(stored_value(&session, survivor), "joe");
     for id in lost {
         let new = NewMember {
             peer_urls: vec![default_peer_url(id)],
@@ -93,24 +93,24 @@ fn the_survivor_goes_on_alone_and_the_others_join_anew() {
         let (added, _) = session.world().unstarted_members()[0];
         act(&mut session, Action::Join { member: added });
         session.advance(2 * SECOND);
-        assert_eq!(value(&session, added), "joe");
+        assert_eq!(stored_value(&session, added), "joe");
     }
     // The replay is the same run.
-    let again = session.save().replay().unwrap();
-    assert_eq!(again.trace_hash(), session.trace_hash());
+    let replayed = session.save().replay().unwrap();
+    assert_eq!(replayed.trace_hash(), session.trace_hash());
 }
 
 #[test]
-fn two_old_disks_of_three_lose_what_was_confirmed_and_the_run_says_so() {
+fn two_stale_disks_of_three_lose_acknowledged_write() {
     let mut session = cluster(3, 6);
-    let (l, old) = (leader(&session), followers(&session));
-    put(&mut session, l, "joe");
+    let (leader_id, old) = (leader(&session), followers(&session));
+    put(&mut session, leader_id, "joe");
     session.advance(SECOND);
     for id in &old {
-        let from = directory(&session, *id);
-        copy(&mut session, &from, &format!("old-{id}"));
+        let from = data_dir(&session, *id);
+        copy_data_dir(&mut session, &from, &format!("old-{id}"));
     }
-    put(&mut session, l, "jane");
+    put(&mut session, leader_id, "jane");
     session.advance(SECOND);
     assert!(!session.checker().is_violated());
     for member in session
@@ -122,32 +122,32 @@ fn two_old_disks_of_three_lose_what_was_confirmed_and_the_run_says_so() {
         act(&mut session, Action::Crash { member });
     }
     for member in &old {
-        let to = directory(&session, *member);
-        copy(&mut session, &format!("old-{member}"), &to);
+        let to = data_dir(&session, *member);
+        copy_data_dir(&mut session, &format!("old-{member}"), &to);
         act(&mut session, Action::Restart { member: *member });
     }
     session.advance(2 * SECOND);
-    let l = leader(&session);
-    get(&mut session, l, false);
+    let leader_id = leader(&session);
+    get(&mut session, leader_id, false);
     session.advance(SECOND);
-    assert_eq!(value(&session, l), "joe");
-    put(&mut session, l, "ann");
+    assert_eq!(stored_value(&session, leader_id), "joe");
+    put(&mut session, leader_id, "ann");
     session.advance(SECOND);
     assert!(session.checker().is_violated(), "a confirmed write is gone");
 }
 
 /// A member that was down goes on alone, without what the others have confirmed meanwhile.
 #[test]
-fn what_a_forced_cluster_lacks_is_said_to_be_lost_by_that() {
+fn violation_names_force_new_cluster_as_cause() {
     let mut session = cluster(3, 6);
-    let (l, others) = (leader(&session), followers(&session));
+    let (leader_id, others) = (leader(&session), followers(&session));
     let survivor = others[0];
-    put(&mut session, l, "joe");
+    put(&mut session, leader_id, "joe");
     session.advance(SECOND);
     act(&mut session, Action::Crash { member: survivor });
-    put(&mut session, l, "jane");
+    put(&mut session, leader_id, "jane");
     session.advance(SECOND);
-    for member in [l, others[1]] {
+    for member in [leader_id, others[1]] {
         act(&mut session, Action::Crash { member });
     }
     let launch = Box::new(Launch {
@@ -157,27 +157,27 @@ fn what_a_forced_cluster_lacks_is_said_to_be_lost_by_that() {
     let machine = survivor;
     act(&mut session, Action::Launch { machine, launch });
     session.advance(SECOND);
-    assert_eq!(session.whole_violations(), []);
+    assert_eq!(session.branch_violations(), []);
     get(&mut session, survivor, false);
     session.advance(SECOND);
-    let violations = session.whole_violations();
+    let violations = session.branch_violations();
     assert!(!violations.is_empty(), "a confirmed write is gone");
     for violation in violations {
-        let said = violation.later.claim.to_string();
+        let message = violation.later.claim.to_string();
         let cause = " (an operator has used --force-new-cluster; as in real etcd, this discards writes that only the other members had)";
-        assert!(said.ends_with(cause), "{said}");
+        assert!(message.ends_with(cause), "{message}");
     }
 }
 
 #[test]
-fn what_cannot_be_restored_is_refused_and_nothing_has_changed() {
+fn invalid_restore_is_rejected_without_changes() {
     let mut session = cluster(3, 8);
     let before = session.world().data_dirs().len();
-    let usual = Launch::for_machine(NodeId(1), session.options());
+    let defaults = Launch::for_machine(NodeId(1), session.options());
     let good = Restore {
         directory: "new.etcd".to_owned(),
-        name: usual.name,
-        initial_cluster: usual.initial_cluster,
+        name: defaults.name,
+        initial_cluster: defaults.initial_cluster,
         ..Restore::default()
     };
     for bad in [
@@ -214,7 +214,7 @@ fn what_cannot_be_restored_is_refused_and_nothing_has_changed() {
 /// How locks are lost when a client's process is paused for long: it still believes that it holds the lock when another
 /// client has it.
 #[test]
-fn a_client_that_stands_still_loses_its_lock_and_does_not_notice() {
+fn paused_client_loses_lock_without_noticing() {
     let mut session = cluster(3, 9);
     let url = member(&session, leader(&session)).client_url().to_owned();
     let lock = Lock {
@@ -229,8 +229,8 @@ fn a_client_that_stands_still_loses_its_lock_and_does_not_notice() {
         ..Program::default()
     };
     let holds = |session: &Session, client: ClientId| {
-        let mut facts = session.whole_trace().iter();
-        facts.any(|event| match &event.fact {
+        let mut events = session.branch_trace().iter();
+        events.any(|event| match &event.fact {
             TraceEventKind::Ran {
                 client: other,
                 event,
@@ -262,40 +262,44 @@ fn a_client_that_stands_still_loses_its_lock_and_does_not_notice() {
     session.advance(SECOND);
     act(&mut session, signal(second, Signal::Kill));
     assert!(!session.world().has_process(second));
-    let again = session.save().replay().unwrap();
-    assert_eq!(again.trace_hash(), session.trace_hash());
+    let replayed = session.save().replay().unwrap();
+    assert_eq!(replayed.trace_hash(), session.trace_hash());
 }
 
 /// When a member's certificates expire, its connections continue until one side restarts.
 #[test]
-fn with_old_certificates_nobody_connects_any_more() {
+fn expired_certificates_block_new_connections() {
     let mut session = cluster(3, 10);
     let with_tls = |urls: Vec<String>| vec![urls[0].replace("http", "https")];
     for machine in [1, 2, 3].map(NodeId) {
         act(&mut session, Action::Crash { member: machine });
-        let usual = Launch::for_machine(machine, session.options());
+        let defaults = Launch::for_machine(machine, session.options());
         let launch = Box::new(Launch {
-            peer_urls: with_tls(usual.peer_urls),
-            client_urls: with_tls(usual.client_urls),
-            listen_client_urls: with_tls(usual.listen_client_urls),
+            peer_urls: with_tls(defaults.peer_urls),
+            client_urls: with_tls(defaults.client_urls),
+            listen_client_urls: with_tls(defaults.listen_client_urls),
             ..Launch::for_machine(machine, session.options())
         });
         act(&mut session, Action::Launch { machine, launch });
     }
     session.advance(2 * SECOND);
-    let (l, follower) = (leader(&session), followers(&session)[0]);
+    let (leader_id, follower) = (leader(&session), followers(&session)[0]);
     let expire = |expired| {
         let machine = follower.0;
         let change = Box::new(DataChange::Certificates(Certificates { machine, expired }));
         Action::Data { change }
     };
     act(&mut session, expire(true));
-    put(&mut session, l, "joe");
+    put(&mut session, leader_id, "joe");
     session.advance(SECOND);
-    assert_eq!(value(&session, follower), "joe", "the connection is older");
+    assert_eq!(
+        stored_value(&session, follower),
+        "joe",
+        "the connection is older"
+    );
     act(&mut session, Action::Crash { member: follower });
     act(&mut session, Action::Restart { member: follower });
-    put(&mut session, l, "ann");
+    put(&mut session, leader_id, "ann");
     session.advance(2 * SECOND);
     let store = member(&session, follower)
         .server()
@@ -308,18 +312,18 @@ fn with_old_certificates_nobody_connects_any_more() {
     assert!(session.act(expire(true)).is_err(), "they are old already");
     act(&mut session, expire(false));
     session.advance(2 * SECOND);
-    assert_eq!(value(&session, follower), "ann");
+    assert_eq!(stored_value(&session, follower), "ann");
 }
 
 /// etcd lets a member with an empty disk start again if it says that it joins an existing cluster, as the others know
 /// it. The checkers report what is lost by that.
 #[test]
-fn a_member_that_has_forgotten_what_it_promised_is_caught() {
+fn rejoining_with_wiped_disk_is_violation() {
     let mut session = cluster(3, 11);
-    let (l, others) = (leader(&session), followers(&session));
+    let (leader_id, others) = (leader(&session), followers(&session));
     let links = Links::Of(others[1]);
     act(&mut session, Action::CutLinks { links });
-    put(&mut session, l, "joe");
+    put(&mut session, leader_id, "joe");
     session.advance(SECOND);
     let machine = others[0];
     act(&mut session, Action::Crash { member: machine });
@@ -342,17 +346,17 @@ fn a_member_that_has_forgotten_what_it_promised_is_caught() {
 }
 
 /// What `etcdctl snapshot save` gets from a member.
-fn snapshot(session: &Session, id: NodeId) -> Bytes {
+fn save_snapshot(session: &Session, id: NodeId) -> Bytes {
     let server = member(session, id).server().expect("it runs");
     server.store().save()
 }
 
 /// Starts a new cluster on all machines, with empty disks or a snapshot that is restored.
-fn found(session: &mut Session, token: &str, snapshot: Option<Bytes>) {
+fn bootstrap_cluster(session: &mut Session, token: &str, snapshot: Option<Bytes>) {
     let machines: Vec<NodeId> = session.world().members().map(Member::id).collect();
     for member in &machines {
         act(session, Action::Crash { member: *member });
-        let change = Box::new(DataChange::Remove(directory(session, *member)));
+        let change = Box::new(DataChange::Remove(data_dir(session, *member)));
         act(session, Action::Data { change });
     }
     for machine in machines {
@@ -379,7 +383,7 @@ fn found(session: &mut Session, token: &str, snapshot: Option<Bytes>) {
 }
 
 #[test]
-fn after_a_restore_the_checks_name_it_as_the_cause() {
+fn violation_names_snapshot_restore_as_cause() {
     for (edition, token) in [(3, CLUSTER_TOKEN), (3, "etcd-cluster"), (2, CLUSTER_TOKEN)] {
         let options = WorldOptions {
             edition,
@@ -387,18 +391,18 @@ fn after_a_restore_the_checks_name_it_as_the_cause() {
         };
         let mut session = Session::new(options, 12).unwrap();
         session.advance(SECOND);
-        let l = leader(&session);
-        put(&mut session, l, "joe");
+        let leader_id = leader(&session);
+        put(&mut session, leader_id, "joe");
         session.advance(SECOND);
-        let snapshot = snapshot(&session, l);
-        put(&mut session, l, "jane");
+        let snapshot = save_snapshot(&session, leader_id);
+        put(&mut session, leader_id, "jane");
         session.advance(SECOND);
-        found(&mut session, token, Some(snapshot));
+        bootstrap_cluster(&mut session, token, Some(snapshot));
         assert!(!session.checker().is_violated(), "nobody has asked yet");
-        let l = leader(&session);
-        get(&mut session, l, false);
+        let leader_id = leader(&session);
+        get(&mut session, leader_id, false);
         session.advance(SECOND);
-        let found = session.whole_violations();
+        let found = session.branch_violations();
         let is_named = |found: &Violation| {
             found
                 .to_string()
@@ -414,79 +418,79 @@ fn after_a_restore_the_checks_name_it_as_the_cause() {
 
 /// Whoever restores a cluster in a paused run does that in no time, and heartbeats of the old leader are on their way.
 #[test]
-fn what_was_sent_to_a_process_does_not_reach_the_next_one() {
+fn messages_to_old_process_do_not_reach_new_one() {
     let mut session = cluster(3, 12);
-    let l = leader(&session);
-    put(&mut session, l, "joe");
+    let leader_id = leader(&session);
+    put(&mut session, leader_id, "joe");
     session.advance(SECOND);
-    let snapshot = snapshot(&session, l);
-    put(&mut session, l, "jane");
+    let snapshot = save_snapshot(&session, leader_id);
+    put(&mut session, leader_id, "jane");
     session.advance(SECOND);
     let from_leader = |session: &Session| {
         let mut flights = session.world().messages_in_flight();
-        flights.any(|(_, flight)| flight.from == Address::Member(l))
+        flights.any(|(_, flight)| flight.from == Address::Member(leader_id))
     };
     while !from_leader(&session) {
         session.step();
     }
-    found(&mut session, CLUSTER_TOKEN, Some(snapshot));
+    bootstrap_cluster(&mut session, CLUSTER_TOKEN, Some(snapshot));
     let mut members = session.world().members();
     assert!(members.all(|member| member.server().is_some()));
 }
 
 /// As in a cluster of kubeadm's, which takes the place of the one that a run begins with.
 #[test]
-fn a_restore_that_loses_nothing_violates_nothing() {
+fn lossless_restore_is_no_violation() {
     let mut session = Session::new(WorldOptions::with_members(3), 15).unwrap();
-    found(&mut session, "course", None);
-    let l = leader(&session);
-    put(&mut session, l, "joe");
+    bootstrap_cluster(&mut session, "course", None);
+    let leader_id = leader(&session);
+    put(&mut session, leader_id, "joe");
     session.advance(SECOND);
-    let snapshot = snapshot(&session, l);
-    found(&mut session, "restored", Some(snapshot));
-    let l = leader(&session);
-    let read = get(&mut session, l, false);
+    let snapshot = save_snapshot(&session, leader_id);
+    bootstrap_cluster(&mut session, "restored", Some(snapshot));
+    let leader_id = leader(&session);
+    let read = get(&mut session, leader_id, false);
     session.advance(SECOND);
     assert!(answered(&session, read));
-    assert_eq!(session.whole_violations(), []);
+    assert_eq!(session.branch_violations(), []);
 }
 
 /// etcd without flags founds a cluster of its own, and its members know nothing of the other one.
 #[test]
-fn a_cluster_that_is_founded_beside_another_is_not_compared_with_it() {
+fn separate_cluster_is_checked_independently() {
     let mut session = cluster(3, 13);
-    let (l, machine) = (leader(&session), followers(&session)[0]);
-    put(&mut session, l, "joe");
+    let (leader_id, machine) = (leader(&session), followers(&session)[0]);
+    put(&mut session, leader_id, "joe");
     session.advance(SECOND);
     act(&mut session, Action::Crash { member: machine });
-    let usual = Launch::for_machine(machine, session.options());
+    let defaults = Launch::for_machine(machine, session.options());
     let launch = Launch {
         data_dir: "default.etcd".to_owned(),
-        initial_cluster: format!("default={}", usual.peer_urls[0]),
-        peer_urls: usual.peer_urls.clone(),
+        initial_cluster: format!("default={}", defaults.peer_urls[0]),
+        peer_urls: defaults.peer_urls.clone(),
         ..Launch::default_flags()
     };
     let mut start = |launch: Launch, value| {
         let launch = Box::new(launch);
         act(&mut session, Action::Launch { machine, launch });
         session.advance(2 * SECOND);
-        assert_eq!(leader(&session), l);
+        assert_eq!(leader(&session), leader_id);
         assert_eq!(session.world().conf_state().voters.len(), 3);
-        for to in [machine, l] {
+        for to in [machine, leader_id] {
             put(&mut session, to, value);
             session.advance(SECOND);
             get(&mut session, to, false);
             session.advance(SECOND);
         }
-        assert_eq!(session.whole_violations(), []);
+        assert_eq!(session.branch_violations(), []);
         act(&mut session, Action::Crash { member: machine });
     };
     start(launch, "ann");
-    start(usual, "bob");
+    start(defaults, "bob");
 }
 
 #[test]
-fn an_added_member_has_the_name_that_it_was_added_with() {
+fn added_member_keeps_name_from_member_add() {
     let url = "http://127.0.0.1:42380";
     for (typed, name) in [
         (
@@ -532,8 +536,8 @@ fn an_added_member_has_the_name_that_it_was_added_with() {
         );
         act(&mut session, Action::Join { member: added });
         session.advance(SECOND);
-        let roster = session.world().membership();
-        assert_eq!(roster[3].1.name, name, "{roster:?}");
+        let membership = session.world().membership();
+        assert_eq!(membership[3].1.name, name, "{membership:?}");
         assert_eq!(member(&session, added).data_dir(), format!("{name}.etcd"));
     }
 }

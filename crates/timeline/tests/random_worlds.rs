@@ -17,37 +17,37 @@ use std::collections::BTreeMap;
 
 /// A random action or wait. Numbers are taken modulo the number of members, keys or clients.
 #[derive(Clone, Debug)]
-enum Deed {
+enum RandomAction {
     Put(u8, u8, u8),
     Get(u8, u8, bool),
     Delete(u8, u8),
     Crash(u8),
     Restart(u8),
-    Cut(u16),
-    CutInThree(u16, u16),
+    Partition(u16),
+    ThreeWayPartition(u16, u16),
     Heal,
-    TimeOut(u8),
-    Events(u8),
+    ElectionTimeout(u8),
+    RunSteps(u8),
     Wait(u32),
 }
 
-fn deed() -> impl Strategy<Value = Deed> {
+fn random_action() -> impl Strategy<Value = RandomAction> {
     prop_oneof![
-        4 => any::<(u8, u8, u8)>().prop_map(|(member, key, value)| Deed::Put(member, key, value)),
-        2 => any::<(u8, u8, bool)>().prop_map(|(member, key, local)| Deed::Get(member, key, local)),
-        1 => any::<(u8, u8)>().prop_map(|(member, key)| Deed::Delete(member, key)),
-        2 => any::<u8>().prop_map(Deed::Crash),
-        2 => any::<u8>().prop_map(Deed::Restart),
-        1 => any::<u16>().prop_map(Deed::Cut),
-        1 => any::<(u16, u16)>().prop_map(|(one, two)| Deed::CutInThree(one, two)),
-        2 => Just(Deed::Heal),
-        1 => any::<u8>().prop_map(Deed::TimeOut),
-        6 => any::<u8>().prop_map(Deed::Events),
-        3 => (0..400_000_u32).prop_map(Deed::Wait),
+        4 => any::<(u8, u8, u8)>().prop_map(|(member, key, value)| RandomAction::Put(member, key, value)),
+        2 => any::<(u8, u8, bool)>().prop_map(|(member, key, local)| RandomAction::Get(member, key, local)),
+        1 => any::<(u8, u8)>().prop_map(|(member, key)| RandomAction::Delete(member, key)),
+        2 => any::<u8>().prop_map(RandomAction::Crash),
+        2 => any::<u8>().prop_map(RandomAction::Restart),
+        1 => any::<u16>().prop_map(RandomAction::Partition),
+        1 => any::<(u16, u16)>().prop_map(|(one, two)| RandomAction::ThreeWayPartition(one, two)),
+        2 => Just(RandomAction::Heal),
+        1 => any::<u8>().prop_map(RandomAction::ElectionTimeout),
+        6 => any::<u8>().prop_map(RandomAction::RunSteps),
+        3 => (0..400_000_u32).prop_map(RandomAction::Wait),
     ]
 }
 
-fn options() -> impl Strategy<Value = WorldOptions> {
+fn random_options() -> impl Strategy<Value = WorldOptions> {
     let members = prop_oneof![1 => Just(1), 1 => Just(2), 4 => Just(3), 1 => Just(4), 4 => Just(5), 1 => Just(9)];
     let network = (0..20_000_u64, 0..40_000_u64);
     let disk = (0..20_000_u64, 0..20_000_u64);
@@ -63,9 +63,9 @@ fn options() -> impl Strategy<Value = WorldOptions> {
     })
 }
 
-impl Deed {
+impl RandomAction {
     /// The action on the world; `None` for a wait.
-    fn action(&self, members: u64) -> Option<Action> {
+    fn to_action(&self, members: u64) -> Option<Action> {
         let id = |number: u8| NodeId(u64::from(number) % members + 1);
         let key = |number: u8| Bytes::from(vec![b'a' + number % 3]);
         let client = |number: u8| ClientId(number % 4);
@@ -74,34 +74,34 @@ impl Deed {
             member,
             request,
         };
-        let side = |bits: u16, place: u16| -> Vec<NodeId> {
-            let inside = |id: &NodeId| (u64::from(bits) >> (id.0 + u64::from(place) - 1)) & 1 == 1;
+        let side = |bits: u16, shift: u16| -> Vec<NodeId> {
+            let inside = |id: &NodeId| (u64::from(bits) >> (id.0 + u64::from(shift) - 1)) & 1 == 1;
             (1..=members).map(NodeId).filter(inside).collect()
         };
         Some(match self {
-            Deed::Put(m, k, v) => {
+            RandomAction::Put(m, k, v) => {
                 let (key, value) = (key(*k), vec![*v]);
                 request(client(*v), id(*m), Request::put(key, value))
             }
-            Deed::Get(m, k, serializable) => {
+            RandomAction::Get(m, k, serializable) => {
                 let (key, serializable) = (key(*k), *serializable);
                 request(client(*k), id(*m), Request::get(key, serializable))
             }
-            Deed::Delete(m, k) => {
+            RandomAction::Delete(m, k) => {
                 let key = key(*k);
                 request(client(*m), id(*m), Request::delete(key))
             }
-            Deed::Crash(m) => Action::Crash { member: id(*m) },
-            Deed::Restart(m) => Action::Restart { member: id(*m) },
-            Deed::Cut(bits) => Action::Partition {
+            RandomAction::Crash(m) => Action::Crash { member: id(*m) },
+            RandomAction::Restart(m) => Action::Restart { member: id(*m) },
+            RandomAction::Partition(bits) => Action::Partition {
                 groups: vec![side(*bits, 0)],
             },
-            Deed::CutInThree(one, two) => Action::Partition {
+            RandomAction::ThreeWayPartition(one, two) => Action::Partition {
                 groups: vec![side(*one & !*two, 0), side(*two, 0)],
             },
-            Deed::Heal => Action::Heal,
-            Deed::TimeOut(m) => Action::TimeOutNow { member: id(*m) },
-            Deed::Events(_) | Deed::Wait(_) => return None,
+            RandomAction::Heal => Action::Heal,
+            RandomAction::ElectionTimeout(m) => Action::TimeOutNow { member: id(*m) },
+            RandomAction::RunSteps(_) | RandomAction::Wait(_) => return None,
         })
     }
 }
@@ -109,25 +109,25 @@ impl Deed {
 /// Panics when a safety property of Raft is violated. It only uses the trace and the members' logs,
 /// not the checkers.
 #[derive(Default)]
-struct Watch {
-    seen: usize,
+struct SafetyMonitor {
+    checked_events: usize,
     leaders: BTreeMap<Term, NodeId>,
     /// The votes that were granted: the voter and the term, and the candidate.
     votes: BTreeMap<(NodeId, Term), NodeId>,
     /// All entries that were committed on any member.
-    committed: Vec<Entry>,
+    committed_entries: Vec<Entry>,
     /// Up to which index each member's log has been compared with `committed`. Starts again at 0
     /// when the member restarts.
-    compared: BTreeMap<NodeId, Index>,
-    stores: BTreeMap<Index, Store>,
+    compared_index: BTreeMap<NodeId, Index>,
+    store_by_applied_index: BTreeMap<Index, Store>,
 }
 
-impl Watch {
-    fn look(&mut self, session: &Session) {
-        self.facts(session);
+impl SafetyMonitor {
+    fn check(&mut self, session: &Session) {
+        self.check_new_events(session);
         for member in session.world().members() {
             let Some(server) = member.server() else {
-                self.compared.remove(&member.id());
+                self.compared_index.remove(&member.id());
                 continue;
             };
             let node = server.node();
@@ -139,28 +139,32 @@ impl Watch {
                 node.applied_index() <= node.commit_index(),
                 "applies what is committed"
             );
-            let from = self.compared.get(&member.id()).copied().unwrap_or_default();
+            let from = self
+                .compared_index
+                .get(&member.id())
+                .copied()
+                .unwrap_or_default();
             assert!(
                 from <= node.commit_index(),
                 "the commit index never goes back"
             );
             for index in from.0 + 1..=node.commit_index().0 {
                 let entry = node.entry(Index(index)).expect("it is in the log");
-                let place = usize::try_from(index - 1).unwrap();
-                match self.committed.get(place) {
+                let slot = usize::try_from(index - 1).unwrap();
+                match self.committed_entries.get(slot) {
                     Some(known) => assert_eq!(entry, known, "one log (state machine safety)"),
-                    None => self.committed.push(entry.clone()),
+                    None => self.committed_entries.push(entry.clone()),
                 }
             }
-            self.compared.insert(member.id(), node.commit_index());
-            let known = self.stores.entry(node.applied_index());
+            self.compared_index.insert(member.id(), node.commit_index());
+            let known = self.store_by_applied_index.entry(node.applied_index());
             let store = known.or_insert_with(|| server.store().clone());
             assert_eq!(store, server.store(), "one store for one applied index");
         }
     }
 
-    fn facts(&mut self, session: &Session) {
-        for event in session.trace().from_position(self.seen) {
+    fn check_new_events(&mut self, session: &Session) {
+        for event in session.trace().iter_from(self.checked_events) {
             match &event.fact {
                 TraceEventKind::Learned {
                     member,
@@ -176,7 +180,7 @@ impl Watch {
                         first, *member,
                         "one leader in term {term} (election safety)"
                     );
-                    self.is_complete(session, *member);
+                    self.check_leader_completeness(session, *member);
                 }
                 TraceEventKind::Sent { packet, .. } => {
                     if let Packet::Raft(envelope) = &**packet
@@ -192,24 +196,28 @@ impl Watch {
                 _ => {}
             }
         }
-        self.seen = session.trace().len();
+        self.checked_events = session.trace().len();
     }
 
     /// Checks leader completeness: a new leader has all committed entries.
-    fn is_complete(&self, session: &Session, leader: NodeId) {
+    fn check_leader_completeness(&self, session: &Session, leader: NodeId) {
         let member = session.world().member(leader).expect("it exists");
         if let Some(server) = member.server() {
-            for entry in &self.committed {
-                let own = server.node().entry(entry.index);
-                assert_eq!(own, Some(entry), "the new leader has all committed entries");
+            for entry in &self.committed_entries {
+                let leader_entry = server.node().entry(entry.index);
+                assert_eq!(
+                    leader_entry,
+                    Some(entry),
+                    "the new leader has all committed entries"
+                );
             }
         }
     }
 }
 
 /// Does one deed, and checks the properties after every event.
-fn carry_out(session: &mut Session, watch: &mut Watch, deed: &Deed) {
-    if let Some(action) = deed.action(session.options().members as u64) {
+fn execute(session: &mut Session, monitor: &mut SafetyMonitor, step: &RandomAction) {
+    if let Some(action) = step.to_action(session.options().members as u64) {
         let before = (
             session.steps(),
             session.trace().len(),
@@ -224,37 +232,37 @@ fn carry_out(session: &mut Session, watch: &mut Watch, deed: &Deed) {
             assert_eq!(before, after, "a refused action changes nothing");
         }
     }
-    watch.look(session);
-    match deed {
-        Deed::Events(count) => {
+    monitor.check(session);
+    match step {
+        RandomAction::RunSteps(count) => {
             for _ in 0..*count {
                 session.step();
-                watch.look(session);
+                monitor.check(session);
             }
         }
-        Deed::Wait(us) => pass(session, watch, u64::from(*us)),
+        RandomAction::Wait(us) => advance(session, monitor, u64::from(*us)),
         _ => {}
     }
 }
 
-fn pass(session: &mut Session, watch: &mut Watch, us: u64) {
+fn advance(session: &mut Session, monitor: &mut SafetyMonitor, us: u64) {
     let end = session.now().after(us);
     while session.world().next_time().is_some_and(|next| next <= end) {
         session.step();
-        watch.look(session);
+        monitor.check(session);
     }
     session.advance(end.since(session.now()));
 }
 
 /// Repairs all faults and waits. Then there must be one leader, equal logs and stores, and no
 /// client that waits.
-fn mend(session: &mut Session, watch: &mut Watch) {
+fn heal_and_check_convergence(session: &mut Session, monitor: &mut SafetyMonitor) {
     let _ = session.act(Action::Heal);
     let all: Vec<NodeId> = session.world().members().map(|m| m.id()).collect();
     for member in all {
         let _ = session.act(Action::Restart { member });
     }
-    pass(session, watch, 10_000_000);
+    advance(session, monitor, 10_000_000);
     let put = Request::put("last", "word");
     let member = session
         .world()
@@ -267,7 +275,7 @@ fn mend(session: &mut Session, watch: &mut Watch) {
         request: put,
     };
     session.act(last).expect("a leader takes requests");
-    pass(session, watch, 3_000_000);
+    advance(session, monitor, 3_000_000);
     let (first, others) = {
         let mut servers = session
             .world()
@@ -294,7 +302,7 @@ fn mend(session: &mut Session, watch: &mut Watch) {
     );
 }
 
-fn config() -> ProptestConfig {
+fn proptest_config() -> ProptestConfig {
     let from_environment = ProptestConfig::default();
     let chosen = std::env::var_os("PROPTEST_RNG_SEED").is_some();
     ProptestConfig {
@@ -315,47 +323,47 @@ fn config() -> ProptestConfig {
 /// Checks the test itself: with a rule of Raft switched off, some random cluster violates a
 /// property.
 #[test]
-fn a_missing_rule_is_noticed() {
+fn disabled_rule_causes_violation() {
     use quorum_raft::rules::{Rule, Rules};
     for rule in [
         Rule::MajorityQuorum,
         Rule::OneVotePerTerm,
         Rule::UpToDateLog,
     ] {
-        let mut runner = TestRunner::new(config());
-        let strategy = (options(), any::<u64>(), vec(deed(), 1..60));
-        let broken = (0..400).any(|_| {
+        let mut runner = TestRunner::new(proptest_config());
+        let strategy = (random_options(), any::<u64>(), vec(random_action(), 1..60));
+        let violated = (0..400).any(|_| {
             let tree = strategy.new_tree(&mut runner).expect("there are worlds");
-            let (mut options, seed, deeds) = tree.current();
+            let (mut options, seed, steps) = tree.current();
             options.raft.rules = Rules::all().without(rule);
             let played = std::panic::catch_unwind(|| {
                 let mut session = Session::new(options, seed).unwrap();
-                let mut watch = Watch::default();
-                for deed in &deeds {
-                    carry_out(&mut session, &mut watch, deed);
+                let mut monitor = SafetyMonitor::default();
+                for step in &steps {
+                    execute(&mut session, &mut monitor, step);
                 }
             });
             played.is_err()
         });
-        assert!(broken, "nobody misses {rule:?}");
+        assert!(violated, "nobody misses {rule:?}");
     }
 }
 
 proptest! {
-    #![proptest_config(config())]
+    #![proptest_config(proptest_config())]
 
     #[test]
-    fn random_actions_break_no_promise(
-        options in options(),
+    fn random_actions_preserve_safety(
+        options in random_options(),
         seed in any::<u64>(),
-        deeds in vec(deed(), 1..60),
+        deeds in vec(random_action(), 1..60),
     ) {
         let mut session = Session::new(options, seed).unwrap();
-        let mut watch = Watch::default();
+        let mut watch = SafetyMonitor::default();
         for deed in &deeds {
-            carry_out(&mut session, &mut watch, deed);
+            execute(&mut session, &mut watch, deed);
         }
-        mend(&mut session, &mut watch);
+        heal_and_check_convergence(&mut session, &mut watch);
 
         let again = session.recording().replay().unwrap();
         prop_assert_eq!(again.trace_hash(), session.trace_hash());

@@ -10,10 +10,10 @@ use quorum_raft::{Index, Message, NodeId, Role};
 use quorum_timeline::Session;
 
 /// The value of `name` in an answer.
-fn value(session: &Session, id: OperationId) -> Option<String> {
+fn read_value(session: &Session, id: OperationId) -> Option<String> {
     match outcome(session, id) {
-        Some(Outcome::Answered(answer)) => {
-            match &answer.response().expect("the store answered").body {
+        Some(Outcome::Answered(response)) => {
+            match &response.response().expect("the store answered").body {
                 ResponseBody::Range(range) => range
                     .kvs
                     .first()
@@ -50,7 +50,7 @@ fn clusters_of_every_size_elect_one_leader() {
 }
 
 #[test]
-fn a_write_through_a_follower_is_read_from_every_member() {
+fn write_via_follower_is_readable_on_every_member() {
     let mut session = cluster(5, 1);
     let through = followers(&session)[0];
     let write = put(&mut session, through, "joe");
@@ -60,7 +60,11 @@ fn a_write_through_a_follower_is_read_from_every_member() {
         for serializable in [false, true] {
             let read = get(&mut session, id, serializable);
             session.advance(SECOND / 2);
-            assert_eq!(value(&session, read).as_deref(), Some("joe"), "infra{id}");
+            assert_eq!(
+                read_value(&session, read).as_deref(),
+                Some("joe"),
+                "infra{id}"
+            );
         }
     }
     let delete = request(&mut session, through, Request::delete("name"));
@@ -68,11 +72,11 @@ fn a_write_through_a_follower_is_read_from_every_member() {
     assert!(answered(&session, delete));
     let read = get(&mut session, through, false);
     session.advance(SECOND / 2);
-    assert_eq!(value(&session, read), None);
+    assert_eq!(read_value(&session, read), None);
 }
 
 #[test]
-fn the_answer_comes_after_a_majority_has_stored_the_entry() {
+fn write_is_acknowledged_after_majority_persists() {
     let mut session = cluster(5, 1);
     let through = leader(&session);
     let write = put(&mut session, through, "joe");
@@ -103,7 +107,7 @@ fn the_answer_comes_after_a_majority_has_stored_the_entry() {
 }
 
 #[test]
-fn a_crashed_leader_is_replaced_and_comes_back_as_a_follower() {
+fn crashed_leader_is_replaced_and_rejoins_as_follower() {
     let mut session = cluster(5, 3);
     let old = leader(&session);
     let write = put(&mut session, old, "joe");
@@ -125,20 +129,20 @@ fn a_crashed_leader_is_replaced_and_comes_back_as_a_follower() {
     let read = get(&mut session, old, true);
     session.advance(SECOND);
     assert_eq!(
-        value(&session, read).as_deref(),
+        read_value(&session, read).as_deref(),
         Some("joe"),
         "restored from its disk"
     );
 }
 
 #[test]
-fn five_cut_into_three_and_two() {
+fn only_majority_side_of_partition_commits() {
     let mut session = cluster(5, 7);
     let old = leader(&session);
-    let fellow = followers(&session)[0];
+    let minority_follower = followers(&session)[0];
     session
         .act(Action::Partition {
-            groups: vec![vec![old, fellow]],
+            groups: vec![vec![old, minority_follower]],
         })
         .unwrap();
     let lost = put(&mut session, old, "john");
@@ -149,7 +153,10 @@ fn five_cut_into_three_and_two() {
         "the minority's client is told after its time-out"
     );
     let new = leader(&session);
-    assert!(new != old && new != fellow, "the majority elected a leader");
+    assert!(
+        new != old && new != minority_follower,
+        "the majority elected a leader"
+    );
     let kept = put(&mut session, new, "joe");
     session.advance(SECOND);
     assert!(answered(&session, kept), "the majority commits");
@@ -165,7 +172,7 @@ fn five_cut_into_three_and_two() {
         let read = get(&mut session, id, true);
         session.advance(SECOND / 2);
         assert_eq!(
-            value(&session, read).as_deref(),
+            read_value(&session, read).as_deref(),
             Some("joe"),
             "john is gone"
         );
@@ -173,7 +180,7 @@ fn five_cut_into_three_and_two() {
 }
 
 #[test]
-fn a_write_without_a_leader_waits_for_one() {
+fn write_without_leader_waits_for_election() {
     let mut session = Session::new(WorldOptions::default(), 5).unwrap();
     let write = put(&mut session, NodeId(2), "early");
     session.advance(SECOND);
@@ -189,7 +196,7 @@ fn a_write_without_a_leader_waits_for_one() {
 /// A late answer to a read of the member's previous process must not be taken for the answer to a
 /// new read.
 #[test]
-fn a_restarted_member_gives_its_reads_new_numbers() {
+fn restarted_member_uses_fresh_read_ids() {
     let mut session = cluster(3, 3);
     let reader = followers(&session)[0];
     for _ in 0..2 {
@@ -213,15 +220,15 @@ fn a_restarted_member_gives_its_reads_new_numbers() {
             _ => None,
         })
         .collect();
-    let asked = numbers.len();
-    assert!(asked >= 2, "both reads went to the leader");
+    let sent = numbers.len();
+    assert!(sent >= 2, "both reads went to the leader");
     numbers.sort();
     numbers.dedup();
-    assert_eq!(numbers.len(), asked);
+    assert_eq!(numbers.len(), sent);
 }
 
 #[test]
-fn a_replayed_recording_is_the_same_run() {
+fn replayed_recording_has_same_trace() {
     let mut session = cluster(5, 9);
     let (l, f) = (leader(&session), followers(&session)[0]);
     session.advance(12_345);
@@ -238,7 +245,7 @@ fn a_replayed_recording_is_the_same_run() {
 }
 
 #[test]
-fn impossible_actions_change_nothing() {
+fn invalid_actions_change_nothing() {
     let mut session = cluster(3, 1);
     let before = (session.steps(), session.trace_hash());
     for action in [

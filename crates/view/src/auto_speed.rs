@@ -10,7 +10,7 @@ use crate::shop::{is_quiet, is_with_resident};
 use quorum_cluster::{Action, Address, ClientId, Packet, World};
 use quorum_raft::{Index, Message, Node, NodeId, Payload, Role, Term};
 use quorum_sim::SimTime;
-use quorum_timeline::{Session, Standing};
+use quorum_timeline::{MemberStatus, Session};
 
 /// The most steps that [`next_change`] looks ahead.
 const LOOK_AHEAD_STEPS: u64 = 400;
@@ -101,7 +101,7 @@ impl Phase {
 
 /// Returns whether a workload is running and can commit. The speed is then fixed, or it would change with every request.
 pub fn is_under_steady_load(session: &Session) -> bool {
-    has_workload(session.world()) && session.chronicle().outage_at(session.position()).is_none()
+    has_workload(session.world()) && session.summary().outage_at(session.position()).is_none()
 }
 
 /// Returns the next moment within `us` microseconds at which playback changes its speed or holds.
@@ -187,13 +187,13 @@ fn repeating(session: &Session) -> Vec<NodeId> {
     let outnumbered: Vec<NodeId> = outnumbered.map(Node::id).collect();
     let network = world.options().network;
     let round_trip_us = 2 * (network.latency_us + network.jitter_us);
-    let lanes = session.chronicle().lanes().iter();
+    let lanes = session.summary().member_timelines().iter();
     let mut lanes = lanes.filter(|lane| outnumbered.contains(&lane.member));
     let has_asked = lanes.any(|lane| {
         let mut past = lane.stretches.iter().rev();
         past.find(|stretch| stretch.from.step <= session.steps())
             .is_some_and(|current| {
-                current.standing == Standing::Candidate
+                current.standing == MemberStatus::Candidate
                     && session.now().since(current.from.time) > round_trip_us
             })
     });

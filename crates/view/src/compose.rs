@@ -78,7 +78,7 @@ pub(crate) fn compose_labelled(session: &Session, label: Labeller) -> Frame {
         clients: client_views(session),
         sentence: sentence(session, &names),
         log: LogMatrix {
-            certain: session.chronicle().certain_at(session.position()),
+            certain: session.summary().certain_index_at(session.position()),
             ..matrix(world, (first, last), &names)
         },
         recent: recent_events(session, &names),
@@ -87,10 +87,10 @@ pub(crate) fn compose_labelled(session: &Session, label: Labeller) -> Frame {
 }
 
 fn writes(session: &Session) -> WritesView {
-    match session.chronicle().outage_at(session.position()) {
+    match session.summary().outage_at(session.position()) {
         None => WritesView::Possible,
-        Some(outage) if outage.is_start() => WritesView::Starting,
-        Some(outage) => WritesView::NoneFor(outage.lasted_us(session.now())),
+        Some(outage) if outage.is_startup() => WritesView::Starting,
+        Some(outage) => WritesView::NoneFor(outage.duration_us(session.now())),
     }
 }
 

@@ -15,7 +15,7 @@ use quorum_cluster::{
 use quorum_raft::quorum::majority;
 use quorum_raft::{Ballot, Event, Index, Message, Node, NodeId, Role};
 use quorum_sim::Flight;
-use quorum_timeline::{Fate, Session};
+use quorum_timeline::{EntryOutcome, Session};
 use quorum_words::{key, tell};
 
 /// How many recent events a frame has.
@@ -26,7 +26,7 @@ pub(super) fn sentence(session: &Session, names: &Names) -> Vec<Span> {
     if let Some(of_shop) = shop::sentence(session).filter(|_| !shop::others_ask(session)) {
         return news(session, names, is_turn).unwrap_or_else(|| vec![Span::Text(of_shop)]);
     }
-    let outage = session.chronicle().outage_at(session.position());
+    let outage = session.summary().outage_at(session.position());
     // That nobody can write matters more than the next of many requests.
     let has_load = |id| session.world().workload_of(ClientId(id)).is_some();
     // Members without a quorum repeat their pre-votes in vain, and the cause matters more than each round.
@@ -264,18 +264,18 @@ fn no_writes(session: &Session, names: &Names) -> Option<Vec<Span>> {
 
 /// How many writes in the log of the leader are certain, although no member knows it.
 fn unheard(session: &Session) -> usize {
-    let (world, chronicle) = (session.world(), session.chronicle());
+    let (world, chronicle) = (session.world(), session.summary());
     let known = world.members().map(Member::commit_index).max();
-    let open = known.unwrap_or_default().next()..=chronicle.certain_at(session.position());
+    let open = known.unwrap_or_default().next()..=chronicle.certain_index_at(session.position());
     let entries = leading(world).map(|leader| leader.entries(open));
     let writes = entries
         .into_iter()
         .flatten()
         .filter_map(|entry| OperationId::from_payload(&entry.payload));
     // A leader that was replaced has other entries at these places.
-    let fates = writes.map(|write| chronicle.fate_of(write, session.position()));
+    let fates = writes.map(|write| chronicle.write_outcome(write, session.position()));
     fates
-        .filter(|fate| matches!(fate, Some(Fate::Certain(_))))
+        .filter(|fate| matches!(fate, Some(EntryOutcome::Certain(_))))
         .count()
 }
 

@@ -8,7 +8,7 @@ use crate::sequence::View;
 use crate::timeline::{self, TimelineView, Told, Window, last_action_words, timeline};
 use quorum_cluster::OperationId;
 use quorum_sim::SimTime;
-use quorum_timeline::{Chronicle, Happening, Landmark, Outage, Position, Session};
+use quorum_timeline::{MarkerKind, Outage, Position, RunSummary, Session, StepFilter};
 
 /// A scene has a playhead. What it returns is about that moment, unless it says something else.
 pub trait Scene {
@@ -25,7 +25,7 @@ pub trait Scene {
     fn seek_position(&mut self, to: Position);
 
     /// Goes to the next landmark of a kind, or to the one before. Returns `false` if there is none.
-    fn step(&mut self, to: Landmark, forward: bool) -> bool;
+    fn step(&mut self, to: StepFilter, forward: bool) -> bool;
 
     /// Takes back the last action, and says what it was. `None` if there is none.
     fn undo(&mut self) -> Option<String> {
@@ -44,7 +44,7 @@ pub trait Scene {
     fn names(&self) -> Names;
 
     /// What happened, from the beginning to the end.
-    fn outline(&self) -> &Chronicle;
+    fn outline(&self) -> &RunSummary;
 
     /// The timeline, in a picture of this width.
     fn timeline(&self, window: Window, width: u32) -> TimelineView;
@@ -70,7 +70,7 @@ pub trait Scene {
     }
 
     /// What a mark of the timeline stands for, as a clause.
-    fn happening_words(&self, what: Happening) -> String {
+    fn happening_words(&self, what: MarkerKind) -> String {
         self.names().happening_words(what)
     }
 
@@ -126,7 +126,7 @@ impl Scene for Session {
     }
 
     fn whole(&self) -> Window {
-        Window::whole(self.longest_end())
+        Window::whole(self.latest_end_time())
     }
 
     fn seek(&mut self, to: SimTime) {
@@ -137,7 +137,7 @@ impl Scene for Session {
         self.seek_position(to);
     }
 
-    fn step(&mut self, to: Landmark, forward: bool) -> bool {
+    fn step(&mut self, to: StepFilter, forward: bool) -> bool {
         match forward {
             true => self.step_forward(to),
             false => self.step_back(to),
@@ -162,8 +162,8 @@ impl Scene for Session {
         Names::of(self.world())
     }
 
-    fn outline(&self) -> &Chronicle {
-        self.chronicle()
+    fn outline(&self) -> &RunSummary {
+        self.summary()
     }
 
     fn timeline(&self, window: Window, width: u32) -> TimelineView {

@@ -100,7 +100,7 @@ impl Autosave {
 
     fn write_run(&mut self, page: &mut Page, time: f64) {
         self.run = Some((page.run.number, page.run.session.edits()));
-        let code = page.run.session.save().to_code();
+        let code = page.run.session.save().to_base64url();
         // It takes the place of the run before, which has to be stored by then.
         let fits = self.write_before(page) && remember_here(self.names[0], &code);
         if !fits && !self.full {

@@ -1,7 +1,7 @@
 //! Keyboard shortcuts.
 
 use crate::raft::NodeId;
-use crate::timeline::Landmark;
+use crate::timeline::StepFilter;
 use crate::ui::layout;
 use crate::ui::run::{Control, Navigation, ViewId};
 use crate::ui::tools::help::Keys;
@@ -79,14 +79,14 @@ pub fn message(key: &str, focus: Focus, selected: NodeId) -> Option<Message> {
     }
     Some(match key {
         " " => Time::Play.into(),
-        "ArrowRight" => Time::Step(Landmark::Step, true).into(),
-        "ArrowLeft" => Time::Step(Landmark::Step, false).into(),
-        "shift+ArrowRight" => Time::Step(Landmark::Commit, true).into(),
-        "shift+ArrowLeft" => Time::Step(Landmark::Commit, false).into(),
-        "d" => Time::Step(Landmark::Message, true).into(),
-        "D" => Time::Step(Landmark::Message, false).into(),
-        "e" => Time::Step(Landmark::Election, true).into(),
-        "E" => Time::Step(Landmark::Election, false).into(),
+        "ArrowRight" => Time::Step(StepFilter::Step, true).into(),
+        "ArrowLeft" => Time::Step(StepFilter::Step, false).into(),
+        "shift+ArrowRight" => Time::Step(StepFilter::Commit, true).into(),
+        "shift+ArrowLeft" => Time::Step(StepFilter::Commit, false).into(),
+        "d" => Time::Step(StepFilter::Message, true).into(),
+        "D" => Time::Step(StepFilter::Message, false).into(),
+        "e" => Time::Step(StepFilter::Election, true).into(),
+        "E" => Time::Step(StepFilter::Election, false).into(),
         "m" => Time::Request(true).into(),
         "M" => Time::Request(false).into(),
         "." => Time::StepChosen(true).into(),
@@ -218,7 +218,7 @@ mod tests {
     fn a_focused_button_keeps_the_space_bar_only() {
         assert_eq!(message(" ", Focus::Button, NodeId(1)), None);
         let step = message("ArrowRight", Focus::Button, NodeId(1));
-        assert_eq!(step, Some(Time::Step(Landmark::Step, true).into()));
+        assert_eq!(step, Some(Time::Step(StepFilter::Step, true).into()));
         assert_eq!(message("ArrowRight", Focus::Slider, NodeId(1)), None);
     }
 

@@ -193,7 +193,7 @@ mod tests {
         let mut session = Session::new(WorldOptions::with_members(3), 7).unwrap();
         session.advance(300_000);
         session.act(Action::Crash { member: NodeId(1) }).unwrap();
-        let code = session.save().to_code();
+        let code = session.save().to_base64url();
         session.advance(500_000);
         let end = session.end();
         session.seek(SimTime(600_000));
@@ -218,7 +218,7 @@ mod tests {
     fn a_run_that_was_left_too_far_away_is_taken_up_where_somebody_did_something_last() {
         let mut session = Session::new(WorldOptions::with_members(3), 7).unwrap();
         session.advance(300_000);
-        let code = session.save().to_code();
+        let code = session.save().to_base64url();
         let mut position = SavedPosition {
             code: checksum(&code).to_string(),
             branch: 0,
@@ -237,7 +237,7 @@ mod tests {
     #[test]
     fn a_place_of_another_code_is_left_alone() {
         let session = Session::new(WorldOptions::with_members(3), 7).unwrap();
-        let code = session.save().to_code();
+        let code = session.save().to_base64url();
         let position = SavedPosition {
             code: "other".to_string(),
             branch: 0,

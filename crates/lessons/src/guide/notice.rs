@@ -87,7 +87,7 @@ impl Guide {
             return moves.then_some(GuideEvent::Moved);
         };
         if reached == all {
-            self.done = Some(session.recording().until(at));
+            self.done = Some(session.recording().truncated_to(at));
             self.phase = Phase::Done { by_learner: true };
             self.still = None;
         }

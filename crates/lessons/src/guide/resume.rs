@@ -34,7 +34,7 @@ impl Guide {
         let here = (session.current_branch(), session.position());
         let first = session.branches().next().map(|info| info.id);
         let is_own = first.is_some_and(|first| {
-            session.switch_branch(first).is_ok() && session.recording().is_like(&run, run.end)
+            session.switch_branch(first).is_ok() && session.recording().is_same_until(&run, run.end)
         });
         match is_own {
             true => played.branch = session.current_branch(),
@@ -49,12 +49,12 @@ impl Guide {
             && here.0 != guide.played.branch
             && here.1 >= from
             && session.switch_branch(here.0).is_ok()
-            && session.recording().is_like(&run, from)
+            && session.recording().is_same_until(&run, from)
         {
             let unused = guide.free.take();
             session.seek_position(from);
             guide.free = Some(Free {
-                actions: run.clone().until(from).actions.len(),
+                actions: run.clone().truncated_to(from).actions.len(),
                 ..Free::new(session)
             });
             session.seek_position(here.1);
@@ -66,7 +66,7 @@ impl Guide {
         let mut others = session.branches();
         let left = others.find(|info| info.id == here.0 && info.parent.is_some());
         drop(others);
-        if left.is_some_and(|left| left.actions == run.until(left.fork).actions.len()) {
+        if left.is_some_and(|left| left.actions == run.truncated_to(left.fork).actions.len()) {
             let _ = session.delete_branch(here.0);
         }
         Ok(guide)

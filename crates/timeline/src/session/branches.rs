@@ -1,8 +1,8 @@
 //! The branches of a session, and what can be done with them.
 
 use super::Session;
-use super::near::NearbyCheckpoints;
-use crate::history::History;
+use super::nearby_checkpoints::NearbyCheckpoints;
+use crate::history::BranchHistory;
 use crate::position::Position;
 use quorum_base::phrase;
 use quorum_cluster::localized_enums;
@@ -10,7 +10,7 @@ use quorum_sim::{SimTime, SmallMap};
 use thiserror::Error;
 
 /// The longest name of a branch, in characters.
-pub(crate) const MAX_NAME: usize = 60;
+pub(crate) const MAX_NAME_CHARS: usize = 60;
 
 /// Identifies a branch. The id of a deleted branch is not used again.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -46,16 +46,16 @@ localized_enums! {
             "a branch named “{name}” already exists", name = name);
         /// The name is empty or too long.
         NameLength => phrase!("error.name-length",
-            "a branch name must be between 1 and {most} characters long", most = MAX_NAME);
+            "a branch name must be between 1 and {most} characters long", most = MAX_NAME_CHARS);
     }
 }
 
 #[derive(Clone, Debug)]
 pub(super) struct Branches {
-    all: SmallMap<BranchId, Branch>,
+    by_id: SmallMap<BranchId, Branch>,
     current: BranchId,
     /// The number of branches ever opened. It is also the next id.
-    opened: u32,
+    next_id: u32,
 }
 
 #[derive(Clone, Debug)]
@@ -63,11 +63,11 @@ struct Branch {
     name: String,
     parent: Option<BranchId>,
     fork: Position,
-    history: History,
+    history: BranchHistory,
 }
 
 impl Branches {
-    pub fn new(history: History) -> Branches {
+    pub fn new(history: BranchHistory) -> Branches {
         let first = Branch {
             name: Session::FIRST_BRANCH.to_owned(),
             parent: None,
@@ -77,64 +77,64 @@ impl Branches {
         let mut all = SmallMap::default();
         all.insert(BranchId(0), first);
         Branches {
-            all,
+            by_id: all,
             current: BranchId(0),
-            opened: 1,
+            next_id: 1,
         }
     }
 
     /// The history of the current branch.
-    pub fn history(&self) -> &History {
-        &self.all[&self.current].history
+    pub fn current_history(&self) -> &BranchHistory {
+        &self.by_id[&self.current].history
     }
 
-    pub fn history_mut(&mut self) -> &mut History {
-        let current = self.all.get_mut(&self.current);
+    pub fn current_history_mut(&mut self) -> &mut BranchHistory {
+        let current = self.by_id.get_mut(&self.current);
         &mut current.expect("the current branch exists").history
     }
 
     /// Adds a branch that was forked from the current one, and makes it the current one.
-    pub fn open(&mut self, history: History, fork: Position) {
-        let id = BranchId(self.opened);
+    pub fn add_fork(&mut self, history: BranchHistory, fork: Position) {
+        let id = BranchId(self.next_id);
         let branch = Branch {
-            name: self.free_name(),
+            name: self.unused_name(),
             parent: Some(self.current),
             fork,
             history,
         };
-        self.all.insert(id, branch);
-        self.opened += 1;
+        self.by_id.insert(id, branch);
+        self.next_id += 1;
         self.current = id;
     }
 
-    fn free_name(&self) -> String {
-        let numbers = self.opened + 1..;
+    fn unused_name(&self) -> String {
+        let numbers = self.next_id + 1..;
         let mut names = numbers.map(|number| format!("branch {number}"));
         names
-            .find(|name| !self.is_taken(name))
+            .find(|name| !self.is_name_taken(name))
             .expect("there are more numbers than branches")
     }
 
-    fn is_taken(&self, name: &str) -> bool {
-        self.all.values().any(|branch| branch.name == name)
+    fn is_name_taken(&self, name: &str) -> bool {
+        self.by_id.values().any(|branch| branch.name == name)
     }
 
     fn delete(&mut self, id: BranchId) -> Result<(), BranchError> {
         if id == self.current {
             return Err(BranchError::IsCurrent);
         }
-        let gone = self.all.remove(&id).ok_or(BranchError::NoSuchBranch)?;
-        let (mut heir, mut fork) = (gone.parent, gone.fork);
-        for (child_id, child) in self.all.iter_mut() {
+        let removed = self.by_id.remove(&id).ok_or(BranchError::NoSuchBranch)?;
+        let (mut new_parent, mut fork) = (removed.parent, removed.fork);
+        for (child_id, child) in self.by_id.iter_mut() {
             if child.parent != Some(id) {
                 continue;
             }
-            child.parent = heir;
-            if heir.is_some() {
+            child.parent = new_parent;
+            if new_parent.is_some() {
                 child.fork = child.fork.min(fork);
             } else {
                 // The first branch is deleted: its first child becomes the first branch.
-                heir = Some(*child_id);
+                new_parent = Some(*child_id);
                 fork = std::mem::replace(&mut child.fork, Position::START);
             }
         }
@@ -145,7 +145,7 @@ impl Branches {
 impl Session {
     /// All branches, in the order in which they were opened.
     pub fn branches(&self) -> impl Iterator<Item = BranchInfo> {
-        self.branches.all.iter().map(|(id, branch)| BranchInfo {
+        self.branches.by_id.iter().map(|(id, branch)| BranchInfo {
             id: *id,
             name: branch.name.clone(),
             parent: branch.parent,
@@ -156,10 +156,10 @@ impl Session {
     }
 
     /// The end of the branch that ends last.
-    pub fn longest_end(&self) -> SimTime {
+    pub fn latest_end_time(&self) -> SimTime {
         let ends = self
             .branches
-            .all
+            .by_id
             .values()
             .map(|branch| branch.history.end());
         ends.map(|end| end.time).max().unwrap_or_default()
@@ -175,13 +175,13 @@ impl Session {
     /// # Errors
     /// There is no such branch.
     pub fn switch_branch(&mut self, id: BranchId) -> Result<(), BranchError> {
-        if self.branches.all.get(&id).is_none() {
+        if self.branches.by_id.get(&id).is_none() {
             return Err(BranchError::NoSuchBranch);
         }
         let now = self.now();
         self.branches.current = id;
-        self.past = None;
-        self.near = NearbyCheckpoints::default();
+        self.rewound = None;
+        self.nearby_checkpoints = NearbyCheckpoints::default();
         self.seek(now);
         Ok(())
     }
@@ -192,18 +192,18 @@ impl Session {
     /// The name is empty, too long or taken, or there is no such branch.
     pub fn rename_branch(&mut self, id: BranchId, name: &str) -> Result<(), BranchError> {
         let name = name.trim();
-        let branch = self.branches.all.get(&id);
+        let branch = self.branches.by_id.get(&id);
         let branch = branch.ok_or(BranchError::NoSuchBranch)?;
         if branch.name == name {
             return Ok(());
         }
-        if !(1..=MAX_NAME).contains(&name.chars().count()) {
+        if !(1..=MAX_NAME_CHARS).contains(&name.chars().count()) {
             return Err(BranchError::NameLength);
         }
-        if self.branches.is_taken(name) {
+        if self.branches.is_name_taken(name) {
             return Err(BranchError::NameTaken(name.to_owned()));
         }
-        if let Some(branch) = self.branches.all.get_mut(&id) {
+        if let Some(branch) = self.branches.by_id.get_mut(&id) {
             branch.name = name.to_owned();
             self.edits += 1;
         }
@@ -220,8 +220,8 @@ impl Session {
     }
 
     /// The history of a branch.
-    pub(crate) fn history_of(&self, id: BranchId) -> Result<&History, BranchError> {
-        let branch = self.branches.all.get(&id);
+    pub(crate) fn branch_history(&self, id: BranchId) -> Result<&BranchHistory, BranchError> {
+        let branch = self.branches.by_id.get(&id);
         Ok(&branch.ok_or(BranchError::NoSuchBranch)?.history)
     }
 }

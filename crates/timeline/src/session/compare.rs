@@ -1,7 +1,7 @@
 //! Compares two branches.
 
 use super::{BranchError, BranchId, Session};
-use crate::history::{History, SeekTarget};
+use crate::history::{BranchHistory, SeekTarget};
 use crate::position::Position;
 use crate::trace::Trace;
 use quorum_cluster::{Member, TraceEvent, World};
@@ -10,7 +10,7 @@ use quorum_sim::SimTime;
 use std::collections::BTreeSet;
 
 /// The most facts of each branch that a comparison holds, from the first difference on.
-const FACTS_TOLD: usize = 40;
+const MAX_DIFF_EVENTS: usize = 40;
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Comparison {
@@ -27,7 +27,7 @@ pub struct Comparison {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Difference {
     pub member: NodeId,
-    pub aspect: Aspect,
+    pub aspect: MemberAttribute,
     /// The value in the first branch; `None` if the member has none there.
     pub first: Option<String>,
     /// The value in the second branch; `None` if the member has none there.
@@ -35,7 +35,7 @@ pub struct Difference {
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Aspect {
+pub enum MemberAttribute {
     Running,
     Role,
     Term,
@@ -47,34 +47,34 @@ pub enum Aspect {
     Keys,
 }
 
-impl Aspect {
+impl MemberAttribute {
     /// All of them, the most important first.
-    pub const ALL: [Aspect; 8] = [
-        Aspect::Running,
-        Aspect::Role,
-        Aspect::Term,
-        Aspect::Leader,
-        Aspect::LastIndex,
-        Aspect::Commit,
-        Aspect::Revision,
-        Aspect::Keys,
+    pub const ALL: [MemberAttribute; 8] = [
+        MemberAttribute::Running,
+        MemberAttribute::Role,
+        MemberAttribute::Term,
+        MemberAttribute::Leader,
+        MemberAttribute::LastIndex,
+        MemberAttribute::Commit,
+        MemberAttribute::Revision,
+        MemberAttribute::Keys,
     ];
 
     /// The value of this aspect for a member, as text.
-    fn of(self, member: &Member) -> Option<String> {
+    fn format_value(self, member: &Member) -> Option<String> {
         let Some(server) = member.server() else {
-            return (self == Aspect::Running).then(|| "crashed".to_owned());
+            return (self == MemberAttribute::Running).then(|| "crashed".to_owned());
         };
         let node = server.node();
         match self {
-            Aspect::Running => Some("running".to_owned()),
-            Aspect::Role => Some(format!("{:?}", node.role())),
-            Aspect::Term => Some(node.term().to_string()),
-            Aspect::Leader => node.leader().map(|leader| format!("infra{leader}")),
-            Aspect::LastIndex => Some(node.last_index().to_string()),
-            Aspect::Commit => Some(node.commit_index().to_string()),
-            Aspect::Revision => Some(server.store().revision().0.to_string()),
-            Aspect::Keys => {
+            MemberAttribute::Running => Some("running".to_owned()),
+            MemberAttribute::Role => Some(format!("{:?}", node.role())),
+            MemberAttribute::Term => Some(node.term().to_string()),
+            MemberAttribute::Leader => node.leader().map(|leader| format!("infra{leader}")),
+            MemberAttribute::LastIndex => Some(node.last_index().to_string()),
+            MemberAttribute::Commit => Some(node.commit_index().to_string()),
+            MemberAttribute::Revision => Some(server.store().revision().0.to_string()),
+            MemberAttribute::Keys => {
                 let pairs = server.store().iter().map(|kv| {
                     let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
                     format!("{} = {}", text(&kv.key), text(&kv.value))
@@ -97,19 +97,20 @@ impl Session {
         second: BranchId,
         at: SimTime,
     ) -> Result<Comparison, BranchError> {
-        let (first, second) = (self.history_of(first)?, self.history_of(second)?);
+        let (first, second) = (self.branch_history(first)?, self.branch_history(second)?);
         let histories = [first, second];
-        let traces = histories.map(|history| Trace::new(history, history.head().facts, None));
-        let parted = first_difference(histories, traces);
-        let facts = |trace: Trace<'_>| {
-            let facts = parted.map(|from| trace.from_position(from).take(FACTS_TOLD));
-            facts.into_iter().flatten().cloned().collect()
+        let traces =
+            histories.map(|history| Trace::new(history, history.head_state().event_count, None));
+        let diverged_at = first_difference(histories, traces);
+        let events = |trace: Trace<'_>| {
+            let events = diverged_at.map(|from| trace.iter_from(from).take(MAX_DIFF_EVENTS));
+            events.into_iter().flatten().cloned().collect()
         };
-        let facts: [Vec<TraceEvent>; 2] = traces.map(facts);
-        let starts = facts.iter().filter_map(|facts| facts.first());
+        let events: [Vec<TraceEvent>; 2] = traces.map(events);
+        let starts = events.iter().filter_map(|events| events.first());
         Ok(Comparison {
-            first_difference: starts.map(Position::after).min(),
-            facts,
+            first_difference: starts.map(Position::after_event).min(),
+            facts: events,
             differences: differences(&world_at(first, at), &world_at(second, at)),
         })
     }
@@ -117,17 +118,17 @@ impl Session {
 
 /// The index of the first fact that is not the same in both branches. Branches start alike, and
 /// stay alike until one of them ends or has an action that the other does not have.
-fn first_difference(histories: [&History; 2], traces: [Trace<'_>; 2]) -> Option<usize> {
+fn first_difference(histories: [&BranchHistory; 2], traces: [Trace<'_>; 2]) -> Option<usize> {
     let [first, second] = histories.map(|history| history.actions_from(0));
     let same = first.zip(second).take_while(|(a, b)| a == b);
     let same = same.count();
-    let acts = histories.map(|history| history.action(same).map(|action| action.step - 1));
+    let action_steps = histories.map(|history| history.action(same).map(|action| action.step - 1));
     let ends = histories.map(|history| history.end().step);
-    let alike = acts.into_iter().flatten().chain(ends).min()?;
-    let mut position = histories[0].count_until_step(alike);
-    let [mut here, mut there] = traces.map(|trace| trace.from_position(position));
+    let last_common_step = action_steps.into_iter().flatten().chain(ends).min()?;
+    let mut position = histories[0].count_events_until_step(last_common_step);
+    let [mut first_events, mut second_events] = traces.map(|trace| trace.iter_from(position));
     loop {
-        match (here.next(), there.next()) {
+        match (first_events.next(), second_events.next()) {
             (None, None) => return None,
             (a, b) if a != b => return Some(position),
             _ => position += 1,
@@ -135,9 +136,9 @@ fn first_difference(histories: [&History; 2], traces: [Trace<'_>; 2]) -> Option<
     }
 }
 
-fn world_at(history: &History, time: SimTime) -> World {
+fn world_at(history: &BranchHistory, time: SimTime) -> World {
     let target = SeekTarget::Time(time);
-    let mut state = history.start(history.segment_at(target)).clone();
+    let mut state = history.checkpoint(history.segment_at(target)).clone();
     history.replay(&mut state, target, u64::MAX, &mut drop, &mut |_| ());
     state.world
 }
@@ -147,9 +148,9 @@ fn differences(first: &World, second: &World) -> Vec<Difference> {
     let both = first.members().chain(second.members());
     let members: BTreeSet<NodeId> = both.map(Member::id).collect();
     for member in members {
-        let ends = [first, second].map(|world| world.member(member));
-        for aspect in Aspect::ALL {
-            let [first, second] = ends.map(|end| aspect.of(end?));
+        let versions = [first, second].map(|world| world.member(member));
+        for aspect in MemberAttribute::ALL {
+            let [first, second] = versions.map(|version| aspect.format_value(version?));
             if first != second {
                 differences.push(Difference {
                     member,

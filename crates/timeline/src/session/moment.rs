@@ -19,7 +19,7 @@ pub struct Moment<'a> {
 }
 
 impl<'a> Moment<'a> {
-    fn of(state: &'a RunState) -> Moment<'a> {
+    fn from_state(state: &'a RunState) -> Moment<'a> {
         Moment {
             world: &state.world,
             operations: &state.operations,
@@ -51,13 +51,13 @@ impl<'a> Moment<'a> {
     }
 }
 
-/// A position that follows the playhead: [`Session::follow`] shows every step between the two.
+/// A position that follows the playhead: [`Session::advance_cursor`] shows every step between the two.
 #[derive(Clone, Debug)]
-pub struct Trail {
+pub struct TraceCursor {
     state: RunState,
 }
 
-impl Trail {
+impl TraceCursor {
     pub fn position(&self) -> Position {
         self.state.position()
     }
@@ -66,22 +66,22 @@ impl Trail {
 impl Session {
     /// The moment at the playhead.
     pub fn moment(&self) -> Moment<'_> {
-        Moment::of(self.state())
+        Moment::from_state(self.playhead_state())
     }
 
     /// Starts a trail at the playhead.
-    pub fn trail(&self) -> Trail {
-        Trail {
-            state: self.state().clone(),
+    pub fn trace_cursor(&self) -> TraceCursor {
+        TraceCursor {
+            state: self.playhead_state().clone(),
         }
     }
 
     /// Calls `see` after each step from the trail's position to the playhead, and moves the trail there. The trail has
     /// to be on the current branch. Does nothing if it is not before the playhead.
-    pub fn follow(&self, trail: &mut Trail, see: &mut dyn FnMut(Moment<'_>)) {
+    pub fn advance_cursor(&self, cursor: &mut TraceCursor, visit: &mut dyn FnMut(Moment<'_>)) {
         let until = SeekTarget::Step(self.steps());
-        let passing = &mut |state: &RunState| see(Moment::of(state));
+        let on_step = &mut |state: &RunState| visit(Moment::from_state(state));
         self.history()
-            .replay(&mut trail.state, until, u64::MAX, &mut |_| (), passing);
+            .replay(&mut cursor.state, until, u64::MAX, &mut |_| (), on_step);
     }
 }

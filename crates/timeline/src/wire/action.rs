@@ -1,8 +1,8 @@
 //! Reads and writes actions as numbered fields.
 
-use super::coder::Coder;
 use super::error::OpenError;
-use super::links::{client, links};
+use super::field_codec::FieldCodec;
+use super::network_links::{visit_client_id, visit_links};
 use bytes::Bytes;
 use quorum_base::codec::{Codec, decode, encode};
 use quorum_cluster::{
@@ -12,11 +12,11 @@ use quorum_kv::{DeleteRangeRequest, PutRequest, RangeRequest, Request};
 use quorum_raft::NodeId;
 use quorum_sim::SimTime;
 
-/// The numbers of requests: simple ones have short forms, and [`ASK`] is for everything else.
-const PUT: u32 = 3;
-const GET: u32 = 4;
-const DELETE: u32 = 5;
-const ASK: u32 = 37;
+/// The numbers of requests: simple ones have short forms, and [`GENERIC_REQUEST_TAG`] is for everything else.
+const PUT_TAG: u32 = 3;
+const GET_TAG: u32 = 4;
+const DELETE_TAG: u32 = 5;
+const GENERIC_REQUEST_TAG: u32 = 37;
 
 /// A signal is written as its index in this list.
 const SIGNALS: [Signal; 3] = [Signal::Stop, Signal::Continue, Signal::Kill];
@@ -26,11 +26,11 @@ const MEMBER_LIMIT: (usize, &str) = (MAX_MEMBERS, "a list of members is too long
 
 /// Defines the number of each action that is no fault, and the empty action that a reader fills. Faults have theirs in
 /// their own table.
-macro_rules! numbered {
+macro_rules! action_tags {
     ($($number:literal => $variant:ident { $($field:ident: $blank:expr),* },)*) => {
         fn number(action: &Action) -> u32 {
             match action {
-                Action::Request { request, .. } => form(request),
+                Action::Request { request, .. } => request_tag(request),
                 $(Action::$variant { .. } => $number,)*
                 fault => fault.fault_row().expect("what is no fault has its number here").0,
             }
@@ -38,7 +38,7 @@ macro_rules! numbered {
 
         fn blank(number: u32) -> Option<Action> {
             Some(match number {
-                PUT | GET | DELETE | ASK => Action::Request {
+                PUT_TAG | GET_TAG | DELETE_TAG | GENERIC_REQUEST_TAG => Action::Request {
                     client: ClientId(0),
                     member: NodeId(0),
                     request: Request::default(),
@@ -50,7 +50,7 @@ macro_rules! numbered {
     };
 }
 
-numbered! {
+action_tags! {
     8 => Partition { groups: Vec::new() },
     9 => Heal {},
     11 => During { action: Box::new(Action::Heal), for_us: 0 },
@@ -69,113 +69,119 @@ numbered! {
 
 /// Reads or writes an action. Reading fails before actions are nested so deep that it does harm. How deep makes sense
 /// is for the world to check.
-pub(super) fn action(coder: &mut Coder<'_>, action: &mut Action) {
-    let number = coder.choice(number(action));
-    if coder.reads() {
+pub(super) fn visit_action(coder: &mut FieldCodec<'_>, action: &mut Action) {
+    let number = coder.peek_field_number(number(action));
+    if coder.is_reading() {
         match blank(number) {
             Some(blank) => *action = blank,
             None => return coder.fail(OpenError::Unknown),
         }
     }
-    if let Some(mut shown) = action.fault() {
-        fault(coder, number, &mut shown);
-        *action = shown.action();
+    if let Some(mut fault_view) = action.fault() {
+        visit_fault(coder, number, &mut fault_view);
+        *action = fault_view.action();
         return;
     }
     match action {
-        Action::Interrupt { run } => coder.always(number, &mut run.0),
-        parts => coder.message(number, &mut |coder| fields(coder, number, parts)),
+        Action::Interrupt { run } => coder.visit_required_u64(number, &mut run.0),
+        other => coder.visit_message(number, &mut |coder| {
+            visit_action_fields(coder, number, other)
+        }),
     }
 }
 
 /// Reads or writes a fault: only what it is done to, or a message with that and with its parameters.
-fn fault(coder: &mut Coder<'_>, number: u32, fault: &mut Fault) {
+fn visit_fault(coder: &mut FieldCodec<'_>, number: u32, fault: &mut Fault) {
     match fault {
-        Fault::Message(flight, _) => coder.always(number, &mut flight.0),
-        Fault::Links(which, what) => coder.message(number, &mut |coder| match what {
+        Fault::Message(flight, _) => coder.visit_required_u64(number, &mut flight.0),
+        Fault::Links(selection, kind) => coder.visit_message(number, &mut |coder| match kind {
             LinkFault::Delay(latency_us, jitter_us) => {
-                coder.message(1, &mut |coder| links(coder, which));
-                coder.number(2, latency_us);
-                coder.number(3, jitter_us);
+                coder.visit_message(1, &mut |coder| visit_links(coder, selection));
+                coder.visit_u64(2, latency_us);
+                coder.visit_u64(3, jitter_us);
             }
             LinkFault::Lose(ppm) | LinkFault::Duplicate(ppm) => {
-                coder.message(1, &mut |coder| links(coder, which));
-                coder.share(2, ppm);
+                coder.visit_message(1, &mut |coder| visit_links(coder, selection));
+                coder.visit_ppm(2, ppm);
             }
-            _ => links(coder, which),
+            _ => visit_links(coder, selection),
         }),
-        Fault::Member(member, what) => match what {
+        Fault::Member(member, kind) => match kind {
             MemberFault::Damage(parameter) | MemberFault::Slow(parameter) => {
-                with_member(coder, number, member, &mut |coder| {
-                    coder.number(2, parameter)
+                visit_member_fault(coder, number, member, &mut |coder| {
+                    coder.visit_u64(2, parameter)
                 });
             }
             MemberFault::ClockJump(by_us) => {
-                with_member(coder, number, member, &mut |coder| coder.signed(2, by_us));
+                visit_member_fault(coder, number, member, &mut |coder| {
+                    coder.visit_i64(2, by_us)
+                });
             }
-            MemberFault::ClockRate(rate) => with_member(coder, number, member, &mut |coder| {
-                let mut ppm = i64::from(rate.0);
-                coder.signed(2, &mut ppm);
-                match i32::try_from(ppm) {
-                    Ok(ppm) => rate.0 = ppm,
-                    Err(_) => coder.fail(OpenError::Unknown),
-                }
+            MemberFault::ClockRate(rate) => {
+                visit_member_fault(coder, number, member, &mut |coder| {
+                    let mut ppm = i64::from(rate.0);
+                    coder.visit_i64(2, &mut ppm);
+                    match i32::try_from(ppm) {
+                        Ok(ppm) => rate.0 = ppm,
+                        Err(_) => coder.fail(OpenError::Unknown),
+                    }
+                })
+            }
+            MemberFault::Disk(disk) => visit_member_fault(coder, number, member, &mut |coder| {
+                coder.visit_u64(2, &mut disk.write_us);
+                coder.visit_u64(3, &mut disk.sync_us);
+                coder.visit_u64(4, &mut disk.jitter_us);
             }),
-            MemberFault::Disk(disk) => with_member(coder, number, member, &mut |coder| {
-                coder.number(2, &mut disk.write_us);
-                coder.number(3, &mut disk.sync_us);
-                coder.number(4, &mut disk.jitter_us);
-            }),
-            _ => coder.always(number, &mut member.0),
+            _ => coder.visit_required_u64(number, &mut member.0),
         },
     }
 }
 
-fn with_member<'a>(
-    coder: &mut Coder<'a>,
+fn visit_member_fault<'a>(
+    coder: &mut FieldCodec<'a>,
     number: u32,
     member: &mut NodeId,
-    parameters: &mut dyn FnMut(&mut Coder<'a>),
+    parameters: &mut dyn FnMut(&mut FieldCodec<'a>),
 ) {
-    coder.message(number, &mut |coder| {
-        coder.number(1, &mut member.0);
+    coder.visit_message(number, &mut |coder| {
+        coder.visit_u64(1, &mut member.0);
         parameters(coder);
     });
 }
 
 /// Reads or writes the fields of an action that has more than one number.
-fn fields(coder: &mut Coder<'_>, number: u32, shown: &mut Action) {
-    match shown {
+fn visit_action_fields(coder: &mut FieldCodec<'_>, number: u32, target: &mut Action) {
+    match target {
         Action::Request {
             client: from,
             member,
-            request: asked,
+            request: kv_request,
         } => {
-            client(coder, from);
-            coder.number(2, &mut member.0);
-            request(coder, number, asked);
+            visit_client_id(coder, from);
+            coder.visit_u64(2, &mut member.0);
+            visit_request(coder, number, kv_request);
         }
         Action::Run {
             client: from,
             program,
             typed,
         } => {
-            client(coder, from);
-            inside(coder, program);
-            coder.text(3, typed);
+            visit_client_id(coder, from);
+            visit_encoded(coder, program);
+            coder.visit_string(3, typed);
         }
         Action::Launch { machine, launch } => {
-            coder.number(1, &mut machine.0);
-            inside(coder, launch);
+            coder.visit_u64(1, &mut machine.0);
+            visit_encoded(coder, launch);
         }
-        Action::Data { change } => inside(coder, change),
+        Action::Data { change } => visit_encoded(coder, change),
         Action::Signal { client: to, signal } => {
-            client(coder, to);
+            visit_client_id(coder, to);
             let mut number = SIGNALS
                 .iter()
                 .position(|known| known == signal)
                 .unwrap_or(0) as u64;
-            coder.number(2, &mut number);
+            coder.visit_u64(2, &mut number);
             match usize::try_from(number).ok().and_then(|at| SIGNALS.get(at)) {
                 Some(known) => *signal = *known,
                 None => coder.fail(OpenError::Unknown),
@@ -184,27 +190,27 @@ fn fields(coder: &mut Coder<'_>, number: u32, shown: &mut Action) {
         Action::OpenShop { workers, pods } => {
             for (field, count) in [(1, workers), (2, pods)] {
                 let mut number = u64::from(*count);
-                coder.number(field, &mut number);
+                coder.visit_u64(field, &mut number);
                 *count = u8::try_from(number).unwrap_or(u8::MAX);
             }
         }
-        Action::RestartWorker { client: worker } => client(coder, worker),
+        Action::RestartWorker { client: worker } => visit_client_id(coder, worker),
         Action::Feed { run, input } => {
-            coder.number(1, &mut run.0);
-            inside(coder, input);
+            coder.visit_u64(1, &mut run.0);
+            visit_encoded(coder, input);
         }
         Action::SetLoad { client: from, load } => {
-            client(coder, from);
+            visit_client_id(coder, from);
             // Without a load there is no second field.
             let next = if load.is_some() { 2 } else { 0 };
-            if coder.choice(next) == 2 {
-                inside(coder, load.get_or_insert_default());
+            if coder.peek_field_number(next) == 2 {
+                visit_encoded(coder, load.get_or_insert_default());
             }
         }
         Action::Partition { groups } => {
-            coder.messages(1, groups, Vec::new(), MEMBER_LIMIT, |coder, group| {
+            coder.visit_repeated_message(1, groups, Vec::new(), MEMBER_LIMIT, |coder, group| {
                 let mut numbers = group.iter().map(|member| member.0).collect();
-                coder.numbers(1, &mut numbers, MEMBER_LIMIT);
+                coder.visit_packed_u64(1, &mut numbers, MEMBER_LIMIT);
                 *group = numbers.into_iter().map(NodeId).collect();
             });
         }
@@ -216,8 +222,8 @@ fn fields(coder: &mut Coder<'_>, number: u32, shown: &mut Action) {
             action: inner,
             time: SimTime(number),
         } => {
-            coder.number(1, number);
-            action(coder, inner);
+            coder.visit_u64(1, number);
+            visit_action(coder, inner);
         }
         // `Heal` and `ResetNetwork` have no fields.
         _ => {}
@@ -225,13 +231,13 @@ fn fields(coder: &mut Coder<'_>, number: u32, shown: &mut Action) {
 }
 
 /// Reads or writes a value that has an encoding of its own.
-fn inside<T: Codec + Clone + Default>(coder: &mut Coder<'_>, value: &mut T) {
-    let mut bytes = match coder.reads() {
+fn visit_encoded<T: Codec + Clone + Default>(coder: &mut FieldCodec<'_>, value: &mut T) {
+    let mut bytes = match coder.is_reading() {
         true => Bytes::new(),
         false => encode(value).into(),
     };
-    coder.bytes(2, &mut bytes);
-    if coder.reads() {
+    coder.visit_bytes(2, &mut bytes);
+    if coder.is_reading() {
         match decode(&bytes) {
             Ok(read) => *value = read,
             Err(_) => coder.fail(OpenError::Value("a command cannot be decoded")),
@@ -240,44 +246,48 @@ fn inside<T: Codec + Clone + Default>(coder: &mut Coder<'_>, value: &mut T) {
 }
 
 /// The number of the shortest form that has room for the whole request.
-fn form(request: &Request) -> u32 {
+fn request_tag(request: &Request) -> u32 {
     let (number, plain) = match request.clone() {
-        Request::Put(PutRequest { key, value, .. }) => (PUT, Request::put(key, value)),
+        Request::Put(PutRequest { key, value, .. }) => (PUT_TAG, Request::put(key, value)),
         Request::Range(RangeRequest {
             key, serializable, ..
-        }) => (GET, Request::get(key, serializable)),
-        Request::DeleteRange(DeleteRangeRequest { key, .. }) => (DELETE, Request::delete(key)),
-        _ => return ASK,
+        }) => (GET_TAG, Request::get(key, serializable)),
+        Request::DeleteRange(DeleteRangeRequest { key, .. }) => (DELETE_TAG, Request::delete(key)),
+        _ => return GENERIC_REQUEST_TAG,
     };
-    if plain == *request { number } else { ASK }
+    if plain == *request {
+        number
+    } else {
+        GENERIC_REQUEST_TAG
+    }
 }
 
 /// Reads or writes a request in the form with this number.
-fn request(coder: &mut Coder<'_>, form: u32, request: &mut Request) {
+fn visit_request(coder: &mut FieldCodec<'_>, tag: u32, request: &mut Request) {
     let mut serializable = false;
-    let (mut first, mut value) = match request {
-        _ if coder.reads() => Default::default(),
-        Request::Put(put) if form == PUT => (put.key.clone(), put.value.clone()),
-        Request::Range(get) if form == GET => {
+    let (mut payload, mut value) = match request {
+        _ if coder.is_reading() => Default::default(),
+        Request::Put(put) if tag == PUT_TAG => (put.key.clone(), put.value.clone()),
+        Request::Range(get) if tag == GET_TAG => {
             serializable = get.serializable;
             (get.key.clone(), Bytes::new())
         }
-        Request::DeleteRange(delete) if form == DELETE => (delete.key.clone(), Bytes::new()),
-        ref all => (all.encode().into(), Bytes::new()),
+        Request::DeleteRange(delete) if tag == DELETE_TAG => (delete.key.clone(), Bytes::new()),
+        ref other => (other.encode().into(), Bytes::new()),
     };
-    coder.bytes(3, &mut first);
-    *request = match form {
-        PUT => {
-            coder.bytes(4, &mut value);
-            Request::put(first, value)
+    coder.visit_bytes(3, &mut payload);
+    *request = match tag {
+        PUT_TAG => {
+            coder.visit_bytes(4, &mut value);
+            Request::put(payload, value)
         }
-        GET => {
-            coder.flag(false, 4, &mut serializable);
-            Request::get(first, serializable)
+        GET_TAG => {
+            coder.visit_bool(false, 4, &mut serializable);
+            Request::get(payload, serializable)
         }
-        DELETE => Request::delete(first),
-        _ => match Request::decode(&first) {
-            Ok(known) => known,
+        DELETE_TAG => Request::delete(payload),
+        _ => match Request::decode(&payload) {
+            Ok(decoded) => decoded,
             Err(_) => return coder.fail(OpenError::Value("a request cannot be decoded")),
         },
     };

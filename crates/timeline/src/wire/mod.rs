@@ -13,12 +13,12 @@
 //! possible is only checked when it is replayed.
 
 mod action;
-mod code;
-mod coder;
 mod error;
-pub mod letters;
-mod links;
+mod field_codec;
+pub mod link_codec;
+mod network_links;
 mod options;
+mod session_codec;
 
 pub use error::OpenError;
 
@@ -40,23 +40,23 @@ pub const MAX_LINK: usize = 30_000;
 pub const FILE_ENDING: &str = ".quorum.txt";
 
 /// The start of a file.
-const FILE_TITLE: &str = "quorum recording, version";
+const FILE_HEADER: &str = "quorum recording, version";
 
 /// The name of the code in the fragment of a link.
-const LINK_KEY: &str = "r=";
+const URL_FRAGMENT_KEY: &str = "r=";
 
 /// Returns whether a text is a saved run, a link or a code, so that an error message can say so
 /// where another kind of text is expected. A file counts even if it is damaged; a text of several
 /// lines that contains a link does not count.
 pub fn is_recording(text: &str) -> bool {
     let text = text.trim_start_matches('\u{feff}').trim();
-    text.starts_with(FILE_TITLE) || !text.contains('\n') && Saved::from_text(text).is_ok()
+    text.starts_with(FILE_HEADER) || !text.contains('\n') && Saved::from_text(text).is_ok()
 }
 
 impl Saved {
     /// Encodes the session as letters, digits, `-` and `_`.
-    pub fn to_code(&self) -> String {
-        code::write(self)
+    pub fn to_base64url(&self) -> String {
+        session_codec::encode_session(self)
     }
 
     /// Encodes the session as the fragment of a link: `#r=…`.
@@ -64,26 +64,26 @@ impl Saved {
     /// # Errors
     /// The session is too long for a link.
     pub fn to_link(&self) -> Result<String, OpenError> {
-        let code = self.to_code();
-        if code.len() > MAX_LINK {
-            return Err(OpenError::TooLongForALink(code.len()));
+        let encoded = self.to_base64url();
+        if encoded.len() > MAX_LINK {
+            return Err(OpenError::TooLongForALink(encoded.len()));
         }
-        Ok(format!("#{LINK_KEY}{code}"))
+        Ok(format!("#{URL_FRAGMENT_KEY}{encoded}"))
     }
 
     /// Encodes the session as the text of a file: a description, and its link, however long.
     pub fn to_file(&self) -> String {
         let actions = self.branches.iter().map(|branch| branch.actions.len());
         format!(
-            "{FILE_TITLE} {FORMAT_VERSION}\n\
+            "{FILE_HEADER} {FORMAT_VERSION}\n\
              members: {}, seed: {}, branches: {}, actions: {}\n\
              Open this file on the page of Quorum, or put what follows behind the page's address.\n\
-             #{LINK_KEY}{}\n",
+             #{URL_FRAGMENT_KEY}{}\n",
             self.options.members,
             self.seed,
             self.branches.len(),
             actions.sum::<usize>(),
-            self.to_code()
+            self.to_base64url()
         )
     }
 
@@ -101,7 +101,7 @@ impl Saved {
         }
         let fragment = text.rsplit_once('#').map_or(text, |(_, fragment)| fragment);
         let mut fields = fragment.split('&');
-        let named = fields.find_map(|field| field.strip_prefix(LINK_KEY));
-        code::read(named.unwrap_or(fragment))
+        let named = fields.find_map(|field| field.strip_prefix(URL_FRAGMENT_KEY));
+        session_codec::decode_session(named.unwrap_or(fragment))
     }
 }

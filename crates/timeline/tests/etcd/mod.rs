@@ -1,15 +1,15 @@
 //! Members and clients that behave like etcd's: three members with etcd's options, and programs that call them.
 
+mod auth;
 mod leases;
-mod loads;
-mod logins;
 mod members;
+mod random_faults;
 mod reads_and_writes;
 mod retries;
 mod snapshots;
-mod storm;
-mod version_2;
+mod v2_api;
 mod watches;
+mod workloads;
 
 use crate::support::sessions::SECOND;
 use quorum_cluster::{
@@ -20,24 +20,24 @@ use quorum_kv::{Request, ResponseBody};
 use quorum_raft::NodeId;
 
 /// A world, and all facts of its trace.
-pub struct Etcd {
+pub struct TestCluster {
     pub world: World,
-    pub facts: Vec<TraceEvent>,
+    pub trace: Vec<TraceEvent>,
 }
 
-impl Etcd {
+impl TestCluster {
     /// Three members, some seconds after their start; infra1 leads.
-    pub fn new() -> Etcd {
-        Etcd::with(WorldOptions::etcd())
+    pub fn new() -> TestCluster {
+        TestCluster::with_options(WorldOptions::etcd())
     }
 
-    pub fn with(options: WorldOptions) -> Etcd {
-        let mut etcd = Etcd {
+    pub fn with_options(options: WorldOptions) -> TestCluster {
+        let mut etcd = TestCluster {
             world: World::new(options, 7).unwrap(),
-            facts: Vec::new(),
+            trace: Vec::new(),
         };
         etcd.act(Action::TimeOutNow { member: NodeId(1) });
-        etcd.pass(6 * SECOND);
+        etcd.advance(6 * SECOND);
         assert_eq!(etcd.leader(), Some(1));
         etcd
     }
@@ -48,7 +48,7 @@ impl Etcd {
 
     pub fn act(&mut self, action: Action) {
         self.world.act(action).unwrap();
-        self.facts.extend(self.world.take_trace());
+        self.trace.extend(self.world.take_trace());
     }
 
     pub fn crash(&mut self, member: u64) {
@@ -56,35 +56,37 @@ impl Etcd {
         self.act(Action::Crash { member });
     }
 
-    pub fn start(&mut self, member: u64) {
+    pub fn restart(&mut self, member: u64) {
         let member = NodeId(member);
         self.act(Action::Restart { member });
     }
 
-    pub fn pass(&mut self, us: u64) {
+    pub fn advance(&mut self, us: u64) {
         let until = self.world.now().after(us);
         self.world.advance_to(until);
-        self.facts.extend(self.world.take_trace());
+        self.trace.extend(self.world.take_trace());
     }
 
     /// Starts a program that has these members as its endpoints.
-    pub fn begin(&mut self, members: &[u64], job: ClientSubcommand) -> ProcessId {
-        self.begin_program(Program::new(endpoints(members), job))
+    pub fn spawn(&mut self, members: &[u64], subcommand: ClientSubcommand) -> ProcessId {
+        self.spawn_program(Program::new(endpoints(members), subcommand))
     }
 
-    pub fn begin_program(&mut self, program: Program) -> ProcessId {
-        let run = self.world.next_process_id();
+    pub fn spawn_program(&mut self, program: Program) -> ProcessId {
+        let process = self.world.next_process_id();
         self.act(Action::Run {
             client: ClientId(0),
             program: Box::new(program),
             typed: String::new(),
         });
-        run
+        process
     }
 
-    pub fn said(&self, run: ProcessId) -> Vec<ProgramEvent> {
-        let events = self.facts.iter().filter_map(|event| match &event.fact {
-            TraceEventKind::Ran { run: of, event, .. } if *of == run => Some((**event).clone()),
+    pub fn program_events(&self, process: ProcessId) -> Vec<ProgramEvent> {
+        let events = self.trace.iter().filter_map(|event| match &event.fact {
+            TraceEventKind::Ran {
+                run: source, event, ..
+            } if *source == process => Some((**event).clone()),
             _ => None,
         });
         events.collect()
@@ -93,29 +95,36 @@ impl Etcd {
     /// Runs a program to its end. Returns its events, and how many seconds it took.
     pub fn run_program(&mut self, program: Program) -> (Vec<ProgramEvent>, u64) {
         let began = self.world.now();
-        let run = self.begin_program(program);
+        let process = self.spawn_program(program);
         let deadline = began.after(60 * SECOND);
-        while !matches!(self.said(run).last(), Some(ProgramEvent::Ended(_))) {
+        while !matches!(
+            self.program_events(process).last(),
+            Some(ProgramEvent::Ended(_))
+        ) {
             assert!(
                 self.world.now() < deadline,
                 "it does not end: {:?}",
-                self.said(run)
+                self.program_events(process)
             );
             self.world.step();
-            self.facts.extend(self.world.take_trace());
+            self.trace.extend(self.world.take_trace());
         }
         let took = self.world.now().since(began);
-        (self.said(run), (took + SECOND / 2) / SECOND)
+        (self.program_events(process), (took + SECOND / 2) / SECOND)
     }
 
-    pub fn run(&mut self, members: &[u64], job: ClientSubcommand) -> (Vec<ProgramEvent>, u64) {
-        self.run_program(Program::new(endpoints(members), job))
+    pub fn run(
+        &mut self,
+        members: &[u64],
+        subcommand: ClientSubcommand,
+    ) -> (Vec<ProgramEvent>, u64) {
+        self.run_program(Program::new(endpoints(members), subcommand))
     }
 
     /// Makes one call, and returns the answer or the error message.
     pub fn call(&mut self, members: &[u64], call: Call) -> Result<CallResponse, String> {
-        let (said, _) = self.run(members, ClientSubcommand::Call(call));
-        answer(&said)
+        let (events, _) = self.run(members, ClientSubcommand::Call(call));
+        single_response(&events)
     }
 
     pub fn put(
@@ -136,24 +145,27 @@ impl Etcd {
         &mut self,
         members: &[u64],
         key: &'static str,
-        local: bool,
+        serializable: bool,
     ) -> Result<Option<String>, String> {
-        let answer = self.call(members, Call::Store(Request::get(key, local)))?;
-        Ok(value(&answer))
+        let call_response = self.call(members, Call::Store(Request::get(key, serializable)))?;
+        Ok(first_value(&call_response))
     }
 
-    pub fn interrupt(&mut self, run: ProcessId) {
-        self.act(Action::Interrupt { run });
+    pub fn interrupt(&mut self, process: ProcessId) {
+        self.act(Action::Interrupt { run: process });
     }
 }
 
 /// The answer to a program that makes one call, or the error message.
-pub fn answer(said: &[ProgramEvent]) -> Result<CallResponse, String> {
-    match said {
+pub fn single_response(events: &[ProgramEvent]) -> Result<CallResponse, String> {
+    match events {
         [
-            ProgramEvent::Answered { answer, .. },
+            ProgramEvent::Answered {
+                answer: call_response,
+                ..
+            },
             ProgramEvent::Ended(ProgramExit::Done),
-        ] => Ok(answer.clone()),
+        ] => Ok(call_response.clone()),
         [
             ..,
             ProgramEvent::Ended(ProgramExit::Failed(quorum_cluster::ProgramError::Call(error))),
@@ -163,12 +175,12 @@ pub fn answer(said: &[ProgramEvent]) -> Result<CallResponse, String> {
 }
 
 /// The value of the first key in an answer.
-pub fn value(answer: &CallResponse) -> Option<String> {
-    let CallResponseBody::Store(response) = &answer.body else {
-        panic!("{answer:?}");
+pub fn first_value(call_response: &CallResponse) -> Option<String> {
+    let CallResponseBody::Store(response) = &call_response.body else {
+        panic!("{call_response:?}");
     };
     let ResponseBody::Range(range) = &response.body else {
-        panic!("{answer:?}");
+        panic!("{call_response:?}");
     };
     let first = range.kvs.first()?;
     Some(String::from_utf8_lossy(&first.value).into_owned())

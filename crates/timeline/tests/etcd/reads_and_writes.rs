@@ -1,6 +1,6 @@
 //! Requests through any member, with members down.
 
-use super::{Etcd, answer, endpoints};
+use super::{TestCluster, endpoints, single_response};
 use crate::support::sessions::SECOND;
 use quorum_cluster::{Action, Call, ClientId, ClientSubcommand, Program, Workload};
 use quorum_kv::Request;
@@ -8,8 +8,8 @@ use quorum_raft::NodeId;
 use quorum_sim::DiskOptions;
 
 #[test]
-fn any_member_takes_any_request() {
-    let mut etcd = Etcd::new();
+fn any_member_serves_reads_and_writes() {
+    let mut etcd = TestCluster::new();
     for member in 1..=3 {
         assert_eq!(etcd.put(&[member], "k", "v"), Ok(()));
         assert_eq!(etcd.get(&[member], "k"), Ok(Some("v".to_owned())));
@@ -17,18 +17,18 @@ fn any_member_takes_any_request() {
 }
 
 #[test]
-fn the_header_says_who_answers() {
-    let mut etcd = Etcd::new();
-    let answer = etcd
+fn response_header_identifies_member() {
+    let mut etcd = TestCluster::new();
+    let response = etcd
         .call(&[2], Call::Store(Request::put("k", "v")))
         .unwrap();
-    assert_eq!(answer.header.member_id, 0x91bc_3c39_8fb3_c146);
-    assert_eq!(answer.header.revision, 2);
+    assert_eq!(response.header.member_id, 0x91bc_3c39_8fb3_c146);
+    assert_eq!(response.header.revision, 2);
 }
 
 #[test]
-fn without_anybody_a_client_gives_up_after_its_own_time() {
-    let mut etcd = Etcd::new();
+fn client_times_out_when_all_members_are_down() {
+    let mut etcd = TestCluster::new();
     for member in 1..=3 {
         etcd.crash(member);
     }
@@ -37,15 +37,18 @@ fn without_anybody_a_client_gives_up_after_its_own_time() {
         Request::put("k", "v"),
         Request::get("k", true),
     ] {
-        let (said, took) = etcd.run(&[1, 2, 3], ClientSubcommand::Call(Call::Store(call)));
-        assert_eq!(answer(&said).unwrap_err(), "context deadline exceeded");
+        let (events, took) = etcd.run(&[1, 2, 3], ClientSubcommand::Call(Call::Store(call)));
+        assert_eq!(
+            single_response(&events).unwrap_err(),
+            "context deadline exceeded"
+        );
         assert_eq!(took, 5);
     }
 }
 
 #[test]
-fn a_client_goes_on_to_an_endpoint_that_lives() {
-    let mut etcd = Etcd::new();
+fn client_fails_over_to_live_endpoint() {
+    let mut etcd = TestCluster::new();
     etcd.put(&[1], "k", "v").unwrap();
     etcd.crash(3);
     assert_eq!(etcd.get(&[3, 1], "k"), Ok(Some("v".to_owned())));
@@ -57,8 +60,8 @@ fn a_client_goes_on_to_an_endpoint_that_lives() {
 }
 
 #[test]
-fn a_write_just_after_the_quorum_is_lost_takes_effect_later_and_a_later_one_does_not() {
-    let mut etcd = Etcd::new();
+fn write_appended_without_quorum_commits_after_recovery() {
+    let mut etcd = TestCluster::new();
     etcd.put(&[1], "k", "v1").unwrap();
     etcd.crash(2);
     etcd.crash(3);
@@ -66,72 +69,78 @@ fn a_write_just_after_the_quorum_is_lost_takes_effect_later_and_a_later_one_does
         command_timeout_us: 20 * SECOND,
         ..Program::request(endpoints(&[1]), Request::put("k", "v2"))
     };
-    let (said, took) = etcd.run_program(program);
-    assert_eq!(answer(&said).unwrap_err(), "etcdserver: request timed out");
+    let (events, took) = etcd.run_program(program);
+    assert_eq!(
+        single_response(&events).unwrap_err(),
+        "etcdserver: request timed out"
+    );
     assert_eq!(took, 7);
     assert_eq!(etcd.read(&[1], "k", true), Ok(Some("v1".to_owned())));
     assert_eq!(
         etcd.put(&[1], "k", "v3").unwrap_err(),
         "context deadline exceeded"
     );
-    etcd.start(2);
-    etcd.pass(5 * SECOND);
+    etcd.restart(2);
+    etcd.advance(5 * SECOND);
     assert_eq!(etcd.get(&[1], "k"), Ok(Some("v2".to_owned())));
 }
 
 #[test]
-fn a_write_that_never_had_a_leader_fails_at_the_clients_own_limit() {
-    let mut etcd = Etcd::new();
+fn write_without_leader_fails_at_command_timeout() {
+    let mut etcd = TestCluster::new();
     etcd.crash(2);
     etcd.crash(3);
-    etcd.pass(4 * SECOND);
+    etcd.advance(4 * SECOND);
     let program = Program {
         command_timeout_us: 20 * SECOND,
         ..Program::request(endpoints(&[1]), Request::put("k", "v2"))
     };
-    let (said, took) = etcd.run_program(program);
-    assert_eq!(answer(&said).unwrap_err(), "context deadline exceeded");
+    let (events, took) = etcd.run_program(program);
+    assert_eq!(
+        single_response(&events).unwrap_err(),
+        "context deadline exceeded"
+    );
     assert_eq!(took, 20);
 }
 
 #[test]
-fn a_linearizable_read_waits_for_the_new_leader() {
-    let mut etcd = Etcd::new();
+fn linearizable_read_waits_for_new_leader() {
+    let mut etcd = TestCluster::new();
     etcd.put(&[1], "k", "1").unwrap();
     etcd.crash(1);
     assert_eq!(etcd.get(&[2], "k"), Ok(Some("1".to_owned())));
 }
 
 #[test]
-fn a_member_that_starts_without_a_quorum_answers_nobody() {
-    let mut etcd = Etcd::new();
+fn member_started_without_quorum_serves_no_requests() {
+    let mut etcd = TestCluster::new();
     etcd.put(&[1], "k", "1").unwrap();
     for member in 1..=3 {
         etcd.crash(member);
     }
-    etcd.start(2);
-    etcd.pass(3 * SECOND);
+    etcd.restart(2);
+    etcd.advance(3 * SECOND);
     assert_eq!(
         etcd.read(&[2], "k", true).unwrap_err(),
         "context deadline exceeded"
     );
     etcd.act(Action::Restart { member: NodeId(1) });
-    etcd.pass(5 * SECOND);
+    etcd.advance(5 * SECOND);
     assert_eq!(etcd.read(&[2], "k", true), Ok(Some("1".to_owned())));
 }
 
 #[test]
-fn a_program_without_end_or_measure_is_refused() {
+fn program_with_too_many_endpoints_is_rejected() {
     use quorum_cluster::{ActionError, ClientId, ProgramRefusal};
-    let mut etcd = Etcd::new();
+    let mut etcd = TestCluster::new();
     let program = Program::request(vec![String::new(); 257], Request::get("k", false));
-    let refused = etcd.world.act(Action::Run {
+    let rejected = etcd.world.act(Action::Run {
         client: ClientId(0),
         program: Box::new(program),
         typed: String::new(),
     });
     assert_eq!(
-        refused,
+        rejected,
         Err(ActionError::Program(ProgramRefusal::TooMany(257)))
     );
 }
@@ -139,8 +148,8 @@ fn a_program_without_end_or_measure_is_refused() {
 /// etcd's `maxGapBetweenApplyAndCommitIndex`. A follower whose disk hangs learns what the others commit, but cannot
 /// apply entries that it has not stored.
 #[test]
-fn a_member_that_has_5000_entries_to_apply_takes_no_more_writes() {
-    let mut etcd = Etcd::new();
+fn member_with_5000_unapplied_entries_rejects_writes() {
+    let mut etcd = TestCluster::new();
     let leader = etcd.world.leader().unwrap().id();
     assert_ne!(leader, NodeId(2), "one that follows is to fall behind");
     etcd.act(Action::StallDisk { member: NodeId(2) });
@@ -163,19 +172,19 @@ fn a_member_that_has_5000_entries_to_apply_takes_no_more_writes() {
             ..Workload::default()
         }),
     });
-    let early = etcd.begin(
+    let early = etcd.spawn(
         &[2],
         ClientSubcommand::Call(Call::Store(Request::put("a", "1"))),
     );
-    etcd.pass(7 * SECOND);
-    let early = answer(&etcd.said(early));
+    etcd.advance(7 * SECOND);
+    let early = single_response(&etcd.program_events(early));
     assert_eq!(early.unwrap_err(), "context deadline exceeded");
     etcd.act(Action::SetLoad {
         client: ClientId(3),
         load: None,
     });
-    etcd.pass(6 * SECOND);
-    etcd.facts.clear();
+    etcd.advance(6 * SECOND);
+    etcd.trace.clear();
     let behind = etcd
         .world
         .member(NodeId(2))
@@ -184,12 +193,12 @@ fn a_member_that_has_5000_entries_to_apply_takes_no_more_writes() {
         .unwrap()
         .node();
     assert!(behind.commit_index().0 - behind.applied_index().0 > 5_000);
-    let refused = etcd.put(&[2], "b", "1");
-    assert_eq!(refused.unwrap_err(), "etcdserver: too many requests");
+    let rejected = etcd.put(&[2], "b", "1");
+    assert_eq!(rejected.unwrap_err(), "etcdserver: too many requests");
     // The other members have applied everything.
     assert_eq!(etcd.put(&[1], "c", "1"), Ok(()));
     etcd.act(Action::ResumeDisk { member: NodeId(2) });
-    etcd.pass(60 * SECOND);
+    etcd.advance(60 * SECOND);
     assert_eq!(etcd.put(&[2], "b", "2"), Ok(()));
     assert_eq!(etcd.get(&[1], "b"), Ok(Some("2".to_owned())));
 }

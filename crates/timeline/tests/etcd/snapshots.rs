@@ -10,17 +10,17 @@ use quorum_kv::Request;
 use quorum_raft::{Index, NodeId};
 
 /// A world that all checkers check.
-struct Watched {
+struct CheckedWorld {
     world: World,
     checker: Checker,
 }
 
-impl Watched {
-    fn new() -> Watched {
+impl CheckedWorld {
+    fn new() -> CheckedWorld {
         let mut options = WorldOptions::etcd();
         options.raft.compaction_distance = 20;
         options.raft.compaction_tail = 5;
-        Watched {
+        CheckedWorld {
             world: World::new(options, 3).unwrap(),
             checker: Checker::default(),
         }
@@ -28,34 +28,34 @@ impl Watched {
 
     fn act(&mut self, action: Action) {
         self.world.act(action).unwrap();
-        self.look();
+        self.check_new_events();
     }
 
-    fn look(&mut self) {
-        let facts = self.world.take_trace();
-        let broken = self.checker.observe(&facts, &self.world);
-        assert_eq!(broken.len(), 0, "{}", broken[0]);
+    fn check_new_events(&mut self) {
+        let events = self.world.take_trace();
+        let violations = self.checker.observe(&events, &self.world);
+        assert_eq!(violations.len(), 0, "{}", violations[0]);
     }
 
-    fn pass(&mut self, us: u64) {
+    fn advance(&mut self, us: u64) {
         let until = self.world.now().after(us);
         while self.world.next_time().is_some_and(|next| next <= until) {
             self.world.step();
-            self.look();
+            self.check_new_events();
         }
     }
 
-    fn run(&mut self, job: ClientSubcommand) {
+    fn run(&mut self, subcommand: ClientSubcommand) {
         let url = default_client_url(NodeId(1));
         self.act(Action::Run {
             client: ClientId(0),
-            program: Box::new(Program::new(vec![url], job)),
+            program: Box::new(Program::new(vec![url], subcommand)),
             typed: String::new(),
         });
-        self.pass(SECOND / 10);
+        self.advance(SECOND / 10);
     }
 
-    fn write(&mut self, count: u64) {
+    fn put_keys(&mut self, count: u64) {
         for number in 0..count {
             let key = format!("k{}", number % 7);
             let put = Request::put(key, number.to_string());
@@ -65,15 +65,15 @@ impl Watched {
 }
 
 #[test]
-fn a_member_that_was_away_for_long_gets_a_snapshot_and_is_like_the_others() {
-    let mut watched = Watched::new();
-    watched.pass(3 * SECOND);
-    watched.act(Action::Crash { member: NodeId(3) });
-    watched.write(60);
-    watched.act(Action::Restart { member: NodeId(3) });
-    watched.write(10);
-    watched.pass(3 * SECOND);
-    let server = |id| watched.world.member(NodeId(id)).unwrap().server().unwrap();
+fn lagging_member_catches_up_from_snapshot() {
+    let mut checked = CheckedWorld::new();
+    checked.advance(3 * SECOND);
+    checked.act(Action::Crash { member: NodeId(3) });
+    checked.put_keys(60);
+    checked.act(Action::Restart { member: NodeId(3) });
+    checked.put_keys(10);
+    checked.advance(3 * SECOND);
+    let server = |id| checked.world.member(NodeId(id)).unwrap().server().unwrap();
     assert!(server(1).node().first_index() > Index(40));
     assert!(server(3).node().snapshot_index() > Index(0));
     assert_eq!(server(3).store(), server(1).store());
@@ -88,37 +88,37 @@ fn a_member_that_was_away_for_long_gets_a_snapshot_and_is_like_the_others() {
 }
 
 #[test]
-fn a_member_starts_from_its_own_snapshot() {
-    let mut watched = Watched::new();
-    watched.pass(3 * SECOND);
-    watched.write(60);
+fn member_restarts_from_own_snapshot() {
+    let mut checked = CheckedWorld::new();
+    checked.advance(3 * SECOND);
+    checked.put_keys(60);
     for member in [1, 2, 3].map(NodeId) {
-        watched.act(Action::Crash { member });
+        checked.act(Action::Crash { member });
     }
     for member in [1, 2, 3].map(NodeId) {
-        watched.act(Action::Restart { member });
+        checked.act(Action::Restart { member });
     }
-    watched.pass(5 * SECOND);
-    let server = |id| watched.world.member(NodeId(id)).unwrap().server().unwrap();
+    checked.advance(5 * SECOND);
+    let server = |id| checked.world.member(NodeId(id)).unwrap().server().unwrap();
     assert_eq!(server(2).store().get(b"k3").unwrap().value, "59");
     assert!(server(2).is_serving());
 }
 
 #[test]
-fn a_new_member_learns_from_a_snapshot_who_is_in_the_cluster() {
-    let mut watched = Watched::new();
-    watched.pass(7 * SECOND);
-    watched.write(50);
+fn new_member_learns_membership_from_snapshot() {
+    let mut checked = CheckedWorld::new();
+    checked.advance(7 * SECOND);
+    checked.put_keys(50);
     let peer_urls = vec!["http://127.0.0.1:42380".to_owned()];
     let learner = false;
-    watched.run(ClientSubcommand::Call(Call::MemberAdd(NewMember {
+    checked.run(ClientSubcommand::Call(Call::MemberAdd(NewMember {
         peer_urls,
         learner,
     })));
-    watched.write(30);
-    watched.act(Action::Join { member: NodeId(4) });
-    watched.pass(3 * SECOND);
-    let server = watched.world.member(NodeId(4)).unwrap().server().unwrap();
+    checked.put_keys(30);
+    checked.act(Action::Join { member: NodeId(4) });
+    checked.advance(3 * SECOND);
+    let server = checked.world.member(NodeId(4)).unwrap().server().unwrap();
     assert!(server.node().snapshot_index() > Index(0));
     let names: Vec<String> = server
         .membership()

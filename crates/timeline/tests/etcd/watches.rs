@@ -1,6 +1,6 @@
 //! Watches: their events are in order and complete, even if the client changes to another member.
 
-use super::Etcd;
+use super::TestCluster;
 use crate::support::sessions::SECOND;
 use quorum_cluster::{
     Action, Call, CallResponseBody, ClientSubcommand, Input, ProcessId, ProgramError, ProgramEvent,
@@ -8,7 +8,7 @@ use quorum_cluster::{
 };
 use quorum_kv::{CompactionRequest, EventType, Request};
 
-fn watch(key: &'static str, start_revision: i64) -> WatchRequest {
+fn watch_request(key: &'static str, start_revision: i64) -> WatchRequest {
     WatchRequest {
         key: key.into(),
         start_revision,
@@ -17,23 +17,28 @@ fn watch(key: &'static str, start_revision: i64) -> WatchRequest {
 }
 
 /// The messages of a watch, each as a line of events: `k=v@revision` for a put, `-k@revision` for a delete.
-fn told(etcd: &Etcd, run: ProcessId) -> Vec<String> {
-    let said = etcd.said(run).into_iter();
-    said.filter_map(|event| match event {
-        ProgramEvent::Watched { answer, .. } => match answer.body {
-            CallResponseBody::Watch(part) => Some(line(&part)),
-            other => panic!("{other:?}"),
-        },
-        _ => None,
-    })
-    .collect()
+fn watch_lines(etcd: &TestCluster, process: ProcessId) -> Vec<String> {
+    let events = etcd.program_events(process).into_iter();
+    events
+        .filter_map(|event| match event {
+            ProgramEvent::Watched {
+                answer: response, ..
+            } => match response.body {
+                CallResponseBody::Watch(watch_response) => {
+                    Some(format_watch_response(&watch_response))
+                }
+                other => panic!("{other:?}"),
+            },
+            _ => None,
+        })
+        .collect()
 }
 
-fn line(part: &WatchResponse) -> String {
-    if let Some(reason) = &part.canceled {
-        return format!("{reason} ({})", part.compact_revision);
+fn format_watch_response(watch_response: &WatchResponse) -> String {
+    if let Some(reason) = &watch_response.canceled {
+        return format!("{reason} ({})", watch_response.compact_revision);
     }
-    let events = part.events.iter().map(|event| {
+    let events = watch_response.events.iter().map(|event| {
         let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
         let (key, at) = (text(&event.kv.key), event.kv.mod_revision.0);
         match event.kind {
@@ -45,33 +50,33 @@ fn line(part: &WatchResponse) -> String {
 }
 
 #[test]
-fn a_watch_tells_what_happens_from_now_on_and_nothing_twice() {
-    let mut etcd = Etcd::new();
+fn watch_reports_each_new_change_once() {
+    let mut etcd = TestCluster::new();
     etcd.put(&[1], "k", "before").unwrap();
-    let run = etcd.begin(&[2], ClientSubcommand::Watch(vec![watch("k", 0)]));
-    etcd.pass(SECOND);
-    assert_eq!(etcd.said(run), [ProgramEvent::Ready]);
+    let process = etcd.spawn(&[2], ClientSubcommand::Watch(vec![watch_request("k", 0)]));
+    etcd.advance(SECOND);
+    assert_eq!(etcd.program_events(process), [ProgramEvent::Ready]);
     etcd.put(&[1], "k", "1").unwrap();
     etcd.put(&[1], "other", "1").unwrap();
     etcd.call(&[3], Call::Store(Request::delete("k"))).unwrap();
-    etcd.pass(SECOND);
-    assert_eq!(told(&etcd, run), ["k=1@3", "-k@5"]);
+    etcd.advance(SECOND);
+    assert_eq!(watch_lines(&etcd, process), ["k=1@3", "-k@5"]);
 }
 
 #[test]
-fn a_watch_from_the_past_tells_all_of_it() {
-    let mut etcd = Etcd::new();
+fn watch_from_past_revision_replays_history() {
+    let mut etcd = TestCluster::new();
     for value in ["1", "2", "3"] {
         etcd.put(&[1], "k", value).unwrap();
     }
-    let run = etcd.begin(&[1], ClientSubcommand::Watch(vec![watch("k", 3)]));
-    etcd.pass(SECOND);
-    assert_eq!(told(&etcd, run), ["k=2@3 k=3@4"]);
+    let process = etcd.spawn(&[1], ClientSubcommand::Watch(vec![watch_request("k", 3)]));
+    etcd.advance(SECOND);
+    assert_eq!(watch_lines(&etcd, process), ["k=2@3 k=3@4"]);
 }
 
 #[test]
-fn a_watch_of_what_is_compacted_ends_with_the_revision() {
-    let mut etcd = Etcd::new();
+fn watch_on_compacted_revision_is_canceled() {
+    let mut etcd = TestCluster::new();
     for value in ["1", "2", "3"] {
         etcd.put(&[1], "k", value).unwrap();
     }
@@ -81,41 +86,50 @@ fn a_watch_of_what_is_compacted_ends_with_the_revision() {
     };
     etcd.call(&[1], Call::Store(Request::Compaction(compaction)))
         .unwrap();
-    let (said, _) = etcd.run(&[1], ClientSubcommand::Watch(vec![watch("k", 2)]));
-    let Some(ProgramEvent::Ended(ProgramExit::Failed(ProgramError::WatchCanceled))) = said.last()
+    let (events, _) = etcd.run(&[1], ClientSubcommand::Watch(vec![watch_request("k", 2)]));
+    let Some(ProgramEvent::Ended(ProgramExit::Failed(ProgramError::WatchCanceled))) = events.last()
     else {
-        panic!("{said:?}");
+        panic!("{events:?}");
     };
     assert_eq!(
-        told(&etcd, ProcessId(5)),
+        watch_lines(&etcd, ProcessId(5)),
         ["etcdserver: mvcc: required revision has been compacted (4)"]
     );
 }
 
 #[test]
-fn a_watch_goes_on_at_another_member_and_misses_nothing() {
-    let mut etcd = Etcd::new();
-    let run = etcd.begin(&[2, 3], ClientSubcommand::Watch(vec![watch("k", 0)]));
-    etcd.pass(SECOND);
+fn watch_fails_over_without_missing_events() {
+    let mut etcd = TestCluster::new();
+    let process = etcd.spawn(
+        &[2, 3],
+        ClientSubcommand::Watch(vec![watch_request("k", 0)]),
+    );
+    etcd.advance(SECOND);
     etcd.put(&[1], "k", "1").unwrap();
     etcd.crash(2);
     etcd.put(&[1], "k", "2").unwrap();
     etcd.put(&[1], "k", "3").unwrap();
-    etcd.pass(SECOND);
-    assert_eq!(told(&etcd, run).join(" "), "k=1@2 k=2@3 k=3@4");
+    etcd.advance(SECOND);
+    assert_eq!(watch_lines(&etcd, process).join(" "), "k=1@2 k=2@3 k=3@4");
 }
 
 #[test]
-fn a_watch_that_knows_of_no_change_goes_on_behind_what_was_compacted_since() {
-    let mut etcd = Etcd::new();
-    let run = etcd.begin(&[2, 3], ClientSubcommand::Watch(vec![watch("k", 0)]));
-    etcd.pass(SECOND);
+fn progress_notification_lets_watch_resume_after_compaction() {
+    let mut etcd = TestCluster::new();
+    let process = etcd.spawn(
+        &[2, 3],
+        ClientSubcommand::Watch(vec![watch_request("k", 0)]),
+    );
+    etcd.advance(SECOND);
     for value in ["1", "2", "3"] {
         etcd.put(&[1], "other", value).unwrap();
     }
     let input = Input::Progress;
-    etcd.act(Action::Feed { run, input });
-    etcd.pass(SECOND);
+    etcd.act(Action::Feed {
+        run: process,
+        input,
+    });
+    etcd.advance(SECOND);
     let compaction = CompactionRequest {
         revision: 4,
         physical: false,
@@ -124,66 +138,75 @@ fn a_watch_that_knows_of_no_change_goes_on_behind_what_was_compacted_since() {
         .unwrap();
     etcd.crash(2);
     etcd.put(&[1], "k", "1").unwrap();
-    etcd.pass(SECOND);
-    assert_eq!(told(&etcd, run), ["", "k=1@5"]);
+    etcd.advance(SECOND);
+    assert_eq!(watch_lines(&etcd, process), ["", "k=1@5"]);
 }
 
 #[test]
-fn a_watch_notices_that_its_link_is_dead() {
+fn watch_fails_over_when_link_is_cut() {
     use quorum_cluster::{Address, ClientId, Links};
     use quorum_raft::NodeId;
-    let mut etcd = Etcd::new();
-    let run = etcd.begin(&[2, 3], ClientSubcommand::Watch(vec![watch("k", 0)]));
-    etcd.pass(SECOND);
+    let mut etcd = TestCluster::new();
+    let process = etcd.spawn(
+        &[2, 3],
+        ClientSubcommand::Watch(vec![watch_request("k", 0)]),
+    );
+    etcd.advance(SECOND);
     let (client, member) = (Address::Client(ClientId(0)), Address::Member(NodeId(2)));
     let links = Links::between(client, member);
     etcd.act(Action::CutLinks { links });
     etcd.put(&[1], "k", "1").unwrap();
-    etcd.pass(SECOND);
-    assert!(told(&etcd, run).is_empty());
-    etcd.pass(10 * SECOND);
-    assert_eq!(told(&etcd, run), ["k=1@2"]);
+    etcd.advance(SECOND);
+    assert!(watch_lines(&etcd, process).is_empty());
+    etcd.advance(10 * SECOND);
+    assert_eq!(watch_lines(&etcd, process), ["k=1@2"]);
 }
 
 #[test]
-fn a_watch_survives_an_election_but_not_three_seconds_without_a_leader() {
-    let mut etcd = Etcd::new();
-    let run = etcd.begin(&[2], ClientSubcommand::Watch(vec![watch("k", 0)]));
-    etcd.pass(SECOND);
+fn watch_survives_election_but_not_3s_without_leader() {
+    let mut etcd = TestCluster::new();
+    let process = etcd.spawn(&[2], ClientSubcommand::Watch(vec![watch_request("k", 0)]));
+    etcd.advance(SECOND);
     etcd.crash(1);
-    etcd.pass(5 * SECOND);
+    etcd.advance(5 * SECOND);
     etcd.put(&[2], "k", "1").unwrap();
-    etcd.pass(SECOND);
-    assert_eq!(told(&etcd, run), ["k=1@2"]);
+    etcd.advance(SECOND);
+    assert_eq!(watch_lines(&etcd, process), ["k=1@2"]);
     etcd.crash(3);
-    etcd.pass(6 * SECOND);
-    assert_eq!(told(&etcd, run), ["k=1@2", "etcdserver: no leader (0)"]);
-    let (said, took) = etcd.run(&[2], ClientSubcommand::Watch(vec![watch("k", 0)]));
+    etcd.advance(6 * SECOND);
+    assert_eq!(
+        watch_lines(&etcd, process),
+        ["k=1@2", "etcdserver: no leader (0)"]
+    );
+    let (events, took) = etcd.run(&[2], ClientSubcommand::Watch(vec![watch_request("k", 0)]));
     assert_eq!(took, 0, "a new one is refused at once");
     let failed = ProgramEvent::Ended(ProgramExit::Failed(ProgramError::WatchCanceled));
-    assert_eq!(said.last(), Some(&failed));
+    assert_eq!(events.last(), Some(&failed));
 }
 
 #[test]
-fn watches_can_be_added_and_asked_for_progress() {
-    let mut etcd = Etcd::new();
-    let run = etcd.begin(&[1], ClientSubcommand::Watch(vec![watch("a", 0)]));
-    etcd.pass(SECOND);
-    let input = Input::Watch(watch("b", 0));
-    etcd.act(Action::Feed { run, input });
-    etcd.pass(SECOND);
-    etcd.put(&[1], "b", "1").unwrap();
-    etcd.pass(SECOND);
+fn watch_stream_accepts_new_watches_and_progress_requests() {
+    let mut etcd = TestCluster::new();
+    let process = etcd.spawn(&[1], ClientSubcommand::Watch(vec![watch_request("a", 0)]));
+    etcd.advance(SECOND);
+    let input = Input::Watch(watch_request("b", 0));
     etcd.act(Action::Feed {
-        run,
+        run: process,
+        input,
+    });
+    etcd.advance(SECOND);
+    etcd.put(&[1], "b", "1").unwrap();
+    etcd.advance(SECOND);
+    etcd.act(Action::Feed {
+        run: process,
         input: Input::Progress,
     });
-    etcd.pass(SECOND);
-    assert_eq!(told(&etcd, run), ["b=1@2", "", ""]);
-    etcd.interrupt(run);
-    let said = etcd.said(run);
+    etcd.advance(SECOND);
+    assert_eq!(watch_lines(&etcd, process), ["b=1@2", "", ""]);
+    etcd.interrupt(process);
+    let events = etcd.program_events(process);
     assert_eq!(
-        said.last(),
+        events.last(),
         Some(&ProgramEvent::Ended(ProgramExit::Interrupted))
     );
 }

@@ -1,13 +1,13 @@
 //! Files of saved sessions.
 
-use super::links::lesson;
-use super::{crash, eventful, snapshot};
+use super::links::lesson_session;
+use super::{crash, playhead_snapshot, session_with_faults};
 use quorum_sim::SimTime;
 use quorum_timeline::{OpenError, Saved, is_recording};
 
 #[test]
-fn a_file_gives_the_same_session_again() {
-    let mut session = lesson();
+fn file_round_trips_session() {
+    let mut session = lesson_session();
     session.seek(SimTime(1_500_000));
     session.act(crash(2)).unwrap();
     session.advance(100_000);
@@ -16,18 +16,21 @@ fn a_file_gives_the_same_session_again() {
     assert_eq!(saved.branches.len(), 2);
     let opened = Saved::from_text(&saved.to_file()).unwrap();
     assert_eq!(opened, saved);
-    assert_eq!(snapshot(&opened.replay().unwrap()), snapshot(&session));
+    assert_eq!(
+        playhead_snapshot(&opened.replay().unwrap()),
+        playhead_snapshot(&session)
+    );
 }
 
 #[test]
-fn a_file_says_what_it_is_and_has_the_link() {
-    let saved = eventful(1).save();
+fn file_has_header_and_link() {
+    let saved = session_with_faults(1).save();
     let file = saved.to_file();
     let expected = format!(
         "quorum recording, version 1\nmembers: 3, seed: 1, branches: 1, actions: 6\n\
          Open this file on the page of Quorum, or put what follows behind the page's address.\n\
          #r={}\n",
-        saved.to_code()
+        saved.to_base64url()
     );
     assert_eq!(file, expected);
     // What an editor or a mail program may do to the text.
@@ -40,10 +43,10 @@ fn a_file_says_what_it_is_and_has_the_link() {
 
 /// A script that has a link in its last comment is not a recording.
 #[test]
-fn recordings_are_told_from_scripts() {
-    let saved = eventful(1).save();
+fn is_recording_distinguishes_scripts() {
+    let saved = session_with_faults(1).save();
     let (file, link) = (saved.to_file(), saved.to_link().unwrap());
-    for text in [&file, &link, &saved.to_code(), &file[..file.len() - 9]] {
+    for text in [&file, &link, &saved.to_base64url(), &file[..file.len() - 9]] {
         assert!(is_recording(text), "{text}");
     }
     let script = format!("start 3 members\n# This gives {link}");
@@ -55,8 +58,8 @@ fn recordings_are_told_from_scripts() {
 }
 
 #[test]
-fn what_is_wrong_with_a_file_is_said() {
-    let file = eventful(1).save().to_file();
+fn corrupt_or_foreign_file_gives_specific_error() {
+    let file = session_with_faults(1).save().to_file();
     let cut = &file[..file.len() - 9];
     assert_eq!(Saved::from_text(cut), Err(OpenError::Damaged));
     let other = file.replace("#r=", "#r=!");

@@ -1,8 +1,8 @@
 //! Links: they are short and exact, and every later version can read them.
 
-use super::hostile::code;
-use super::variants::{first_word, variants};
-use super::{crash, eventful, put, restart, snapshot};
+use super::invalid_input::encode_body;
+use super::variants::{first_word, variant_names};
+use super::{crash, playhead_snapshot, put, restart, session_with_faults};
 use crate::support::files;
 use crate::support::sessions::{SECOND, session};
 use base64ct::{Base64UrlUnpadded, Encoding};
@@ -22,7 +22,7 @@ use std::fmt::Write;
 use std::path::PathBuf;
 
 /// A session like those of lessons: five members, default options, about thirty actions.
-pub fn lesson() -> Session {
+pub fn lesson_session() -> Session {
     let mut session = session(5, 20);
     session.advance(SECOND);
     for number in 0..22 {
@@ -52,33 +52,33 @@ pub fn lesson() -> Session {
 }
 
 #[test]
-fn a_lesson_fits_into_a_short_link() {
-    let session = lesson();
+fn lesson_fits_in_short_link() {
+    let session = lesson_session();
     let saved = session.save_branch();
     assert_eq!(saved.branches[0].actions.len(), 30);
     let link = saved.to_link().unwrap();
     assert!(link.len() < 700, "{} characters: {link}", link.len());
-    let short = eventful(1).save_branch().to_link().unwrap();
+    let short = session_with_faults(1).save_branch().to_link().unwrap();
     assert!(short.len() < 200, "{} characters: {short}", short.len());
 }
 
 #[test]
-fn a_link_gives_the_same_session_again() {
-    let mut session = lesson();
+fn link_round_trips_session() {
+    let mut session = lesson_session();
     session.seek(SimTime(2 * SECOND));
     let link = session.save_branch().to_link().unwrap();
     assert!(link.starts_with("#r="));
     let opened = Saved::from_text(&link).unwrap();
     assert_eq!(opened, session.save_branch());
-    let again = opened.replay().unwrap();
-    assert_eq!(snapshot(&again), snapshot(&session));
-    assert_eq!(again.whole_trace().len(), session.whole_trace().len());
+    let replayed = opened.replay().unwrap();
+    assert_eq!(playhead_snapshot(&replayed), playhead_snapshot(&session));
+    assert_eq!(replayed.branch_trace().len(), session.branch_trace().len());
 }
 
 #[test]
-fn a_link_is_found_in_an_address_and_among_other_fields() {
-    let saved = eventful(1).save_branch();
-    let code = saved.to_code();
+fn link_is_parsed_from_url_with_other_fields() {
+    let saved = session_with_faults(1).save_branch();
+    let code = saved.to_base64url();
     for text in [
         format!("#r={code}"),
         format!("r={code}"),
@@ -91,8 +91,8 @@ fn a_link_is_found_in_an_address_and_among_other_fields() {
 }
 
 #[test]
-fn all_branches_can_be_put_into_a_code() {
-    let mut session = eventful(1);
+fn encoding_keeps_all_branches_and_link_keeps_current() {
+    let mut session = session_with_faults(1);
     session.seek(SimTime(900_000));
     session.act(crash(1)).unwrap();
     session
@@ -101,14 +101,14 @@ fn all_branches_can_be_put_into_a_code() {
     session.advance(SECOND);
     session.seek(SimTime(SECOND));
     let saved = session.save();
-    assert_eq!(Saved::from_text(&saved.to_code()), Ok(saved.clone()));
+    assert_eq!(Saved::from_text(&saved.to_base64url()), Ok(saved.clone()));
     let branch = Saved::from_text(&session.save_branch().to_link().unwrap()).unwrap();
     assert_eq!(branch.branches.len(), 1, "a link has only this branch");
     assert_eq!(branch.replay().unwrap().trace_hash(), session.trace_hash());
 }
 
 #[test]
-fn every_option_finds_its_way_through_a_link() {
+fn every_option_round_trips() {
     let mut options = WorldOptions::with_members(7);
     options.raft.election_timeout = 111;
     options.raft.election_timeout_max = 222;
@@ -148,7 +148,7 @@ fn every_option_finds_its_way_through_a_link() {
     other.raft.check_quorum = false;
     for options in [options, other, WorldOptions::default()] {
         let saved = Session::new(options, u64::MAX).unwrap().save();
-        assert_eq!(Saved::from_text(&saved.to_code()), Ok(saved.clone()));
+        assert_eq!(Saved::from_text(&saved.to_base64url()), Ok(saved.clone()));
         assert_eq!(Saved::from_text(&saved.to_file()), Ok(saved));
     }
 }
@@ -181,7 +181,7 @@ fn every_action() -> Vec<Action> {
         sync_us: 0,
         jitter_us: 300,
     };
-    let of_table = (0..100)
+    let table_faults = (0..100)
         .filter_map(Fault::numbered)
         .map(|fault| match fault {
             Fault::Member(_, fault) => fault.action(member),
@@ -289,14 +289,14 @@ fn every_action() -> Vec<Action> {
             client: ClientId::worker(2),
         },
     ];
-    of_table.chain(others).collect()
+    table_faults.chain(others).collect()
 }
 
 #[test]
-fn every_action_finds_its_way_through_a_link_and_a_file() {
+fn every_action_round_trips() {
     let actions = every_action();
     let tried: Vec<String> = actions.iter().map(|action| format!("{action:?}")).collect();
-    for kind in variants("Action") {
+    for kind in variant_names("Action") {
         let mut tried = tried.iter().filter_map(|action| first_word(action));
         assert!(tried.any(|it| it == kind), "add {kind} to `every_action`");
     }
@@ -315,26 +315,26 @@ fn every_action_finds_its_way_through_a_link_and_a_file() {
         time: SimTime(1_000_000),
     };
     saved.playhead = saved.branches[0].end;
-    assert_eq!(Saved::from_text(&saved.to_code()), Ok(saved.clone()));
+    assert_eq!(Saved::from_text(&saved.to_base64url()), Ok(saved.clone()));
     assert_eq!(Saved::from_text(&saved.to_file()), Ok(saved));
 }
 
 #[test]
-fn a_session_that_is_too_long_for_a_link_says_so() {
+fn oversized_session_gives_link_too_long_error() {
     let mut session = session(3, 1);
     for number in 0..3000_u64 {
         let value = format!("{:x}", number.wrapping_mul(0x9E37_79B9_7F4A_7C15));
         session.act(put(number % 3 + 1, &value, &value)).unwrap();
     }
     let saved = session.save();
-    let length = saved.to_code().len();
+    let length = saved.to_base64url().len();
     assert!(length > MAX_LINK);
     assert_eq!(saved.to_link(), Err(OpenError::TooLongForALink(length)));
-    assert_eq!(Saved::from_text(&saved.to_code()), Ok(saved));
+    assert_eq!(Saved::from_text(&saved.to_base64url()), Ok(saved));
 }
 
 /// The files in `tests/links`.
-pub fn kept_links() -> Vec<(PathBuf, String)> {
+pub fn golden_links() -> Vec<(PathBuf, String)> {
     let with_text = |path: PathBuf| (path.clone(), files::read(path));
     files::list("links", &["txt"])
         .into_iter()
@@ -344,48 +344,51 @@ pub fn kept_links() -> Vec<(PathBuf, String)> {
 
 /// What the file of a kept link must contain: the link, its trace hash, and a description of the
 /// session.
-fn told(link: &str) -> String {
+fn golden_text(link: &str) -> String {
     let saved = Saved::from_text(link).unwrap();
     let session = saved.clone().replay().unwrap();
-    let mut told = String::new();
-    writeln!(told, "{link}\ntrace {:016x}", session.trace_hash()).unwrap();
-    told + &says(&saved)
+    let mut output = String::new();
+    writeln!(output, "{link}\ntrace {:016x}", session.trace_hash()).unwrap();
+    output + &describe_session(&saved)
 }
 
 /// Describes a session, with those options that differ from the defaults of the format.
-fn says(saved: &Saved) -> String {
-    let usual = flat(&Saved::from_text(&code(2, &[2, 2 << 3 | 2, 0, 0])).unwrap());
-    let options = flat(saved).into_iter().filter(|line| !usual.contains(line));
-    let mut told = format!("seed {}\n", saved.seed);
-    told.extend(options.map(|line| line + "\n"));
+fn describe_session(saved: &Saved) -> String {
+    let defaults =
+        flatten_options(&Saved::from_text(&encode_body(2, &[2, 2 << 3 | 2, 0, 0])).unwrap());
+    let options = flatten_options(saved)
+        .into_iter()
+        .filter(|line| !defaults.contains(line));
+    let mut output = format!("seed {}\n", saved.seed);
+    output.extend(options.map(|line| line + "\n"));
     for branch in &saved.branches {
         let (parent, fork, end) = (branch.parent, branch.fork, branch.end);
         writeln!(
-            told,
+            output,
             "branch {:?} from {parent:?} at {fork:?} to {end:?}",
             branch.name
         )
         .unwrap();
         for RecordedAction { step, time, action } in &branch.actions {
-            writeln!(told, "  {step} {time:?} {action:?}").unwrap();
+            writeln!(output, "  {step} {time:?} {action:?}").unwrap();
         }
     }
-    writeln!(told, "playhead {:?} on {}", saved.playhead, saved.current).unwrap();
-    told
+    writeln!(output, "playhead {:?} on {}", saved.playhead, saved.current).unwrap();
+    output
 }
 
 /// The options of a session, one per line, each with its full path.
-fn flat(saved: &Saved) -> Vec<String> {
-    let (mut within, mut lines) = (Vec::new(), Vec::new());
+fn flatten_options(saved: &Saved) -> Vec<String> {
+    let (mut path_prefix, mut lines) = (Vec::new(), Vec::new());
     for line in format!("{:#?}", saved.options).lines().map(str::trim) {
         if let Some(name) = line.strip_suffix(" {") {
-            within.push(name.split(':').next().unwrap().to_owned());
+            path_prefix.push(name.split(':').next().unwrap().to_owned());
         } else if line.starts_with('}') {
-            within.pop();
+            path_prefix.pop();
         } else {
             lines.push(format!(
                 "{}.{}",
-                within.join("."),
+                path_prefix.join("."),
                 line.trim_end_matches(',')
             ));
         }
@@ -394,21 +397,27 @@ fn flat(saved: &Saved) -> Vec<String> {
 }
 
 #[test]
-fn links_open_for_ever() {
-    let links = kept_links();
+fn golden_links_still_open() {
+    let links = golden_links();
     assert!(links.len() >= 4, "{} links are kept", links.len());
     for (path, text) in links {
         let (link, rest) = text.split_once('\n').unwrap_or((&text, ""));
-        let told = told(link);
-        let says = |text: &str| text.split_once("\nseed").map(|(_, says)| says.to_owned());
-        assert!(rest.is_empty() || says(&text) == says(&told), "{path:?}");
-        files::compare(&path, &told);
+        let output = golden_text(link);
+        let description = |text: &str| {
+            text.split_once("\nseed")
+                .map(|(_, description)| description.to_owned())
+        };
+        assert!(
+            rest.is_empty() || description(&text) == description(&output),
+            "{path:?}"
+        );
+        files::compare(&path, &output);
     }
 }
 
 #[test]
-fn the_format_has_a_version() {
-    let code = eventful(1).save().to_code();
+fn first_byte_holds_format_version() {
+    let code = session_with_faults(1).save().to_base64url();
     let bytes = Base64UrlUnpadded::decode_vec(&code).unwrap();
     assert_eq!(u32::from(bytes[0] / 2), FORMAT_VERSION);
 }
@@ -416,12 +425,12 @@ fn the_format_has_a_version() {
 /// A session with everything that clients and members of etcd do. `tests/links/etcd.txt` has its
 /// link.
 #[test]
-fn a_session_of_programs_and_loads_is_the_same_from_its_link() {
+fn session_with_programs_and_workloads_round_trips() {
     let mut session = Session::new(WorldOptions::etcd(), 5).unwrap();
     let client = ClientId(2);
-    let run = |job| Action::Run {
+    let run = |subcommand| Action::Run {
         client,
-        program: Box::new(Program::new(vec!["127.0.0.1:22379".to_owned()], job)),
+        program: Box::new(Program::new(vec!["127.0.0.1:22379".to_owned()], subcommand)),
         typed: "etcdctl …".to_owned(),
     };
     let watch = WatchRequest {
@@ -458,7 +467,7 @@ fn a_session_of_programs_and_loads_is_the_same_from_its_link() {
         .unwrap();
     session.advance(SECOND);
     let link = session.save_branch().to_link().unwrap();
-    let again = Saved::from_text(&link).unwrap().replay().unwrap();
-    assert_eq!(again.trace_hash(), session.trace_hash());
+    let replayed = Saved::from_text(&link).unwrap().replay().unwrap();
+    assert_eq!(replayed.trace_hash(), session.trace_hash());
     println!("{link}");
 }

@@ -1,13 +1,13 @@
 //! A run can be rewound, replayed, forked and saved, and stays the same run.
 
 mod branches;
-mod chronicle;
 mod files;
 mod fuzz;
-mod hostile;
+mod invalid_input;
 mod links;
 mod playhead;
 mod random;
+mod summary;
 mod variants;
 
 use crate::support::sessions::{SECOND, session};
@@ -37,7 +37,7 @@ pub fn restart(member: u64) -> Action {
 }
 
 /// A short run with elections, writes, a partition and a crash.
-pub fn eventful(seed: u64) -> Session {
+pub fn session_with_faults(seed: u64) -> Session {
     let mut session = session(3, seed);
     session.advance(SECOND / 2);
     session.act(put(1, "name", "joe")).unwrap();
@@ -58,8 +58,8 @@ pub fn eventful(seed: u64) -> Session {
 }
 
 /// Returns whether a member became leader.
-pub fn is_election(fact: &TraceEventKind) -> bool {
-    match fact {
+pub fn is_election(kind: &TraceEventKind) -> bool {
+    match kind {
         TraceEventKind::Learned { event, .. } => matches!(
             event,
             Event::RoleChanged {
@@ -73,19 +73,19 @@ pub fn is_election(fact: &TraceEventKind) -> bool {
 
 /// Everything that can be seen at the playhead. If two snapshots are equal, the moments are the same.
 #[derive(PartialEq, Eq, Debug)]
-pub struct Snapshot {
+pub struct PlayheadSnapshot {
     position: Position,
-    trace: u64,
-    facts: usize,
+    trace_hash: u64,
+    event_count: usize,
     world: String,
     operations: String,
 }
 
-pub fn snapshot(session: &Session) -> Snapshot {
-    Snapshot {
+pub fn playhead_snapshot(session: &Session) -> PlayheadSnapshot {
+    PlayheadSnapshot {
         position: session.position(),
-        trace: session.trace_hash(),
-        facts: session.trace().len(),
+        trace_hash: session.trace_hash(),
+        event_count: session.trace().len(),
         world: format!("{:?}", session.world()),
         operations: format!("{:?}", session.operations()),
     }

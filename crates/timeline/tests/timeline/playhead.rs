@@ -1,18 +1,18 @@
 //! Moves the playhead to moments and back.
 
-use super::{Snapshot, crash, eventful, is_election, put, snapshot};
+use super::{PlayheadSnapshot, crash, is_election, playhead_snapshot, put, session_with_faults};
 use crate::support::sessions::{SECOND, cluster, leader, session, session_without};
 use quorum_cluster::{Action, TraceEventKind};
 use quorum_raft::NodeId;
 use quorum_raft::rules::Rule;
 use quorum_sim::SimTime;
-use quorum_timeline::{Landmark, Position, Session, trace_hash};
+use quorum_timeline::{Position, Session, StepFilter, trace_hash};
 
 /// A snapshot after every step of a run, taken from a run that is never rewound.
-fn every_step(finished: &Session) -> Vec<Snapshot> {
+fn snapshot_every_step(finished: &Session) -> Vec<PlayheadSnapshot> {
     let recording = finished.recording();
     let mut straight = Session::new(recording.options, recording.seed).unwrap();
-    let mut seen = vec![snapshot(&straight)];
+    let mut expected = vec![playhead_snapshot(&straight)];
     let mut actions = recording.actions.into_iter().peekable();
     while straight.steps() < finished.end().step {
         match actions.next_if(|next| next.step == straight.steps() + 1) {
@@ -22,23 +22,31 @@ fn every_step(finished: &Session) -> Vec<Snapshot> {
             }
             None => assert!(straight.step()),
         }
-        seen.push(snapshot(&straight));
+        expected.push(playhead_snapshot(&straight));
     }
-    seen
+    expected
 }
 
 #[test]
-fn every_step_is_the_same_when_it_is_reached_again() {
-    let mut session = eventful(3);
-    let seen = every_step(&session);
-    assert!(seen.len() > 300, "enough to be rewound: {}", seen.len());
-    for (step, seen) in seen.iter().enumerate().rev() {
+fn revisited_step_has_same_state() {
+    let mut session = session_with_faults(3);
+    let expected = snapshot_every_step(&session);
+    assert!(
+        expected.len() > 300,
+        "enough to be rewound: {}",
+        expected.len()
+    );
+    for (step, expected) in expected.iter().enumerate().rev() {
         session.seek_step(step as u64);
-        assert_eq!(snapshot(&session), *seen, "back to step {step}");
+        assert_eq!(
+            playhead_snapshot(&session),
+            *expected,
+            "back to step {step}"
+        );
     }
-    for (step, seen) in seen.iter().enumerate().skip(1) {
+    for (step, expected) in expected.iter().enumerate().skip(1) {
         session.step();
-        assert_eq!(snapshot(&session), *seen, "on to step {step}");
+        assert_eq!(playhead_snapshot(&session), *expected, "on to step {step}");
     }
     assert!(!session.is_live(), "time has passed since the last step");
     session.go_live();
@@ -46,33 +54,37 @@ fn every_step_is_the_same_when_it_is_reached_again() {
 }
 
 #[test]
-fn a_moment_is_the_same_from_wherever_it_is_reached() {
-    let mut session = eventful(4);
+fn seek_result_is_independent_of_origin() {
+    let mut session = session_with_faults(4);
     let end = session.end().time.0;
-    let moments: Vec<SimTime> = (0..=40).map(|n| SimTime(end * n / 40)).collect();
-    let forwards: Vec<Snapshot> = moments
+    let times: Vec<SimTime> = (0..=40).map(|n| SimTime(end * n / 40)).collect();
+    let forwards: Vec<PlayheadSnapshot> = times
         .iter()
-        .map(|moment| {
-            session.seek(*moment);
-            assert_eq!(session.now(), *moment);
-            snapshot(&session)
+        .map(|time| {
+            session.seek(*time);
+            assert_eq!(session.now(), *time);
+            playhead_snapshot(&session)
         })
         .collect();
     let mut straight = Session::new(session.options().clone(), session.seed()).unwrap();
-    straight.advance(moments[3].0);
-    assert_eq!(snapshot(&straight), forwards[3], "no action until then");
+    straight.advance(times[3].0);
+    assert_eq!(
+        playhead_snapshot(&straight),
+        forwards[3],
+        "no action until then"
+    );
     for jump in [1, 7, 16, 25, 38] {
-        for at in 0..moments.len() {
-            let at = at * jump % moments.len();
-            session.seek(moments[at]);
-            assert_eq!(snapshot(&session), forwards[at], "moment {at}");
+        for at in 0..times.len() {
+            let at = at * jump % times.len();
+            session.seek(times[at]);
+            assert_eq!(playhead_snapshot(&session), forwards[at], "moment {at}");
         }
     }
 }
 
 #[test]
-fn everything_that_happens_at_a_moment_lies_before_it() {
-    let mut session = eventful(4);
+fn seek_to_time_includes_all_events_at_that_time() {
+    let mut session = session_with_faults(4);
     let action = session.recording().actions[1].clone();
     session.seek(action.time);
     assert!(session.steps() > action.step, "also the second action");
@@ -81,18 +93,18 @@ fn everything_that_happens_at_a_moment_lies_before_it() {
 }
 
 #[test]
-fn the_past_plays_on_into_the_present_and_beyond() {
-    let mut session = eventful(5);
-    let present = snapshot(&session);
+fn advance_from_past_continues_beyond_end() {
+    let mut session = session_with_faults(5);
+    let present = playhead_snapshot(&session);
     session.advance(SECOND);
-    let future = snapshot(&session);
+    let future = playhead_snapshot(&session);
     let (now, before) = (session.now(), SECOND + SECOND / 3);
     session.seek(SimTime(now.0 - before));
     assert!(!session.is_live());
     session.advance(before - SECOND);
-    assert_eq!(snapshot(&session), present);
+    assert_eq!(playhead_snapshot(&session), present);
     session.advance(SECOND);
-    assert_eq!(snapshot(&session), future);
+    assert_eq!(playhead_snapshot(&session), future);
     assert!(session.is_live());
     session.seek(SimTime::ZERO);
     session.advance(now.0 + 10);
@@ -101,15 +113,15 @@ fn the_past_plays_on_into_the_present_and_beyond() {
 }
 
 #[test]
-fn a_seek_beyond_the_end_goes_to_the_end() {
-    let mut session = eventful(5);
-    let present = snapshot(&session);
+fn seek_beyond_end_clamps_to_end() {
+    let mut session = session_with_faults(5);
+    let present = playhead_snapshot(&session);
     session.seek_step(3);
     session.seek(SimTime(u64::MAX));
-    assert_eq!(snapshot(&session), present);
+    assert_eq!(playhead_snapshot(&session), present);
     session.seek_step(3);
     session.seek_step(u64::MAX);
-    assert_eq!(snapshot(&session), present);
+    assert_eq!(playhead_snapshot(&session), present);
     session.seek_step(3);
     let time = SimTime(u64::MAX);
     session.seek_position(Position { step: 9, time });
@@ -118,8 +130,8 @@ fn a_seek_beyond_the_end_goes_to_the_end() {
 }
 
 #[test]
-fn a_place_behind_the_next_action_is_found_before_it() {
-    let mut session = eventful(5);
+fn seek_position_clamps_to_next_action_time() {
+    let mut session = session_with_faults(5);
     let (end, saved) = (session.end(), session.save());
     for action in &saved.branches[0].actions {
         let step = action.step - 1;
@@ -134,17 +146,17 @@ fn a_place_behind_the_next_action_is_found_before_it() {
 }
 
 #[test]
-fn a_position_is_found_again() {
-    let mut session = eventful(5);
-    let places: Vec<Position> = (0..30)
+fn seek_position_restores_exact_position() {
+    let mut session = session_with_faults(5);
+    let positions: Vec<Position> = (0..30)
         .map(|n| {
             session.seek(SimTime(session.end().time.0 * n / 30 + 1));
             session.position()
         })
         .collect();
-    for place in places.into_iter().rev() {
-        session.seek_position(place);
-        assert_eq!(session.position(), place);
+    for position in positions.into_iter().rev() {
+        session.seek_position(position);
+        assert_eq!(session.position(), position);
     }
     let end = session.end();
     session.seek_position(end);
@@ -152,8 +164,8 @@ fn a_position_is_found_again() {
 }
 
 #[test]
-fn the_trace_ends_at_the_playhead_and_the_whole_trace_does_not() {
-    let mut session = eventful(6);
+fn trace_ends_at_playhead_but_branch_trace_does_not() {
+    let mut session = session_with_faults(6);
     let all: Vec<_> = session.trace().iter().cloned().collect();
     assert_eq!(session.trace_hash(), trace_hash(&all));
     session.seek(SimTime(SECOND));
@@ -164,12 +176,12 @@ fn the_trace_ends_at_the_playhead_and_the_whole_trace_does_not() {
     assert_eq!(session.trace().len(), shown);
     assert_eq!(session.trace().last(), all[..shown].last());
     assert_eq!(session.trace().get(shown), None);
-    assert!(session.whole_trace().iter().eq(&all));
+    assert!(session.branch_trace().iter().eq(&all));
     assert!(session.trace().iter().rev().eq(all[..shown].iter().rev()));
 }
 
 #[test]
-fn facts_far_back_are_found_by_time() {
+fn old_events_are_found_by_time() {
     let mut session = session(5, 1);
     session.advance(60 * SECOND);
     let all: Vec<_> = session.trace().iter().cloned().collect();
@@ -189,14 +201,14 @@ fn facts_far_back_are_found_by_time() {
 }
 
 /// Goes through the whole run from landmark to landmark, back and forth, and returns their steps.
-fn landmarks(session: &mut Session, landmark: Landmark) -> Vec<u64> {
+fn matching_steps(session: &mut Session, filter: StepFilter) -> Vec<u64> {
     session.go_live();
     let mut steps = Vec::new();
-    while session.step_back(landmark) {
+    while session.step_back(filter) {
         steps.push(session.steps());
         assert!(
             session
-                .whole_trace()
+                .branch_trace()
                 .iter()
                 .any(|e| e.step == session.steps())
         );
@@ -204,47 +216,47 @@ fn landmarks(session: &mut Session, landmark: Landmark) -> Vec<u64> {
     steps.reverse();
     let end = session.end();
     let mut again = Vec::from_iter(steps.first().copied());
-    while session.step_forward(landmark) && session.end() == end {
+    while session.step_forward(filter) && session.end() == end {
         again.push(session.steps());
     }
-    assert_eq!(again, steps, "{landmark:?}: there and back");
+    assert_eq!(again, steps, "{filter:?}: there and back");
     steps
 }
 
 #[test]
-fn landmarks_are_found_in_both_directions() {
-    let steps_with = |session: &Session, is: &dyn Fn(&TraceEventKind) -> bool| {
-        let facts = session.whole_trace();
-        let found = facts.iter().filter(|event| is(&event.fact));
+fn step_filters_match_in_both_directions() {
+    let steps_with = |session: &Session, predicate: &dyn Fn(&TraceEventKind) -> bool| {
+        let events = session.branch_trace();
+        let found = events.iter().filter(|event| predicate(&event.fact));
         let mut steps: Vec<u64> = found.map(|event| event.step).collect();
         steps.dedup();
         steps
     };
     // Each search uses a fresh session, as looking for the next landmark may add steps to the run.
-    let mut run = eventful(7);
+    let mut run = session_with_faults(7);
     let all = steps_with(&run, &|_| true);
-    assert_eq!(landmarks(&mut run, Landmark::Step), all);
-    let mut run = eventful(7);
-    let acted = steps_with(&run, &|fact| matches!(fact, TraceEventKind::Acted(_)));
-    assert_eq!(landmarks(&mut run, Landmark::Action), acted);
+    assert_eq!(matching_steps(&mut run, StepFilter::Step), all);
+    let mut run = session_with_faults(7);
+    let acted = steps_with(&run, &|kind| matches!(kind, TraceEventKind::Acted(_)));
+    assert_eq!(matching_steps(&mut run, StepFilter::Action), acted);
     assert_eq!(acted.len(), 6);
-    let mut run = eventful(7);
-    let landed = steps_with(&run, &|fact| {
+    let mut run = session_with_faults(7);
+    let landed = steps_with(&run, &|kind| {
         matches!(
-            fact,
+            kind,
             TraceEventKind::Delivered { .. } | TraceEventKind::Lost { .. }
         )
     });
-    assert_eq!(landmarks(&mut run, Landmark::Message), landed);
-    let mut run = eventful(7);
+    assert_eq!(matching_steps(&mut run, StepFilter::Message), landed);
+    let mut run = session_with_faults(7);
     let elected = steps_with(&run, &is_election);
-    assert_eq!(landmarks(&mut run, Landmark::Election), elected);
+    assert_eq!(matching_steps(&mut run, StepFilter::Election), elected);
     assert!(elected.len() > 1, "the cut deposes a leader");
 }
 
 #[test]
-fn violations_are_landmarks_and_are_found_again() {
-    let is_violated = |fact: &TraceEventKind| matches!(fact, TraceEventKind::Violated(_));
+fn violation_filter_finds_violating_steps() {
+    let is_violated = |kind: &TraceEventKind| matches!(kind, TraceEventKind::Violated(_));
     let runs = (0..40).map(|seed| {
         let mut session = session_without(Rule::MajorityQuorum, 4, seed);
         let groups = vec![vec![NodeId(1), NodeId(2)]];
@@ -255,11 +267,11 @@ fn violations_are_landmarks_and_are_found_again() {
     let mut run = { runs }
         .find(|run| run.trace().iter().any(|event| is_violated(&event.fact)))
         .expect("two sides elect a leader each in one term");
-    let facts = run.whole_trace();
-    let violated = facts.iter().filter(|event| is_violated(&event.fact));
+    let events = run.branch_trace();
+    let violated = events.iter().filter(|event| is_violated(&event.fact));
     let mut steps: Vec<u64> = violated.map(|event| event.step).collect();
     steps.dedup();
-    assert_eq!(landmarks(&mut run, Landmark::Violation), steps);
+    assert_eq!(matching_steps(&mut run, StepFilter::Violation), steps);
     run.seek_step(steps[0] - 1);
     assert!(!run.checker().is_violated(), "not yet");
     run.step();
@@ -267,7 +279,7 @@ fn violations_are_landmarks_and_are_found_again() {
 }
 
 #[test]
-fn a_commit_is_the_moment_of_the_leader() {
+fn commit_filter_matches_only_leader_commit() {
     let mut session = cluster(3, 2);
     let leader = leader(&session);
     session.act(put(leader.0, "a", "1")).unwrap();
@@ -276,7 +288,7 @@ fn a_commit_is_the_moment_of_the_leader() {
         member.server().unwrap().node().commit_index()
     };
     let before = index(&session, leader);
-    assert!(session.step_forward(Landmark::Commit));
+    assert!(session.step_forward(StepFilter::Commit));
     assert_eq!(index(&session, leader), before.next());
     let followers = (1..=3).map(NodeId).filter(|id| *id != leader);
     assert!(
@@ -286,45 +298,45 @@ fn a_commit_is_the_moment_of_the_leader() {
     );
     let at = session.position();
     session.advance(SECOND);
-    assert!(session.step_back(Landmark::Commit));
+    assert!(session.step_back(StepFilter::Commit));
     assert_eq!(session.position(), at, "what followers learn is no commit");
 }
 
 #[test]
-fn stepping_back_from_between_two_steps_goes_to_the_first_of_them() {
+fn step_back_between_steps_goes_to_preceding_step() {
     let mut session = cluster(3, 2);
     let leader = leader(&session);
     session.act(put(leader.0, "a", "1")).unwrap();
     let acted = session.position();
     session.advance(1);
     assert_eq!(session.steps(), acted.step);
-    assert!(session.step_back(Landmark::Action));
+    assert!(session.step_back(StepFilter::Action));
     assert_eq!(session.position(), acted);
-    assert!(!session.step_back(Landmark::Action), "there was only one");
+    assert!(!session.step_back(StepFilter::Action), "there was only one");
     assert_eq!(session.position(), acted, "nothing has moved");
 }
 
 #[test]
-fn looking_for_what_will_not_happen_changes_nothing() {
+fn step_forward_without_match_changes_nothing() {
     let mut session = session(3, 2);
     session.advance(SECOND);
-    let before = snapshot(&session);
-    assert!(!session.step_forward(Landmark::Action));
-    assert!(!session.step_forward(Landmark::Election));
-    assert_eq!(snapshot(&session), before);
+    let before = playhead_snapshot(&session);
+    assert!(!session.step_forward(StepFilter::Action));
+    assert!(!session.step_forward(StepFilter::Election));
+    assert_eq!(playhead_snapshot(&session), before);
     for member in 1..=3 {
         session.act(crash(member)).unwrap();
     }
     session.advance(SECOND);
-    assert!(!session.step_forward(Landmark::Step), "all are crashed");
+    assert!(!session.step_forward(StepFilter::Step), "all are crashed");
     assert!(!session.step());
 }
 
 #[test]
-fn undo_goes_back_to_just_before_an_action_and_redo_does_it_again() {
-    let mut session = eventful(8);
+fn undo_and_redo_move_across_each_action() {
+    let mut session = session_with_faults(8);
     let actions = session.recording().actions;
-    let end = snapshot(&session);
+    let end = playhead_snapshot(&session);
     for action in actions.iter().rev() {
         assert_eq!(session.last_action().as_ref(), Some(action));
         assert!(session.undo());
@@ -339,12 +351,12 @@ fn undo_goes_back_to_just_before_an_action_and_redo_does_it_again() {
     }
     assert!(!session.redo());
     session.go_live();
-    assert_eq!(snapshot(&session), end);
+    assert_eq!(playhead_snapshot(&session), end);
     assert_eq!(session.branches().count(), 1);
 }
 
 #[test]
-fn a_slice_of_time_can_be_bounded() {
+fn advance_within_stops_at_step_limit() {
     let mut session = session(5, 1);
     assert!(!session.advance_within(SECOND, 10));
     assert_eq!(session.steps(), 10);
@@ -353,16 +365,16 @@ fn a_slice_of_time_can_be_bounded() {
 }
 
 #[test]
-fn a_slice_of_the_past_can_be_bounded_too_and_leads_through_the_same_steps() {
-    let mut session = eventful(8);
-    let seen = every_step(&session);
+fn advance_within_in_past_replays_same_steps() {
+    let mut session = session_with_faults(8);
+    let expected = snapshot_every_step(&session);
     let last = session.end().time.0 - 1;
     session.seek(SimTime(0));
     let mut before = session.steps();
     while !session.advance_within(last - session.now().0, 10) {
         assert_eq!(session.steps(), before + 10);
         before += 10;
-        assert_eq!(snapshot(&session), seen[before as usize]);
+        assert_eq!(playhead_snapshot(&session), expected[before as usize]);
     }
     assert!(session.now() == SimTime(last) && before > 300);
 }

@@ -1,28 +1,28 @@
 //! Random moves in a session: every branch stays the same as a run without detours.
 
-use super::{crash, put, restart, snapshot};
+use super::{crash, playhead_snapshot, put, restart};
 use crate::support::sessions::session;
 use proptest::prelude::*;
 use quorum_cluster::Action;
 use quorum_raft::NodeId;
-use quorum_timeline::{Landmark, Session};
+use quorum_timeline::{Session, StepFilter};
 
 /// What a user may do with a session.
 #[derive(Clone, Debug)]
-enum Move {
+enum SessionOp {
     Act(Action),
     Advance(u64),
     Step(u8),
     /// Seeks to a position, in thousandths of the branch, and returns to the old one.
-    Detour(u64),
-    Back(u8),
+    SeekAndReturn(u64),
+    StepBack(u8),
     /// Seeks to a position, in thousandths of the branch, and stays there.
     Rewind(u64),
     Undo,
-    Switch(u8),
+    SwitchBranch(u8),
 }
 
-fn action() -> impl Strategy<Value = Action> {
+fn random_action() -> impl Strategy<Value = Action> {
     prop_oneof![
         4 => (1..=3_u64, 0..3_u8).prop_map(|(member, key)| put(member, &key.to_string(), "v")),
         1 => (1..=3_u64).prop_map(crash),
@@ -33,48 +33,48 @@ fn action() -> impl Strategy<Value = Action> {
     ]
 }
 
-fn moves() -> impl Strategy<Value = Vec<Move>> {
-    let one = prop_oneof![
-        5 => action().prop_map(Move::Act),
-        4 => (0..300_000_u64).prop_map(Move::Advance),
-        2 => any::<u8>().prop_map(Move::Step),
-        2 => (0..1100_u64).prop_map(Move::Detour),
-        1 => any::<u8>().prop_map(Move::Back),
-        1 => (0..1100_u64).prop_map(Move::Rewind),
-        1 => Just(Move::Undo),
-        1 => any::<u8>().prop_map(Move::Switch),
+fn random_ops() -> impl Strategy<Value = Vec<SessionOp>> {
+    let op = prop_oneof![
+        5 => random_action().prop_map(SessionOp::Act),
+        4 => (0..300_000_u64).prop_map(SessionOp::Advance),
+        2 => any::<u8>().prop_map(SessionOp::Step),
+        2 => (0..1100_u64).prop_map(SessionOp::SeekAndReturn),
+        1 => any::<u8>().prop_map(SessionOp::StepBack),
+        1 => (0..1100_u64).prop_map(SessionOp::Rewind),
+        1 => Just(SessionOp::Undo),
+        1 => any::<u8>().prop_map(SessionOp::SwitchBranch),
     ];
-    prop::collection::vec(one, 1..40)
+    prop::collection::vec(op, 1..40)
 }
 
-fn make(session: &mut Session, one: Move) {
-    let place = |session: &Session, permille: u64| session.end().step * permille / 1000;
-    match one {
+fn apply_op(session: &mut Session, op: SessionOp) {
+    let step_at = |session: &Session, permille: u64| session.end().step * permille / 1000;
+    match op {
         // Actions may be impossible here. Then they must change nothing.
-        Move::Act(action) => drop(session.act(action)),
-        Move::Advance(us) => session.advance(us),
-        Move::Step(count) => {
+        SessionOp::Act(action) => drop(session.act(action)),
+        SessionOp::Advance(us) => session.advance(us),
+        SessionOp::Step(count) => {
             for _ in 0..count {
                 session.step();
             }
         }
-        Move::Detour(permille) => {
+        SessionOp::SeekAndReturn(permille) => {
             let here = session.position();
-            session.seek_step(place(session, permille));
+            session.seek_step(step_at(session, permille));
             session.seek_position(here);
             assert_eq!(session.position(), here);
         }
-        Move::Back(count) => {
+        SessionOp::StepBack(count) => {
             for _ in 0..count {
-                session.step_back(Landmark::Step);
+                session.step_back(StepFilter::Step);
             }
         }
-        Move::Rewind(permille) => session.seek_step(place(session, permille)),
-        Move::Undo => {
+        SessionOp::Rewind(permille) => session.seek_step(step_at(session, permille)),
+        SessionOp::Undo => {
             let possible = session.last_action().is_some();
             assert_eq!(session.undo(), possible);
         }
-        Move::Switch(number) => {
+        SessionOp::SwitchBranch(number) => {
             let ids: Vec<_> = session.branches().map(|branch| branch.id).collect();
             let id = ids[usize::from(number) % ids.len()];
             session.switch_branch(id).unwrap();
@@ -86,19 +86,19 @@ proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::with_cases(60) })]
 
     #[test]
-    fn every_branch_of_a_random_session_is_a_straight_run(seed: u64, moves in moves()) {
+    fn every_branch_of_random_session_equals_its_replay(seed: u64, moves in random_ops()) {
         let mut session = session(3, seed);
         for one in moves {
-            make(&mut session, one);
+            apply_op(&mut session, one);
         }
         let back = session.save().replay().unwrap();
-        prop_assert_eq!(snapshot(&back), snapshot(&session));
+        prop_assert_eq!(playhead_snapshot(&back), playhead_snapshot(&session));
         let ids: Vec<_> = session.branches().map(|branch| branch.id).collect();
         for id in ids {
             session.switch_branch(id).unwrap();
             session.go_live();
             let straight = session.recording().replay().unwrap();
-            prop_assert_eq!(snapshot(&straight), snapshot(&session));
+            prop_assert_eq!(playhead_snapshot(&straight), playhead_snapshot(&session));
         }
     }
 }

@@ -6,7 +6,7 @@ const SOURCES: &str = concat!(
 );
 
 /// The names of the variants of an enum, in their order.
-pub fn variants(name: &str) -> impl Iterator<Item = &'static str> {
+pub fn variant_names(name: &str) -> impl Iterator<Item = &'static str> {
     let begin = format!("pub enum {name} {{\n");
     let (_, rest) = SOURCES.split_once(&begin).expect(name);
     let (body, _) = rest.split_once("\n}").expect(name);
@@ -23,7 +23,7 @@ pub fn first_word(line: &str) -> Option<&str> {
 /// The hash has the place of each variant, not its name. If one were put before these, every run that somebody has
 /// stored would get another hash.
 #[test]
-fn variants_keep_the_places_that_they_have_in_stored_hashes() {
+fn variant_order_is_stable_for_trace_hashes() {
     for (name, known) in [
         (
             "Action",
@@ -51,12 +51,12 @@ fn variants_keep_the_places_that_they_have_in_stored_hashes() {
             "Cut ReceiverCrashed Chance Dropped Repeated OtherCluster Expired",
         ),
     ] {
-        let mut variants = variants(name);
-        for (place, variant) in known.split_whitespace().enumerate() {
+        let mut variants = variant_names(name);
+        for (index, variant) in known.split_whitespace().enumerate() {
             assert_eq!(
                 variants.next(),
                 Some(variant),
-                "{name}::{variant} is number {place} in stored hashes, so new variants of {name} go last"
+                "{name}::{variant} is number {index} in stored hashes, so new variants of {name} go last"
             );
         }
     }

@@ -59,7 +59,7 @@ pub(super) fn futures(
 ) -> Futures {
     let (mut futures, mut history) = (Futures::default(), History::new());
     let mut all_voters: Vec<Vec<NodeId>> = Vec::new();
-    session.look_through(from, to, &mut |world: &World| {
+    session.visit_range(from, to, &mut |world: &World| {
         let disks: Vec<Disk> = world.members().map(|member| disk(member, entry)).collect();
         let (voters, time) = (world.conf_state().voters, world.now());
         let before = history.last().map_or(&[][..], |(_, before)| before);

@@ -17,7 +17,7 @@ use quorum_base::SharedSort;
 use quorum_cluster::{Operation, OperationId, Outcome};
 use quorum_raft::{Index, NodeId, Term};
 use quorum_sim::SimTime;
-use quorum_timeline::{Fate, Position, Session};
+use quorum_timeline::{EntryOutcome, Position, Session};
 use quorum_words::{key, say, tell};
 
 /// What has become of an entry until the playhead, and how.
@@ -101,17 +101,17 @@ impl Axis {
 
 /// The entry of the latest write that a leader has put into its log until the playhead.
 pub fn latest_write(session: &Session) -> Option<(Index, Term)> {
-    let chronicle = session.chronicle();
+    let chronicle = session.summary();
     let mut writes = (1..=session.operations().len() as u64)
         .rev()
         .map(OperationId);
-    let is_logged = |id: &OperationId| chronicle.fate_of(*id, session.position()).is_some();
-    chronicle.entry_of(writes.find(is_logged)?)
+    let is_logged = |id: &OperationId| chronicle.write_outcome(*id, session.position()).is_some();
+    chronicle.entry_for_write(writes.find(is_logged)?)
 }
 
 /// `None` if the run no longer tells when the entry was made, or if there is none.
 pub fn certainty(session: &Session, index: Index, term: Term) -> Option<Certainty> {
-    let write = session.chronicle().write_of(index, term);
+    let write = session.summary().write_for_entry(index, term);
     let request = write.and_then(|id| operation(session.operations(), id));
     let mut life = life_until_answer(session, (index, term), request);
     // Of an entry in a snapshot nobody knows the term.
@@ -135,7 +135,7 @@ pub fn certainty(session: &Session, index: Index, term: Term) -> Option<Certaint
             name,
         });
     };
-    if let Fate::Certain(at) = fate {
+    if let EntryOutcome::Certain(at) = fate {
         mark(at.time, true, say!("certain.mark").to_owned());
     }
     if let Some((member, at)) = life.committed {
@@ -147,8 +147,8 @@ pub fn certainty(session: &Session, index: Index, term: Term) -> Option<Certaint
     marks.shared_sort_by_key(|mark| mark.at_us);
     // While it is open, the picture goes on to the present moment.
     let end = match fate {
-        Fate::Open => session.position(),
-        Fate::Certain(at) | Fate::Gone(at) => at,
+        EntryOutcome::Open => session.position(),
+        EntryOutcome::Certain(at) | EntryOutcome::Gone(at) => at,
     };
     let last = marks.last().map_or(0, |mark| mark.at_us);
     let span_us = (end.time.since(begin).max(last) * 5 / 4).max(1_000);
@@ -162,9 +162,9 @@ pub fn certainty(session: &Session, index: Index, term: Term) -> Option<Certaint
     let share = futures.shares.last().copied().unwrap_or_default();
     let (verdict, answer) = verdict(fate, begin, share);
     let is_over = match fate {
-        Fate::Open => false,
-        Fate::Gone(_) => true,
-        Fate::Certain(_) => {
+        EntryOutcome::Open => false,
+        EntryOutcome::Gone(_) => true,
+        EntryOutcome::Certain(_) => {
             let returned = request.is_none_or(|request| request.returned.is_some());
             life.committed.is_some() && returned
         }
@@ -215,17 +215,17 @@ fn about(
     }
 }
 
-fn verdict(fate: Fate, begin: SimTime, share: Share) -> (Verdict, String) {
+fn verdict(fate: EntryOutcome, begin: SimTime, share: Share) -> (Verdict, String) {
     match fate {
-        Fate::Certain(at) => {
+        EntryOutcome::Certain(at) => {
             let after = duration(at.time.since(begin));
             (Verdict::Certain, tell!("certain.after", time = after))
         }
-        Fate::Gone(at) => {
+        EntryOutcome::Gone(at) => {
             let after = duration(at.time.since(begin));
             (Verdict::Gone, tell!("certain.gone", time = after))
         }
-        Fate::Open => {
+        EntryOutcome::Open => {
             let told = tell!("certain.open", kept = share.kept, all = share.all);
             (Verdict::Open, told)
         }
@@ -269,7 +269,7 @@ fn remark(marks: &[Mark], verdict: Verdict, share: Share) -> String {
 /// What happened until the client heard of it.
 fn told(
     life: &Life,
-    fate: Fate,
+    fate: EntryOutcome,
     stored: &[(NodeId, Position)],
     (request, answered): (Option<&Operation>, Option<SimTime>),
     begin: SimTime,
@@ -286,19 +286,19 @@ fn told(
         told.push((at.time, phrase(key!("certain.writes"), &member(leader))));
     }
     for (id, at) in stored {
-        let key = match fate == Fate::Certain(*at) {
+        let key = match fate == EntryOutcome::Certain(*at) {
             true => key!("certain.stores-last"),
             false => key!("certain.stores"),
         };
         told.push((at.time, phrase(key, &member(*id))));
     }
     let is_own = |at: Position| stored.iter().any(|(_, stored)| *stored == at);
-    if let Fate::Certain(at) = fate
+    if let EntryOutcome::Certain(at) = fate
         && !is_own(at)
     {
         told.push((at.time, phrase(key!("certain.with-later"), &[])));
     }
-    if let Fate::Gone(at) = fate {
+    if let EntryOutcome::Gone(at) = fate {
         told.push((at.time, phrase(key!("certain.replaced"), &[])));
     }
     if let Some((leader, at)) = life.committed {

@@ -19,7 +19,7 @@ fn written(options: WorldOptions) -> Session {
 
 fn latest(session: &Session) -> Certainty {
     let write = OperationId(session.operations().len() as u64);
-    let (index, term) = session.chronicle().entry_of(write).unwrap();
+    let (index, term) = session.summary().entry_for_write(write).unwrap();
     certainty(session, index, term).unwrap()
 }
 
@@ -54,7 +54,7 @@ fn what_a_row_promises_comes_true() {
     let mut session = written(WorldOptions::with_members(5));
     session.advance(100_000);
     let told = latest(&session);
-    let (index, term) = session.chronicle().entry_of(OperationId(1)).unwrap();
+    let (index, term) = session.summary().entry_for_write(OperationId(1)).unwrap();
     let has_it = |world: &World| {
         let leader = world.leader()?.server()?.node();
         let own = leader.term_at(leader.commit_index()) == Some(leader.term());
@@ -91,7 +91,7 @@ fn a_write_is_open_until_it_is_certain_or_another_is_in_its_place() {
     session.act(Action::Partition { groups }).unwrap();
     ask(&mut session, 0, leader, Request::put("name", "lost"));
     session.advance(50_000);
-    let (index, term) = session.chronicle().entry_of(OperationId(1)).unwrap();
+    let (index, term) = session.summary().entry_for_write(OperationId(1)).unwrap();
     let open = certainty(&session, index, term).unwrap();
     assert_eq!(open.verdict, Verdict::Open);
     assert!(!open.is_over);

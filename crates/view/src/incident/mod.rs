@@ -1,5 +1,5 @@
 //! The incident of a real cluster, drawn by the same parts of the page that show simulated runs. They need no simulated
-//! world: the timeline and the lanes of the sequence view draw a [`Chronicle`], the stage draws a
+//! world: the timeline and the lanes of the sequence view draw a [`RunSummary`], the stage draws a
 //! [`Frame`](crate::Frame), and both are made here from the logs.
 //!
 //! A [`SimTime`] is in microseconds since the midnight before the first line here, in the time of the logs.
@@ -27,13 +27,16 @@ use quorum_incident::stamp::{SECOND, Timestamp};
 use quorum_incident::{Incident, Standing, What};
 use quorum_raft::{NodeId, Term};
 use quorum_sim::SimTime;
-use quorum_timeline::{Absence, Chronicle, Cut, Happening, Lane, Mark, Outage, Position, Stretch};
+use quorum_timeline::{
+    Marker, MarkerKind, MemberTimeline, Outage, PartitionInterval, Position, RemovalInterval,
+    RunSummary, StatusInterval,
+};
 
 /// An incident, prepared for drawing.
 #[derive(Debug, Default)]
 pub struct DrawnIncident {
     pub incident: Incident,
-    pub chronicle: Chronicle,
+    pub chronicle: RunSummary,
     midnight: Timestamp,
 }
 
@@ -52,7 +55,7 @@ impl DrawnIncident {
         let mut drawn = DrawnIncident {
             midnight: incident.span.0.div_euclid(DAY) * DAY,
             incident,
-            chronicle: Chronicle::default(),
+            chronicle: RunSummary::default(),
         };
         drawn.chronicle = drawn.outline();
         drawn
@@ -122,7 +125,7 @@ impl DrawnIncident {
         position(self.time(at))
     }
 
-    fn outline(&self) -> Chronicle {
+    fn outline(&self) -> RunSummary {
         let incident = &self.incident;
         let (mut lanes, mut marks, mut absences) = (Vec::new(), Vec::new(), Vec::new());
         for (place, stretches) in incident.lanes.iter().enumerate() {
@@ -133,45 +136,45 @@ impl DrawnIncident {
                 let from = self.position(stretch.from);
                 let is_down = stretch.standing == Standing::Down;
                 let change = match (was_down, is_down) {
-                    (false, true) => Some(Happening::Crashed(member)),
-                    (true, false) => Some(Happening::Restarted(member)),
+                    (false, true) => Some(MarkerKind::Crashed(member)),
+                    (true, false) => Some(MarkerKind::Restarted(member)),
                     _ => None,
                 };
-                marks.extend(change.map(|what| Mark { at: from, what }));
+                marks.extend(change.map(|what| Marker { at: from, what }));
                 was_down = is_down;
                 if stretch.standing == Standing::Unknown {
                     let to = stretches.get(at + 1).map(|next| self.position(next.from));
-                    absences.push(Absence { member, from, to });
+                    absences.push(RemovalInterval { member, from, to });
                 }
-                lane.push(Stretch {
+                lane.push(StatusInterval {
                     from,
                     term: Term(stretch.term),
                     standing: standing_of(stretch.standing),
                 });
             }
-            lanes.push(Lane {
+            lanes.push(MemberTimeline {
                 member,
                 stretches: lane,
             });
         }
         let elected = incident.reigns.iter().filter(|reign| reign.elected);
-        marks.extend(elected.map(|reign| Mark {
+        marks.extend(elected.map(|reign| Marker {
             at: self.position(reign.from),
-            what: Happening::Elected(member(reign.leader), Term(reign.term)),
+            what: MarkerKind::Elected(member(reign.leader), Term(reign.term)),
         }));
         marks.shared_sort_by_key(|mark| mark.at);
         let cuts = incident
             .findings
             .iter()
             .filter(|finding| matches!(finding.what, What::CutOff { .. }));
-        let mut cuts: Vec<Cut> = cuts
-            .map(|cut| Cut {
+        let mut cuts: Vec<PartitionInterval> = cuts
+            .map(|cut| PartitionInterval {
                 from: self.position(cut.from),
                 to: cut.until.map(|until| self.position(until)),
             })
             .collect();
         cuts.shared_sort_by_key(|cut| cut.from);
-        Chronicle::told(lanes, marks, cuts, absences, self.outages())
+        RunSummary::from_parts(lanes, marks, cuts, absences, self.outages())
     }
 
     /// The times in which certainly nobody could write.
@@ -190,12 +193,12 @@ fn position(time: SimTime) -> Position {
     Position { step: time.0, time }
 }
 
-fn standing_of(standing: Standing) -> quorum_timeline::Standing {
+fn standing_of(standing: Standing) -> quorum_timeline::MemberStatus {
     match standing {
-        Standing::Unknown | Standing::Follower => quorum_timeline::Standing::Follower,
-        Standing::Candidate => quorum_timeline::Standing::Candidate,
-        Standing::Leader => quorum_timeline::Standing::Leader,
-        Standing::Paused => quorum_timeline::Standing::Paused,
-        Standing::Down => quorum_timeline::Standing::Crashed,
+        Standing::Unknown | Standing::Follower => quorum_timeline::MemberStatus::Follower,
+        Standing::Candidate => quorum_timeline::MemberStatus::Candidate,
+        Standing::Leader => quorum_timeline::MemberStatus::Leader,
+        Standing::Paused => quorum_timeline::MemberStatus::Paused,
+        Standing::Down => quorum_timeline::MemberStatus::Crashed,
     }
 }

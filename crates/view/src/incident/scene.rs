@@ -8,7 +8,7 @@ use crate::sequence::{Picture, View, Wanted};
 use crate::timeline::{TimelineView, Window};
 use quorum_incident::stamp::Timestamp;
 use quorum_sim::SimTime;
-use quorum_timeline::{Chronicle, Happening, Landmark, Position};
+use quorum_timeline::{MarkerKind, Position, RunSummary, StepFilter};
 use quorum_words::tell;
 use std::rc::Rc;
 
@@ -102,7 +102,7 @@ impl Scene for IncidentScene {
     }
 
     /// Logs know no landmarks, so it goes to the next line that changed anything.
-    fn step(&mut self, _: Landmark, forward: bool) -> bool {
+    fn step(&mut self, _: StepFilter, forward: bool) -> bool {
         let there = self.pace.step(self.now, forward);
         there.into_iter().for_each(|there| self.seek(there));
         there.is_some()
@@ -116,7 +116,7 @@ impl Scene for IncidentScene {
         self.drawn.names()
     }
 
-    fn outline(&self) -> &Chronicle {
+    fn outline(&self) -> &RunSummary {
         &self.drawn.chronicle
     }
 
@@ -146,9 +146,9 @@ impl Scene for IncidentScene {
     }
 
     /// The timeline marks whoever goes down alike, also a member that was stopped in order.
-    fn happening_words(&self, what: Happening) -> String {
+    fn happening_words(&self, what: MarkerKind) -> String {
         match what {
-            Happening::Crashed(member) => {
+            MarkerKind::Crashed(member) => {
                 tell!("time.went-down", member = self.names().member(member))
             }
             what => self.names().happening_words(what),

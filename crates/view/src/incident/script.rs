@@ -9,7 +9,7 @@ use quorum_cluster::{Action, ClientId, Workload};
 use quorum_incident::stamp::{SECOND, Timestamp};
 use quorum_incident::{Finding, Incident, What, sentences::duration};
 use quorum_script::{Runner, Script};
-use quorum_timeline::{Happening, Position, Session};
+use quorum_timeline::{MarkerKind, Position, Session};
 use quorum_words::{say, tell};
 
 /// The most members that a script can have.
@@ -187,9 +187,11 @@ fn differences(
     if near.iter().any(is_long) {
         said.push(tell!("incident.played-shorter", most = duration(LONGEST)));
     }
-    let outages = session.chronicle().outages().iter();
+    let outages = session.summary().outages().iter();
     let outages = outages.filter(|outage| outage.from.time > begins.time);
-    let here: u64 = outages.map(|outage| outage.lasted_us(session.now())).sum();
+    let here: u64 = outages
+        .map(|outage| outage.duration_us(session.now()))
+        .sum();
     let (here, there) = (here as i64, incident.outages().least());
     if here.max(there) > SECOND / 10 {
         said.push(match there {
@@ -203,11 +205,11 @@ fn differences(
     }
     let first = near.first().map_or(0, |first| first.from);
     let real = incident.reigns.iter().filter(|reign| reign.from > first);
-    let marks = session.chronicle().marks().iter();
+    let marks = session.summary().markers().iter();
     let elected = marks
         .filter(|mark| mark.at.time > begins.time)
         .filter_map(|mark| match mark.what {
-            Happening::Elected(leader, _) => Some(leader),
+            MarkerKind::Elected(leader, _) => Some(leader),
             _ => None,
         });
     if !elected.eq(real.map(|reign| member(reign.leader))) {

@@ -183,10 +183,10 @@ fn the_same_night_can_be_simulated() {
     assert!(matches!(verdict, Verdict::Passed), "{text}");
     assert!(
         session
-            .chronicle()
-            .marks()
+            .summary()
+            .markers()
             .iter()
-            .filter(|mark| matches!(mark.what, Happening::Elected(..)))
+            .filter(|mark| matches!(mark.what, MarkerKind::Elected(..)))
             .count()
             >= 2
     );
@@ -230,11 +230,11 @@ fn a_replay_has_the_outages_of_the_logs_and_says_how_it_differs() {
     let played = |drawn: &DrawnIncident| {
         let (session, said) = replay(drawn, 4).unwrap();
         let outages = session
-            .chronicle()
+            .summary()
             .outages()
             .iter()
-            .filter(|one| !one.is_start());
-        let long = outages.filter(|one| one.lasted_us(session.end().time) > 500_000);
+            .filter(|one| !one.is_startup());
+        let long = outages.filter(|one| one.duration_us(session.end().time) > 500_000);
         (long.count(), said)
     };
     for (name, outages) in [

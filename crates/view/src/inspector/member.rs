@@ -7,7 +7,7 @@ use quorum_cluster::{Member, TraceEventKind};
 use quorum_kv::Store;
 use quorum_raft::{Index, NodeId};
 use quorum_sim::SimTime;
-use quorum_timeline::{Happening, Session};
+use quorum_timeline::{MarkerKind, Session};
 use quorum_words::{key, say, tell};
 use std::cmp::Ordering;
 
@@ -58,9 +58,9 @@ pub(crate) fn first_keys(store: &Store) -> Vec<KeyView> {
 
 /// How many writes the latest crash of a member has lost. The outline of the run knows when that was.
 fn lost_writes(session: &Session, member: &Member) -> usize {
-    let marks = session.chronicle().marks().iter().rev();
+    let marks = session.summary().markers().iter().rev();
     let mut past = marks.filter(|mark| mark.at.step <= session.steps());
-    let crash = past.find(|mark| mark.what == Happening::Crashed(member.id()));
+    let crash = past.find(|mark| mark.what == MarkerKind::Crashed(member.id()));
     let lost = crash.and_then(|crash| {
         let time = crash.at.time;
         let mut facts = session.trace().between(time, SimTime(time.0 + 1)).rev();

@@ -83,7 +83,7 @@ impl Mailbox {
     }
 
     fn read_on(&mut self, session: &Session) {
-        let new = session.trace().from_position(self.read);
+        let new = session.trace().iter_from(self.read);
         new.for_each(|event| self.take(event));
         self.read = session.trace().len();
     }

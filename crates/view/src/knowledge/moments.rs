@@ -25,13 +25,8 @@ fn concerns(event: &TraceEvent, who: NodeId) -> bool {
 pub fn next_moment(session: &mut Session, member: NodeId, forward: bool) -> bool {
     let (here, read) = (session.position(), session.trace().len());
     let is_it = |event: &&TraceEvent| concerns(event, member) && at(event) != here;
-    let find = |session: &Session, from: usize| {
-        session
-            .whole_trace()
-            .from_position(from)
-            .find(is_it)
-            .map(at)
-    };
+    let find =
+        |session: &Session, from: usize| session.branch_trace().iter_from(from).find(is_it).map(at);
     let mut found = match forward {
         true => find(session, read),
         false => session.trace().iter().rev().find(is_it).map(at),

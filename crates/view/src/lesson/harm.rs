@@ -52,7 +52,7 @@ pub fn harm(guide: &Guide, session: &Session) -> Option<Harm> {
 
 /// The first answer that violates a property, with the other answers about its keys since the last confirmed write.
 fn misled(session: &Session) -> Option<Vec<Exchange>> {
-    let mut violations = session.whole_violations().iter();
+    let mut violations = session.branch_violations().iter();
     let wrong = violations.find_map(|violation| {
         let ends_then =
             |it: &&Operation| matches!(it.returned, Some((at, _)) if at == violation.later.time);

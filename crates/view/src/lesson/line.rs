@@ -3,7 +3,7 @@
 use quorum_base::SharedSort;
 use quorum_lessons::Played;
 use quorum_raft::Term;
-use quorum_timeline::{Position, Session, Standing};
+use quorum_timeline::{MemberStatus, Position, Session};
 
 /// The length of the line.
 const LENGTH: u64 = 1_000;
@@ -35,7 +35,7 @@ pub struct Bar {
 
 /// Who led when, in a run that has been played to its end.
 pub fn reigns(session: &Session) -> Vec<Reign> {
-    let lanes = session.chronicle().lanes();
+    let lanes = session.summary().member_timelines();
     let stretches = lanes.iter().flat_map(|lane| &lane.stretches);
     let mut changes: Vec<Position> = stretches.map(|stretch| stretch.from).collect();
     changes.shared_sort();
@@ -44,7 +44,7 @@ pub fn reigns(session: &Session) -> Vec<Reign> {
         let terms = lanes.iter().filter_map(|lane| {
             let after = lane.stretches.partition_point(|stretch| stretch.from <= at);
             let now = lane.stretches.get(after.checked_sub(1)?)?;
-            (now.standing == Standing::Leader).then_some(now.term)
+            (now.standing == MemberStatus::Leader).then_some(now.term)
         });
         // An old leader may not know yet that it has been replaced.
         let term = terms.max();

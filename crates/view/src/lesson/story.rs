@@ -71,7 +71,7 @@ pub fn story(lesson: &Lesson) -> Result<String, Failure> {
         scene.before.retain(|row| !is_first || !is_client(row));
         scene.write(&mut rows);
         // A run that is too long for a link has none.
-        if let Ok(link) = Saved::from(session.recording().until(place.end)).to_link() {
+        if let Ok(link) = Saved::from(session.recording().truncated_to(place.end)).to_link() {
             rows += &format!("0 link {link}\n");
         }
     }
@@ -87,7 +87,7 @@ fn scene(session: &mut Session, end: Position, shown: &mut BTreeMap<String, Stri
         let now = session.now();
         let news = news(session, shown).into_iter();
         scene.changes.extend(news.map(|row| (now, row)));
-        for event in session.trace().from_position(told) {
+        for event in session.trace().iter_from(told) {
             scene.hear(&event.fact, event.time);
         }
         told = session.trace().len();
@@ -257,7 +257,7 @@ impl Scene {
     /// Learns what becomes of the messages that are still on their way at the end.
     fn look_ahead(&mut self, session: &Session, told: usize) {
         let latest = self.flights.iter().map(|one| one.arrives).max();
-        let later = session.whole_trace().from_position(told);
+        let later = session.branch_trace().iter_from(told);
         for event in later.take_while(|event| Some(event.time) <= latest) {
             if matches!(event.fact, TraceEventKind::Lost { .. }) {
                 self.hear(&event.fact, event.time);

@@ -5,7 +5,7 @@ use crate::timeline::Window;
 use crate::wording::describe::NEWS_US;
 use quorum_base::SharedSort;
 use quorum_sim::SimTime;
-use quorum_timeline::{Happening, Position, Session, Standing};
+use quorum_timeline::{MarkerKind, MemberStatus, Position, Session};
 
 /// The first stretch begins this long before the first action, in microseconds.
 const LEAD_US: u64 = 20_000;
@@ -53,13 +53,13 @@ pub fn first_stretch(session: &Session, window: Window) -> Stretch {
 /// What happens after the beginning of a stretch and before its end, in order.
 fn all(session: &Session, stretch: Stretch) -> Vec<(SimTime, Turn)> {
     let actions = acted(session).map(|at| (at.time, Turn::Action));
-    let marks = session.chronicle().marks().iter().map(|mark| {
+    let marks = session.summary().markers().iter().map(|mark| {
         let turn = match mark.what {
-            Happening::Violated => Turn::Violation,
-            Happening::Elected(..) => Turn::Election,
-            Happening::Committed(_) => Turn::Commit,
+            MarkerKind::Violated => Turn::Violation,
+            MarkerKind::Elected(..) => Turn::Election,
+            MarkerKind::Committed(_) => Turn::Commit,
             // Some faults end by themselves.
-            Happening::Crashed(_) | Happening::Restarted(_) => Turn::Action,
+            MarkerKind::Crashed(_) | MarkerKind::Restarted(_) => Turn::Action,
         };
         (mark.at.time, turn)
     });
@@ -74,7 +74,11 @@ fn all(session: &Session, stretch: Stretch) -> Vec<(SimTime, Turn)> {
 
 /// Where somebody acted or was elected, or a promise broke, up to the playhead: the last `most` of these places.
 pub fn turns(session: &Session, most: usize) -> Vec<Position> {
-    let marks = session.chronicle().rare_marks().iter().map(|mark| mark.at);
+    let marks = session
+        .summary()
+        .non_commit_markers()
+        .iter()
+        .map(|mark| mark.at);
     let mut all: Vec<Position> = acted(session)
         .chain(marks)
         .filter(|at| *at <= session.position())
@@ -163,10 +167,10 @@ pub fn strip_moments(session: &Session, stretch: Stretch) -> [SimTime; 4] {
 
 /// When the member that was elected at this moment asked for its votes.
 fn campaign(session: &Session, elected: SimTime) -> SimTime {
-    let lanes = session.chronicle().lanes().iter();
+    let lanes = session.summary().member_timelines().iter();
     let mut pairs = lanes.flat_map(|lane| lane.stretches.windows(2));
     let won =
-        pairs.find(|pair| pair[1].standing == Standing::Leader && pair[1].from.time == elected);
+        pairs.find(|pair| pair[1].standing == MemberStatus::Leader && pair[1].from.time == elected);
     won.map_or(elected, |pair| pair[0].from.time)
 }
 

@@ -6,7 +6,7 @@ use crate::reach::is_quorum;
 use crate::replication::entries::past_marks;
 use quorum_cluster::{Action, Member, World};
 use quorum_raft::NodeId;
-use quorum_timeline::{Happening, Session, Standing};
+use quorum_timeline::{MarkerKind, MemberStatus, Session};
 use std::cmp::Reverse;
 
 /// The offer of the crash button.
@@ -25,7 +25,7 @@ pub enum CrashButton {
 pub fn crash_button(session: &Session) -> CrashButton {
     let world = session.world();
     let mut down = past_marks(session).filter_map(|mark| match mark.what {
-        Happening::Crashed(id) if !is_running(world, id) => Some(id),
+        MarkerKind::Crashed(id) if !is_running(world, id) => Some(id),
         _ => None,
     });
     let running = world.members().map(Member::id);
@@ -41,14 +41,14 @@ pub fn crash_button(session: &Session) -> CrashButton {
 
 /// Returns whether a member is down, and was a leader when it crashed.
 pub(super) fn crashed_as_leader(session: &Session, member: NodeId) -> bool {
-    let mut lanes = session.chronicle().lanes().iter();
+    let mut lanes = session.summary().member_timelines().iter();
     lanes
         .find(|lane| lane.member == member)
         .is_some_and(|lane| {
             let past = lane.stretches.iter().rev();
             let past = past.skip_while(|stretch| stretch.from.step > session.steps());
             let latest = past.take(2).map(|stretch| stretch.standing);
-            latest.eq([Standing::Crashed, Standing::Leader])
+            latest.eq([MemberStatus::Crashed, MemberStatus::Leader])
         })
 }
 

@@ -13,7 +13,7 @@ use quorum_cluster::{
 };
 use quorum_kv::Request;
 use quorum_raft::{Entry, Event, Index, Message, Node, NodeId, Role, Term};
-use quorum_timeline::{Fate, Session};
+use quorum_timeline::{EntryOutcome, Session};
 
 /// The number of writes in the list.
 const LISTED: usize = 100;
@@ -139,8 +139,8 @@ impl Proposal {
 }
 
 fn is_certain(session: &Session, write: OperationId) -> bool {
-    let fate = session.chronicle().fate_of(write, session.position());
-    matches!(fate, Some(Fate::Certain(_)))
+    let fate = session.summary().write_outcome(write, session.position());
+    matches!(fate, Some(EntryOutcome::Certain(_)))
 }
 
 /// The writes in the logs of all members and in the appends between them.

@@ -2,7 +2,7 @@
 
 use quorum_raft::Term;
 use quorum_sim::SimTime;
-use quorum_timeline::{Happening, Session};
+use quorum_timeline::{MarkerKind, Session};
 
 /// The shortest time that the track stands for, in microseconds. Until the run is that long, it fills the track.
 const SHORTEST_US: u64 = 6_000_000;
@@ -31,7 +31,7 @@ pub struct Band {
 impl Rewind {
     /// Returns the track of the current branch, from the first write on.
     pub fn of(session: &Session) -> Rewind {
-        let first = session.whole_operations().iter().next();
+        let first = session.branch_operations().iter().next();
         let (from, end) = (
             first.map_or(SimTime::ZERO, |it| it.called),
             session.end().time,
@@ -43,12 +43,12 @@ impl Rewind {
             length: percent(until) - percent(start),
             term,
         };
-        let chronicle = session.chronicle();
+        let chronicle = session.summary();
         let terms = chronicle
-            .rare_marks()
+            .non_commit_markers()
             .iter()
             .filter_map(|mark| match mark.what {
-                Happening::Elected(_, term) => Some(band(mark.at.time, end, Some(term))),
+                MarkerKind::Elected(_, term) => Some(band(mark.at.time, end, Some(term))),
                 _ => None,
             });
         let outages = chronicle

@@ -14,7 +14,7 @@ use crate::wording::phrase::{phrase, word};
 use quorum_cluster::{Action, ClientId, Member, World};
 use quorum_raft::quorum::majority;
 use quorum_raft::{Node, NodeId, Role};
-use quorum_timeline::{Happening, Session};
+use quorum_timeline::{MarkerKind, Session};
 use quorum_words::{Key, key};
 
 /// The width of a value in a sentence, in columns.
@@ -192,7 +192,7 @@ impl Situation<'_> {
     fn has_acted_since_election(&self) -> bool {
         let acted = self.session.last_action().map(|action| action.step);
         let elected =
-            past_marks(self.session).find(|mark| matches!(mark.what, Happening::Elected(..)));
+            past_marks(self.session).find(|mark| matches!(mark.what, MarkerKind::Elected(..)));
         acted > elected.map(|mark| mark.at.step)
     }
 
@@ -248,7 +248,7 @@ impl Situation<'_> {
 
     /// Returns whether a write was sent in the present leader's term, and nothing was done since.
     fn is_latest_action(&self, write: &WriteView) -> bool {
-        let outages = self.session.chronicle().outages().iter();
+        let outages = self.session.summary().outages().iter();
         let mut ends = outages.filter_map(|outage| outage.to);
         let recovered = ends.any(|end| (write.called..=self.session.now()).contains(&end.time));
         !recovered

@@ -24,7 +24,12 @@ fn run(step: usize, wait_us: u64, crashes: &[u64]) -> Recording {
 
 /// Everything that the lesson asks for. Another time to wait makes other runs.
 fn homework(by: &str, wait_us: u64, why: &str) -> Homework {
-    let code = |step, crashes| (step, Saved::from(run(step, wait_us, crashes)).to_code());
+    let code = |step, crashes| {
+        (
+            step,
+            Saved::from(run(step, wait_us, crashes)).to_base64url(),
+        )
+    };
     Homework {
         lesson: "crashes".to_owned(),
         by: by.to_owned(),
@@ -81,7 +86,9 @@ fn the_table_says_what_each_student_lacks() {
     let mut halfway = homework("Eva", 2_000, " \n");
     halfway.runs.remove(&2);
     let mut short = homework("Leo", 3_000, "No idea.");
-    short.runs.insert(2, Saved::from(run(2, 0, &[4])).to_code());
+    short
+        .runs
+        .insert(2, Saved::from(run(2, 0, &[4])).to_base64url());
     let all = [homework("Ana", 1_000, WHY), halfway, short];
     let table = table(
         &all.map(|it| format!("Hello, here it is: {}.\n", link(&it)))
@@ -325,7 +332,8 @@ fn an_easier_lesson_passes_for_no_other() {
     let easier = Handout::new(&LESSON.replace("goal 3 are", "goal 2 are"));
     let with = |by: &str, name: &str| {
         let mut sent = homework(by, 0, WHY);
-        sent.runs.insert(2, Saved::from(run(2, 0, &[4])).to_code());
+        sent.runs
+            .insert(2, Saved::from(run(2, 0, &[4])).to_base64url());
         name.clone_into(&mut sent.lesson);
         link(&sent) + &easier.to_link().replace('#', "&")
     };

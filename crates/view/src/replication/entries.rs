@@ -6,7 +6,7 @@ use quorum_cluster::{Command, Member, OperationId};
 use quorum_kv::Request;
 use quorum_raft::{Entry, Index, Payload, Term};
 use quorum_sim::SimTime;
-use quorum_timeline::{Happening, Mark, Session};
+use quorum_timeline::{Marker, MarkerKind, Session};
 
 /// A log entry that writes the key.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -47,8 +47,8 @@ pub(crate) fn newest_entries(member: &Member) -> impl Iterator<Item = &Entry> {
 }
 
 /// Returns the elections, crashes and commits before the playhead, newest first.
-pub(crate) fn past_marks(session: &Session) -> impl Iterator<Item = &Mark> {
-    let marks = session.chronicle().marks();
+pub(crate) fn past_marks(session: &Session) -> impl Iterator<Item = &Marker> {
+    let marks = session.summary().markers();
     let past = marks.partition_point(|mark| mark.at.step <= session.steps());
     marks[..past].iter().rev()
 }
@@ -56,7 +56,7 @@ pub(crate) fn past_marks(session: &Session) -> impl Iterator<Item = &Mark> {
 /// Returns each advance of a leader's commit index before the playhead, newest first.
 fn commits(session: &Session) -> impl Iterator<Item = (Index, SimTime)> {
     past_marks(session).filter_map(|mark| match mark.what {
-        Happening::Committed(index) => Some((index, mark.at.time)),
+        MarkerKind::Committed(index) => Some((index, mark.at.time)),
         _ => None,
     })
 }

@@ -55,7 +55,7 @@ impl Overwrites {
                     step: at.step - 1,
                     ..at
                 };
-                session.look_through(before, before, &mut |world| {
+                session.visit_range(before, before, &mut |world| {
                     let old = (from.0..=to.0).map(Index);
                     let old = old.filter_map(|index| entry(world.member(member)?, index));
                     self.entries.extend(old.map(|entry| Overwritten {

@@ -11,7 +11,7 @@ use quorum_base::SharedSort;
 use quorum_cluster::{OperationId, TraceEventKind, World};
 use quorum_raft::quorum::majority;
 use quorum_raft::{Ballot, ConfState, Entry, Event, Index, Node, NodeId, Role, Term, VoteVerdict};
-use quorum_timeline::{Happening, Session};
+use quorum_timeline::{MarkerKind, Session};
 use quorum_words::{key, say, tell};
 use std::cmp::Reverse;
 
@@ -161,7 +161,7 @@ fn leader_meter(session: &Session, key: &str, leader: &Node) -> Option<Meter> {
     });
     let just_elected = past_marks(session)
         .take_while(|mark| is_recent(mark.at.time))
-        .any(|mark| mark.what == Happening::Elected(leader.id(), leader.term()));
+        .any(|mark| mark.what == MarkerKind::Elected(leader.id(), leader.term()));
     match (just_committed, pending) {
         (Some(entry), _) => Some(write_meter(session, leader, entry, key)),
         _ if just_elected => Some(campaign_meter(session, leader)),

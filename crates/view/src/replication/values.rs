@@ -8,7 +8,7 @@ use quorum_cluster::{Member, Outcome, TICK_US, TraceEventKind, World};
 use quorum_kv::{Revision, Store};
 use quorum_raft::{Index, NodeId, Role, Term};
 use quorum_sim::SimTime;
-use quorum_timeline::{Happening, Session};
+use quorum_timeline::{MarkerKind, Session};
 use quorum_words::{say, tell};
 
 /// The number of recent operations or entries that are searched for writes of the key.
@@ -154,10 +154,12 @@ fn is_stale_leader(session: &Session, member: &Member) -> bool {
             .member(id)
             .map(|it| it.data_dir_owner().cluster)
     };
-    let marks = session.chronicle().rare_marks().iter().rev();
+    let marks = session.summary().non_commit_markers().iter().rev();
     let mut past = marks.filter(|mark| mark.at.step <= session.steps());
     let latest = past.find_map(|mark| match mark.what {
-        Happening::Elected(id, term) if cluster_of(id) == Some(member.data_dir_owner().cluster) => {
+        MarkerKind::Elected(id, term)
+            if cluster_of(id) == Some(member.data_dir_owner().cluster) =>
+        {
             Some(term)
         }
         _ => None,

@@ -212,7 +212,7 @@ mod tests {
         }
         assert!(statements(script).eq(lines));
         session.seek_step(0);
-        let code = session.save_branch().to_code();
+        let code = session.save_branch().to_base64url();
         (session, format!("{code}\n{}\n", numbers.trim_end()))
     }
 
@@ -284,7 +284,7 @@ mod tests {
         let branch = session.current_branch();
         assert_eq!(reached(&played, &session, branch).done, 0);
         let next = session
-            .whole_trace()
+            .branch_trace()
             .iter()
             .find_map(|event| match &event.fact {
                 quorum_cluster::TraceEventKind::Acted(action)

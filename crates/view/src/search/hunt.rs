@@ -277,7 +277,7 @@ fn written(story: &Story) -> String {
             time: story.end,
         },
     };
-    Saved::from(recording).to_code()
+    Saved::from(recording).to_base64url()
 }
 
 fn story_of(code: &str) -> Option<Story> {

@@ -42,7 +42,7 @@ fn without_a_rule_a_run_is_found_gets_short_and_can_be_watched() {
     let found = search.progress().found.unwrap();
     assert!(found.is_shortest && found.steps.len() < 10, "{found:?}");
     let session = search.session().unwrap();
-    assert!(!session.whole_violations().is_empty());
+    assert!(!session.branch_violations().is_empty());
 }
 
 #[test]
@@ -94,7 +94,7 @@ fn a_client_that_does_not_read_its_own_write_is_found() {
     let condition = wanted.condition.unwrap();
     assert!(condition.holds(session.moment(), &Default::default()));
     assert!(
-        session.whole_violations().is_empty(),
+        session.branch_violations().is_empty(),
         "who asks for an old value may get one"
     );
 }

@@ -11,7 +11,7 @@ use quorum_base::CollectByInsert;
 use quorum_cluster::{Address, ClientId, Outcome};
 use quorum_raft::{NodeId, Term};
 use quorum_sim::SimTime;
-use quorum_timeline::{Chronicle, Happening, Position, Session, Standing};
+use quorum_timeline::{MarkerKind, MemberStatus, Position, RunSummary, Session};
 use std::collections::BTreeSet;
 
 /// How far lines without an end reach beyond the right edge, so that the picture can move to the left for a while
@@ -22,7 +22,7 @@ pub(crate) const HALF_MOMENT: f64 = 24.0;
 
 pub(super) fn draw(picture: &mut Picture, session: &Session, wanted: &Wanted, plot: &Plot) {
     picture.lanes = lanes(session, wanted, plot);
-    let (chronicle, now) = (session.chronicle(), session.now());
+    let (chronicle, now) = (session.summary(), session.now());
     background(picture, chronicle, now, plot, HALF_MOMENT);
     operations(picture, session, plot);
     marks(picture, chronicle, session.position(), plot, true);
@@ -32,7 +32,7 @@ pub(super) fn draw(picture: &mut Picture, session: &Session, wanted: &Wanted, pl
 /// moment is written only if half of it (`half_moment`) has room at the left edge: of 6.0 s that might leave 0 s.
 pub(crate) fn background(
     picture: &mut Picture,
-    chronicle: &Chronicle,
+    chronicle: &RunSummary,
     now: SimTime,
     plot: &Plot,
     half_moment: f64,
@@ -110,9 +110,9 @@ fn is_seen(now: SimTime, plot: &Plot, from: SimTime, to: Option<SimTime>) -> boo
     from <= plot.view.to().min(now) && !ended_before
 }
 
-fn cuts(picture: &mut Picture, chronicle: &Chronicle, now: SimTime, plot: &Plot) {
+fn cuts(picture: &mut Picture, chronicle: &RunSummary, now: SimTime, plot: &Plot) {
     let (top, bottom) = plot.edges();
-    for cut in chronicle.cuts() {
+    for cut in chronicle.partitions() {
         let (from, to) = (cut.from.time, cut.to.map(|to| to.time));
         if !is_seen(now, plot, from, to) || to == Some(from) {
             continue;
@@ -124,8 +124,8 @@ fn cuts(picture: &mut Picture, chronicle: &Chronicle, now: SimTime, plot: &Plot)
 }
 
 /// The stretches of a member's lane.
-fn members(picture: &mut Picture, chronicle: &Chronicle, now: SimTime, plot: &Plot) {
-    for lane in chronicle.lanes() {
+fn members(picture: &mut Picture, chronicle: &RunSummary, now: SimTime, plot: &Plot) {
+    for lane in chronicle.member_timelines() {
         let Some(y) = y_of(picture, lane.member) else {
             continue;
         };
@@ -142,11 +142,11 @@ fn members(picture: &mut Picture, chronicle: &Chronicle, now: SimTime, plot: &Pl
             let left = plot.x_within(from);
             let right = end(now, plot, next);
             let look = match stretch.standing {
-                Standing::Follower => Look::Follower,
-                Standing::Candidate => Look::Candidate,
-                Standing::Leader => Look::Leader,
-                Standing::Paused => Look::Paused,
-                Standing::Crashed => Look::Crashed,
+                MemberStatus::Follower => Look::Follower,
+                MemberStatus::Candidate => Look::Candidate,
+                MemberStatus::Leader => Look::Leader,
+                MemberStatus::Paused => Look::Paused,
+                MemberStatus::Crashed => Look::Crashed,
             };
             let term = (look != Look::Crashed).then_some(stretch.term);
             picture.add(look, horizontal(left, right, y), term);
@@ -197,26 +197,26 @@ fn operations(picture: &mut Picture, session: &Session, plot: &Plot) {
 /// Elections, crashes and violations, and commits if they are wanted.
 pub(crate) fn marks(
     picture: &mut Picture,
-    chronicle: &Chronicle,
+    chronicle: &RunSummary,
     now: Position,
     plot: &Plot,
     commits: bool,
 ) {
-    let marks = chronicle.marks();
+    let marks = chronicle.markers();
     let first = marks.partition_point(|mark| mark.at.time < plot.view.start());
     let mut labels = Labels::default();
     let (top, bottom) = plot.edges();
-    let known = |mark: &&quorum_timeline::Mark| mark.at.time <= plot.view.to() && mark.at <= now;
+    let known = |mark: &&quorum_timeline::Marker| mark.at.time <= plot.view.to() && mark.at <= now;
     // Who led at the left edge, and then who leads at each mark.
     let mut before = marks[..first].iter().rev();
     let mut leader = before.find_map(|mark| match mark.what {
-        Happening::Elected(member, term) => Some((member, term)),
+        MarkerKind::Elected(member, term) => Some((member, term)),
         _ => None,
     });
     for mark in marks[first..].iter().take_while(known) {
         let x = plot.x(mark.at.time);
         match mark.what {
-            Happening::Elected(member, term) => {
+            MarkerKind::Elected(member, term) => {
                 leader = Some((member, term));
                 let Some(y) = y_of(picture, member) else {
                     continue;
@@ -226,14 +226,14 @@ pub(crate) fn marks(
                 let words = format!("T{term}");
                 labels.place(Priority::Mark, at, words, Some(term), plot);
             }
-            Happening::Crashed(member) => {
+            MarkerKind::Crashed(member) => {
                 if let Some(y) = y_of(picture, member) {
                     picture.add(Look::Crash, cross(x, y, 6.0), None);
                 }
             }
-            Happening::Committed(_) if !commits => {}
-            Happening::Restarted(_) => {}
-            Happening::Committed(index) => {
+            MarkerKind::Committed(_) if !commits => {}
+            MarkerKind::Restarted(_) => {}
+            MarkerKind::Committed(index) => {
                 let Some((y, (_, term))) =
                     leader.and_then(|leader| Some((y_of(picture, leader.0)?, leader)))
                 else {
@@ -244,7 +244,7 @@ pub(crate) fn marks(
                 let words = format!("✓ {index}");
                 labels.place(Priority::Mark, at, words, None, plot);
             }
-            Happening::Violated => {
+            MarkerKind::Violated => {
                 picture.add(Look::Violation, vertical(x, top, bottom), None);
             }
         }

@@ -25,7 +25,8 @@ use quorum_base::SharedSort;
 use quorum_raft::{NodeId, Term};
 use quorum_sim::SimTime;
 use quorum_timeline::{
-    BranchId, Chronicle, Happening, Mark, Outage, Position, Session, Standing, Stretch,
+    BranchId, Marker, MarkerKind, MemberStatus, Outage, Position, RunSummary, Session,
+    StatusInterval,
 };
 
 /// Narrower bars than this, in pixels, are swallowed by the next one.
@@ -91,7 +92,7 @@ pub struct BarView {
     /// Decides the hue.
     pub term: Term,
     /// Decides the shape.
-    pub standing: Standing,
+    pub standing: MemberStatus,
 }
 
 /// What happened, the most important first.
@@ -146,7 +147,7 @@ pub fn timeline(session: &Session, window: Window, width: u32) -> TimelineView {
     let names = |outage: &Outage| outage_names(outage, end);
     let mut view = TimelineView {
         branches: branches(session, window, width),
-        ..picture(session.chronicle(), window, width, end, &names)
+        ..picture(session.summary(), window, width, end, &names)
     };
     if view.has_marks && requests::are_of_shop(session) {
         (view.has_marks, view.requests) = (false, Vec::new());
@@ -156,7 +157,7 @@ pub fn timeline(session: &Session, window: Window, width: u32) -> TimelineView {
 
 /// The same of an outline, whoever has written it. `end`: how far it goes. `names`: what an outage is called.
 pub(crate) fn picture(
-    chronicle: &Chronicle,
+    chronicle: &RunSummary,
     window: Window,
     width: u32,
     end: SimTime,
@@ -164,8 +165,8 @@ pub(crate) fn picture(
 ) -> TimelineView {
     let place = |time| window.place(time, width);
     let until = |to: Option<Position>| to.map_or(width, |to| place(to.time));
-    let lanes = chronicle.lanes().iter().map(|lane| {
-        let absences = chronicle.absences().iter();
+    let lanes = chronicle.member_timelines().iter().map(|lane| {
+        let absences = chronicle.removals().iter();
         let own = absences.filter(|absence| absence.member == lane.member);
         let all = bars(&lane.stretches, window, width);
         LaneView {
@@ -176,7 +177,7 @@ pub(crate) fn picture(
         }
     });
     let lanes: Vec<LaneView> = lanes.filter(|lane| !lane.bars.is_empty()).collect();
-    let cuts = chronicle.cuts().iter().filter(|cut| {
+    let cuts = chronicle.partitions().iter().filter(|cut| {
         cut.from.time <= window.to() && cut.to.is_none_or(|to| to.time >= window.from)
     });
     TimelineView {
@@ -195,7 +196,7 @@ pub(crate) fn picture(
     }
 }
 
-fn bars(stretches: &[Stretch], window: Window, width: u32) -> Vec<BarView> {
+fn bars(stretches: &[StatusInterval], window: Window, width: u32) -> Vec<BarView> {
     let before = stretches.partition_point(|stretch| stretch.from.time <= window.from);
     let mut bars: Vec<BarView> = Vec::new();
     for stretch in &stretches[before.saturating_sub(1)..] {
@@ -231,7 +232,7 @@ fn without(bars: &[BarView], from: u32, to: u32) -> Vec<BarView> {
     parts.filter(|bar| bar.from < bar.to).collect()
 }
 
-fn bar(stretch: &Stretch, from: u32, to: u32) -> BarView {
+fn bar(stretch: &StatusInterval, from: u32, to: u32) -> BarView {
     BarView {
         from,
         to,
@@ -240,9 +241,9 @@ fn bar(stretch: &Stretch, from: u32, to: u32) -> BarView {
     }
 }
 
-fn ticks(chronicle: &Chronicle, lanes: &[LaneView], window: Window, width: u32) -> Vec<TickView> {
+fn ticks(chronicle: &RunSummary, lanes: &[LaneView], window: Window, width: u32) -> Vec<TickView> {
     let mut ticks: Vec<TickView> = Vec::new();
-    for mark in between(chronicle.rare_marks(), window.from, window.to()) {
+    for mark in between(chronicle.non_commit_markers(), window.from, window.to()) {
         let (kind, member) = kind_of(mark.what);
         let lane = member.and_then(|id| lanes.iter().position(|lane| lane.member == id));
         let x = window.place(mark.at.time, width);
@@ -260,18 +261,18 @@ fn ticks(chronicle: &Chronicle, lanes: &[LaneView], window: Window, width: u32) 
     ticks
 }
 
-fn kind_of(what: Happening) -> (TickKind, Option<NodeId>) {
+fn kind_of(what: MarkerKind) -> (TickKind, Option<NodeId>) {
     match what {
-        Happening::Elected(member, _) => (TickKind::Elected, Some(member)),
-        Happening::Crashed(member) => (TickKind::Crashed, Some(member)),
-        Happening::Restarted(member) => (TickKind::Restarted, Some(member)),
-        Happening::Committed(_) => (TickKind::Committed, None),
-        Happening::Violated => (TickKind::Violated, None),
+        MarkerKind::Elected(member, _) => (TickKind::Elected, Some(member)),
+        MarkerKind::Crashed(member) => (TickKind::Crashed, Some(member)),
+        MarkerKind::Restarted(member) => (TickKind::Restarted, Some(member)),
+        MarkerKind::Committed(_) => (TickKind::Committed, None),
+        MarkerKind::Violated => (TickKind::Violated, None),
     }
 }
 
 /// The marks from a moment to another, both included.
-fn between(marks: &[Mark], from: SimTime, to: SimTime) -> &[Mark] {
+fn between(marks: &[Marker], from: SimTime, to: SimTime) -> &[Marker] {
     let first = marks.partition_point(|mark| mark.at.time < from);
     let after = marks.partition_point(|mark| mark.at.time <= to);
     &marks[first..after.max(first)]
@@ -326,24 +327,24 @@ pub fn branches(session: &Session, window: Window, width: u32) -> Vec<BranchView
 }
 
 /// The marks near a place of the picture, the most important kind first. Commits have none: their writes do.
-pub fn under(chronicle: &Chronicle, window: Window, width: u32, x: u32) -> Vec<Mark> {
+pub fn under(chronicle: &RunSummary, window: Window, width: u32, x: u32) -> Vec<Marker> {
     let from = window.moment(x.saturating_sub(UNDER), width);
     let to = window.moment(x.saturating_add(UNDER), width);
-    let mut found = between(chronicle.rare_marks(), from, to).to_vec();
+    let mut found = between(chronicle.non_commit_markers(), from, to).to_vec();
     found.shared_sort_by_key(|mark| (kind_of(mark.what).0, mark.at.step));
     found.truncate(3);
     found
 }
 
 /// Whether links were cut at a moment.
-pub fn is_cut(chronicle: &Chronicle, time: SimTime) -> bool {
-    let mut cuts = chronicle.cuts().iter();
+pub fn is_cut(chronicle: &RunSummary, time: SimTime) -> bool {
+    let mut cuts = chronicle.partitions().iter();
     cuts.any(|cut| cut.from.time <= time && cut.to.is_none_or(|to| time < to.time))
 }
 
 /// Where the playhead goes after a click: to the mark under the pointer, if there is one.
 pub fn landing(
-    chronicle: &Chronicle,
+    chronicle: &RunSummary,
     window: Window,
     width: u32,
     x: u32,

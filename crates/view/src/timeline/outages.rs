@@ -3,7 +3,7 @@
 use super::{Window, vacancy_words};
 use crate::wording::names::duration;
 use quorum_sim::SimTime;
-use quorum_timeline::{Chronicle, Outage};
+use quorum_timeline::{Outage, RunSummary};
 use quorum_words::{say, tell};
 
 /// The width of a letter in a band, in pixels.
@@ -62,8 +62,8 @@ pub(super) fn bands(
 
 /// The names of an outage of a run that goes on until `end`: `nobody could write · 1.6 s`, then `1.6 s`.
 pub(crate) fn outage_names(outage: &Outage, end: SimTime) -> Vec<String> {
-    let time = duration(outage.lasted_us(end));
-    match outage.is_start() {
+    let time = duration(outage.duration_us(end));
+    match outage.is_startup() {
         true => vec![
             tell!("time.starting-for", time = time),
             say!("time.starting").to_owned(),
@@ -86,12 +86,16 @@ pub(crate) fn leaderless_names(outage: &Outage) -> Vec<String> {
 
 /// How long nobody could write since the first leader: `Nobody could write: 3.5 s of 11.0 s`. `None` if somebody always
 /// could.
-pub fn outage_summary(chronicle: &Chronicle, end: SimTime) -> Option<String> {
+pub fn outage_summary(chronicle: &RunSummary, end: SimTime) -> Option<String> {
     let (starts, outages): (Vec<&Outage>, Vec<&Outage>) = chronicle
         .outages()
         .iter()
-        .partition(|outage| outage.is_start());
-    let sum = |all: &[&Outage]| all.iter().map(|outage| outage.lasted_us(end)).sum::<u64>();
+        .partition(|outage| outage.is_startup());
+    let sum = |all: &[&Outage]| {
+        all.iter()
+            .map(|outage| outage.duration_us(end))
+            .sum::<u64>()
+    };
     let (start, lasted) = (sum(&starts), sum(&outages));
     let whole = end.0.saturating_sub(start);
     (lasted > 0).then(|| {

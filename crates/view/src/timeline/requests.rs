@@ -6,7 +6,9 @@ use crate::wording::labels::{call_line, client_name};
 use crate::wording::names::duration;
 use quorum_cluster::OperationId;
 use quorum_sim::SimTime;
-use quorum_timeline::{Chronicle, Height, Request, Session, Sign, Waits};
+use quorum_timeline::{
+    LatencyBucket, LatencyDistribution, Request, RequestClass, RunSummary, Session,
+};
 use quorum_words::tell;
 use std::ops::Range;
 
@@ -28,8 +30,8 @@ pub struct RequestMark {
     /// When the client sent it, in pixels.
     pub x: u32,
     /// How long it took, or has waited.
-    pub height: Height,
-    pub sign: Sign,
+    pub height: LatencyBucket,
+    pub sign: RequestClass,
 }
 
 /// Draws each mark once, where many are at about one place.
@@ -58,24 +60,24 @@ impl Marks {
 }
 
 /// Whether the marks of the requests tell something. A visitor who tries a first write sees none.
-pub(super) fn are_many(chronicle: &Chronicle) -> bool {
+pub(super) fn are_many(chronicle: &RunSummary) -> bool {
     let marked = chronicle
         .requests()
         .iter()
-        .filter(|request| request.sign().is_some());
+        .filter(|request| request.class().is_some());
     marked.take(MANY).count() == MANY
 }
 
 /// Whether the requests are only many because a shop says "I am alive". Its picture needs the room more than they do.
 pub(super) fn are_of_shop(session: &Session) -> bool {
-    let all = session.whole_operations().iter();
+    let all = session.branch_operations().iter();
     let others = all.filter(|operation| !operation.client.is_kube_component());
     others.take(MANY).count() < MANY
 }
 
 /// The marks of the requests in the window. `end`: until when those without an answer have waited.
 pub(super) fn requests(
-    chronicle: &Chronicle,
+    chronicle: &RunSummary,
     window: Window,
     width: u32,
     end: SimTime,
@@ -85,32 +87,33 @@ pub(super) fn requests(
         last_retried: [[0; 64]; 5],
         drawn: Vec::new(),
     };
-    let last = chronicle.sent_before(window.to().after(1));
-    let mut next = chronicle.sent_before(window.from);
+    let last = chronicle.count_requests_before(window.to().after(1));
+    let mut next = chronicle.count_requests_before(window.from);
     while next < last && are_many(chronicle) {
         let x = window.place(chronicle.requests()[next].called, width);
         let column = next..column_end(chronicle, window, width, x).clamp(next + 1, last);
         next = column.end;
-        let waits = chronicle.waits(column.clone());
+        let waits = chronicle.latencies(column.clone());
         let mut add = |sign, height| {
             let mark = RequestMark { x, height, sign };
             marks.add(mark, is_retried(mark, &waits));
         };
-        let highest = [Sign::Write, Sign::Read].map(|sign| (waits.of(sign).checked_ilog2(), sign));
+        let highest = [RequestClass::Write, RequestClass::Read]
+            .map(|sign| (waits.bucket_mask(sign).checked_ilog2(), sign));
         if let Some((Some(height), sign)) = highest.into_iter().max_by_key(|(height, _)| *height) {
-            add(sign, Height(height as u8));
+            add(sign, LatencyBucket(height as u8));
         }
-        for sign in [Sign::Unknown, Sign::Failed] {
-            let mut heights = waits.of(sign);
+        for sign in [RequestClass::Unknown, RequestClass::Failed] {
+            let mut heights = waits.bucket_mask(sign);
             while heights != 0 {
-                add(sign, Height(heights.trailing_zeros() as u8));
+                add(sign, LatencyBucket(heights.trailing_zeros() as u8));
                 heights &= heights - 1;
             }
         }
-        if let Some(longest) = chronicle.waiting(column).next() {
-            let waited = chronicle.requests()[longest].took_us(end);
+        if let Some(longest) = chronicle.pending_requests(column).next() {
+            let waited = chronicle.requests()[longest].latency_us(end);
             if waited >= WAITS_US {
-                add(Sign::Waiting, Height::of(waited));
+                add(RequestClass::Waiting, LatencyBucket::from_micros(waited));
             }
         }
     }
@@ -118,18 +121,18 @@ pub(super) fn requests(
 }
 
 /// Returns whether a mark stands only for attempts that were retried. `waits` are those of its column.
-fn is_retried(mark: RequestMark, waits: &Waits) -> bool {
-    let retried = waits.of(mark.sign) & !waits.of_last_attempts(mark.sign);
+fn is_retried(mark: RequestMark, waits: &LatencyDistribution) -> bool {
+    let retried = waits.bucket_mask(mark.sign) & !waits.last_attempt_bucket_mask(mark.sign);
     retried & (1 << mark.height.0) != 0
 }
 
 /// The place of the first request after a column of pixels.
-fn column_end(chronicle: &Chronicle, window: Window, width: u32, x: u32) -> usize {
+fn column_end(chronicle: &RunSummary, window: Window, width: u32, x: u32) -> usize {
     match x < width {
         // The first moment of the next column.
         true => {
             let after = u64::from(x + 1) * window.span_us;
-            chronicle.sent_before(window.from.after(after.div_ceil(u64::from(width))))
+            chronicle.count_requests_before(window.from.after(after.div_ceil(u64::from(width))))
         }
         false => chronicle.requests().len(),
     }
@@ -137,14 +140,14 @@ fn column_end(chronicle: &Chronicle, window: Window, width: u32, x: u32) -> usiz
 
 /// Whether time alone changes the picture: how long nobody can write yet, or how long a request has waited. `end`: until
 /// when.
-pub fn grows(chronicle: &Chronicle, end: SimTime) -> bool {
+pub fn grows(chronicle: &RunSummary, end: SimTime) -> bool {
     let all = 0..chronicle.requests().len();
     let is_open = chronicle
         .outages()
         .last()
         .is_some_and(|last| last.to.is_none());
-    let oldest = chronicle.waiting(all).next();
-    let waited = oldest.map(|place| chronicle.requests()[place].took_us(end));
+    let oldest = chronicle.pending_requests(all).next();
+    let waited = oldest.map(|place| chronicle.requests()[place].latency_us(end));
     is_open || waited.is_some_and(|waited| waited >= WAITS_US)
 }
 
@@ -170,7 +173,7 @@ impl TimelineView {
     /// The mark of a request, even if another one is drawn in its place; `None` if it is out of sight.
     pub fn mark_of(
         &self,
-        chronicle: &Chronicle,
+        chronicle: &RunSummary,
         id: OperationId,
         end: SimTime,
     ) -> Option<RequestMark> {
@@ -178,37 +181,37 @@ impl TimelineView {
         let in_sight = (self.window.from..=self.window.to()).contains(&request.called);
         in_sight.then_some(RequestMark {
             x: self.window.place(request.called, self.width),
-            height: Height::of(request.took_us(end)),
-            sign: request.sign()?,
+            height: LatencyBucket::from_micros(request.latency_us(end)),
+            sign: request.class()?,
         })
     }
 
     /// Returns those of [`TimelineView::requests`] that stand only for attempts that were retried.
-    pub fn retried_marks(&self, chronicle: &Chronicle) -> Vec<RequestMark> {
+    pub fn retried_marks(&self, chronicle: &RunSummary) -> Vec<RequestMark> {
         let failures = self.requests.iter().copied();
         failures
-            .filter(|mark| matches!(mark.sign, Sign::Failed | Sign::Unknown))
-            .filter(|mark| is_retried(*mark, &chronicle.waits(self.column(chronicle, mark.x))))
+            .filter(|mark| matches!(mark.sign, RequestClass::Failed | RequestClass::Unknown))
+            .filter(|mark| is_retried(*mark, &chronicle.latencies(self.column(chronicle, mark.x))))
             .collect()
     }
 
     /// Returns the places of the requests in a column of pixels.
-    fn column(&self, chronicle: &Chronicle, x: u32) -> Range<usize> {
+    fn column(&self, chronicle: &RunSummary, x: u32) -> Range<usize> {
         let (window, width) = (self.window, self.width);
         let start = match x {
-            0 => chronicle.sent_before(window.from),
+            0 => chronicle.count_requests_before(window.from),
             x => column_end(chronicle, window, width, x - 1),
         };
         start..column_end(chronicle, window, width, x)
     }
 
     /// The request that a mark stands for: of several, the first one that was not retried, or else the first one.
-    pub fn request_of(&self, chronicle: &Chronicle, mark: RequestMark) -> Option<OperationId> {
+    pub fn request_of(&self, chronicle: &RunSummary, mark: RequestMark) -> Option<OperationId> {
         let is_it = |request: &Request| {
             let height = request
                 .returned
-                .map(|at| Height::of(at.since(request.called)));
-            request.sign() == Some(mark.sign) && height.is_none_or(|height| height == mark.height)
+                .map(|at| LatencyBucket::from_micros(at.since(request.called)));
+            request.class() == Some(mark.sign) && height.is_none_or(|height| height == mark.height)
         };
         let requests = chronicle.requests();
         let places = self
@@ -220,11 +223,11 @@ impl TimelineView {
 }
 
 /// Which request has waited longest at a moment.
-pub(crate) fn longest_wait(chronicle: &Chronicle, now: SimTime) -> Option<OperationId> {
-    let sent = chronicle.sent_before(now.after(1));
+pub(crate) fn longest_wait(chronicle: &RunSummary, now: SimTime) -> Option<OperationId> {
+    let sent = chronicle.count_requests_before(now.after(1));
     let latest = sent.saturating_sub(LATEST)..sent;
     let waits = |request: &Request| {
-        request.sign().is_some() && request.returned.is_none_or(|returned| now < returned)
+        request.class().is_some() && request.returned.is_none_or(|returned| now < returned)
     };
     let mut latest = latest.filter(|place| waits(&chronicle.requests()[*place]));
     latest.next().map(|place| OperationId(place as u64 + 1))
@@ -232,8 +235,8 @@ pub(crate) fn longest_wait(chronicle: &Chronicle, now: SimTime) -> Option<Operat
 
 /// A request, and how long it took or has waited at a moment: `client B: put name joe · 34 ms`.
 pub(crate) fn request_words(session: &Session, id: OperationId, now: SimTime) -> Option<String> {
-    let operation = crate::attempts::operation(session.whole_operations(), id)?;
-    let request = session.chronicle().request(id)?;
+    let operation = crate::attempts::operation(session.branch_operations(), id)?;
+    let request = session.summary().request(id)?;
     let what = format!(
         "{}: {}",
         client_name(operation.client),
@@ -241,13 +244,15 @@ pub(crate) fn request_words(session: &Session, id: OperationId, now: SimTime) ->
     );
     let ended = request.returned.filter(|returned| *returned <= now);
     let time = duration(ended.unwrap_or(now).since(request.called));
-    Some(match request.sign().filter(|_| ended.is_some()) {
-        Some(Sign::Write | Sign::Read) => tell!("time.took", request = what, time = time),
+    Some(match request.class().filter(|_| ended.is_some()) {
+        Some(RequestClass::Write | RequestClass::Read) => {
+            tell!("time.took", request = what, time = time)
+        }
         Some(_) if request.next_attempt().is_some() => {
             tell!("time.took-retried", request = what, time = time)
         }
-        Some(Sign::Unknown) => tell!("time.took-unknown", request = what, time = time),
-        Some(Sign::Failed) => tell!("time.took-failed", request = what, time = time),
+        Some(RequestClass::Unknown) => tell!("time.took-unknown", request = what, time = time),
+        Some(RequestClass::Failed) => tell!("time.took-failed", request = what, time = time),
         _ => tell!("time.waits", request = what, time = time),
     })
 }
@@ -318,14 +323,19 @@ mod tests {
         }
         session.advance(1_000_000);
         let (view, end) = (whole(&session), session.end().time);
-        let requests = session.chronicle().requests().iter();
+        let requests = session.summary().requests().iter();
         let expected = requests.map(|request| RequestMark {
             x: view.window.place(request.called, WIDTH),
-            height: Height::of(request.took_us(end)),
-            sign: request.sign().unwrap(),
+            height: LatencyBucket::from_micros(request.latency_us(end)),
+            sign: request.class().unwrap(),
         });
         assert!(view.requests.iter().copied().eq(expected), "{view:?}");
-        for sign in [Sign::Write, Sign::Read, Sign::Unknown, Sign::Waiting] {
+        for sign in [
+            RequestClass::Write,
+            RequestClass::Read,
+            RequestClass::Unknown,
+            RequestClass::Waiting,
+        ] {
             let has_it = view.requests.iter().any(|mark| mark.sign == sign);
             assert!(has_it, "{sign:?}: {view:?}");
         }
@@ -335,11 +345,11 @@ mod tests {
     fn a_column_of_many_requests_has_its_highest_mark_and_every_failure() {
         let session = run(1_000);
         let view = whole(&session);
-        let requests = session.chronicle().requests();
+        let requests = session.summary().requests();
         assert!(requests.len() > 8_000 && view.requests.len() < 2 * WIDTH as usize);
         let end = session.end().time;
         let x = |request: &Request| view.window.place(request.called, WIDTH);
-        let has = |sign: Sign, height: Height, x: u32| {
+        let has = |sign: RequestClass, height: LatencyBucket, x: u32| {
             let mut marks = view.requests.iter();
             marks.any(|mark| {
                 (mark.sign, mark.height) == (sign, height) && x.abs_diff(mark.x) < NEAREST_MARK
@@ -348,14 +358,20 @@ mod tests {
         for column in requests.chunk_by(|one, other| x(one) == x(other)) {
             let x = x(&column[0]);
             let answered = column.iter().filter(|it| it.end == RequestEnd::Answered);
-            if let Some(height) = answered.map(|it| Height::of(it.took_us(end))).max() {
-                let signs = [Sign::Write, Sign::Read];
+            if let Some(height) = answered
+                .map(|it| LatencyBucket::from_micros(it.latency_us(end)))
+                .max()
+            {
+                let signs = [RequestClass::Write, RequestClass::Read];
                 assert!(signs.into_iter().any(|sign| has(sign, height, x)), "at {x}");
             }
             for failure in column.iter().filter(|it| it.end != RequestEnd::Answered) {
-                let (sign, height) = (failure.sign().unwrap(), Height::of(failure.took_us(end)));
+                let (sign, height) = (
+                    failure.class().unwrap(),
+                    LatencyBucket::from_micros(failure.latency_us(end)),
+                );
                 assert!(
-                    sign == Sign::Waiting || has(sign, height, x),
+                    sign == RequestClass::Waiting || has(sign, height, x),
                     "{failure:?} at {x}"
                 );
             }
@@ -374,7 +390,7 @@ mod tests {
                 session.act(Action::Crash { member }).unwrap();
             }
             session.advance(4_000_000);
-            let (view, chronicle) = (whole(&session), session.chronicle());
+            let (view, chronicle) = (whole(&session), session.summary());
             let retried = view.retried_marks(chronicle);
             assert!(!retried.is_empty());
             for mark in &view.requests {
@@ -391,7 +407,7 @@ mod tests {
             for failure in failures {
                 let x = view.window.place(failure.called, WIDTH);
                 let is_its_mark = |mark: &RequestMark| {
-                    mark.sign == Sign::Failed
+                    mark.sign == RequestClass::Failed
                         && mark.x.abs_diff(x) < NEAREST_MARK
                         && !retried.contains(mark)
                 };
@@ -404,7 +420,7 @@ mod tests {
     fn a_mark_leads_to_its_request() {
         for per_second in [5, 1_000] {
             let session = run(per_second);
-            let (view, chronicle) = (whole(&session), session.chronicle());
+            let (view, chronicle) = (whole(&session), session.summary());
             for mark in &view.requests {
                 let near = view.request_near(mark.x, mark.height.0.into(), (4, 4));
                 // Two marks may be at the same place.
@@ -413,7 +429,7 @@ mod tests {
                 let id = view.request_of(chronicle, *mark).unwrap();
                 let request = chronicle.requests()[id.0 as usize - 1];
                 assert_eq!(view.window.place(request.called, WIDTH), mark.x);
-                assert_eq!(request.sign(), Some(mark.sign));
+                assert_eq!(request.class(), Some(mark.sign));
                 assert_eq!(view.mark_of(chronicle, id, session.now()), Some(*mark));
             }
             assert_eq!(view.request_near(500, 200, (4, 4)), None);
@@ -430,7 +446,7 @@ mod tests {
         ask(&mut session, 1, leader, Stored::put("name", "ann"));
         session.advance(1_200_000);
         let told = |id, now| request_words(&session, OperationId(id), now).unwrap();
-        let took = session.chronicle().requests()[0].took_us(session.now());
+        let took = session.summary().requests()[0].latency_us(session.now());
         assert_eq!(
             told(1, session.now()),
             format!("client A: put name joe · {}", duration(took))
@@ -450,10 +466,7 @@ mod tests {
             request_words(&session, OperationId(2), then).unwrap(),
             waits
         );
-        assert_eq!(
-            longest_wait(session.chronicle(), then),
-            Some(OperationId(2))
-        );
-        assert_eq!(longest_wait(session.chronicle(), session.now()), None);
+        assert_eq!(longest_wait(session.summary(), then), Some(OperationId(2)));
+        assert_eq!(longest_wait(session.summary(), session.now()), None);
     }
 }

@@ -2,7 +2,7 @@ use super::*;
 use crate::member_names::Names;
 use crate::wording::names::duration;
 use quorum_cluster::{Action, Links, WorldOptions};
-use quorum_timeline::{Aspect, Comparison, Difference, Landmark, Position};
+use quorum_timeline::{Comparison, Difference, MemberAttribute, Position, StepFilter};
 use quorum_words::say;
 
 const WIDTH: u32 = 1000;
@@ -24,25 +24,25 @@ fn said(session: &Session, tell: &dyn Fn(&Told) -> String) -> String {
 
 /// What is said of a place of the picture.
 fn told(session: &Session, picture: &TimelineView, x: u32) -> String {
-    let chronicle = session.chronicle();
+    let chronicle = session.summary();
     said(session, &|told| words_under(chronicle, told, picture, x))
 }
 
 /// What is said of the playhead.
 fn told_now(session: &Session) -> String {
-    let (chronicle, now) = (session.chronicle(), session.now());
+    let (chronicle, now) = (session.summary(), session.now());
     said(session, &|told| words_at(chronicle, told, now))
 }
 
 fn whole(session: &Session) -> TimelineView {
-    let window = Window::whole(session.longest_end());
+    let window = Window::whole(session.latest_end_time());
     timeline(session, window, WIDTH)
 }
 
 /// A run with an election, a crash and a restart of the leader, and a cut that is healed.
 fn eventful() -> Session {
     let mut session = session();
-    assert!(session.step_forward(Landmark::Election));
+    assert!(session.step_forward(StepFilter::Election));
     let leader = session.world().leader().unwrap().id();
     session.advance(300_000);
     session.act(Action::Crash { member: leader }).unwrap();
@@ -74,7 +74,7 @@ fn lanes_have_no_gaps_and_tell_the_members_terms() {
     }
     let leaders = view.lanes.iter().filter(|lane| {
         let last = lane.bars.last().unwrap();
-        last.standing == Standing::Leader
+        last.standing == MemberStatus::Leader
     });
     assert_eq!(leaders.count(), 1);
 }
@@ -101,15 +101,15 @@ fn elections_crashes_and_restarts_have_ticks_in_their_lanes() {
 fn the_time_in_which_nobody_could_write_is_a_band_that_says_how_long_it_was() {
     let session = eventful();
     let view = whole(&session);
-    let all = session.chronicle().outages();
-    let crash = session.chronicle().marks().iter();
-    let crash = crash.filter(|mark| matches!(mark.what, Happening::Crashed(_)));
+    let all = session.summary().outages();
+    let crash = session.summary().markers().iter();
+    let crash = crash.filter(|mark| matches!(mark.what, MarkerKind::Crashed(_)));
     assert_eq!(Some(all[1].from), crash.map(|mark| mark.at).next());
-    let lasted = duration(all[1].lasted_us(session.end().time));
+    let lasted = duration(all[1].duration_us(session.end().time));
     let name = format!("write outage · {lasted}");
     let zoomed = |widths: u64| Window {
         from: all[1].from.time,
-        span_us: widths * all[1].lasted_us(session.end().time),
+        span_us: widths * all[1].duration_us(session.end().time),
     };
     for (widths, label) in [(2, &*name), (20, &*lasted), (100, "")] {
         let near = timeline(&session, zoomed(widths), WIDTH);
@@ -134,9 +134,9 @@ fn the_time_in_which_nobody_could_write_is_a_band_that_says_how_long_it_was() {
 fn an_outage_that_is_not_over_is_named_as_far_as_it_has_come() {
     let mut session = session();
     session.advance(3_000_000);
-    let summary = |session: &Session| outage_summary(session.chronicle(), session.end().time);
+    let summary = |session: &Session| outage_summary(session.summary(), session.end().time);
     assert_eq!(summary(&session), None, "starting is none");
-    assert!(!grows(session.chronicle(), session.now()));
+    assert!(!grows(session.summary(), session.now()));
     let leader = session.world().leader().unwrap().id();
     let links = Links::Of(leader);
     let window = Window {
@@ -147,9 +147,9 @@ fn an_outage_that_is_not_over_is_named_as_far_as_it_has_come() {
     session.advance(2_000);
     let last = timeline(&session, window, WIDTH).outages.pop().unwrap();
     assert_eq!((last.to, &*last.label), (WIDTH, ""), "there is no room yet");
-    assert!(grows(session.chronicle(), session.now()));
+    assert!(grows(session.summary(), session.now()));
     session.advance(98_000);
-    let (from, end) = (session.chronicle().outages()[1].from, session.end().time);
+    let (from, end) = (session.summary().outages()[1].from, session.end().time);
     let lasted = duration(end.since(from.time));
     let name = format!("write outage · {lasted}");
     assert_eq!(timeline(&session, window, WIDTH).outages[0].label, name);
@@ -194,7 +194,7 @@ fn a_picture_is_bounded_however_long_the_run() {
         session.advance(15_000);
     }
     let view = timeline(&session, Window::whole(session.end().time), 200);
-    let marks = session.chronicle().rare_marks().len();
+    let marks = session.summary().non_commit_markers().len();
     assert!(marks > 400, "{marks}");
     for lane in &view.lanes {
         assert!(lane.bars.len() <= 100, "{}", lane.bars.len());
@@ -216,10 +216,10 @@ fn only_what_is_in_the_window_is_drawn() {
     let session = eventful();
     let all = whole(&session);
     let crash = session
-        .chronicle()
-        .marks()
+        .summary()
+        .markers()
         .iter()
-        .find(|mark| matches!(mark.what, Happening::Crashed(_)))
+        .find(|mark| matches!(mark.what, MarkerKind::Crashed(_)))
         .unwrap();
     let window = Window {
         from: SimTime(crash.at.time.0 - 1_000),
@@ -250,7 +250,7 @@ fn what_lies_under_the_pointer_has_a_name() {
     let (from, to) = view.cuts[0];
     let words = told(&session, &view, from.midpoint(to));
     assert!(words.contains(say!("time.cut")), "{words}");
-    let landing = landing(session.chronicle(), view.window, WIDTH, tick.x + 2);
+    let landing = landing(session.summary(), view.window, WIDTH, tick.x + 2);
     assert!(landing.is_ok());
 }
 
@@ -258,7 +258,7 @@ fn what_lies_under_the_pointer_has_a_name() {
 fn a_click_beside_everything_goes_to_its_moment() {
     let session = session();
     let window = Window::whole(SimTime::ZERO);
-    let landing = landing(session.chronicle(), window, WIDTH, 900);
+    let landing = landing(session.summary(), window, WIDTH, 900);
     assert_eq!(landing, Err(window.moment(900, WIDTH)));
 }
 
@@ -329,9 +329,14 @@ fn what_a_running_member_has_in_one_branch_only_is_told_and_of_a_crashed_one_tha
         first_difference: Some(Position::START),
         facts: [Vec::new(), Vec::new()],
         differences: vec![
-            of(1, Aspect::Leader, Some("infra2"), None),
-            of(2, Aspect::Running, Some("running"), Some("crashed")),
-            of(2, Aspect::Term, Some("3"), None),
+            of(1, MemberAttribute::Leader, Some("infra2"), None),
+            of(
+                2,
+                MemberAttribute::Running,
+                Some("running"),
+                Some("crashed"),
+            ),
+            of(2, MemberAttribute::Term, Some("3"), None),
         ],
     };
     let lines = Names::default().comparison_words(&comparison, "main", "branch 2", SimTime(0));
@@ -348,8 +353,8 @@ fn what_a_running_member_has_in_one_branch_only_is_told_and_of_a_crashed_one_tha
 #[test]
 fn the_playhead_is_told_with_the_last_thing_that_happened() {
     let mut session = eventful();
-    let crash = session.chronicle().marks().iter();
-    let mut crash = crash.filter(|mark| matches!(mark.what, Happening::Crashed(_)));
+    let crash = session.summary().markers().iter();
+    let mut crash = crash.filter(|mark| matches!(mark.what, MarkerKind::Crashed(_)));
     let crash = crash.next_back().unwrap().at;
     session.seek_step(crash.step);
     let now = session.now();

@@ -6,24 +6,26 @@ use crate::wording::names::duration;
 use quorum_cluster::TraceEvent;
 use quorum_raft::Term;
 use quorum_sim::SimTime;
-use quorum_timeline::{Aspect, Chronicle, Comparison, Difference, Happening, Outage, Session};
+use quorum_timeline::{
+    Comparison, Difference, MarkerKind, MemberAttribute, Outage, RunSummary, Session,
+};
 use quorum_words::{say, tell};
 
 impl Names {
     /// What happened, as a clause: `infra4 is elected leader of term 3`.
-    pub fn happening_words(&self, what: Happening) -> String {
+    pub fn happening_words(&self, what: MarkerKind) -> String {
         match what {
-            Happening::Elected(member, term) => {
+            MarkerKind::Elected(member, term) => {
                 tell!("time.elected", member = self.member(member), term = term)
             }
-            Happening::Crashed(member) => {
+            MarkerKind::Crashed(member) => {
                 tell!("time.crashed", member = self.member(member))
             }
-            Happening::Restarted(member) => {
+            MarkerKind::Restarted(member) => {
                 tell!("time.restarted", member = self.member(member))
             }
-            Happening::Committed(index) => tell!("time.committed", index = index),
-            Happening::Violated => say!("time.violated").to_owned(),
+            MarkerKind::Committed(index) => tell!("time.committed", index = index),
+            MarkerKind::Violated => say!("time.violated").to_owned(),
         }
     }
 }
@@ -37,7 +39,7 @@ pub fn vacancy_words(lasted_us: u64) -> String {
 pub(crate) struct Told<'a> {
     /// A moment, as a clock shows it.
     pub clock: &'a dyn Fn(SimTime) -> String,
-    pub happened: &'a dyn Fn(Happening) -> String,
+    pub happened: &'a dyn Fn(MarkerKind) -> String,
     pub outage: OutageNames<'a>,
     /// How far the scene goes.
     pub end: SimTime,
@@ -45,7 +47,7 @@ pub(crate) struct Told<'a> {
 
 impl Told<'_> {
     /// That the network was cut at a moment, and that nobody could write.
-    fn state(&self, chronicle: &Chronicle, time: SimTime) -> Vec<String> {
+    fn state(&self, chronicle: &RunSummary, time: SimTime) -> Vec<String> {
         let is_over = |outage: &&Outage| outage.to.is_some_and(|to| to.time <= time);
         let begun = chronicle
             .outages()
@@ -62,7 +64,7 @@ impl Told<'_> {
 
 /// Describes a place of the picture: its moment, then what happened there.
 pub(crate) fn words_under(
-    chronicle: &Chronicle,
+    chronicle: &RunSummary,
     told: &Told,
     picture: &TimelineView,
     x: u32,
@@ -79,10 +81,10 @@ pub(crate) fn words_under(
 }
 
 /// What happened before a moment, and what was so then.
-pub(crate) fn words_at(chronicle: &Chronicle, told: &Told, now: SimTime) -> String {
+pub(crate) fn words_at(chronicle: &RunSummary, told: &Told, now: SimTime) -> String {
     let [at, end] = [now, told.end].map(told.clock);
     let mut words = tell!("time.playhead", now = at, end = end);
-    if let Some(last) = chronicle.last_before(now) {
+    if let Some(last) = chronicle.last_marker_before(now) {
         words += &tell!("time.last", what = (told.happened)(last.what));
     }
     let state = told.state(chronicle, now);
@@ -92,7 +94,7 @@ pub(crate) fn words_at(chronicle: &Chronicle, told: &Told, now: SimTime) -> Stri
 /// The last action before the playhead, which undo takes back: `infra2 crashed`.
 pub fn last_action_words(session: &Session) -> Option<String> {
     let action = session.last_action()?;
-    let trace = session.whole_trace();
+    let trace = session.branch_trace();
     let mut facts = trace
         .between(action.time, action.time.after(1))
         .filter(|event| event.step == action.step);
@@ -135,7 +137,7 @@ impl Names {
         }
         lines.push(tell!("time.differ", time = at));
         // If a member runs in one of the branches only, the rest cannot be compared.
-        let is_running = |it: &Difference| it.aspect == Aspect::Running;
+        let is_running = |it: &Difference| it.aspect == MemberAttribute::Running;
         let all = &comparison.differences;
         let apart = |member| all.iter().any(|it| is_running(it) && it.member == member);
         let telling = |it: &&Difference| is_running(it) || !apart(it.member);
@@ -168,16 +170,16 @@ fn value(value: Option<&str>) -> &str {
     }
 }
 
-fn aspect(aspect: Aspect) -> &'static str {
+fn aspect(aspect: MemberAttribute) -> &'static str {
     match aspect {
-        Aspect::Running => say!("time.aspect.running"),
-        Aspect::Role => say!("time.aspect.role"),
-        Aspect::Term => say!("time.aspect.term"),
-        Aspect::Leader => say!("time.aspect.leader"),
-        Aspect::LastIndex => say!("time.aspect.last"),
-        Aspect::Commit => say!("time.aspect.commit"),
-        Aspect::Revision => say!("time.aspect.revision"),
-        Aspect::Keys => say!("time.aspect.keys"),
+        MemberAttribute::Running => say!("time.aspect.running"),
+        MemberAttribute::Role => say!("time.aspect.role"),
+        MemberAttribute::Term => say!("time.aspect.term"),
+        MemberAttribute::Leader => say!("time.aspect.leader"),
+        MemberAttribute::LastIndex => say!("time.aspect.last"),
+        MemberAttribute::Commit => say!("time.aspect.commit"),
+        MemberAttribute::Revision => say!("time.aspect.revision"),
+        MemberAttribute::Keys => say!("time.aspect.keys"),
     }
 }
 

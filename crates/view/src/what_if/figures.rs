@@ -6,7 +6,9 @@ use crate::wording::names::duration;
 use quorum_base::SharedSort;
 use quorum_cluster::{Operation, Outcome, Property};
 use quorum_sim::SimTime;
-use quorum_timeline::{Fate, Happening, Position, Request, RequestEnd, RequestKind, Session};
+use quorum_timeline::{
+    EntryOutcome, MarkerKind, Position, Request, RequestEnd, RequestKind, Session,
+};
 use quorum_words::{Key, key, say};
 use serde::{Deserialize, Serialize};
 
@@ -80,16 +82,16 @@ pub struct Figures {
 impl Figures {
     /// Measures a run up to its end.
     pub fn of(session: &Session, tally: &Tally) -> Figures {
-        let chronicle = session.chronicle();
+        let chronicle = session.summary();
         let now = session.end().time;
-        let elected = |happening: &Happening| matches!(happening, Happening::Elected(..));
-        let marks = chronicle.marks().iter();
+        let elected = |happening: &MarkerKind| matches!(happening, MarkerKind::Elected(..));
+        let marks = chronicle.markers().iter();
         let elections = marks.filter(|mark| elected(&mark.what)).count() as u64;
         let requests = Requests::of(session);
         // A run begins with the time in which nobody can write yet.
         let outages = chronicle.outages();
         let start = outages.first().and_then(|start| start.to);
-        let later = || outages.iter().skip(1).map(|outage| outage.lasted_us(now));
+        let later = || outages.iter().skip(1).map(|outage| outage.duration_us(now));
         let broken = broken(session);
         let values = Figure::ALL.map(|figure| match figure {
             Figure::Leaderless => start.map(|_| later().sum()),
@@ -141,10 +143,10 @@ struct Requests {
 
 impl Requests {
     fn of(session: &Session) -> Requests {
-        let (chronicle, now) = (session.chronicle(), session.end().time);
+        let (chronicle, now) = (session.summary(), session.end().time);
         let mut all = Requests::default();
         let requests = chronicle.requests().iter();
-        for (operation, request) in session.whole_operations().iter().zip(requests) {
+        for (operation, request) in session.branch_operations().iter().zip(requests) {
             if request.kind == RequestKind::Other || request.next_attempt().is_some() {
                 continue;
             }
@@ -153,8 +155,8 @@ impl Requests {
                 RequestEnd::Failed => all.failed += 1,
                 RequestEnd::Waiting | RequestEnd::Unknown if request.kind == RequestKind::Write => {
                     all.unknown += 1;
-                    let fate = chronicle.fate_of(operation.id, session.end());
-                    all.executed += u64::from(matches!(fate, Some(Fate::Certain(_))));
+                    let fate = chronicle.write_outcome(operation.id, session.end());
+                    all.executed += u64::from(matches!(fate, Some(EntryOutcome::Certain(_))));
                 }
                 _ => {}
             }
@@ -179,7 +181,7 @@ impl Requests {
 
 /// Whether a request without an answer has waited for longer than a server would let it.
 fn is_overdue(request: &Request, session: &Session) -> bool {
-    request.took_us(session.end().time) > session.options().request_timeout_us
+    request.latency_us(session.end().time) > session.options().request_timeout_us
 }
 
 /// Whether a member has refused a request at once.

@@ -171,7 +171,7 @@ impl WhatIf {
             actions: Vec::new(),
             end: Position::START,
         };
-        format!("{},{}", self.wanted, Saved::from(settings).to_code())
+        format!("{},{}", self.wanted, Saved::from(settings).to_base64url())
     }
 
     /// The same comparison for a run that has changed since.
@@ -246,7 +246,7 @@ impl WhatIf {
 
     /// Divides the seeds that are missing among threads. Each text is the part of one thread, for [`WhatIf::work`].
     pub fn parts(&self, threads: usize) -> Vec<String> {
-        let run = Saved::from(self.run.clone()).to_code();
+        let run = Saved::from(self.run.clone()).to_base64url();
         let others = self.code();
         let parts = (0..threads).map(|thread| {
             let seeds = self.missing().skip(thread).step_by(threads);

@@ -96,8 +96,8 @@ fn only_a_cluster_that_had_a_leader_is_without_one() {
     let what_if = other(&session, slower, 1);
     let [here, there] = measured(&what_if, Figure::Leaderless);
     // The run itself says the same.
-    let outages = session.chronicle().outages().iter();
-    let lasted: Vec<u64> = outages.map(|it| it.lasted_us(session.now())).collect();
+    let outages = session.summary().outages().iter();
+    let lasted: Vec<u64> = outages.map(|it| it.duration_us(session.now())).collect();
     let [start, _] = measured(&what_if, Figure::Founding);
     assert_eq!(lasted, [start, here]);
     assert!(there > here);
@@ -129,7 +129,7 @@ fn a_request_that_was_asked_again_with_success_was_not_refused() {
     let member = follower.unwrap();
     session.act(Action::Crash { member }).unwrap();
     session.advance(2_000_000);
-    let refused = session.whole_operations().iter().filter(|operation| {
+    let refused = session.branch_operations().iter().filter(|operation| {
         matches!(&operation.returned, Some((_, quorum_cluster::Outcome::Failed(error))) if error.is_definite_failure())
     });
     assert!(refused.count() > 0);

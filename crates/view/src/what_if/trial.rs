@@ -5,7 +5,7 @@ use super::member_map::MemberMap;
 use quorum_cluster::{Action, ActionError, Packet, TraceEventKind, WorldOptions};
 use quorum_raft::NodeId;
 use quorum_sim::SimTime;
-use quorum_timeline::{Happening, RecordedAction, Session, Standing};
+use quorum_timeline::{MarkerKind, MemberStatus, RecordedAction, Session};
 
 /// The actions of a run, and when it ended.
 #[derive(Debug)]
@@ -36,13 +36,13 @@ impl Course {
 
 /// The leader with the highest term just before this step.
 fn leader_before(session: &Session, step: u64) -> Option<NodeId> {
-    let lanes = session.chronicle().lanes().iter();
+    let lanes = session.summary().member_timelines().iter();
     let leads = lanes.filter_map(|lane| {
         let before = lane
             .stretches
             .partition_point(|stretch| stretch.from.step < step);
         let stretch = lane.stretches[..before].last()?;
-        (stretch.standing == Standing::Leader).then_some((stretch.term, lane.member))
+        (stretch.standing == MemberStatus::Leader).then_some((stretch.term, lane.member))
     });
     leads.max().map(|(_, member)| member)
 }
@@ -89,7 +89,7 @@ impl Trial {
         let is_over = (0..steps).any(|_| !self.step(course));
         let trace = self.session.trace();
         let between_members = |fact: &TraceEventKind| matches!(fact, TraceEventKind::Sent { packet, .. } if matches!(**packet, Packet::Raft(_)));
-        for event in trace.from_position(self.facts) {
+        for event in trace.iter_from(self.facts) {
             self.tally.messages += u64::from(between_members(&event.fact));
         }
         self.facts = trace.len();
@@ -127,10 +127,10 @@ impl Trial {
     /// a leader would be compared with that of a follower.
     fn waits_for_leader(&self) -> bool {
         let timeout_us = 1_000 * self.session.options().raft.election_timeout_max;
-        let marks = || self.session.chronicle().marks().iter();
+        let marks = || self.session.summary().markers().iter();
         !self.is_same
             && self.late_us < PATIENCE_TIMEOUTS * timeout_us
-            && !marks().any(|mark| matches!(mark.what, Happening::Elected(..)))
+            && !marks().any(|mark| matches!(mark.what, MarkerKind::Elected(..)))
     }
 
     fn act(&mut self, action: &Action, led: Option<NodeId>) {

@@ -234,7 +234,7 @@ fn an_old_value_that_was_read_by_lease_is_explained_by_the_lease_and_the_clocks(
     let read = why(&session, Topic::Operation(operation));
     let question = Names::default().plain(&read.question);
     assert_eq!(question, "Why did get name return stale data?");
-    let found = session.whole_violations()[0].later.step;
+    let found = session.branch_violations()[0].later.step;
     let violated = why(&session, Topic::Violation(found));
     for why in [&read, &violated] {
         links(&session, why, "is elected leader of term 2");

@@ -28,7 +28,7 @@ fn crash_under_load() -> Session {
 
 /// Returns the first refused attempt that was retried, and its last retry.
 fn refused_and_retried(session: &Session) -> (OperationId, OperationId) {
-    let chronicle = session.chronicle();
+    let chronicle = session.summary();
     let mut ids = (1..=chronicle.requests().len() as u64).map(OperationId);
     let found = ids.find_map(|id| {
         let last = chronicle.retries(id).last()?;
@@ -72,7 +72,7 @@ fn only_the_last_attempt_is_called_given_up_or_not_executed() {
         // A workload shares one call between all attempts of a request.
         let mut later = operations.iter().filter(|other| other.id > attempt.id);
         let retry = later.find(|other| std::sync::Arc::ptr_eq(&other.call, &attempt.call));
-        let linked = session.chronicle().retries(attempt.id).next();
+        let linked = session.summary().retries(attempt.id).next();
         assert_eq!(linked, retry.map(|it| it.id));
         let chain = told(&why(&session, Topic::Operation(attempt.id))).join("\n");
         assert_eq!(chain.contains("gives up"), retry.is_none(), "{chain}");
@@ -89,16 +89,16 @@ fn only_the_last_attempt_is_called_given_up_or_not_executed() {
 fn answer_at_an_earlier_moment_does_not_know_the_outcome_of_the_retry() {
     let mut session = crash_under_load();
     let (refused, last) = refused_and_retried(&session);
-    session.seek(session.chronicle().request(last).unwrap().called);
+    session.seek(session.summary().request(last).unwrap().called);
     tells(
         &session,
         &why(&session, Topic::Operation(refused)),
         "is still waiting",
     );
     // A branch from before the retry forgets it, and links it again when it happens.
-    session.seek(session.chronicle().request(refused).unwrap().called);
+    session.seek(session.summary().request(refused).unwrap().called);
     session.fork();
-    assert_eq!(session.chronicle().retries(refused).next(), None);
+    assert_eq!(session.summary().retries(refused).next(), None);
     session.advance(6 * SECOND);
-    assert_eq!(session.chronicle().retries(refused).last(), Some(last));
+    assert_eq!(session.summary().retries(refused).last(), Some(last));
 }

@@ -104,7 +104,7 @@ fn each_wrong_answer_shows_who_suffers_and_then_the_right_one_leads_on() {
         assert_eq!(page.source(), asked, "time has gone back");
         page.decide(true);
         assert_eq!(page.text(".consequence h2"), "Rule to remember");
-        assert!(page.run.session.whole_violations().is_empty());
+        assert!(page.run.session.branch_violations().is_empty());
         page.send(Learner::Next);
     }
     let end = page.drawn();
@@ -297,7 +297,7 @@ fn a_run_in_which_the_learner_has_acted_can_be_restored() {
     );
     page.decide(false);
     page.press(&["1", "c"]);
-    let explored = page.run.session.save().to_code();
+    let explored = page.run.session.save().to_base64url();
     page.send(Learner::Step(5));
     assert_eq!(
         page.tools.share.before().map(|code| &code[..]),

@@ -215,7 +215,7 @@ fn a_link_is_cut_one_way_and_mended() {
 fn a_message_is_followed_from_one_end_to_the_other() {
     let mut page = page(3);
     while page.run.frame.flights.is_empty() {
-        page.send(Time::Step(Landmark::Step, true));
+        page.send(Time::Step(StepFilter::Step, true));
     }
     page.send(stage::Message::NextMessage);
     assert!(page.tools.stage.bar && page.run.message.is_some());

@@ -95,7 +95,7 @@ fn an_incident_plays_to_its_end_and_is_dragged_stepped_and_zoomed() {
     page.send(Time::Zoom(8));
     let window = page.tools.timeline.picture.window;
     assert!(window.span_us < page.run.scene().whole().span_us);
-    page.send(Time::Step(Landmark::Message, true));
+    page.send(Time::Step(StepFilter::Message, true));
     assert!(now(&page) > dragged && !page.run.playback.playing);
     page.send(Time::Faster);
     assert_eq!(page.run.speed_words().0, "2.5×");

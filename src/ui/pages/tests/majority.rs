@@ -235,7 +235,7 @@ fn speed_is_automatic_unless_a_url_or_a_stored_position_names_one() {
         assert_eq!(SavedPosition::from_text(&stored).unwrap().speed, speed);
         let mut next_visit = Page::first_workbench();
         next_visit.restore(
-            page.run.session.save().to_code(),
+            page.run.session.save().to_base64url(),
             SavedPosition::from_text(&stored),
         );
         assert_eq!(next_visit.run.playback.is_automatic(), speed.is_none());

@@ -28,7 +28,7 @@ mod why;
 use super::{Embedded, Incident, Lesson, Page, Proofs};
 use crate::cluster::{OperationId, WorldOptions};
 use crate::raft::NodeId;
-use crate::timeline::{Landmark, Session};
+use crate::timeline::{Session, StepFilter};
 use crate::ui::elements::chart::Gesture;
 use crate::ui::layout;
 use crate::ui::pace::Schedule;
@@ -126,19 +126,19 @@ fn what_a_button_asks_for_comes_to_the_part_that_it_is_for() {
 fn a_step_back_undoes_a_step_and_an_action() {
     let mut page = page(3);
     for _ in 0..30 {
-        page.send(Time::Step(Landmark::Step, true));
+        page.send(Time::Step(StepFilter::Step, true));
     }
     let (before, shown) = (page.run.session.steps(), page.run.frame.step);
     page.send(write::Message::Send(Verb::Put));
     let answers = |page: &Page| page.tools.write.answers.iter().count();
     assert_eq!(answers(&page), 1);
-    page.send(Time::Step(Landmark::Step, true));
+    page.send(Time::Step(StepFilter::Step, true));
     for _ in 0..2 {
-        page.send(Time::Step(Landmark::Step, false));
+        page.send(Time::Step(StepFilter::Step, false));
     }
     assert_eq!(page.run.session.steps(), before);
     assert_eq!((page.run.frame.step, answers(&page)), (shown, 0));
-    page.send(Time::Step(Landmark::Step, true));
+    page.send(Time::Step(StepFilter::Step, true));
     assert_eq!(answers(&page), 1, "what happened is kept");
 }
 
@@ -146,7 +146,7 @@ fn a_step_back_undoes_a_step_and_an_action() {
 fn another_cluster_keeps_what_was_chosen_for_the_page_and_forgets_the_rest() {
     let mut page = page(5);
     page.send(Time::Speed(12));
-    page.send(Time::StepBy(Landmark::Election));
+    page.send(Time::StepBy(StepFilter::Election));
     page.send(write::Message::Key("colour".to_owned()));
     page.send(Control::TalkTo(NodeId(4)));
     page.send(Navigation::Select(Target::Member(NodeId(5)), false));
@@ -165,7 +165,7 @@ fn another_cluster_keeps_what_was_chosen_for_the_page_and_forgets_the_rest() {
     assert!(!page.tools.stage.bar);
 
     assert_eq!(page.run.playback.speed, Speed::at(12));
-    assert_eq!(page.tools.timeline.step_by, Landmark::Election);
+    assert_eq!(page.tools.timeline.step_by, StepFilter::Election);
     assert_eq!(page.tools.write.key, "colour");
     assert_eq!(page.layout.inspector, ViewId::Checks);
 }

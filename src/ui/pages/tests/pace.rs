@@ -65,7 +65,7 @@ fn under_a_steady_load_what_is_beside_the_stage_is_looked_up_now_and_then_only()
     }
     page.send(Time::Play);
     assert_eq!(page.run.side_frame, page.run.frame, "what is shown is true");
-    page.send(Time::Step(Landmark::Step, true));
+    page.send(Time::Step(StepFilter::Step, true));
     assert_eq!(page.run.side_frame, page.run.frame);
 }
 

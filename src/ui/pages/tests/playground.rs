@@ -356,7 +356,7 @@ fn replay_repeats_a_write_and_acting_in_the_past_starts_a_branch() {
 fn workbench_continues_the_run_and_keeps_the_saved_one() {
     let mut saved = page(3).run.session;
     saved.act(Action::Crash { member: NodeId(1) }).unwrap();
-    let code = saved.save().to_code();
+    let code = saved.save().to_base64url();
     let open_file = share::Message::File(Ok(page(2).run.session.save().to_file()));
     for leave in [pressed("workbench").unwrap(), open_file.into()] {
         let mut visit = Visit::new();

@@ -158,7 +158,7 @@ impl Dice {
     /// A moment that the page offers.
     fn position(&mut self, page: &Page) -> Position {
         let session = &page.run.session;
-        let marks = session.chronicle().marks().iter().map(|mark| mark.at);
+        let marks = session.summary().markers().iter().map(|mark| mark.at);
         let offered: Vec<Position> = marks.chain([Position::START, session.end()]).collect();
         self.pick(&offered)
     }
@@ -321,9 +321,9 @@ impl Dice {
             1 => Time::Speed(self.size(15)),
             2 => Time::Slower,
             3 => Time::Faster,
-            4 => Time::Step(self.pick(&Landmark::ALL), self.coin()),
+            4 => Time::Step(self.pick(&StepFilter::ALL), self.coin()),
             5 => Time::StepChosen(self.coin()),
-            6 => Time::StepBy(self.pick(&Landmark::ALL)),
+            6 => Time::StepBy(self.pick(&StepFilter::ALL)),
             7 => Time::Start,
             8 => Time::Live,
             9 => Time::Page(self.coin()),
@@ -578,7 +578,7 @@ proptest! {
         }
         page.refresh();
         speak(Language::English);
-        let found = page.run.session.whole_violations();
+        let found = page.run.session.branch_violations();
         prop_assert!(found.is_empty() || !is_sound(&page), "{:?}", found);
     }
 }

@@ -8,7 +8,7 @@ use crate::ui::tools::{scenarios, share};
 
 /// What the browser stores of a page.
 pub(super) fn kept(page: &Page) -> (String, Option<SavedPosition>) {
-    let code = page.run.session.save().to_code();
+    let code = page.run.session.save().to_base64url();
     let at = SavedPosition::of(page, &code).to_text();
     (code, SavedPosition::from_text(&at))
 }

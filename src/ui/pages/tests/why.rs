@@ -127,7 +127,7 @@ fn keys_go_from_mark_to_mark_and_begin_at_the_playhead() {
         page.text("[data-testid=time-told]"),
         "No more matching events in that direction."
     );
-    let fourth = page.run.session.chronicle().requests()[3];
+    let fourth = page.run.session.summary().requests()[3];
     for (key, id) in [("m", 5), ("M", 4)] {
         page.run.go_to(fourth.called.after(100_000));
         page.press(&["y"]);

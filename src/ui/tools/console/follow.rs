@@ -34,7 +34,7 @@ impl State {
     /// The events of programs since the last call, with their steps.
     fn news(&mut self, session: &Session) -> Vec<(u64, ProcessId, Box<ProgramEvent>)> {
         let trace = session.trace();
-        let news = trace.from_position(self.seen.min(trace.len()));
+        let news = trace.iter_from(self.seen.min(trace.len()));
         self.seen = self.seen.max(trace.len());
         let said = |fact: &TraceEvent| match &fact.fact {
             TraceEventKind::Ran { run, event, .. } => Some((fact.step, *run, event.clone())),

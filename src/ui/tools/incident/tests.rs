@@ -139,13 +139,13 @@ fn the_same_night_is_played_by_a_simulated_cluster() {
         panic!("{:?}", state.error);
     };
     let crash = session
-        .chronicle()
-        .marks()
+        .summary()
+        .markers()
         .iter()
-        .find(|mark| matches!(mark.what, crate::timeline::Happening::Crashed(_)));
+        .find(|mark| matches!(mark.what, crate::timeline::MarkerKind::Crashed(_)));
     let wait = crash.unwrap().at.time.since(session.now());
     assert_eq!(wait, 2_000_000, "it begins two seconds before");
-    assert!(session.whole_operations().len() > 20, "a client writes");
+    assert!(session.branch_operations().len() > 20, "a client writes");
     let Some(Effect::Say(differs)) = effects.next() else {
         panic!("it does not say how it differs");
     };

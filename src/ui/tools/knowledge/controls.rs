@@ -4,7 +4,7 @@ use super::{Message, State};
 use crate::base::CollectByInsert;
 use crate::raft::NodeId;
 use crate::sim::SimTime;
-use crate::timeline::{Standing, Stretch};
+use crate::timeline::{MemberStatus, StatusInterval};
 use crate::ui::elements::{BACK, FORWARD, chosen, shape_button, term_style, typing};
 use crate::ui::pace::{Moving, mover};
 use crate::ui::run::{Navigation, Run, ask};
@@ -49,7 +49,7 @@ pub fn sentence(state: &State, run: &Run) -> Html {
 pub fn transport(run: &Run, play: Html) -> Html {
     let session = &run.session;
     let end = session.end().time.0.max(1);
-    let mut lanes = session.chronicle().lanes().iter();
+    let mut lanes = session.summary().member_timelines().iter();
     let stretches = lanes
         .find(|lane| lane.member == run.member)
         .map_or(&[][..], |lane| &lane.stretches);
@@ -57,14 +57,14 @@ pub fn transport(run: &Run, play: Html) -> Html {
     let places = stretches
         .iter()
         .map(|it| (1_000 * it.from.time.0 / end, it));
-    let places: BTreeMap<u64, &Stretch> = places.collect_by_insert();
+    let places: BTreeMap<u64, &StatusInterval> = places.collect_by_insert();
     let bars = places.into_iter().map(|(thousandths, stretch)| {
         let left = thousandths as f64 / 10.0;
         let standing = match stretch.standing {
-            Standing::Leader => "leads",
-            Standing::Candidate => "asks",
-            Standing::Follower => "follows",
-            Standing::Paused | Standing::Crashed => "away",
+            MemberStatus::Leader => "leads",
+            MemberStatus::Candidate => "asks",
+            MemberStatus::Follower => "follows",
+            MemberStatus::Paused | MemberStatus::Crashed => "away",
         };
         html! { <i class={standing} style={format!("left:{left:.1}%;{}", term_style(stretch.term))} /> }
     });

@@ -67,7 +67,7 @@ impl Open {
     /// Keeps the run with which the learner has just done the task, if they have.
     pub(super) fn keep_run(&mut self, run: &mut Run) {
         if let Some(done) = self.guide.done() {
-            let code = Saved::from(done.clone()).to_code();
+            let code = Saved::from(done.clone()).to_base64url();
             self.homework.runs.insert(self.guide.number(), code);
             self.store(run);
         }

@@ -194,7 +194,7 @@ impl State {
     /// Keeps the run of the last visit while something else is shown. `text`: as the browser has stored it. `saved`: what could
     /// be read of it.
     pub fn keep_last_visit(&mut self, text: String, saved: &Result<Saved, OpenError>) {
-        let text = saved.as_ref().map_or(text, Saved::to_code);
+        let text = saved.as_ref().map_or(text, Saved::to_base64url);
         self.last_visit = Some(text.into());
     }
 
@@ -260,7 +260,7 @@ impl State {
         self.settle();
         let resumes = std::mem::take(&mut self.resumes);
         if !resumes && (!is_untouched || self.before.is_none()) {
-            self.before = Some(left.save().to_code().into());
+            self.before = Some(left.save().to_base64url().into());
         }
     }
 

@@ -86,7 +86,7 @@ impl Page {
 
     /// Keeps the run of another page as that of the last visit.
     fn keep(&mut self, other: &Page) {
-        let code = other.run.session.save().to_code();
+        let code = other.run.session.save().to_base64url();
         let saved = Saved::from_text(&code);
         self.state.keep_last_visit(code, &saved);
     }
@@ -193,7 +193,7 @@ fn opening_can_be_cancelled() {
     let mut long = Page::new(5);
     long.run.session.advance(30_000_000);
     let mut page = Page::new(3);
-    page.send(Message::Open(long.run.session.save().to_code()));
+    page.send(Message::Open(long.run.session.save().to_base64url()));
     let progress = page.state.progress().expect("it takes a while");
     assert!(progress.done > 0 && progress.done < progress.total);
     page.send(Message::Cancel);
@@ -207,7 +207,7 @@ fn the_run_of_the_last_visit_can_be_had_although_opening_it_was_cancelled() {
     let mut long = Page::new(5);
     long.run.session.advance(30_000_000);
     let mut page = Page::new(3);
-    let code = long.run.session.save().to_code();
+    let code = long.run.session.save().to_base64url();
     let saved = Saved::from_text(&code);
     page.state.restore(code, saved, &mut page.run);
     page.send(Message::Cancel);
@@ -225,7 +225,7 @@ fn a_long_link_that_is_cancelled_does_not_cost_the_run_of_the_last_visit() {
     let kept = Page::with_crash();
     // The link is opened, or it is damaged and the run of the last visit opened instead.
     for (link, last_visit) in [
-        (long.to_code(), kept.run.session.save()),
+        (long.to_base64url(), kept.run.session.save()),
         ("#r=AAAA".to_owned(), long),
     ] {
         let mut page = Page::new(3);
@@ -247,7 +247,7 @@ fn going_back_can_be_cancelled_and_tried_again() {
     let member = NodeId(2);
     assert!(long.run.try_action(Action::Crash { member }, ViewId::Stage));
     let before = long.hash();
-    long.open(&Page::new(3).run.session.save().to_code());
+    long.open(&Page::new(3).run.session.save().to_base64url());
     for _ in 0..2 {
         long.send(Message::Back);
         assert!(long.state.progress().is_some());
@@ -279,7 +279,7 @@ fn the_run_of_the_last_visit_waits_until_somebody_does_something_else() {
 fn the_run_before_can_be_had_back() {
     let mut page = Page::with_crash();
     let before = page.hash();
-    page.open(&Page::new(3).run.session.save().to_code());
+    page.open(&Page::new(3).run.session.save().to_base64url());
     assert_eq!(page.members(), 3);
     page.send(Message::Back);
     page.finish();
@@ -290,7 +290,7 @@ fn the_run_before_can_be_had_back() {
 fn what_the_browser_has_kept_goes_on_and_nothing_is_before_it() {
     let kept = Page::with_crash();
     let mut page = Page::new(3);
-    page.restore(&kept.run.session.save().to_code());
+    page.restore(&kept.run.session.save().to_base64url());
     assert!(page.resumed);
     assert_eq!(page.hash(), kept.hash());
     assert!(page.state.before.is_none());

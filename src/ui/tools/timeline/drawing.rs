@@ -3,7 +3,7 @@
 
 use super::plan::Plan;
 use super::signs::{lines, marks};
-use crate::timeline::Standing;
+use crate::timeline::MemberStatus;
 use crate::ui::elements::term_style;
 use crate::ui::pace::{Memo, Shared};
 use crate::view::timeline::{RequestMark, TickKind, TimelineView};
@@ -115,14 +115,14 @@ impl Lanes<'_> {
             let (top, pitch) = self.lane(place);
             for bar in &lane.bars {
                 let (class, share) = match bar.standing {
-                    Standing::Leader => ("tl-leader", 84),
-                    Standing::Follower => ("tl-follower", 60),
-                    Standing::Candidate => ("tl-candidate", 60),
-                    Standing::Paused => ("tl-paused", 60),
-                    Standing::Crashed => ("tl-crashed", 10),
+                    MemberStatus::Leader => ("tl-leader", 84),
+                    MemberStatus::Follower => ("tl-follower", 60),
+                    MemberStatus::Candidate => ("tl-candidate", 60),
+                    MemberStatus::Paused => ("tl-paused", 60),
+                    MemberStatus::Crashed => ("tl-crashed", 10),
                 };
                 let style = match bar.standing {
-                    Standing::Crashed => "",
+                    MemberStatus::Crashed => "",
                     _ => term_style(bar.term),
                 };
                 let height = (pitch * share / 100).max(1);

@@ -1,4 +1,4 @@
-use crate::timeline::{BranchId, Landmark};
+use crate::timeline::{BranchId, StepFilter};
 use crate::ui::elements::chart::Gesture;
 
 /// What a person can ask of the timeline.
@@ -14,11 +14,11 @@ pub enum Message {
     /// Play one step faster.
     Faster,
     /// To the next step of a kind, or to the one before.
-    Step(Landmark, bool),
+    Step(StepFilter, bool),
     /// To the next step of the chosen kind, or to the one before.
     StepChosen(bool),
     /// Choose what the step buttons step to.
-    StepBy(Landmark),
+    StepBy(StepFilter),
     /// Select the next request that has a mark, or the one before.
     Request(bool),
     /// To the beginning of the run.

@@ -1,6 +1,6 @@
 //! What is where in the picture, from top to bottom, in pixels: the marks of requests, then the lanes of members.
 
-use crate::timeline::Height;
+use crate::timeline::LatencyBucket;
 use crate::view::timeline::TimelineView;
 
 /// The room for the marks in a low window.
@@ -50,15 +50,15 @@ impl Plan {
     }
 
     /// Where a mark of this height is.
-    pub fn place(&self, height: Height) -> u32 {
+    pub fn place(&self, height: LatencyBucket) -> u32 {
         let (top, bottom) = self.marks.unwrap_or_default();
-        bottom - (bottom - top) * u32::from(height.0) / u32::from(Height::MOST.0)
+        bottom - (bottom - top) * u32::from(height.0) / u32::from(LatencyBucket::MAX.0)
     }
 
     /// The height of a mark at this place, and how many heights are so many pixels. `None` if no marks are near.
     pub fn height(&self, y: f64, pixels: u32) -> Option<(i32, u32)> {
         let (top, bottom) = self.marks?;
-        let scale = f64::from(Height::MOST.0) / f64::from(bottom.saturating_sub(top).max(1));
+        let scale = f64::from(LatencyBucket::MAX.0) / f64::from(bottom.saturating_sub(top).max(1));
         // `place` rounds down.
         let height = (f64::from(bottom) - y) * scale;
         let reach = f64::from(pixels) * scale;
@@ -86,7 +86,7 @@ mod tests {
         for (height, members, lanes) in [(166, 5, 117), (166, 25, 91), (64, 5, STRIP), (0, 5, 0)] {
             let plan = Plan::of(height, &picture(true, members));
             assert_eq!(plan.lanes, (lanes, height));
-            let (highest, lowest) = (plan.place(Height::MOST), plan.place(Height(0)));
+            let (highest, lowest) = (plan.place(LatencyBucket::MAX), plan.place(LatencyBucket(0)));
             if height > 0 {
                 assert!(highest < lowest && lowest < lanes, "{plan:?}");
                 assert_eq!(plan.height(lowest.into(), 0), Some((0, 0)));
@@ -94,8 +94,8 @@ mod tests {
             assert_eq!(plan.height(height.into(), 0), None, "there is a lane");
         }
         let plan = Plan::of(166, &picture(true, 5));
-        for height in 0..=Height::MOST.0 {
-            let place = plan.place(Height(height)).into();
+        for height in 0..=LatencyBucket::MAX.0 {
+            let place = plan.place(LatencyBucket(height)).into();
             assert_eq!(plan.height(place, 0), Some((height.into(), 0)));
         }
         assert_eq!(Plan::of(76, &picture(false, 5)).lanes, (0, 76));

@@ -1,7 +1,7 @@
 //! The signs of requests, and what they mean.
 
 use super::plan::Plan;
-use crate::timeline::{Height, Sign};
+use crate::timeline::{LatencyBucket, RequestClass};
 use crate::view::timeline::{RequestMark, TimelineView};
 use crate::words::{Key, key, say};
 use std::fmt::Write;
@@ -10,32 +10,36 @@ use yew::prelude::*;
 /// The symbol of a mark.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Symbol {
-    Of(Sign),
+    Of(RequestClass),
     /// A failed attempt that the client retried.
     Retried,
 }
 
 /// All symbols with their names, the most important last: it is drawn over the others.
 const SYMBOLS: [(Symbol, &str, Key); 6] = [
-    (Symbol::Of(Sign::Read), "tl-read", key!("time.legend.read")),
     (
-        Symbol::Of(Sign::Write),
+        Symbol::Of(RequestClass::Read),
+        "tl-read",
+        key!("time.legend.read"),
+    ),
+    (
+        Symbol::Of(RequestClass::Write),
         "tl-write",
         key!("time.legend.write"),
     ),
     (Symbol::Retried, "tl-retried", key!("time.legend.retried")),
     (
-        Symbol::Of(Sign::Waiting),
+        Symbol::Of(RequestClass::Waiting),
         "tl-waiting",
         key!("time.legend.waiting"),
     ),
     (
-        Symbol::Of(Sign::Unknown),
+        Symbol::Of(RequestClass::Unknown),
         "tl-unknown",
         key!("time.legend.unknown"),
     ),
     (
-        Symbol::Of(Sign::Failed),
+        Symbol::Of(RequestClass::Failed),
         "tl-failed",
         key!("time.legend.failed"),
     ),
@@ -46,13 +50,13 @@ fn draw(path: &mut String, symbol: Symbol, x: u32, y: u32) {
     // Writing to a string cannot fail.
     let _ = match symbol {
         // The style sheet makes a dot of it.
-        Symbol::Of(Sign::Write) => write!(path, "M{x} {y}h0"),
-        Symbol::Of(Sign::Read) => {
+        Symbol::Of(RequestClass::Write) => write!(path, "M{x} {y}h0"),
+        Symbol::Of(RequestClass::Read) => {
             write!(path, "M{x} {y}m-1.5 0a1.5 1.5 0 1 0 3 0a1.5 1.5 0 1 0-3 0")
         }
-        Symbol::Of(Sign::Unknown) => write!(path, "M{x} {y}m0-4l4 4-4 4-4-4z"),
-        Symbol::Of(Sign::Failed) => write!(path, "M{x} {y}m-3-3l6 6m0-6l-6 6"),
-        Symbol::Of(Sign::Waiting) => write!(path, "M{x} {y}m0-3v6"),
+        Symbol::Of(RequestClass::Unknown) => write!(path, "M{x} {y}m0-4l4 4-4 4-4-4z"),
+        Symbol::Of(RequestClass::Failed) => write!(path, "M{x} {y}m-3-3l6 6m0-6l-6 6"),
+        Symbol::Of(RequestClass::Waiting) => write!(path, "M{x} {y}m0-3v6"),
         Symbol::Retried => write!(path, "M{x} {y}m-2-3l4 3-4 3"),
     };
 }
@@ -112,7 +116,7 @@ pub fn scale(plan: Plan) -> Html {
         ("10 ms", 10_000),
     ];
     let labels = labels.map(|(name, us)| {
-        let y = plan.place(Height::of(us));
+        let y = plan.place(LatencyBucket::from_micros(us));
         html! { <span style={format!("top:{y}px")}>{name}</span> }
     });
     html! { <div class="tl-scale" aria-hidden="true">{for labels}</div> }
@@ -120,6 +124,7 @@ pub fn scale(plan: Plan) -> Html {
 
 /// The lines of the scale.
 pub fn lines(plan: Plan, width: u32) -> String {
-    let heights = [10_000_000, 1_000_000, 100_000, 10_000].map(|us| plan.place(Height::of(us)));
+    let heights = [10_000_000, 1_000_000, 100_000, 10_000]
+        .map(|us| plan.place(LatencyBucket::from_micros(us)));
     heights.map(|y| format!("M0 {y}h{width}")).concat()
 }

@@ -1,7 +1,7 @@
 //! The transport of a lesson: a step back, play, a step forward, and the speed.
 
 use super::message::Message;
-use crate::timeline::Landmark;
+use crate::timeline::StepFilter;
 use crate::ui::elements::{BACK, FORWARD, button, play_button, shape_button};
 use crate::ui::run::{Permission, Run};
 use crate::words::{key, say};
@@ -13,7 +13,7 @@ pub fn small(run: &Run) -> Html {
         return html! { <div class="small-controls">{play}</div> };
     }
     let (speed, told) = run.speed_words();
-    let step = |forward| Message::Step(Landmark::Message, forward);
+    let step = |forward| Message::Step(StepFilter::Message, forward);
     html! {
         <div class="small-controls">
             {shape_button("btn ghost icon step-message", key!("time.before"), BACK, step(false))}

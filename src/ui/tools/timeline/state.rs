@@ -4,7 +4,7 @@ use super::message::Message;
 use super::plan::Plan;
 use crate::cluster::OperationId;
 use crate::sim::SimTime;
-use crate::timeline::{BranchId, Landmark, Position};
+use crate::timeline::{BranchId, Position, StepFilter};
 use crate::ui::elements::Lens;
 use crate::ui::elements::chart::Gesture;
 use crate::ui::pace::Shared;
@@ -37,7 +37,7 @@ pub struct State {
     /// The playhead in words, while the run is paused.
     pub playhead: String,
     /// What the step buttons step to.
-    pub step_by: Landmark,
+    pub step_by: StepFilter,
     /// The visible part of the run.
     pub lens: Lens,
     /// Where the last undo led. If somebody continues from there, a new branch begins.
@@ -147,7 +147,7 @@ impl Tool for State {
         let every_us = if run.playback.playing { TENTH_US } else { 1 };
         let inputs = PictureInputs {
             branch: run.session.current_branch(),
-            changes: scene.outline().changes(),
+            changes: scene.outline().change_count(),
             edits: run.session.edits(),
             end: timeline::grows(scene.outline(), end).then_some(end.0 / every_us),
             window,
@@ -238,7 +238,7 @@ impl State {
     fn select_next(&self, forward: bool, run: &mut Run) {
         let chronicle = run.scene().outline();
         // Requests are numbered from 1, in the order in which they were sent.
-        let sent = chronicle.sent_before(run.scene().position().time) as u64;
+        let sent = chronicle.count_requests_before(run.scene().position().time) as u64;
         let (before, after) = match (run.question, self.selected) {
             (Some(Topic::Operation(id)), Some(_)) => (id.0, id.0),
             _ => (sent + 1, sent),
@@ -289,7 +289,7 @@ impl State {
         }
     }
 
-    fn step_to(&mut self, landmark: Landmark, forward: bool, run: &mut Run) {
+    fn step_to(&mut self, landmark: StepFilter, forward: bool, run: &mut Run) {
         run.playback.playing = false;
         if forward {
             self.leave_undone(run);
@@ -320,7 +320,7 @@ impl State {
 
 /// Asks what has become of a request. Answers tell of the past, so the playhead goes to its end if that lies ahead.
 fn select(id: OperationId, run: &mut Run) {
-    let request = run.session.chronicle().request(id);
+    let request = run.session.summary().request(id);
     let returned = request.and_then(|request| request.returned);
     let end = returned.unwrap_or(run.session.end().time);
     if end > run.session.now() {

@@ -6,7 +6,7 @@ use crate::cluster::{Action, ClientId, Links, OperationId, Workload, WorldOption
 use crate::kv::Request;
 use crate::raft::NodeId;
 use crate::sim::SimTime;
-use crate::timeline::{Landmark, Session};
+use crate::timeline::{Session, StepFilter};
 use crate::ui::elements::chart::Gesture;
 use crate::ui::run::{Effect, Navigation, Run, Speed, Tool, ViewId};
 use crate::view::inspector::why::Topic;
@@ -102,7 +102,7 @@ fn a_drag_moves_the_playhead_and_holds_time_meanwhile() {
 #[test]
 fn a_click_on_a_tick_goes_to_its_step() {
     let mut page = Page::new();
-    let election = page.run.session.chronicle().marks()[0].at;
+    let election = page.run.session.summary().markers()[0].at;
     let x = page.window().place(election.time, 1000);
     page.touch(Gesture::Down(1, at(x + 2)));
     page.touch(Gesture::Cancel(1));
@@ -180,17 +180,21 @@ fn a_page_is_a_tenth_of_what_is_in_sight() {
 #[test]
 fn steps_of_every_kind_lead_there_and_back() {
     let mut page = Page::new();
-    for landmark in [Landmark::Message, Landmark::Election, Landmark::Commit] {
+    for landmark in [
+        StepFilter::Message,
+        StepFilter::Election,
+        StepFilter::Commit,
+    ] {
         page.send(Message::Start);
         page.send(Message::StepBy(landmark));
         page.send(Message::StepChosen(true));
         let first = page.run.session.steps();
         assert!(first > 0);
-        page.send(Message::Step(Landmark::Step, true));
+        page.send(Message::Step(StepFilter::Step, true));
         page.send(Message::Step(landmark, false));
         assert_eq!(page.run.session.steps(), first);
     }
-    page.send(Message::Step(Landmark::Violation, false));
+    page.send(Message::Step(StepFilter::Violation, false));
     assert!(!page.status().is_empty(), "there is none, and it says so");
 }
 
@@ -243,7 +247,7 @@ fn redo_brings_back_what_was_undone() {
     page.send(Message::Redo);
     assert!(page.status().contains("infra2 crashed"));
     assert!(!page.is_running(2));
-    page.send(Message::Step(Landmark::Step, true));
+    page.send(Message::Step(StepFilter::Step, true));
     assert_eq!(page.run.session.branches().count(), 1);
     page.send(Message::Redo);
     assert!(!page.status().is_empty(), "there is nothing more to redo");
@@ -287,13 +291,13 @@ fn the_picture_follows_changes_of_the_branches() {
 fn another_run_has_a_timeline_of_its_own() {
     let mut page = Page::new();
     page.send(Message::Zoom(4));
-    page.send(Message::StepBy(Landmark::Election));
+    page.send(Message::StepBy(StepFilter::Election));
     page.run = Run::new(Session::new(WorldOptions::with_members(3), 4).unwrap());
     page.time.reset();
     page.refresh();
     assert_eq!(page.time.picture.lanes.len(), 3);
     assert_eq!(page.window().from, SimTime::ZERO);
-    assert_eq!(page.time.step_by, Landmark::Election);
+    assert_eq!(page.time.step_by, StepFilter::Election);
 }
 
 /// Lets a client send twenty requests a second for three seconds.
@@ -313,7 +317,7 @@ fn first_mark(page: &Page) -> (Point, OperationId) {
     let picture = &page.time.picture;
     let mark = picture.requests[0];
     let y = Plan::of(page.time.height, picture).place(mark.height);
-    let id = picture.request_of(page.run.session.chronicle(), mark);
+    let id = picture.request_of(page.run.session.summary(), mark);
     (Point::new(mark.x.into(), y.into()), id.unwrap())
 }
 
@@ -358,7 +362,7 @@ fn a_click_on_a_mark_ahead_goes_to_the_end_of_its_request_and_frames_it() {
     page.run.go_to(SimTime::ZERO);
     page.touch(Gesture::Down(1, mark));
     page.touch(Gesture::Up(1, mark));
-    let request = page.run.session.chronicle().request(id);
+    let request = page.run.session.summary().request(id);
     assert_eq!(Some(page.now()), request.unwrap().returned);
     page.run.question = Some(Topic::Operation(id));
     for (view, framed) in [(ViewId::Why, true), (ViewId::Keys, false)] {

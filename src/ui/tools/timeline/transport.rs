@@ -2,7 +2,7 @@
 
 use super::message::Message;
 use super::state::State;
-use crate::timeline::Landmark;
+use crate::timeline::StepFilter;
 use crate::ui::elements::{BACK, FORWARD, choose, explained, play_button, shape_button, typed};
 use crate::ui::pace::{Memo, memo};
 use crate::ui::run::{Run, Speed, ask};
@@ -35,17 +35,17 @@ struct Controls {
     /// The present speed as a label. It is lower than the chosen one if the machine is too slow.
     real_speed: String,
     offers_automatic: bool,
-    step_by: Landmark,
+    step_by: StepFilter,
 }
 
 /// What the step buttons can step to, with its name.
-const STEPS: [(Landmark, Key); 6] = [
-    (Landmark::Step, key!("time.by.event")),
-    (Landmark::Message, key!("time.by.message")),
-    (Landmark::Commit, key!("time.by.commit")),
-    (Landmark::Election, key!("time.by.election")),
-    (Landmark::Action, key!("time.by.action")),
-    (Landmark::Violation, key!("time.by.violation")),
+const STEPS: [(StepFilter, Key); 6] = [
+    (StepFilter::Step, key!("time.by.event")),
+    (StepFilter::Message, key!("time.by.message")),
+    (StepFilter::Commit, key!("time.by.commit")),
+    (StepFilter::Election, key!("time.by.election")),
+    (StepFilter::Action, key!("time.by.action")),
+    (StepFilter::Violation, key!("time.by.violation")),
 ];
 
 const UNDO: &str = "M5.5 1 1.5 5l4 4V6.2c3.5 0 5.6 1 7 4.3.3-4-1.9-6.9-7-7z";
@@ -55,7 +55,7 @@ impl Memo for Controls {
     fn view(&self) -> Html {
         let by = self.step_by;
         let (before, next) = match by {
-            Landmark::Step => (key!("play.step-back"), key!("play.step")),
+            StepFilter::Step => (key!("play.step-back"), key!("play.step")),
             _ => (key!("time.before"), key!("time.next")),
         };
         html! {

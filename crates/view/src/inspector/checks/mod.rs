@@ -115,7 +115,7 @@ impl Broken {
 /// The promises that the current branch breaks, even those after the playhead, the first before the others.
 pub fn broken(session: &Session) -> Vec<Broken> {
     let mut broken: Vec<Broken> = Vec::new();
-    for violation in session.whole_violations() {
+    for violation in session.branch_violations() {
         let property = violation.property;
         if broken.iter().all(|it| it.property != property) {
             let at = position(&violation.later);
@@ -145,7 +145,7 @@ pub fn checks(session: &Session) -> ChecksView {
             0 => Verdict::NotYet,
             _ => Verdict::Holds,
         };
-        let found = session.whole_violations().iter();
+        let found = session.branch_violations().iter();
         let mut found = found
             .filter(|violation| violation.property == property)
             .peekable();
@@ -228,7 +228,7 @@ fn answers<'a>(session: &'a Session, violation: &Violation) -> Vec<&'a Operation
     }
     let ids = before.iter().chain(against).take(MOST_ANSWERS);
     let answers: Vec<&Operation> = ids
-        .filter_map(|id| operation(session.whole_operations(), *id))
+        .filter_map(|id| operation(session.branch_operations(), *id))
         .collect();
     match answers.len() {
         1 => Vec::new(),
@@ -238,9 +238,9 @@ fn answers<'a>(session: &'a Session, violation: &Violation) -> Vec<&'a Operation
 
 /// The latest write of the same keys that was answered before an operation was called.
 pub(crate) fn write_before(session: &Session, id: OperationId) -> Option<OperationId> {
-    let wrong = operation(session.whole_operations(), id)?;
+    let wrong = operation(session.branch_operations(), id)?;
     (1..id.0).rev().map(OperationId).find(|id| {
-        operation(session.whole_operations(), *id).is_some_and(|other| {
+        operation(session.branch_operations(), *id).is_some_and(|other| {
             let answered =
                 matches!(&other.returned, Some((at, Outcome::Answered(_))) if *at <= wrong.called);
             answered && other.call.is_write() && share_keys(&other.call, &wrong.call)
@@ -272,7 +272,7 @@ fn answered_at(session: &Session, operation: &Operation) -> Position {
         .as_ref()
         .map_or(operation.called, |(at, _)| *at);
     let is_it = |fact: &TraceEventKind| matches!(fact, TraceEventKind::Returned { operation: id, .. } if *id == operation.id);
-    let trace = session.whole_trace();
+    let trace = session.branch_trace();
     let mut then = trace.between(time, SimTime(time.0 + 1));
     let step = then
         .find(|event| is_it(&event.fact))

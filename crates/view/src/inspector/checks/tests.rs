@@ -74,7 +74,7 @@ fn a_violation_has_two_moments_and_the_operations_that_contradict_each_other() {
 #[test]
 fn before_its_moment_a_violation_is_announced_and_not_counted() {
     let mut session = stale();
-    let found = session.whole_violations()[0].clone();
+    let found = session.branch_violations()[0].clone();
     session.seek_step(found.later.step - 1);
     let view = checks(&session);
     let row = row(&view, found.property);

@@ -37,7 +37,7 @@ pub(super) struct Drawn<'a> {
 /// When writes took effect: when the first member applied them.
 fn effects(session: &Session, from: SimTime, to: SimTime) -> BTreeMap<OperationId, SimTime> {
     let mut effects = BTreeMap::new();
-    for event in session.whole_trace().between(from, to) {
+    for event in session.branch_trace().between(from, to) {
         if let TraceEventKind::Applied {
             operation: Some(id),
             ..
@@ -52,7 +52,7 @@ fn effects(session: &Session, from: SimTime, to: SimTime) -> BTreeMap<OperationI
 impl<'a> Drawn<'a> {
     pub fn new(session: &'a Session, wanted: &'a Wanted, plot: &'a Plot) -> Drawn<'a> {
         let (mut against, mut ordered) = (Vec::new(), Vec::new());
-        for violation in session.whole_violations() {
+        for violation in session.branch_violations() {
             let (contradict, order) = contradiction(violation);
             against.extend_from_slice(contradict);
             if ordered.is_empty() {
@@ -297,11 +297,11 @@ pub struct OperationPage {
 }
 
 pub fn operation_page(session: &Session, id: OperationId) -> Option<OperationPage> {
-    let operation = operation(session.whole_operations(), id)?;
+    let operation = operation(session.branch_operations(), id)?;
     let to = SimTime(operation.called.0.saturating_add(EFFECT_US));
     let effects = effects(session, operation.called, to);
     let effect = effects.get(&id).filter(|_| operation.call.is_write());
-    let mut violations = session.whole_violations().iter();
+    let mut violations = session.branch_violations().iter();
     let against = violations.find(|violation| contradiction(violation).0.contains(&id));
     Some(OperationPage {
         id,

@@ -151,11 +151,11 @@ pub(super) fn fits(key: &LaneKey, prefix: &str) -> bool {
 pub(super) fn latest(session: &Session, time: SimTime) -> impl Iterator<Item = &Operation> {
     let end = count_until(session, time);
     let places = (end.saturating_sub(LOOK_BACK)..end).rev();
-    places.filter_map(|place| session.whole_operations().get(place))
+    places.filter_map(|place| session.branch_operations().get(place))
 }
 
 fn count_until(session: &Session, time: SimTime) -> usize {
-    let operations = session.whole_operations();
+    let operations = session.branch_operations();
     let (mut low, mut high) = (0, operations.len());
     while low < high {
         let middle = low + (high - low) / 2;

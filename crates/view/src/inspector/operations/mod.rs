@@ -31,7 +31,7 @@ use quorum_cluster::{
     Action, Address, Evidence, Observation, OperationId, TraceEventKind, Violation,
 };
 use quorum_raft::{NodeId, Term};
-use quorum_timeline::{Position, Session, Standing};
+use quorum_timeline::{MemberStatus, Position, Session};
 
 /// The height of a member's row, in pixels.
 const MEMBER: f64 = 15.0;
@@ -103,7 +103,7 @@ pub fn clients(session: &Session, wanted: &Wanted) -> Picture {
         wanted.view,
         (wanted.size.0, wanted.size.1.max(picture.height)),
     );
-    let (chronicle, now) = (session.chronicle(), session.position());
+    let (chronicle, now) = (session.summary(), session.position());
     picture.axis = plot.axis();
     background(&mut picture, chronicle, now.time, &plot, HALF_MOMENT);
     marks(&mut picture, chronicle, now, &plot, false);
@@ -129,7 +129,7 @@ fn name(key: &LaneKey) -> String {
 
 /// The members that have a row, with their terms.
 fn shown_members(session: &Session, plot: &Plot) -> Vec<(NodeId, Term)> {
-    let lanes = session.chronicle().lanes();
+    let lanes = session.summary().member_timelines();
     let mut shown = Vec::new();
     for lane in lanes {
         let first = lane
@@ -137,7 +137,7 @@ fn shown_members(session: &Session, plot: &Plot) -> Vec<(NodeId, Term)> {
             .partition_point(|s| s.from.time <= plot.view.start());
         let in_sight = lane.stretches[first.saturating_sub(1)..].iter();
         let mut in_sight = in_sight.take_while(|s| s.from.time <= plot.view.to());
-        if lanes.len() <= MEMBERS || in_sight.any(|s| s.standing != Standing::Follower) {
+        if lanes.len() <= MEMBERS || in_sight.any(|s| s.standing != MemberStatus::Follower) {
             shown.push((
                 lane.member,
                 crate::members::term_of(session.world(), lane.member),
@@ -150,7 +150,7 @@ fn shown_members(session: &Session, plot: &Plot) -> Vec<(NodeId, Term)> {
 /// Marks the actions on the time axis, except for requests.
 fn actions(picture: &mut Picture, session: &Session, plot: &Plot, (y, names): (f64, &Names)) {
     let facts = session
-        .whole_trace()
+        .branch_trace()
         .between(plot.view.start(), plot.view.to());
     for event in facts {
         let TraceEventKind::Acted(action) = &event.fact else {

@@ -197,7 +197,7 @@ fn what_comes_after_the_playhead_stays_in_sight() {
 #[test]
 fn a_contradiction_is_framed_and_the_order_of_the_rest_is_numbered() {
     let session = stale();
-    assert!(!session.whole_violations().is_empty(), "the read is stale");
+    assert!(!session.branch_violations().is_empty(), "the read is stale");
     let mut wanted = wanted_all();
     let picture = clients(&session, &wanted);
     assert!(picture.count(Look::Contradiction) >= 1);

@@ -15,7 +15,7 @@ use quorum_cluster::{
 use quorum_raft::rules::Rule;
 use quorum_raft::{Envelope, NodeId, Term};
 use quorum_sim::{Flight, FlightId, SimTime};
-use quorum_timeline::{Happening, Position, Session, Standing};
+use quorum_timeline::{MarkerKind, MemberStatus, Position, Session};
 use quorum_words::{Key, key};
 use std::ops::RangeInclusive;
 use std::rc::Rc;
@@ -75,19 +75,22 @@ impl<'a> Case<'a> {
     }
 
     /// When this happened for the last time, by the outline of the run.
-    pub fn marked(&self, is: &dyn Fn(&Happening) -> bool) -> Option<Position> {
-        let (marks, now) = (self.session.chronicle().marks(), self.world.steps());
+    pub fn marked(&self, is: &dyn Fn(&MarkerKind) -> bool) -> Option<Position> {
+        let (marks, now) = (self.session.summary().markers(), self.world.steps());
         let mut past = marks.iter().rev().filter(|mark| mark.at.step <= now);
         past.find(|mark| is(&mark.what)).map(|mark| mark.at)
     }
 
     /// Since when nobody leads, by the outline of the run.
     pub fn vacant_since(&self) -> Option<Position> {
-        let (lanes, now) = (self.session.chronicle().lanes(), self.world.steps());
+        let (lanes, now) = (
+            self.session.summary().member_timelines(),
+            self.world.steps(),
+        );
         let ends = lanes.iter().filter_map(|lane| {
             let past = lane.stretches.partition_point(|it| it.from.step <= now);
             let mut changes = lane.stretches[..past].windows(2).rev();
-            let end = changes.find(|change| change[0].standing == Standing::Leader);
+            let end = changes.find(|change| change[0].standing == MemberStatus::Leader);
             end.map(|change| change[1].from)
         });
         ends.max()
@@ -95,7 +98,7 @@ impl<'a> Case<'a> {
 
     /// When the link from one member to another was cut. The outline of the run knows when any link was.
     fn cut_since(&self, from: NodeId, to: NodeId) -> Option<Position> {
-        let (cuts_so_far, now) = (self.session.chronicle().cuts(), self.world.steps());
+        let (cuts_so_far, now) = (self.session.summary().partitions(), self.world.steps());
         let past = cuts_so_far.iter().rev().map(|cut| cut.from);
         let mut past = past.filter(|cut| cut.step <= now).take(CUTS);
         let is_cut =
@@ -114,7 +117,7 @@ impl<'a> Case<'a> {
         others: &[NodeId],
         span: RangeInclusive<Position>,
     ) -> Option<(Position, Vec<NodeId>)> {
-        let all = self.session.chronicle().cuts().iter();
+        let all = self.session.summary().partitions().iter();
         let during =
             all.filter(|cut| cut.from <= *span.end() && cut.to.is_none_or(|to| to > *span.start()));
         during.take(CUTS).find_map(|cut| {
@@ -315,7 +318,7 @@ impl Case<'_> {
             )?;
             return Some(self.fact(ended)?.about(Topic::Start(id)));
         }
-        let at = self.marked(&|what| *what == Happening::Crashed(id))?;
+        let at = self.marked(&|what| *what == MarkerKind::Crashed(id))?;
         let then = self.around(at);
         self.fact(then.last(
             &|fact| matches!(fact, TraceEventKind::Crashed { member, .. } if *member == id),
@@ -342,11 +345,11 @@ impl Case<'_> {
         if !self.world.member(id)?.settings().paused {
             return None;
         }
-        let mut lanes = self.session.chronicle().lanes().iter();
+        let mut lanes = self.session.summary().member_timelines().iter();
         let lane = lanes.find(|lane| lane.member == id)?;
         let mut past = lane.stretches.iter().rev();
         let now = past.find(|stretch| stretch.from.step <= self.world.steps())?;
-        let is_known = now.standing == Standing::Paused;
+        let is_known = now.standing == MemberStatus::Paused;
         is_known.then(|| self.of(id, Some(now.from), key!("why.paused")))
     }
 

@@ -7,7 +7,7 @@ use crate::wording::phrase::word;
 use quorum_cluster::TraceEventKind;
 use quorum_raft::quorum::majority;
 use quorum_raft::{Message, NodeId};
-use quorum_timeline::{Fate, Position};
+use quorum_timeline::{EntryOutcome, Position};
 use quorum_words::key;
 use std::collections::BTreeSet;
 
@@ -15,7 +15,8 @@ impl Why {
     /// Adds how many voters ever had a discarded entry, and the partition that kept it from the
     /// others. Adds nothing if the entry may still commit, or if a majority had it.
     pub(super) fn too_few_copies(&mut self, case: &Case, life: &Life) {
-        let (Some((leader, proposed)), Fate::Gone(gone)) = (life.proposed, life.fate(case.session))
+        let (Some((leader, proposed)), EntryOutcome::Gone(gone)) =
+            (life.proposed, life.fate(case.session))
         else {
             return;
         };

@@ -12,7 +12,7 @@ use quorum_cluster::{TraceEvent, TraceEventKind};
 use quorum_raft::quorum::majority;
 use quorum_raft::rules::Rule;
 use quorum_raft::{Envelope, Event, Index, Message, Node, NodeId, ProgressState, Role, Term};
-use quorum_timeline::{Fate, Happening};
+use quorum_timeline::{EntryOutcome, MarkerKind};
 use quorum_words::key;
 
 /// The question, which depends on how the entry stands.
@@ -119,9 +119,9 @@ impl Why {
     /// Adds since when nothing can undo the entry any more, or another one that has its place.
     pub(super) fn settled(&mut self, case: &Case, life: &Life) {
         let (at, key) = match life.fate(case.session) {
-            Fate::Open => return,
-            Fate::Certain(at) => (at, key!("why.entry.certain")),
-            Fate::Gone(at) => (at, key!("why.entry.replaced")),
+            EntryOutcome::Open => return,
+            EntryOutcome::Certain(at) => (at, key!("why.entry.certain")),
+            EntryOutcome::Gone(at) => (at, key!("why.entry.replaced")),
         };
         self.say(Some(at), key, &[("index", word(life.index))]);
     }
@@ -135,7 +135,7 @@ impl Why {
             .filter_map(|it| members::entry(it, life.index));
         let other = there.map(|entry| entry.term).max();
         let elected = case
-            .marked(&|what| matches!(what, Happening::Elected(_, term) if Some(*term) == other));
+            .marked(&|what| matches!(what, MarkerKind::Elected(_, term) if Some(*term) == other));
         if let Some(at) = elected {
             let led = |fact: &TraceEventKind| {
                 leader::role_of(fact).is_some_and(|(_, role, _)| role == Role::Leader)

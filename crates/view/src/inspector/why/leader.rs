@@ -10,7 +10,7 @@ use quorum_cluster::{TICK_US, TraceEvent, TraceEventKind};
 use quorum_raft::quorum::majority;
 use quorum_raft::rules::Rule;
 use quorum_raft::{Ballot, Event, Node, NodeId, Role, RoleReason, Term, VoteRefusal, VoteVerdict};
-use quorum_timeline::{Happening, Position};
+use quorum_timeline::{MarkerKind, Position};
 use quorum_words::key;
 
 pub(super) fn why(case: &Case) -> Why {
@@ -36,7 +36,7 @@ fn leads(case: &Case, leader: &Node) -> Why {
     let (id, term) = (leader.id(), leader.term());
     let mut why = question(case);
     // It may have been elected long ago.
-    let elected = case.marked(&|what| *what == Happening::Elected(id, term));
+    let elected = case.marked(&|what| *what == MarkerKind::Elected(id, term));
     let case = &case.around(elected.unwrap_or(case.session.position()));
     let campaign = |fact: &TraceEventKind| role_of(fact) == Some((id, Role::Candidate, term));
     let votes = |fact: &TraceEventKind| match fact {
@@ -132,7 +132,7 @@ fn nobody(case: &Case) -> Why {
 impl Why {
     /// Adds who led before, and how that ended. The outline of the run knows when, since a long run takes long to read.
     fn last_leader(&mut self, case: &Case) {
-        let is_election = |what: &Happening| matches!(what, Happening::Elected(..));
+        let is_election = |what: &MarkerKind| matches!(what, MarkerKind::Elected(..));
         let Some(at) = case.marked(&is_election) else {
             self.say(None, key!("why.leader.never"), &[]);
             return;

@@ -15,7 +15,7 @@ use quorum_raft::quorum::majority;
 use quorum_raft::rules::Rule;
 use quorum_raft::{Event, Message, NodeId, ReadMode, Role};
 use quorum_sim::{ClockRate, PPM, SimTime};
-use quorum_timeline::Happening;
+use quorum_timeline::MarkerKind;
 use quorum_words::key;
 use std::cmp::Reverse;
 
@@ -85,10 +85,10 @@ pub(super) fn explain(case: &Case, read: &Operation, called: u64) -> Option<Leas
 
 /// The latest election before a step.
 fn elected(case: &Case, step: u64) -> Option<(NodeId, Option<Reason>)> {
-    let marks = case.session.chronicle().marks().iter().rev();
+    let marks = case.session.summary().markers().iter().rev();
     let mut before = marks.filter(|mark| mark.at.step < step);
     let (at, elected) = before.find_map(|mark| match mark.what {
-        Happening::Elected(member, term) => Some((mark.at, (member, Role::Leader, term))),
+        MarkerKind::Elected(member, term) => Some((mark.at, (member, Role::Leader, term))),
         _ => None,
     })?;
     let fact = case.around(at).last(&|fact| role_of(fact) == Some(elected));

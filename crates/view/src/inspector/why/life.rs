@@ -7,7 +7,7 @@ use crate::packets::at;
 use crate::wording::labels::{call_line, command_line};
 use quorum_cluster::{self as cluster, Member, Operation, OperationId, TraceEventKind};
 use quorum_raft::{Event, Index, NodeId, Payload, Role, Term};
-use quorum_timeline::{Fate, Position, Session};
+use quorum_timeline::{EntryOutcome, Position, Session};
 
 /// The life of an entry up to the playhead.
 #[derive(Clone, PartialEq, Debug, Default)]
@@ -132,8 +132,12 @@ pub(super) fn is_there(case: &Case, index: Index, term: Term) -> bool {
 fn state(case: &Case, member: &Member, index: Index, term: Term) -> CopyState {
     // A snapshot does not say which entries it stands for.
     let is_gone = || {
-        let (chronicle, now) = (case.session.chronicle(), case.session.position());
-        term > Term(0) && matches!(chronicle.fate((index, term), now, now), Fate::Gone(_))
+        let (chronicle, now) = (case.session.summary(), case.session.position());
+        term > Term(0)
+            && matches!(
+                chronicle.entry_outcome((index, term), now, now),
+                EntryOutcome::Gone(_)
+            )
     };
     match entry(member, index) {
         Some(held) if held.term != term => CopyState::Other(held.term),
@@ -165,14 +169,14 @@ impl Life {
     }
 
     /// What has become of the entry until the playhead; open if the run does not tell when it was made.
-    pub(crate) fn fate(&self, session: &Session) -> Fate {
+    pub(crate) fn fate(&self, session: &Session) -> EntryOutcome {
         match self.proposed.filter(|_| self.term > Term(0)) {
             Some((_, made)) => {
                 session
-                    .chronicle()
-                    .fate((self.index, self.term), made, session.position())
+                    .summary()
+                    .entry_outcome((self.index, self.term), made, session.position())
             }
-            None => Fate::Open,
+            None => EntryOutcome::Open,
         }
     }
 

@@ -10,7 +10,7 @@ use crate::members::{leading, nodes};
 use crate::wording::describe::NEWS_US;
 use quorum_cluster::{Member, Outcome, TraceEvent, TraceEventKind};
 use quorum_raft::{Ballot, Event, Index, Role};
-use quorum_timeline::{Happening, Session};
+use quorum_timeline::{MarkerKind, Session};
 
 /// A question that makes sense now.
 #[derive(Clone, PartialEq, Debug)]
@@ -83,7 +83,7 @@ fn violation(case: &Case) -> Option<Topic> {
     if !case.session.checker().is_violated() {
         return None;
     }
-    let found = case.marked(&|what| *what == Happening::Violated)?;
+    let found = case.marked(&|what| *what == MarkerKind::Violated)?;
     Some(Topic::Violation(found.step))
 }
 

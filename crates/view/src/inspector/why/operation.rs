@@ -18,7 +18,7 @@ use quorum_cluster::{
 use quorum_kv::{Request, Revision};
 use quorum_raft::rules::Rule;
 use quorum_raft::{Event, NodeId};
-use quorum_timeline::{Fate, Position};
+use quorum_timeline::{EntryOutcome, Position};
 use quorum_words::key;
 
 /// A disk that takes longer for a write is slow, in microseconds.
@@ -318,7 +318,7 @@ impl Why {
     /// Explains an attempt that the client retries: the request's outcome is that of its last attempt.
     fn retried(&mut self, case: &Case, attempt: &Operation) {
         // Retries after the playhead are not among the operations.
-        let retries = case.session.chronicle().retries(attempt.id);
+        let retries = case.session.summary().retries(attempt.id);
         let retries = retries.map_while(|id| operation(case.session.operations(), id));
         let Some(last) = retries.last() else {
             self.say(None, key!("why.operation.retry-due"), &[]);
@@ -353,23 +353,23 @@ impl Why {
             .any(|it| matches!(it.fact, TraceEventKind::Applied { .. }));
         let fate = case
             .session
-            .chronicle()
-            .fate_of(operation.id, case.session.position());
+            .summary()
+            .write_outcome(operation.id, case.session.position());
         // These never become entries.
         let is_logged = !matches!(*operation.call, Call::Defragment | Call::MoveLeader(_));
         let key = match fate {
             _ if error.is_definite_failure() => Some(key!("why.operation.certain")),
             _ if !operation.call.is_write() => None,
             _ if !is_logged => Some(key!("why.operation.unknown")),
-            Some(Fate::Gone(_)) if was_applied => {
+            Some(EntryOutcome::Gone(_)) if was_applied => {
                 self.tone = Tone::Bad;
                 Some(key!("why.operation.undone"))
             }
             _ if was_applied => Some(key!("why.operation.executed")),
-            Some(Fate::Certain(_)) => Some(key!("why.operation.will-be")),
-            Some(Fate::Open) => Some(key!("why.operation.open")),
+            Some(EntryOutcome::Certain(_)) => Some(key!("why.operation.will-be")),
+            Some(EntryOutcome::Open) => Some(key!("why.operation.open")),
             None if case.world.is_write_in_flight(operation.id) => Some(key!("why.operation.open")),
-            Some(Fate::Gone(_)) | None => {
+            Some(EntryOutcome::Gone(_)) | None => {
                 if fate.is_none() {
                     self.say(None, key!("why.operation.no-entry"), &[]);
                 }
@@ -407,7 +407,7 @@ fn overwriter(case: &Case, write: &Operation, life: &Life) -> Option<NodeId> {
 
 /// The life of the entry of a write, as soon as a leader has put it into its log. No log need have it any more.
 fn entry_of(case: &Case, write: OperationId) -> Option<Life> {
-    let (index, term) = case.session.chronicle().entry_of(write)?;
+    let (index, term) = case.session.summary().entry_for_write(write)?;
     // The outline of the run knows the future as well.
     let life = life_of(case, index, term);
     life.proposed.is_some().then_some(life)

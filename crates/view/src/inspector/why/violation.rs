@@ -9,13 +9,13 @@ use crate::inspector::operations::position;
 use crate::rules;
 use crate::wording::phrase::word;
 use quorum_cluster::{Action, TraceEventKind, Violation};
-use quorum_timeline::{Happening, Mark};
+use quorum_timeline::{Marker, MarkerKind};
 use quorum_words::key;
 
 /// What was found violated in this step.
 fn found(case: &Case, step: u64) -> Option<Violation> {
-    let of_step = |mark: &&Mark| mark.at.step == step && mark.what == Happening::Violated;
-    let mark = case.session.chronicle().marks().iter().find(of_step)?;
+    let of_step = |mark: &&Marker| mark.at.step == step && mark.what == MarkerKind::Violated;
+    let mark = case.session.summary().markers().iter().find(of_step)?;
     let facts = case.around(mark.at).step(step);
     let violations = facts.filter_map(|event| match &event.fact {
         TraceEventKind::Violated(violation) => Some((**violation).clone()),

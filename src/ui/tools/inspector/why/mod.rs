@@ -141,7 +141,7 @@ impl State {
         self.is_about_entry = matches!(run.question, Some(Topic::Entry(..)));
         let entry = match run.question {
             Some(Topic::Entry(index, term)) => Some((index, term)),
-            Some(Topic::Operation(id)) => session.chronicle().entry_of(id),
+            Some(Topic::Operation(id)) => session.summary().entry_for_write(id),
             _ => None,
         };
         self.line.refresh(entry, session);
@@ -155,7 +155,7 @@ impl State {
         let tone = self.why.as_ref().map(|why| why.tone);
         match topic {
             Topic::Entry(..) => is_over && tone == Some(Tone::Good),
-            Topic::Operation(id) => session.chronicle().request(id).is_some_and(|request| {
+            Topic::Operation(id) => session.summary().request(id).is_some_and(|request| {
                 let has_ended = request.returned.is_some_and(|at| at < session.now());
                 has_ended
                     && !is_being_retried(id, session)
@@ -179,7 +179,7 @@ impl State {
 
 /// Returns whether the client is still retrying a request at the playhead.
 fn is_being_retried(id: OperationId, session: &Session) -> bool {
-    let last = session.chronicle().retries(id).last().unwrap_or(id);
+    let last = session.summary().retries(id).last().unwrap_or(id);
     let last = session.operations().get(last.0 as usize - 1);
     last.is_none_or(|last| last.returned.is_none() || session.world().awaits_retry(last))
 }
@@ -193,7 +193,7 @@ fn watch(time: SimTime, without: &[NodeId], run: &mut Run) {
     }
     // In a future in which the entry is never made, its write can still be asked about.
     if let Some(Topic::Entry(index, term)) = run.question
-        && let Some(write) = run.session.chronicle().write_of(index, term)
+        && let Some(write) = run.session.summary().write_for_entry(index, term)
     {
         run.question = Some(Topic::Operation(write));
     }

@@ -11,11 +11,11 @@ use crate::packets::carries;
 use quorum_cluster::{Address, Operation, Packet, TraceEvent, TraceEventKind, WaitReason};
 use quorum_raft::{Event, NodeId};
 use quorum_sim::{FlightId, SimTime};
-use quorum_timeline::{Happening, Session};
+use quorum_timeline::{MarkerKind, Session};
 
 /// Divides the time of an operation, up to `until`, among its causes.
 pub(super) fn parts(session: &Session, operation: &Operation, until: SimTime) -> Vec<(Cause, u64)> {
-    let facts = session.whole_trace();
+    let facts = session.branch_trace();
     let facts = facts.between(operation.called, SimTime(until.0 + 1));
     let facts: Vec<&TraceEvent> = facts.collect();
     let mut path = Path {
@@ -189,7 +189,7 @@ impl Path<'_> {
         at: SimTime,
     ) -> Vec<(SimTime, SimTime)> {
         let mut writes = Vec::new();
-        let before = session.whole_trace();
+        let before = session.branch_trace();
         let before = before.between(SimTime::ZERO, self.operation.called);
         let mut began = unfinished_write(before.rev(), member).map(|event| event.time);
         for event in self.facts {
@@ -218,7 +218,7 @@ impl Path<'_> {
         let Some(arrived) = arrived else {
             return self.spent.give(began, until, Cause::Network);
         };
-        for vacancy in session.chronicle().vacancies() {
+        for vacancy in session.summary().vacancies() {
             let to = vacancy.to.map_or(until, |to| to.time);
             self.spent.give(vacancy.from.time, to, Cause::Leader);
             // What a member has asked a leader that is gone, it asks the next one after a while.
@@ -242,9 +242,9 @@ impl Path<'_> {
 /// Who led at a moment, and who was elected from then until another one, each with the time of the election.
 fn leaders(session: &Session, from: SimTime, until: SimTime) -> Vec<(SimTime, NodeId)> {
     let mut leaders = Vec::new();
-    let marks = session.chronicle().marks().iter();
+    let marks = session.summary().markers().iter();
     for mark in marks.take_while(|mark| mark.at.time < until) {
-        if let Happening::Elected(member, _) = mark.what {
+        if let MarkerKind::Elected(member, _) = mark.what {
             if mark.at.time <= from {
                 leaders.clear();
             }

@@ -190,7 +190,7 @@ fn recorded(session: &Session, member: NodeId, from: SimTime, to: SimTime) -> [u
     let (mut wrote_us, mut busy_us) = (0, 0);
     let mut last = SimTime::ZERO;
     let end = [(session.end().time, None)];
-    let facts = session.whole_trace().iter();
+    let facts = session.branch_trace().iter();
     let facts = facts.map(|event| (event.time, Some(&event.fact)));
     for (time, fact) in facts.chain(end) {
         let span = time.min(to).since(last.max(from));
@@ -253,7 +253,7 @@ fn in_random_runs_no_cause_gets_more_than_the_record_has() {
             let _ = session.act(action);
             session.advance(200_000 + random(600_000));
         }
-        for operation in session.whole_operations().iter() {
+        for operation in session.branch_operations().iter() {
             let until = operation.returned.as_ref().map(|(at, _)| *at);
             let until = until.unwrap_or(session.end().time);
             let took = until.since(operation.called);

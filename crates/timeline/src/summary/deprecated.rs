@@ -1,26 +1,30 @@
 //! Released names, for programs that use them.
 
-use super::{Chronicle, Outage, Standing};
+use super::{MemberStatus, Outage, RunSummary};
 use crate::position::Position;
 
 /// A time without a leader.
 #[deprecated(note = "use `Outage`")]
 pub type Vacancy = Outage;
 
-impl Chronicle {
+impl RunSummary {
     /// All times without a leader, oldest first. A leader that was replaced and does not know it yet counts as a leader.
     #[deprecated(
         note = "use `outages`: with a leader, too, there are times in which nobody can write"
     )]
     pub fn vacancies(&self) -> &[Outage] {
         self.vacancies.get_or_init(|| {
-            let stretches = self.lanes.iter().enumerate().flat_map(|(lane, it)| {
-                let changes = it.stretches.iter();
-                changes.map(move |it| (it.from, lane, it.standing == Standing::Leader))
-            });
+            let stretches = self
+                .member_timelines
+                .iter()
+                .enumerate()
+                .flat_map(|(lane, it)| {
+                    let changes = it.stretches.iter();
+                    changes.map(move |it| (it.from, lane, it.standing == MemberStatus::Leader))
+                });
             let mut changes: Vec<(Position, usize, bool)> = stretches.collect();
             changes.sort_by_key(|(at, ..)| *at);
-            let mut leads = vec![false; self.lanes.len()];
+            let mut leads = vec![false; self.member_timelines.len()];
             let mut vacancies: Vec<Outage> = Vec::new();
             for step in changes.chunk_by(|(one, ..), (other, ..)| one == other) {
                 for (_, lane, is_leader) in step {

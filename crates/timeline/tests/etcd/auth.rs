@@ -1,6 +1,6 @@
 //! Users, and what they may do.
 
-use super::{Etcd, answer, endpoints, value};
+use super::{TestCluster, endpoints, first_value, single_response};
 use crate::support::sessions::SECOND;
 use quorum_cluster::{
     Action, Call, CallResponse, CallResponseBody, ClientError, ClientSubcommand, EDITION, Login,
@@ -12,16 +12,16 @@ use quorum_kv::{
 };
 use quorum_raft::NodeId;
 
-fn auth(etcd: &mut Etcd, request: AuthRequest) {
-    let (said, _) = etcd.run(
+fn send_auth_request(etcd: &mut TestCluster, request: AuthRequest) {
+    let (events, _) = etcd.run(
         &[1],
         ClientSubcommand::Patient(Call::Store(Request::Auth(request))),
     );
-    answer(&said).unwrap();
+    single_response(&events).unwrap();
 }
 
-fn as_user(
-    etcd: &mut Etcd,
+fn request_as_user(
+    etcd: &mut TestCluster,
     user: &str,
     password: &str,
     request: Request,
@@ -31,16 +31,16 @@ fn as_user(
         name: user.to_owned(),
         password: password.to_owned(),
     });
-    let (said, _) = etcd.run_program(program);
-    match said.last() {
+    let (events, _) = etcd.run_program(program);
+    match events.last() {
         Some(ProgramEvent::Ended(ProgramExit::Failed(error))) => Err(error.clone()),
-        _ => Ok(answer(&said).unwrap()),
+        _ => Ok(single_response(&events).unwrap()),
     }
 }
 
 /// A cluster with authentication, the user root, and the user alice, who may read `foo`.
-fn protected(edition: u64) -> Etcd {
-    let mut etcd = Etcd::with(WorldOptions {
+fn cluster_with_auth(edition: u64) -> TestCluster {
+    let mut etcd = TestCluster::with_options(WorldOptions {
         edition,
         ..WorldOptions::etcd()
     });
@@ -49,53 +49,53 @@ fn protected(edition: u64) -> Etcd {
             name: name.to_owned(),
             password: Some(password_digest(password)),
         };
-        auth(&mut etcd, AuthRequest::UserAdd(user));
+        send_auth_request(&mut etcd, AuthRequest::UserAdd(user));
     }
-    auth(&mut etcd, AuthRequest::RoleAdd("reader".to_owned()));
+    send_auth_request(&mut etcd, AuthRequest::RoleAdd("reader".to_owned()));
     let permission = Permission {
         key: "foo".into(),
         ..Permission::default()
     };
     let role = "reader".to_owned();
-    auth(
+    send_auth_request(
         &mut etcd,
         AuthRequest::RoleGrantPermission(RolePermission { role, permission }),
     );
     let (user, role) = ("alice".to_owned(), "reader".to_owned());
-    auth(
+    send_auth_request(
         &mut etcd,
         AuthRequest::UserGrantRole(UserRole { user, role }),
     );
-    let (said, _) = etcd.run(&[1], ClientSubcommand::AuthEnable);
-    answer(&said).unwrap();
+    let (events, _) = etcd.run(&[1], ClientSubcommand::AuthEnable);
+    single_response(&events).unwrap();
     etcd
 }
 
 #[test]
-fn users_may_do_what_their_roles_allow() {
-    let mut etcd = protected(EDITION);
+fn roles_determine_user_permissions() {
+    let mut etcd = cluster_with_auth(EDITION);
     let (put, get) = (Request::put("foo", "bar"), Request::get("foo", false));
     assert_eq!(
         etcd.get(&[1], "foo").unwrap_err(),
         "etcdserver: user name is empty"
     );
-    as_user(&mut etcd, "root", "rootpw", put.clone()).unwrap();
-    as_user(&mut etcd, "alice", "secret", get.clone()).unwrap();
+    request_as_user(&mut etcd, "root", "rootpw", put.clone()).unwrap();
+    request_as_user(&mut etcd, "alice", "secret", get.clone()).unwrap();
     let denied = ClientError::Refused(KvError::PermissionDenied);
     assert_eq!(
-        as_user(&mut etcd, "alice", "secret", put),
+        request_as_user(&mut etcd, "alice", "secret", put),
         Err(ProgramError::Call(denied))
     );
     let failed = ClientError::Refused(KvError::AuthFailed);
     assert_eq!(
-        as_user(&mut etcd, "alice", "wrong", get),
+        request_as_user(&mut etcd, "alice", "wrong", get),
         Err(ProgramError::Login(failed))
     );
 }
 
 #[test]
-fn a_lease_ends_with_its_keys_although_only_users_may_write() {
-    let mut etcd = protected(EDITION);
+fn lease_expiry_deletes_keys_with_auth_enabled() {
+    let mut etcd = cluster_with_auth(EDITION);
     let (id, key) = (LeaseId(7), "foo");
     let put = PutRequest {
         key: key.into(),
@@ -104,16 +104,16 @@ fn a_lease_ends_with_its_keys_although_only_users_may_write() {
     };
     let grant = Request::LeaseGrant(LeaseGrantRequest { ttl: 2, id });
     for request in [grant, Request::Put(put)] {
-        as_user(&mut etcd, "root", "rootpw", request).unwrap();
+        request_as_user(&mut etcd, "root", "rootpw", request).unwrap();
     }
-    etcd.pass(5 * SECOND);
-    let get = as_user(&mut etcd, "root", "rootpw", Request::get(key, false));
-    assert_eq!(value(&get.unwrap()), None);
+    etcd.advance(5 * SECOND);
+    let get = request_as_user(&mut etcd, "root", "rootpw", Request::get(key, false));
+    assert_eq!(first_value(&get.unwrap()), None);
 }
 
 #[test]
-fn a_member_that_is_behind_lets_nobody_in_before_it_has_caught_up() {
-    let mut etcd = protected(EDITION);
+fn lagging_member_defers_login_until_caught_up() {
+    let mut etcd = cluster_with_auth(EDITION);
     let groups = vec![vec![NodeId(3)]];
     etcd.act(Action::Partition { groups });
     let add = UserAddRequest {
@@ -128,7 +128,7 @@ fn a_member_that_is_behind_lets_nobody_in_before_it_has_caught_up() {
         AuthRequest::UserAdd(add),
         AuthRequest::UserChangePassword(change),
     ] {
-        as_user(&mut etcd, "root", "rootpw", Request::Auth(request)).unwrap();
+        request_as_user(&mut etcd, "root", "rootpw", Request::Auth(request)).unwrap();
     }
     let mut begin = |name: &str, password: &str| {
         let get = Request::Auth(AuthRequest::UserGet(name.to_owned()));
@@ -137,45 +137,48 @@ fn a_member_that_is_behind_lets_nobody_in_before_it_has_caught_up() {
             name: name.to_owned(),
             password: password.to_owned(),
         });
-        etcd.begin_program(program)
+        etcd.spawn_program(program)
     };
     let (bob, root) = (begin("bob", "new"), begin("root", "rootpw"));
-    etcd.pass(SECOND);
-    assert_eq!((etcd.said(bob), etcd.said(root)), (vec![], vec![]));
+    etcd.advance(SECOND);
+    assert_eq!(
+        (etcd.program_events(bob), etcd.program_events(root)),
+        (vec![], vec![])
+    );
     etcd.act(Action::Heal);
-    etcd.pass(3 * SECOND);
-    assert!(answer(&etcd.said(bob)).is_ok());
+    etcd.advance(3 * SECOND);
+    assert!(single_response(&etcd.program_events(bob)).is_ok());
     let failed = ClientError::Refused(KvError::AuthFailed);
     let end = ProgramExit::Failed(ProgramError::Login(failed));
-    assert_eq!(etcd.said(root), [ProgramEvent::Ended(end)]);
+    assert_eq!(etcd.program_events(root), [ProgramEvent::Ended(end)]);
 }
 
 #[test]
-fn a_user_and_its_roles_are_asked_for_in_a_row() {
-    let mut etcd = Etcd::new();
+fn user_detail_fetches_user_then_each_role() {
+    let mut etcd = TestCluster::new();
     let name = "alice".to_owned();
     let user = UserAddRequest {
         name: name.clone(),
         password: None,
     };
-    auth(&mut etcd, AuthRequest::UserAdd(user));
+    send_auth_request(&mut etcd, AuthRequest::UserAdd(user));
     for role in ["one", "two"] {
-        auth(&mut etcd, AuthRequest::RoleAdd(role.to_owned()));
+        send_auth_request(&mut etcd, AuthRequest::RoleAdd(role.to_owned()));
         let (user, role) = (name.clone(), role.to_owned());
-        auth(
+        send_auth_request(
             &mut etcd,
             AuthRequest::UserGrantRole(UserRole { user, role }),
         );
     }
-    let (said, _) = etcd.run(&[1], ClientSubcommand::UserDetail(name));
-    assert_eq!(said.len(), 4, "the user, two roles, the end");
+    let (events, _) = etcd.run(&[1], ClientSubcommand::UserDetail(name));
+    assert_eq!(events.len(), 4, "the user, two roles, the end");
 }
 
 /// Like etcd's clientv3, which gets a new token whenever it opens a stream.
 #[test]
-fn a_watch_that_begins_again_logs_in_again() {
+fn reconnected_watch_authenticates_again() {
     for edition in [EDITION, 0] {
-        let mut etcd = protected(edition);
+        let mut etcd = cluster_with_auth(edition);
         let request = WatchRequest {
             key: "foo".into(),
             ..WatchRequest::default()
@@ -185,35 +188,37 @@ fn a_watch_that_begins_again_logs_in_again() {
             name: "alice".to_owned(),
             password: "secret".to_owned(),
         });
-        let run = etcd.begin_program(program);
-        etcd.pass(SECOND);
-        assert_eq!(etcd.said(run), [ProgramEvent::Ready]);
+        let process = etcd.spawn_program(program);
+        etcd.advance(SECOND);
+        assert_eq!(etcd.program_events(process), [ProgramEvent::Ready]);
         // The users change, so the token that alice got at her first login is too old.
         let role = Request::Auth(AuthRequest::RoleAdd("other".to_owned()));
-        as_user(&mut etcd, "root", "rootpw", role).unwrap();
+        request_as_user(&mut etcd, "root", "rootpw", role).unwrap();
         // Longer than a login may take.
         etcd.crash(2);
         etcd.crash(3);
-        etcd.pass(20 * SECOND);
-        etcd.start(2);
-        etcd.start(3);
-        etcd.pass(20 * SECOND);
+        etcd.advance(20 * SECOND);
+        etcd.restart(2);
+        etcd.restart(3);
+        etcd.advance(20 * SECOND);
         let put = Request::put("foo", "bar");
-        as_user(&mut etcd, "root", "rootpw", put).unwrap();
-        etcd.pass(SECOND);
-        let said = etcd.said(run);
-        let told = said.iter().filter_map(|event| match event {
-            ProgramEvent::Watched { answer, .. } => match &answer.body {
+        request_as_user(&mut etcd, "root", "rootpw", put).unwrap();
+        etcd.advance(SECOND);
+        let events = etcd.program_events(process);
+        let responses = events.iter().filter_map(|event| match event {
+            ProgramEvent::Watched {
+                answer: response, ..
+            } => match &response.body {
                 CallResponseBody::Watch(part) => Some((part.events.len(), part.canceled.clone())),
                 other => panic!("{other:?}"),
             },
             _ => None,
         });
-        let refused = KvError::AuthOldRevision.to_string();
-        let wanted = match edition {
-            0 => (0, Some(refused)),
+        let rejection = KvError::AuthOldRevision.to_string();
+        let expected = match edition {
+            0 => (0, Some(rejection)),
             _ => (1, None),
         };
-        assert_eq!(told.collect::<Vec<_>>(), [wanted]);
+        assert_eq!(responses.collect::<Vec<_>>(), [expected]);
     }
 }

@@ -1,7 +1,7 @@
 //! The requests of clients, as far as a timeline draws them.
 
-use super::certain::Fate;
-use super::{Chronicle, Operations};
+use super::certain_entries::EntryOutcome;
+use super::{Operations, RunSummary};
 use crate::position::Position;
 use crate::run_state::RunState;
 use quorum_cluster::{Call, ClientError, OperationId, Outcome, World};
@@ -18,7 +18,7 @@ pub struct Request {
     pub kind: RequestKind,
     pub end: RequestEnd,
     /// The entry of a write, since a leader has put it into its log, and when it did.
-    entry: Option<(Index, Term, Position)>,
+    log_entry: Option<(Index, Term, Position)>,
     previous_attempt: Option<OperationId>,
     next_attempt: Option<OperationId>,
 }
@@ -46,7 +46,7 @@ pub enum RequestEnd {
 
 impl Request {
     /// How long it has taken at this time, in microseconds.
-    pub fn took_us(&self, now: SimTime) -> u64 {
+    pub fn latency_us(&self, now: SimTime) -> u64 {
         self.returned.unwrap_or(now).since(self.called)
     }
 
@@ -61,7 +61,7 @@ impl Request {
         self.next_attempt
     }
 
-    fn of(call: &Call, called: SimTime) -> Request {
+    fn from_call(call: &Call, called: SimTime) -> Request {
         let kind = match call {
             call if call.is_write() => RequestKind::Write,
             Call::Store(_) | Call::V2Get(_) => RequestKind::Read,
@@ -72,33 +72,33 @@ impl Request {
             returned: None,
             kind,
             end: RequestEnd::Waiting,
-            entry: None,
+            log_entry: None,
             previous_attempt: None,
             next_attempt: None,
         }
     }
 
-    fn end(&mut self, at: SimTime, outcome: &Outcome) {
+    fn complete(&mut self, at: SimTime, outcome: &Outcome) {
         self.returned = Some(at);
         // Reads change nothing, so nobody has to wonder whether one was carried out.
-        let is_unknown =
+        let is_indeterminate =
             |error: ClientError| self.kind == RequestKind::Write && !error.is_definite_failure();
         self.end = match outcome {
             Outcome::Answered(_) => RequestEnd::Answered,
-            Outcome::Failed(error) if is_unknown(*error) => RequestEnd::Unknown,
+            Outcome::Failed(error) if is_indeterminate(*error) => RequestEnd::Unknown,
             Outcome::Failed(_) => RequestEnd::Failed,
         };
     }
 }
 
-impl Chronicle {
+impl RunSummary {
     /// All requests of clients, in the order in which they were sent. That with the id `n` is the `n`th.
     pub fn requests(&self) -> &[Request] {
         &self.requests
     }
 
     pub fn request(&self, id: OperationId) -> Option<&Request> {
-        self.requests.get(place_of(id))
+        self.requests.get(request_index(id))
     }
 
     /// Returns the retries of a request in order, including those after the playhead.
@@ -108,106 +108,116 @@ impl Chronicle {
     }
 
     /// The entry of a write; `None` as long as no leader has put it into its log. It is known even if no log has it any more.
-    pub fn entry_of(&self, write: OperationId) -> Option<(Index, Term)> {
-        let (index, term, _) = self.request(write)?.entry?;
+    pub fn entry_for_write(&self, write: OperationId) -> Option<(Index, Term)> {
+        let (index, term, _) = self.request(write)?.log_entry?;
         Some((index, term))
     }
 
     /// The write that an entry carries out; `None` if no client asked for it.
-    pub fn write_of(&self, index: Index, term: Term) -> Option<OperationId> {
-        let is_it = |request: &Request| {
+    pub fn write_for_entry(&self, index: Index, term: Term) -> Option<OperationId> {
+        let has_entry = |request: &Request| {
             request
-                .entry
-                .is_some_and(|(own, at, _)| (own, at) == (index, term))
+                .log_entry
+                .is_some_and(|(entry_index, entry_term, _)| {
+                    (entry_index, entry_term) == (index, term)
+                })
         };
-        let place = self.requests.iter().rposition(is_it)?;
-        Some(OperationId(place as u64 + 1))
+        let slot = self.requests.iter().rposition(has_entry)?;
+        Some(OperationId(slot as u64 + 1))
     }
 
     /// What has become of an entry until `now`. A leader put it into its log at `made`.
-    pub fn fate(&self, entry: (Index, Term), made: Position, now: Position) -> Fate {
-        self.certain.fate(entry, made, now)
+    pub fn entry_outcome(
+        &self,
+        entry: (Index, Term),
+        appended_at: Position,
+        now: Position,
+    ) -> EntryOutcome {
+        self.certain_entries.entry_outcome(entry, appended_at, now)
     }
 
     /// The same of a write; `None` if no leader has put it into its log until `now`.
-    pub fn fate_of(&self, write: OperationId, now: Position) -> Option<Fate> {
-        let (index, term, made) = self.request(write)?.entry?;
-        (made <= now).then(|| self.fate((index, term), made, now))
+    pub fn write_outcome(&self, write: OperationId, now: Position) -> Option<EntryOutcome> {
+        let (index, term, appended_at) = self.request(write)?.log_entry?;
+        (appended_at <= now).then(|| self.entry_outcome((index, term), appended_at, now))
     }
 
     /// The last entry that was certain at a position.
-    pub fn certain_at(&self, at: Position) -> Index {
-        self.certain.reached(at)
+    pub fn certain_index_at(&self, at: Position) -> Index {
+        self.certain_entries.last_index_at(at)
     }
 
-    pub(super) fn called(&mut self, at: Position, call: &Call) {
-        let request = Request::of(call, at.time);
-        self.waits.note(self.requests.len(), &request);
+    pub(super) fn record_call(&mut self, at: Position, call: &Call) {
+        let request = Request::from_call(call, at.time);
+        self.latency_index.record(self.requests.len(), &request);
         self.requests.push(request);
-        self.new_requests += 1;
-        self.changes += 1;
+        self.step_request_count += 1;
+        self.change_count += 1;
     }
 
     /// Links the requests of this step to the attempts that they retry.
-    pub(super) fn link_retries(&mut self, now: &RunState) {
-        let first = self.requests.len() - std::mem::take(&mut self.new_requests);
-        for place in first..self.requests.len() {
-            if let Some(operation) = now.operations.get(place)
-                && let Some(previous) = now.world.previous_attempt(operation)
-                && let Some(failed) = self.requests.get_mut(place_of(previous))
+    pub(super) fn link_retries(&mut self, state: &RunState) {
+        let first = self.requests.len() - std::mem::take(&mut self.step_request_count);
+        for slot in first..self.requests.len() {
+            if let Some(operation) = state.operations.get(slot)
+                && let Some(previous) = state.world.previous_attempt(operation)
+                && let Some(failed) = self.requests.get_mut(request_index(previous))
             {
                 failed.next_attempt = Some(operation.id);
-                self.requests[place].previous_attempt = Some(previous);
-                self.waits.gather_again(place_of(previous), &self.requests);
+                self.requests[slot].previous_attempt = Some(previous);
+                self.latency_index
+                    .rebuild_block(request_index(previous), &self.requests);
             }
         }
     }
 
-    pub(super) fn returned(&mut self, at: Position, id: OperationId, outcome: &Outcome) {
-        let place = place_of(id);
-        if let Some(request) = self.requests.get_mut(place) {
-            request.end(at.time, outcome);
-            self.waits.note(place, request);
-            self.changes += 1;
+    pub(super) fn record_return(&mut self, at: Position, id: OperationId, outcome: &Outcome) {
+        let slot = request_index(id);
+        if let Some(request) = self.requests.get_mut(slot) {
+            request.complete(at.time, outcome);
+            self.latency_index.record(slot, request);
+            self.change_count += 1;
         }
     }
 
     /// Notes which writes a leader has put into its log.
-    pub(super) fn note_entries(
+    pub(super) fn record_appended_entries(
         &mut self,
         at: Position,
         leader: NodeId,
-        new: RangeInclusive<Index>,
+        indexes: RangeInclusive<Index>,
         world: &World,
     ) {
         let server = world.member(leader).and_then(|member| member.server());
-        let entries = server.map(|server| server.node().entries(new));
+        let entries = server.map(|server| server.node().entries(indexes));
         for entry in entries.into_iter().flatten() {
             let write = OperationId::from_payload(&entry.payload);
-            if let Some(request) = write.and_then(|id| self.requests.get_mut(place_of(id))) {
-                request.entry = Some((entry.index, entry.term, at));
+            if let Some(request) = write.and_then(|id| self.requests.get_mut(request_index(id))) {
+                request.log_entry = Some((entry.index, entry.term, at));
             }
         }
     }
 
     /// The requests up to and including a step, as clients know them then.
-    pub(super) fn requests_until(&self, step: u64, then: &Operations) -> Vec<Request> {
-        let known = self.requests.iter().zip(then.iter());
-        let known = known.map(|(request, operation)| {
+    pub(super) fn requests_until(&self, step: u64, operations: &Operations) -> Vec<Request> {
+        let requests = self.requests.iter().zip(operations.iter());
+        let requests = requests.map(|(request, operation)| {
             let mut request = *request;
-            request.entry = request.entry.filter(|(.., made)| made.step <= step);
+            request.log_entry = request
+                .log_entry
+                .filter(|(.., appended_at)| appended_at.step <= step);
             request.next_attempt = request
                 .next_attempt
-                .filter(|next| place_of(*next) < then.len());
+                .filter(|next| request_index(*next) < operations.len());
             if operation.returned.is_none() {
                 (request.returned, request.end) = (None, RequestEnd::Waiting);
             }
             request
         });
-        known.collect()
+        requests.collect()
     }
 }
 
-fn place_of(id: OperationId) -> usize {
+fn request_index(id: OperationId) -> usize {
     usize::try_from(id.0).unwrap_or(usize::MAX).wrapping_sub(1)
 }

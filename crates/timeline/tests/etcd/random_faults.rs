@@ -13,40 +13,48 @@ use rand::{Rng, RngExt, SeedableRng};
 use rand_pcg::Pcg32;
 use std::collections::BTreeSet;
 
-struct Storm {
+struct FaultInjector {
     world: World,
     checker: Checker,
     rng: Pcg32,
     /// The operations that have not returned yet.
-    open: BTreeSet<OperationId>,
-    ended: BTreeSet<ProcessId>,
+    pending_operations: BTreeSet<OperationId>,
+    exited_processes: BTreeSet<ProcessId>,
 }
 
-impl Storm {
-    fn new(seed: u64, options: WorldOptions) -> Storm {
-        Storm {
+impl FaultInjector {
+    fn new(seed: u64, options: WorldOptions) -> FaultInjector {
+        FaultInjector {
             world: World::new(options, seed).unwrap(),
             checker: Checker::default(),
             rng: Pcg32::seed_from_u64(seed),
-            open: BTreeSet::new(),
-            ended: BTreeSet::new(),
+            pending_operations: BTreeSet::new(),
+            exited_processes: BTreeSet::new(),
         }
     }
 
-    fn look(&mut self) {
-        let facts = self.world.take_trace();
-        let broken = self.checker.observe(&facts, &self.world);
-        assert_eq!(broken.len(), 0, "{}", broken[0]);
-        for event in facts {
+    fn check_new_events(&mut self) {
+        let events = self.world.take_trace();
+        let violations = self.checker.observe(&events, &self.world);
+        assert_eq!(violations.len(), 0, "{}", violations[0]);
+        for event in events {
             match event.fact {
-                TraceEventKind::Called { operation, .. } => assert!(self.open.insert(operation)),
+                TraceEventKind::Called { operation, .. } => {
+                    assert!(self.pending_operations.insert(operation))
+                }
                 TraceEventKind::Returned { operation, .. } => {
-                    assert!(self.open.remove(&operation), "{operation:?} returns twice");
+                    assert!(
+                        self.pending_operations.remove(&operation),
+                        "{operation:?} returns twice"
+                    );
                 }
                 TraceEventKind::Ran { run, event, .. } => {
-                    assert!(!self.ended.contains(&run), "{run:?} speaks after its end");
+                    assert!(
+                        !self.exited_processes.contains(&run),
+                        "{run:?} speaks after its end"
+                    );
                     if matches!(*event, ProgramEvent::Ended(_)) {
-                        self.ended.insert(run);
+                        self.exited_processes.insert(run);
                     }
                 }
                 _ => {}
@@ -54,32 +62,32 @@ impl Storm {
         }
     }
 
-    fn act(&mut self, action: Action) -> bool {
+    fn try_act(&mut self, action: Action) -> bool {
         let done = self.world.act(action).is_ok();
-        self.look();
+        self.check_new_events();
         done
     }
 
-    fn pass(&mut self, us: u64) {
+    fn advance(&mut self, us: u64) {
         let until = self.world.now().after(us);
         while self.world.next_time().is_some_and(|next| next <= until) {
             self.world.step();
-            self.look();
+            self.check_new_events();
         }
         self.world.wait_until(until);
     }
 
-    fn member(&mut self) -> NodeId {
+    fn random_member(&mut self) -> NodeId {
         let ids: Vec<NodeId> = self.world.members().map(|member| member.id()).collect();
         ids[self.rng.random_range(0..ids.len())]
     }
 
-    fn key(&mut self) -> String {
+    fn random_key(&mut self) -> String {
         format!("k{}", self.rng.random_range(0..3))
     }
 
-    fn call(&mut self) -> Call {
-        let key = self.key();
+    fn random_call(&mut self) -> Call {
+        let key = self.random_key();
         let lease = LeaseId(self.rng.random_range(0..5));
         match self.rng.random_range(0..17) {
             0..3 => Call::Store(Request::put(key, self.rng.next_u32().to_string())),
@@ -97,8 +105,8 @@ impl Storm {
                 peer_urls: vec![format!("http://127.0.0.1:{}", self.rng.random_range(1..9))],
                 learner: self.rng.random_range(0..2) == 0,
             }),
-            12 => Call::MemberRemove(member_id(self.member())),
-            13 => Call::MemberPromote(member_id(self.member())),
+            12 => Call::MemberRemove(member_id(self.random_member())),
+            13 => Call::MemberPromote(member_id(self.random_member())),
             14 => Call::HashKv(0),
             15 => Call::Store(Request::V2(V2Request {
                 method: V2Method::Put,
@@ -114,19 +122,19 @@ impl Storm {
         }
     }
 
-    fn job(&mut self) -> ClientSubcommand {
+    fn random_subcommand(&mut self) -> ClientSubcommand {
         let watch = WatchRequest {
-            key: self.key().into(),
+            key: self.random_key().into(),
             start_revision: self.rng.random_range(0..20),
             ..WatchRequest::default()
         };
         let wait = V2Wait {
-            key: self.key(),
+            key: self.random_key(),
             ..V2Wait::default()
         };
         match self.rng.random_range(0..24) {
-            0..5 => ClientSubcommand::Call(self.call()),
-            5 => ClientSubcommand::Each(self.call()),
+            0..5 => ClientSubcommand::Call(self.random_call()),
+            5 => ClientSubcommand::Each(self.random_call()),
             6 => ClientSubcommand::EachMember(Call::Status),
             7 => ClientSubcommand::Health,
             8 => ClientSubcommand::Watch(vec![watch]),
@@ -142,22 +150,24 @@ impl Storm {
                 ttl: 3,
             }),
             12 => ClientSubcommand::Observe("e".into()),
-            13 => ClientSubcommand::MoveLeader(member_id(self.member())),
+            13 => ClientSubcommand::MoveLeader(member_id(self.random_member())),
             14 => ClientSubcommand::V2(V2ClientSubcommand::WatchForever(wait)),
             15 => ClientSubcommand::V2(V2ClientSubcommand::Members),
             16 => ClientSubcommand::V2(V2ClientSubcommand::ClusterHealth),
-            17 => ClientSubcommand::V2(V2ClientSubcommand::MemberRemove(member_id(self.member()))),
+            17 => ClientSubcommand::V2(V2ClientSubcommand::MemberRemove(member_id(
+                self.random_member(),
+            ))),
             18 => ClientSubcommand::HealthOfMembers,
             19 => ClientSubcommand::Disarm,
             20 => ClientSubcommand::UserDetail("root".to_owned()),
             21 => ClientSubcommand::AuthEnable,
-            22 => ClientSubcommand::Patient(self.call()),
-            _ => ClientSubcommand::V2(V2ClientSubcommand::Call(self.call())),
+            22 => ClientSubcommand::Patient(self.random_call()),
+            _ => ClientSubcommand::V2(V2ClientSubcommand::Call(self.random_call())),
         }
     }
 
-    fn action(&mut self) -> Action {
-        let member = self.member();
+    fn random_action(&mut self) -> Action {
+        let member = self.random_member();
         let client = ClientId(self.rng.random_range(0..3));
         let run = ProcessId(self.rng.random_range(0..self.world.next_process_id().0 + 1));
         let links = Links::Of(member);
@@ -166,11 +176,11 @@ impl Storm {
             0..9 => {
                 let count = self.rng.random_range(1..4);
                 let endpoints = (0..count)
-                    .map(|_| default_client_url(self.member()))
+                    .map(|_| default_client_url(self.random_member()))
                     .collect();
                 Action::Run {
                     client,
-                    program: Box::new(Program::new(endpoints, self.job())),
+                    program: Box::new(Program::new(endpoints, self.random_subcommand())),
                     typed: String::new(),
                 }
             }
@@ -226,7 +236,7 @@ impl Storm {
 }
 
 #[test]
-fn programs_end_and_raft_keeps_its_promises_whatever_happens() {
+fn programs_exit_and_safety_holds_under_random_faults() {
     let factor = std::env::var("STORM_FACTOR").map_or(1, |factor| factor.parse().unwrap());
     for seed in 0..12 * factor {
         let mut options = match seed % 2 {
@@ -235,18 +245,18 @@ fn programs_end_and_raft_keeps_its_promises_whatever_happens() {
         };
         options.raft.compaction_distance = 30;
         options.raft.compaction_tail = 3;
-        let mut storm = Storm::new(seed, options);
-        storm.pass(2 * SECOND);
+        let mut injector = FaultInjector::new(seed, options);
+        injector.advance(2 * SECOND);
         for _ in 0..150 {
-            let action = storm.action();
-            storm.act(action);
-            let gap = storm.rng.random_range(1..300_000);
-            storm.pass(gap);
+            let action = injector.random_action();
+            injector.try_act(action);
+            let gap = injector.rng.random_range(1..300_000);
+            injector.advance(gap);
         }
         // By now, every program that ends by itself has ended.
-        storm.pass(60 * SECOND);
-        for running in storm.world.programs() {
-            let may_go_on = matches!(
+        injector.advance(60 * SECOND);
+        for running in injector.world.programs() {
+            let may_still_run = matches!(
                 running.program.job,
                 ClientSubcommand::Patient(_)
                     | ClientSubcommand::UserDetail(_)
@@ -259,19 +269,23 @@ fn programs_end_and_raft_keeps_its_promises_whatever_happens() {
                     | ClientSubcommand::V2(V2ClientSubcommand::WatchForever(_))
             );
             assert!(
-                may_go_on,
+                may_still_run,
                 "seed {seed}: {:?} should have ended",
                 running.program
             );
         }
-        let running: Vec<ProcessId> = storm.world.programs().map(|running| running.run).collect();
+        let running: Vec<ProcessId> = injector
+            .world
+            .programs()
+            .map(|running| running.run)
+            .collect();
         for run in running {
-            storm.act(Action::Interrupt { run });
+            injector.try_act(Action::Interrupt { run });
         }
         for member in (1..8).map(NodeId) {
-            storm.act(Action::Restart { member });
+            injector.try_act(Action::Restart { member });
         }
-        storm.act(Action::Heal);
-        storm.pass(20 * SECOND);
+        injector.try_act(Action::Heal);
+        injector.advance(20 * SECOND);
     }
 }

@@ -1,6 +1,6 @@
 //! Loads: clients that generate requests.
 
-use super::Etcd;
+use super::TestCluster;
 use crate::support::sessions::SECOND;
 use quorum_cluster::{
     Action, Call, ClientError, ClientId, KeyChoice, Outcome, TraceEventKind, Workload,
@@ -9,25 +9,25 @@ use quorum_cluster::{
 use quorum_kv::{Request, ResponseBody};
 use std::collections::{BTreeMap, BTreeSet};
 
-fn at_work(load: Workload, seconds: u64) -> Etcd {
-    let mut etcd = Etcd::new();
+fn run_workload(load: Workload, seconds: u64) -> TestCluster {
+    let mut etcd = TestCluster::new();
     etcd.act(Action::SetLoad {
         client: ClientId(3),
         load: Some(load),
     });
-    etcd.pass(seconds * SECOND);
+    etcd.advance(seconds * SECOND);
     etcd
 }
 
-fn requests(etcd: &Etcd) -> Vec<Request> {
-    let calls = etcd.facts.iter().filter_map(|event| match &event.fact {
+fn sent_requests(etcd: &TestCluster) -> Vec<Request> {
+    let calls = etcd.trace.iter().filter_map(|event| match &event.fact {
         TraceEventKind::Called { call, .. } => call.request().cloned(),
         _ => None,
     });
     calls.collect()
 }
 
-fn key(request: &Request) -> String {
+fn request_key(request: &Request) -> String {
     let key = match request {
         Request::Txn(txn) => &txn.compare[0].key,
         other => other.key().unwrap(),
@@ -36,16 +36,16 @@ fn key(request: &Request) -> String {
 }
 
 #[test]
-fn a_load_has_its_rate_and_its_mix() {
+fn workload_has_configured_rate_and_mix() {
     let load = Workload {
         per_second: 50,
         reads: 60,
         swaps: 20,
         ..Workload::default()
     };
-    let etcd = at_work(load, 20);
-    let requests = requests(&etcd);
-    let share = |is: fn(&Request) -> bool| requests.iter().filter(|r| is(r)).count();
+    let etcd = run_workload(load, 20);
+    let requests = sent_requests(&etcd);
+    let share = |predicate: fn(&Request) -> bool| requests.iter().filter(|r| predicate(r)).count();
     assert!((900..=1100).contains(&requests.len()), "{}", requests.len());
     let reads = share(|request| matches!(request, Request::Range(_)));
     let swaps = share(|request| matches!(request, Request::Txn(_)));
@@ -54,29 +54,29 @@ fn a_load_has_its_rate_and_its_mix() {
 }
 
 #[test]
-fn some_swaps_succeed_since_the_client_knows_what_it_saw() {
+fn some_compare_and_swaps_succeed() {
     let load = Workload {
         per_second: 20,
         keys: 2,
         ..Workload::default()
     };
-    let etcd = at_work(load, 10);
+    let etcd = run_workload(load, 10);
     let succeeded = |event: &&TraceEventKind| match event {
         TraceEventKind::Returned {
-            outcome: Outcome::Answered(answer),
+            outcome: Outcome::Answered(call_response),
             ..
         } => matches!(
-            answer.response().map(|response| &response.body),
+            call_response.response().map(|response| &response.body),
             Some(ResponseBody::Txn(txn)) if txn.succeeded
         ),
         _ => false,
     };
-    let facts = etcd.facts.iter().map(|event| &event.fact);
-    assert!(facts.filter(succeeded).count() > 5);
+    let events = etcd.trace.iter().map(|event| &event.fact);
+    assert!(events.filter(succeeded).count() > 5);
 }
 
 #[test]
-fn keys_are_chosen_alike_or_the_first_most_often() {
+fn keys_follow_uniform_or_zipf_distribution() {
     for (choice, first, last) in [
         (KeyChoice::Uniform, 80..=120, 80..=120),
         (KeyChoice::Zipf, 300..=380, 20..=50),
@@ -87,43 +87,43 @@ fn keys_are_chosen_alike_or_the_first_most_often() {
             choice,
             ..Workload::default()
         };
-        let etcd = at_work(load, 40);
-        let mut times = BTreeMap::<String, usize>::new();
-        let requests = requests(&etcd);
+        let etcd = run_workload(load, 40);
+        let mut counts = BTreeMap::<String, usize>::new();
+        let requests = sent_requests(&etcd);
         for request in &requests {
-            *times.entry(key(request)).or_default() += 1;
+            *counts.entry(request_key(request)).or_default() += 1;
         }
-        let share = |key: &str| times[key] * 1000 / requests.len();
-        assert!(first.contains(&share("load/0")), "{times:?}");
-        assert!(last.contains(&share("load/9")), "{times:?}");
+        let share = |key: &str| counts[key] * 1000 / requests.len();
+        assert!(first.contains(&share("load/0")), "{counts:?}");
+        assert!(last.contains(&share("load/9")), "{counts:?}");
     }
 }
 
 #[test]
-fn a_load_ends_when_somebody_says_so_or_when_its_time_is_over() {
+fn workload_stops_when_cleared_or_duration_ends() {
     let client = ClientId(3);
     let load = || Action::SetLoad {
         client,
         load: Some(Workload::default()),
     };
-    let mut etcd = Etcd::new();
+    let mut etcd = TestCluster::new();
     etcd.act(load());
-    etcd.pass(SECOND);
+    etcd.advance(SECOND);
     etcd.act(Action::SetLoad { client, load: None });
-    let asked = requests(&etcd).len();
-    assert!(asked > 5);
-    etcd.pass(SECOND);
-    assert_eq!(requests(&etcd).len(), asked);
+    let sent = sent_requests(&etcd).len();
+    assert!(sent > 5);
+    etcd.advance(SECOND);
+    assert_eq!(sent_requests(&etcd).len(), sent);
     etcd.act(load().during(2 * SECOND));
-    etcd.pass(2 * SECOND);
-    let asked_then = requests(&etcd).len();
-    assert!(asked_then > asked);
-    etcd.pass(SECOND);
-    assert_eq!(requests(&etcd).len(), asked_then);
+    etcd.advance(2 * SECOND);
+    let sent_later = sent_requests(&etcd).len();
+    assert!(sent_later > sent);
+    etcd.advance(SECOND);
+    assert_eq!(sent_requests(&etcd).len(), sent_later);
 }
 
 #[test]
-fn loads_that_make_no_sense_are_refused() {
+fn invalid_workloads_are_rejected() {
     let check = |change: fn(&mut Workload)| {
         let mut load = Workload::default();
         change(&mut load);
@@ -157,7 +157,7 @@ fn loads_that_make_no_sense_are_refused() {
 }
 
 #[test]
-fn a_load_reads_what_may_be_stale_and_puts_with_leases_that_end() {
+fn workload_sends_stale_reads_and_leased_puts() {
     let load = Workload {
         per_second: 50,
         reads: 40,
@@ -166,9 +166,10 @@ fn a_load_reads_what_may_be_stale_and_puts_with_leases_that_end() {
         leased: 50,
         ..Workload::default()
     };
-    let mut etcd = at_work(load, 20);
-    let requests = requests(&etcd);
-    let share = |is: &dyn Fn(&Request) -> bool| requests.iter().filter(|r| is(r)).count();
+    let mut etcd = run_workload(load, 20);
+    let requests = sent_requests(&etcd);
+    let share =
+        |predicate: &dyn Fn(&Request) -> bool| requests.iter().filter(|r| predicate(r)).count();
     let stale = share(&Request::is_serializable);
     assert!((150..=250).contains(&stale), "{stale}");
     let leased = share(&|request| matches!(request, Request::Put(put) if put.lease.is_some()));
@@ -177,28 +178,28 @@ fn a_load_reads_what_may_be_stale_and_puts_with_leases_that_end() {
     assert!(leased > 150, "{leased}");
     // Half of the leases are revoked after use, the others expire.
     assert!(granted >= 15 && (granted / 3..=granted / 2).contains(&revoked));
-    let failed = |fact: &TraceEventKind| {
+    let failed = |kind: &TraceEventKind| {
         matches!(
-            fact,
+            kind,
             TraceEventKind::Returned {
                 outcome: Outcome::Failed(_),
                 ..
             }
         )
     };
-    assert!(!etcd.facts.iter().any(|event| failed(&event.fact)));
+    assert!(!etcd.trace.iter().any(|event| failed(&event.fact)));
     etcd.act(Action::SetLoad {
         client: ClientId(3),
         load: None,
     });
-    etcd.pass(10 * SECOND);
+    etcd.advance(10 * SECOND);
     let server = etcd.world.leader().and_then(|leader| leader.server());
     let left = server.expect("somebody leads").store().leases().len();
     assert_eq!(left, 0);
 }
 
 #[test]
-fn what_loads_learned_later_is_written_only_where_it_says_something() {
+fn workload_encoding_omits_newer_fields_at_default() {
     // The encoding of a load before it could have stale reads. (50 and 10 are encoded as they are,
     // as these fields are unsigned.)
     let old = [20, 10, 0, 50, 10, 0, 0];
@@ -213,9 +214,9 @@ fn what_loads_learned_later_is_written_only_where_it_says_something() {
 }
 
 #[test]
-fn a_load_asks_the_members_in_turn() {
-    let etcd = at_work(Workload::default(), 3);
-    let members = etcd.facts.iter().filter_map(|event| match &event.fact {
+fn workload_targets_members_round_robin() {
+    let etcd = run_workload(Workload::default(), 3);
+    let members = etcd.trace.iter().filter_map(|event| match &event.fact {
         TraceEventKind::Called { call, member, .. } if matches!(**call, Call::Store(_)) => {
             Some(member.0)
         }
@@ -226,9 +227,9 @@ fn a_load_asks_the_members_in_turn() {
 }
 
 /// The operations of a load: the member that was asked, whether it is a write, and the outcome.
-fn operations(etcd: &Etcd) -> Vec<(u64, bool, Option<Outcome>)> {
+fn operations(etcd: &TestCluster) -> Vec<(u64, bool, Option<Outcome>)> {
     let mut operations = BTreeMap::new();
-    for event in &etcd.facts {
+    for event in &etcd.trace {
         match &event.fact {
             TraceEventKind::Called {
                 operation,
@@ -250,35 +251,35 @@ fn operations(etcd: &Etcd) -> Vec<(u64, bool, Option<Outcome>)> {
 /// Like etcd's clientv3: reads are retried at another member, members whose connection is lost are
 /// skipped, and writes are not retried.
 #[test]
-fn a_load_goes_on_at_the_members_that_are_there() {
+fn workload_skips_crashed_member_until_restart() {
     let load = Workload {
         per_second: 50,
         reads: 50,
         swaps: 0,
         ..Workload::default()
     };
-    let mut etcd = at_work(load, 2);
-    etcd.facts.clear();
+    let mut etcd = run_workload(load, 2);
+    etcd.trace.clear();
     etcd.crash(3);
-    etcd.pass(4 * SECOND);
+    etcd.advance(4 * SECOND);
     let all = operations(&etcd);
     let failed: Vec<_> = all
         .iter()
         .filter(|(_, _, outcome)| matches!(outcome, Some(Outcome::Failed(_))))
         .collect();
-    let at_the_dead: Vec<_> = all.iter().filter(|(member, ..)| *member == 3).collect();
+    let to_crashed: Vec<_> = all.iter().filter(|(member, ..)| *member == 3).collect();
     // About 200 requests. Of those that would have gone to infra3, a few tell the client that the
     // member is gone: one at first, one after a second, and one 1.6 seconds later.
     assert!(all.len() > 150, "{}", all.len());
-    assert!((1..=12).contains(&at_the_dead.len()), "{at_the_dead:?}");
+    assert!((1..=12).contains(&to_crashed.len()), "{to_crashed:?}");
     assert!(failed.iter().all(|(member, ..)| *member == 3), "{failed:?}");
-    let reads_lost = at_the_dead.iter().filter(|(_, write, _)| !write).count();
-    let writes_lost = at_the_dead.iter().filter(|(_, write, _)| *write).count();
-    assert!(reads_lost + writes_lost == at_the_dead.len());
+    let reads_lost = to_crashed.iter().filter(|(_, write, _)| !write).count();
+    let writes_lost = to_crashed.iter().filter(|(_, write, _)| *write).count();
+    assert!(reads_lost + writes_lost == to_crashed.len());
     // The member comes back and gets requests again.
-    etcd.facts.clear();
-    etcd.start(3);
-    etcd.pass(6 * SECOND);
+    etcd.trace.clear();
+    etcd.restart(3);
+    etcd.advance(6 * SECOND);
     let all = operations(&etcd);
     let answered = |(member, _, outcome): &&(u64, bool, Option<Outcome>)| {
         *member == 3 && matches!(outcome, Some(Outcome::Answered(_)))
@@ -289,7 +290,7 @@ fn a_load_goes_on_at_the_members_that_are_there() {
 /// Reads that one member cannot answer are answered by another one. Writes are lost, as they are
 /// not retried.
 #[test]
-fn reads_of_a_load_survive_a_crash_and_writes_do_not() {
+fn workload_retries_reads_but_not_writes_after_crash() {
     for (reads, lost) in [(100, 0..=0), (0, 1..=300)] {
         let load = Workload {
             per_second: 100,
@@ -297,63 +298,63 @@ fn reads_of_a_load_survive_a_crash_and_writes_do_not() {
             swaps: 0,
             ..Workload::default()
         };
-        let mut etcd = at_work(load, 2);
-        etcd.facts.clear();
-        let calls_before = requests(&etcd).len();
+        let mut etcd = run_workload(load, 2);
+        etcd.trace.clear();
+        let calls_before = sent_requests(&etcd).len();
         assert_eq!(calls_before, 0);
         etcd.crash(1);
-        etcd.pass(10 * SECOND);
+        etcd.advance(10 * SECOND);
         etcd.act(Action::SetLoad {
             client: ClientId(3),
             load: None,
         });
-        etcd.pass(6 * SECOND);
+        etcd.advance(6 * SECOND);
         // Calls without an answer.
         let all = operations(&etcd);
         let unanswered = all
             .iter()
             .filter(|(_, _, outcome)| !matches!(outcome, Some(Outcome::Answered(_))))
             .count();
-        let asked = all.len();
+        let sent = all.len();
         if reads == 100 {
             // Each failed call was followed by a retry, so there are more calls than requests.
             assert!(unanswered > 0, "nothing failed");
-            let answered = asked - unanswered;
-            assert!((900..=1100).contains(&answered), "{answered} of {asked}");
+            let answered = sent - unanswered;
+            assert!((900..=1100).contains(&answered), "{answered} of {sent}");
         } else {
             // The writes that were forwarded to the crashed leader, until there was another one.
-            assert!(lost.contains(&unanswered), "{unanswered} of {asked}");
-            assert!((900..=1100).contains(&asked), "{asked}");
+            assert!(lost.contains(&unanswered), "{unanswered} of {sent}");
+            assert!((900..=1100).contains(&sent), "{sent}");
         }
     }
 }
 
 #[test]
-fn a_write_that_reached_nobody_goes_to_the_next_member() {
+fn write_fails_over_when_connection_is_refused() {
     let load = Workload {
         per_second: 1,
         reads: 0,
         swaps: 0,
         ..Workload::default()
     };
-    let mut etcd = at_work(load, 5);
+    let mut etcd = run_workload(load, 5);
     while etcd.world.pending_operations().count() > 0 {
-        etcd.pass(SECOND / 1_000);
+        etcd.advance(SECOND / 1_000);
     }
     etcd.crash(3);
-    etcd.pass(20 * SECOND);
-    let count = |is: fn(&Outcome) -> bool| {
-        let facts = etcd.facts.iter().filter(|event| match &event.fact {
-            TraceEventKind::Returned { outcome, .. } => is(outcome),
+    etcd.advance(20 * SECOND);
+    let count = |predicate: fn(&Outcome) -> bool| {
+        let events = etcd.trace.iter().filter(|event| match &event.fact {
+            TraceEventKind::Returned { outcome, .. } => predicate(outcome),
             _ => false,
         });
-        facts.count()
+        events.count()
     };
     let refused = Outcome::Failed(ClientError::ConnectionRefused);
-    assert!(etcd.facts.iter().any(|event| {
+    assert!(etcd.trace.iter().any(|event| {
         matches!(&event.fact, TraceEventKind::Returned { outcome, .. } if *outcome == refused)
     }));
-    let writes: BTreeSet<Vec<u8>> = requests(&etcd).iter().map(Request::encode).collect();
+    let writes: BTreeSet<Vec<u8>> = sent_requests(&etcd).iter().map(Request::encode).collect();
     let answered = count(|outcome| matches!(outcome, Outcome::Answered(_)));
     assert_eq!(
         answered + etcd.world.pending_operations().count(),

@@ -1,6 +1,6 @@
 //! Texts that are damaged or malicious.
 
-use super::eventful;
+use super::session_with_faults;
 use crate::support::sessions::session;
 use base64ct::{Base64UrlUnpadded, Encoding};
 use quorum_base::varint;
@@ -14,7 +14,7 @@ use quorum_timeline::{
 use xxhash_rust::xxh3::xxh3_64;
 
 /// Encodes a body with a valid checksum.
-pub fn code(kind: u8, body: &[u8]) -> String {
+pub fn encode_body(kind: u8, body: &[u8]) -> String {
     let mut bytes = vec![kind];
     bytes.extend(body);
     let checksum = xxh3_64(&bytes).to_le_bytes();
@@ -23,7 +23,7 @@ pub fn code(kind: u8, body: &[u8]) -> String {
 }
 
 /// Decodes and decompresses the body of a code.
-pub fn body(code: &str) -> Vec<u8> {
+pub fn decode_body(code: &str) -> Vec<u8> {
     let bytes = Base64UrlUnpadded::decode_vec(code).unwrap();
     let body = &bytes[1..bytes.len() - 4];
     match bytes[0] % 2 {
@@ -33,33 +33,36 @@ pub fn body(code: &str) -> Vec<u8> {
 }
 
 #[test]
-fn a_link_with_one_wrong_letter_is_refused() {
-    let code = eventful(1).save().to_code();
-    for place in 0..code.len() {
-        for letter in ["A", "b", "_", "7"] {
+fn link_with_one_wrong_character_is_rejected() {
+    let code = session_with_faults(1).save().to_base64url();
+    for position in 0..code.len() {
+        for character in ["A", "b", "_", "7"] {
             let mut wrong = code.clone();
-            wrong.replace_range(place..=place, letter);
+            wrong.replace_range(position..=position, character);
             if wrong != code {
-                assert!(Saved::from_text(&wrong).is_err(), "{letter} at {place}");
+                assert!(
+                    Saved::from_text(&wrong).is_err(),
+                    "{character} at {position}"
+                );
             }
         }
     }
 }
 
 #[test]
-fn a_link_that_was_cut_off_is_refused() {
-    let code = eventful(1).save().to_code();
+fn truncated_link_is_rejected() {
+    let code = session_with_faults(1).save().to_base64url();
     for length in 1..code.len() {
-        let refused = Saved::from_text(&code[..length]);
-        assert_eq!(refused, Err(OpenError::Damaged), "{length} letters");
+        let rejected = Saved::from_text(&code[..length]);
+        assert_eq!(rejected, Err(OpenError::Damaged), "{length} letters");
     }
 }
 
 #[test]
-fn something_else_is_recognised_as_such() {
+fn empty_foreign_or_oversized_text_is_rejected() {
     for text in ["", "  \n", "#", "#r="] {
-        let refused = Saved::from_text(text).unwrap_err();
-        assert!(matches!(refused, OpenError::Empty | OpenError::Damaged));
+        let rejected = Saved::from_text(text).unwrap_err();
+        assert!(matches!(rejected, OpenError::Empty | OpenError::Damaged));
     }
     for text in [
         "hello world",
@@ -75,51 +78,60 @@ fn something_else_is_recognised_as_such() {
 }
 
 #[test]
-fn a_link_of_a_later_version_is_recognised() {
-    let body = body(&eventful(1).save().to_code());
-    assert!(Saved::from_text(&code(2, &body)).is_ok());
-    assert_eq!(Saved::from_text(&code(4, &body)), Err(OpenError::Newer(2)));
+fn newer_format_version_is_reported() {
+    let body = decode_body(&session_with_faults(1).save().to_base64url());
+    assert!(Saved::from_text(&encode_body(2, &body)).is_ok());
     assert_eq!(
-        Saved::from_text(&code(255, &[])),
+        Saved::from_text(&encode_body(4, &body)),
+        Err(OpenError::Newer(2))
+    );
+    assert_eq!(
+        Saved::from_text(&encode_body(255, &[])),
         Err(OpenError::Newer(127))
     );
 }
 
 #[test]
-fn an_unknown_field_is_not_ignored() {
-    let mut body = body(&eventful(1).save().to_code());
+fn unknown_field_is_rejected() {
+    let mut body = decode_body(&session_with_faults(1).save().to_base64url());
     // Adds a field to the first message: number 15, value 1.
     body[0] += 2;
     let end = usize::from(body[0]) + 1 - 2;
     body.splice(end..end, [15 << 3, 1]);
-    assert_eq!(Saved::from_text(&code(2, &body)), Err(OpenError::Unknown));
+    assert_eq!(
+        Saved::from_text(&encode_body(2, &body)),
+        Err(OpenError::Unknown)
+    );
 }
 
 #[test]
-fn a_body_that_is_too_long_is_refused() {
+fn oversized_body_is_rejected() {
     let stored = vec![0; 5 << 20];
-    assert_eq!(Saved::from_text(&code(2, &stored)), Err(OpenError::TooLong));
+    assert_eq!(
+        Saved::from_text(&encode_body(2, &stored)),
+        Err(OpenError::TooLong)
+    );
 }
 
 /// A few thousand letters can decompress to any number of bytes, so reading stops at the longest
 /// allowed body.
 #[test]
-fn a_body_that_grows_too_long_is_refused() {
+fn decompression_bomb_is_rejected() {
     for (length, expected) in [
         (4 << 20, OpenError::Damaged),
         ((4 << 20) + 1, OpenError::TooLong),
         (100 << 20, OpenError::TooLong),
     ] {
         // A byte of 255 starts a length that is larger than the rest.
-        let packed = miniz_oxide::deflate::compress_to_vec(&vec![255; length], 1);
-        let text = code(3, &packed);
+        let compressed = miniz_oxide::deflate::compress_to_vec(&vec![255; length], 1);
+        let text = encode_body(3, &compressed);
         assert_eq!(Saved::from_text(&text), Err(expected), "{length} bytes");
     }
 }
 
 /// Deeply nested actions would overflow the stack.
 #[test]
-fn actions_that_are_nested_too_deeply_are_refused() {
+fn deeply_nested_actions_are_rejected() {
     let framed = |mut body: Vec<u8>| {
         let mut all = Vec::new();
         varint::write(body.len() as u64, &mut all);
@@ -135,45 +147,48 @@ fn actions_that_are_nested_too_deeply_are_refused() {
         });
         // No options, and one branch with one action.
         let before = vec![2, 2 << 3 | 2, 0, 2, 5 << 3, 1];
-        code(2, &[before, framed(placed)].concat())
+        encode_body(2, &[before, framed(placed)].concat())
     };
     assert!(Saved::from_text(&nested(3)).is_ok());
     for depth in [100, 5_000] {
-        let refused = Saved::from_text(&nested(depth));
-        assert_eq!(refused, Err(OpenError::Damaged), "{depth} deep");
+        let rejected = Saved::from_text(&nested(depth));
+        assert_eq!(rejected, Err(OpenError::Damaged), "{depth} deep");
     }
 }
 
 /// A number in more bytes than necessary may have a meaning in a later version.
 #[test]
-fn a_number_that_is_written_too_long_is_refused() {
+fn overlong_varint_is_rejected() {
     let short = [2, 2 << 3 | 2, 0, 0];
-    assert!(Saved::from_text(&code(2, &short)).is_ok());
+    assert!(Saved::from_text(&encode_body(2, &short)).is_ok());
     let long = [2, 2 << 3 | 2, 0, 0x80, 0];
-    assert_eq!(Saved::from_text(&code(2, &long)), Err(OpenError::Unknown));
+    assert_eq!(
+        Saved::from_text(&encode_body(2, &long)),
+        Err(OpenError::Unknown)
+    );
 }
 
 #[test]
-fn absurd_numbers_of_things_are_refused_at_once() {
+fn huge_branch_or_action_count_is_rejected() {
     // No options, and 2^63 more branches.
     let head = [11, 3 << 3, 255, 255, 255, 255, 255, 255, 255, 255, 255, 1];
-    let refused = Saved::from_text(&code(2, &head));
+    let rejected = Saved::from_text(&encode_body(2, &head));
     assert!(matches!(
-        refused,
+        rejected,
         Err(OpenError::Value(_) | OpenError::Damaged)
     ));
     // One branch with 2^35 actions.
     let head = [2, 2 << 3 | 2, 0, 7, 5 << 3, 255, 255, 255, 255, 255, 1];
-    let refused = Saved::from_text(&code(2, &head));
-    assert!(matches!(refused, Err(OpenError::Value(_))), "{refused:?}");
+    let rejected = Saved::from_text(&encode_body(2, &head));
+    assert!(matches!(rejected, Err(OpenError::Value(_))), "{rejected:?}");
 }
 
 /// Changes a valid recording, and returns why it is refused.
-fn refused(change: impl Fn(&mut Saved)) -> ReplayError {
-    let mut saved = eventful(1).save();
+fn replay_error_after(change: impl Fn(&mut Saved)) -> ReplayError {
+    let mut saved = session_with_faults(1).save();
     change(&mut saved);
     // Writing and reading it does not panic, whatever its content is.
-    for text in [saved.to_file(), saved.to_code()] {
+    for text in [saved.to_file(), saved.to_base64url()] {
         if let Err(error) = Saved::from_text(&text) {
             assert!(!error.to_string().is_empty());
         }
@@ -182,22 +197,22 @@ fn refused(change: impl Fn(&mut Saved)) -> ReplayError {
 }
 
 #[test]
-fn impossible_options_are_refused() {
+fn invalid_options_are_rejected() {
     for members in [0, 26, 1_000_000_000] {
-        let error = refused(|saved| saved.options.members = members);
+        let error = replay_error_after(|saved| saved.options.members = members);
         let members = WorldOptionsError::Members(members);
         assert_eq!(error, ReplayError::Options(members));
     }
-    let error = refused(|saved| saved.options.network.latency_us = u64::MAX);
+    let error = replay_error_after(|saved| saved.options.network.latency_us = u64::MAX);
     assert!(matches!(error, ReplayError::Options(_)));
-    let error = refused(|saved| saved.options.raft.heartbeat_interval = 0);
+    let error = replay_error_after(|saved| saved.options.raft.heartbeat_interval = 0);
     assert!(matches!(error, ReplayError::Options(_)));
 }
 
 #[test]
-fn actions_at_impossible_places_are_refused() {
-    type Change = fn(&mut Vec<RecordedAction>);
-    let changes: [Change; 8] = [
+fn actions_at_invalid_positions_are_rejected() {
+    type Mutation = fn(&mut Vec<RecordedAction>);
+    let changes: [Mutation; 8] = [
         |actions| actions[0].step = 0,
         |actions| actions[0].step += 1,
         |actions| actions[0].step -= 1,
@@ -208,7 +223,7 @@ fn actions_at_impossible_places_are_refused() {
         |actions| actions.swap(1, 2),
     ];
     for (number, change) in changes.into_iter().enumerate() {
-        let error = refused(|saved| change(&mut saved.branches[0].actions));
+        let error = replay_error_after(|saved| change(&mut saved.branches[0].actions));
         assert!(
             matches!(error, ReplayError::Place { .. }),
             "{number}: {error}"
@@ -217,8 +232,8 @@ fn actions_at_impossible_places_are_refused() {
 }
 
 #[test]
-fn impossible_actions_are_refused() {
-    let error = refused(|saved| {
+fn invalid_actions_are_rejected() {
+    let error = replay_error_after(|saved| {
         saved.branches[0].actions[1].action = Action::Restart { member: NodeId(1) };
     });
     assert!(matches!(error, ReplayError::Action { .. }));
@@ -226,18 +241,18 @@ fn impossible_actions_are_refused() {
 }
 
 #[test]
-fn ends_and_playheads_have_to_exist() {
+fn invalid_end_fork_or_playhead_is_rejected() {
     let far = Position {
         step: 1_000,
         time: SimTime(1),
     };
-    let error = refused(|saved| saved.branches[0].end = far);
+    let error = replay_error_after(|saved| saved.branches[0].end = far);
     assert!(matches!(error, ReplayError::Place { .. }), "{error}");
-    let error = refused(|saved| saved.playhead.step += 1);
+    let error = replay_error_after(|saved| saved.playhead.step += 1);
     assert!(matches!(error, ReplayError::Place { .. }), "{error}");
-    let error = refused(|saved| saved.branches[0].fork = far);
+    let error = replay_error_after(|saved| saved.branches[0].fork = far);
     assert!(matches!(error, ReplayError::Place { .. }), "{error}");
-    let error = refused(|saved| {
+    let error = replay_error_after(|saved| {
         let mut branch = saved.branches[0].clone();
         (branch.name, branch.parent) = ("two".to_owned(), Some(0));
         branch.actions.clear();
@@ -248,51 +263,51 @@ fn ends_and_playheads_have_to_exist() {
         };
         saved.branches.push(branch);
     });
-    let place = ReplayError::Place {
+    let position = ReplayError::Place {
         step: 10,
         time: SimTime(1),
     };
-    assert_eq!(error, place);
-    let error = refused(|saved| saved.current = 1);
+    assert_eq!(error, position);
+    let error = replay_error_after(|saved| saved.current = 1);
     assert_eq!(error, ReplayError::Branches(1));
 }
 
 #[test]
-fn what_would_take_too_long_is_refused_before_it_is_begun() {
-    let error = refused(|saved| saved.branches[0].end.step = MAX_STEPS + 1);
+fn session_over_limits_is_rejected_before_replay() {
+    let error = replay_error_after(|saved| saved.branches[0].end.step = MAX_STEPS + 1);
     assert_eq!(error, ReplayError::TooManySteps(MAX_STEPS + 1));
-    let error = refused(|saved| saved.branches[0].end.time = SimTime(u64::MAX));
+    let error = replay_error_after(|saved| saved.branches[0].end.time = SimTime(u64::MAX));
     assert_eq!(error, ReplayError::TooLate(SimTime(u64::MAX)));
-    let error = refused(|saved| {
+    let error = replay_error_after(|saved| {
         let one = saved.branches[0].actions[0].clone();
         saved.branches[0].actions = vec![one; MAX_ACTIONS + 1];
     });
     assert_eq!(error, ReplayError::TooManyActions(MAX_ACTIONS + 1));
-    let error = refused(|saved| {
+    let error = replay_error_after(|saved| {
         saved.branches = vec![saved.branches[0].clone(); MAX_BRANCHES + 1];
     });
     assert_eq!(error, ReplayError::Branches(MAX_BRANCHES + 1));
 }
 
 #[test]
-fn branches_have_to_grow_on_branches() {
-    let two = |saved: &mut Saved| {
+fn invalid_branch_parent_or_name_is_rejected() {
+    let add_second_branch = |saved: &mut Saved| {
         let mut branch = saved.branches[0].clone();
         branch.name = "two".to_owned();
         saved.branches.push(branch);
     };
     for parent in [None, Some(1), Some(2)] {
-        let error = refused(|saved| {
-            two(saved);
+        let error = replay_error_after(|saved| {
+            add_second_branch(saved);
             saved.branches[1].parent = parent;
         });
         assert_eq!(error, ReplayError::Parent(1));
     }
-    let error = refused(|saved| saved.branches[0].parent = Some(0));
+    let error = replay_error_after(|saved| saved.branches[0].parent = Some(0));
     assert_eq!(error, ReplayError::Parent(0));
     for name in ["main", "", &"x".repeat(1_000)] {
-        let error = refused(|saved| {
-            two(saved);
+        let error = replay_error_after(|saved| {
+            add_second_branch(saved);
             saved.branches[1].parent = Some(0);
             saved.branches[1].name = name.to_owned();
         });
@@ -301,7 +316,7 @@ fn branches_have_to_grow_on_branches() {
 }
 
 #[test]
-fn a_replay_can_be_done_in_slices() {
+fn replay_advances_incrementally() {
     let mut session = session(5, 3);
     session.advance(3_000_000);
     session.seek(SimTime(1_000_000));

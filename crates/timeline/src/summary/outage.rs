@@ -1,6 +1,6 @@
 //! The times in which nobody could write.
 
-use super::Chronicle;
+use super::RunSummary;
 use crate::position::Position;
 use quorum_cluster::World;
 use quorum_sim::SimTime;
@@ -15,19 +15,19 @@ pub struct Outage {
 
 impl Outage {
     /// Returns whether the cluster was only starting: it had no leader yet.
-    pub fn is_start(&self) -> bool {
+    pub fn is_startup(&self) -> bool {
         self.from == Position::START
     }
 
     /// How long it has lasted at this time, in microseconds.
-    pub fn lasted_us(&self, now: SimTime) -> u64 {
+    pub fn duration_us(&self, now: SimTime) -> u64 {
         self.to
             .map_or(now, |to| to.time.min(now))
             .since(self.from.time)
     }
 }
 
-impl Chronicle {
+impl RunSummary {
     /// All times in which nobody could write, oldest first. A cluster starts with one, unless nothing is known of its
     /// start.
     pub fn outages(&self) -> &[Outage] {
@@ -41,15 +41,16 @@ impl Chronicle {
         last.filter(|outage| outage.to.is_none_or(|to| at < to))
     }
 
-    pub(super) fn look_for_outage(&mut self, at: Position, world: &World) {
+    pub(super) fn update_outages(&mut self, at: Position, world: &World) {
         let takes_writes = world.is_write_available();
-        self.is_strained = !takes_writes || world.members().any(|it| it.settings().stalled);
+        self.is_outage_or_stalled =
+            !takes_writes || world.members().any(|it| it.settings().stalled);
         let last = self.outages.last_mut().filter(|last| last.to.is_none());
         match (last, takes_writes) {
             (Some(last), true) => last.to = Some(at),
             (None, false) => self.outages.push(Outage { from: at, to: None }),
             _ => return,
         }
-        self.changes += 1;
+        self.change_count += 1;
     }
 }

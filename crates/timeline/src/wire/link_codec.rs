@@ -8,23 +8,23 @@ use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
 use xxhash_rust::xxh3::xxh3_64;
 
 /// The longest body that is read, in bytes after decompression.
-const MAX_BODY: usize = 4 * 1024 * 1024;
+const MAX_BODY_BYTES: usize = 4 * 1024 * 1024;
 
 /// The highest compression level: the user waits for nothing else when a code is made.
-const COMPRESSION: u8 = 10;
+const COMPRESSION_LEVEL: u8 = 10;
 
 /// The number of bytes of the checksum that are kept.
-const CHECKSUM: usize = 4;
+const CHECKSUM_BYTES: usize = 4;
 
 /// Encodes a body.
 pub fn write(body: &[u8]) -> String {
-    let packed = compress_to_vec(body, COMPRESSION);
-    let is_packed = packed.len() < body.len();
+    let compressed = compress_to_vec(body, COMPRESSION_LEVEL);
+    let is_compressed = compressed.len() < body.len();
     let version = u8::try_from(FORMAT_VERSION).expect("there are few versions");
-    let mut bytes = vec![version * 2 + u8::from(is_packed)];
-    bytes.extend(if is_packed { &packed } else { body });
+    let mut bytes = vec![version * 2 + u8::from(is_compressed)];
+    bytes.extend(if is_compressed { &compressed } else { body });
     let checksum = xxh3_64(&bytes).to_le_bytes();
-    bytes.extend(&checksum[..CHECKSUM]);
+    bytes.extend(&checksum[..CHECKSUM_BYTES]);
     Base64UrlUnpadded::encode_string(&bytes)
 }
 
@@ -33,29 +33,29 @@ pub fn write(body: &[u8]) -> String {
 /// # Errors
 /// The text was not written by [`write()`], or by a later version of it.
 pub fn read(text: &str) -> Result<Vec<u8>, OpenError> {
-    let is_letter = |c: char| c.is_ascii_alphanumeric() || c == '-' || c == '_';
-    if !text.chars().all(is_letter) {
+    let is_base64url = |c: char| c.is_ascii_alphanumeric() || c == '-' || c == '_';
+    if !text.chars().all(is_base64url) {
         return Err(OpenError::Foreign);
     }
     let bytes = Base64UrlUnpadded::decode_vec(text).map_err(|_| OpenError::Damaged)?;
-    let split = bytes.split_last_chunk::<CHECKSUM>();
+    let split = bytes.split_last_chunk::<CHECKSUM_BYTES>();
     let (bytes, checksum) = split.ok_or(OpenError::Damaged)?;
     if !xxh3_64(bytes).to_le_bytes().starts_with(checksum) {
         return Err(OpenError::Damaged);
     }
-    let (kind, body) = bytes.split_first().ok_or(OpenError::Damaged)?;
-    let version = u32::from(kind / 2);
+    let (header, body) = bytes.split_first().ok_or(OpenError::Damaged)?;
+    let version = u32::from(header / 2);
     if version > FORMAT_VERSION {
         return Err(OpenError::Newer(version));
     }
-    if kind % 2 == 0 {
-        return if body.len() <= MAX_BODY {
+    if header % 2 == 0 {
+        return if body.len() <= MAX_BODY_BYTES {
             Ok(body.to_vec())
         } else {
             Err(OpenError::TooLong)
         };
     }
-    decompress_to_vec_with_limit(body, MAX_BODY).map_err(|error| match error.status {
+    decompress_to_vec_with_limit(body, MAX_BODY_BYTES).map_err(|error| match error.status {
         TINFLStatus::HasMoreOutput => OpenError::TooLong,
         _ => OpenError::Damaged,
     })

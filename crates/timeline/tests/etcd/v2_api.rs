@@ -1,6 +1,6 @@
 //! Version 2 of etcd's API.
 
-use super::Etcd;
+use super::TestCluster;
 use crate::support::sessions::SECOND;
 use quorum_cluster::{
     Call, CallResponseBody, ClientSubcommand, ProcessId, ProgramError, ProgramEvent, ProgramExit,
@@ -8,7 +8,7 @@ use quorum_cluster::{
 };
 use quorum_kv::{Request, ResponseBody, V2Event, V2Method, V2Request, V2Response};
 
-fn set(path: &str, value: &str, ttl_us: u64) -> Call {
+fn set_call(path: &str, value: &str, ttl_us: u64) -> Call {
     Call::Store(Request::V2(V2Request {
         method: V2Method::Put,
         path: path.to_owned(),
@@ -18,19 +18,22 @@ fn set(path: &str, value: &str, ttl_us: u64) -> Call {
     }))
 }
 
-fn get(path: &str) -> V2Request {
+fn get_request(path: &str) -> V2Request {
     V2Request {
         path: path.to_owned(),
         ..V2Request::default()
     }
 }
 
-fn events(said: &[ProgramEvent]) -> Vec<V2Response> {
-    let answers = said.iter().filter_map(|event| match event {
-        ProgramEvent::Answered { answer, .. } => Some(&answer.body),
+fn v2_responses(output: &[ProgramEvent]) -> Vec<V2Response> {
+    let bodies = output.iter().filter_map(|event| match event {
+        ProgramEvent::Answered {
+            answer: call_response,
+            ..
+        } => Some(&call_response.body),
         _ => None,
     });
-    let responses = answers.filter_map(|body| match body {
+    let responses = bodies.filter_map(|body| match body {
         CallResponseBody::V2(response) => Some(response.clone()),
         CallResponseBody::Store(response) => match &response.body {
             ResponseBody::V2(response) => Some(response.clone()),
@@ -41,63 +44,63 @@ fn events(said: &[ProgramEvent]) -> Vec<V2Response> {
     responses.collect()
 }
 
-fn done(etcd: &mut Etcd, call: Call) -> V2Event {
-    let (said, _) = etcd.run(&[1], ClientSubcommand::V2(V2ClientSubcommand::Call(call)));
-    match &events(&said)[..] {
+fn call_and_expect_event(etcd: &mut TestCluster, call: Call) -> V2Event {
+    let (output, _) = etcd.run(&[1], ClientSubcommand::V2(V2ClientSubcommand::Call(call)));
+    match &v2_responses(&output)[..] {
         [V2Response::Event(event)] => V2Event::clone(event),
-        other => panic!("{other:?} {said:?}"),
+        other => panic!("{other:?} {output:?}"),
     }
 }
 
 #[test]
-fn the_first_write_of_a_fresh_cluster_of_three_gets_index_8() {
-    let mut etcd = Etcd::new();
-    let event = done(&mut etcd, set("/k", "v", 0));
+fn first_write_in_three_member_cluster_gets_index_8() {
+    let mut etcd = TestCluster::new();
+    let event = call_and_expect_event(&mut etcd, set_call("/k", "v", 0));
     assert_eq!(event.node.modified_index, 8);
-    let event = done(&mut etcd, Call::V2Get(get("/k")));
+    let event = call_and_expect_event(&mut etcd, Call::V2Get(get_request("/k")));
     assert_eq!(event.node.value.as_deref(), Some("v"));
-    let event = done(&mut etcd, Call::Store(Request::V2(get("/k"))));
+    let event = call_and_expect_event(&mut etcd, Call::Store(Request::V2(get_request("/k"))));
     assert_eq!(event.node.value.as_deref(), Some("v"));
 }
 
 #[test]
-fn a_key_with_a_time_to_live_vanishes() {
-    let mut etcd = Etcd::new();
-    let event = done(&mut etcd, set("/x", "1", SECOND));
+fn key_with_ttl_expires() {
+    let mut etcd = TestCluster::new();
+    let event = call_and_expect_event(&mut etcd, set_call("/x", "1", SECOND));
     assert_eq!(event.node.ttl, 1);
-    etcd.pass(3 * SECOND);
-    let (said, _) = etcd.run(
+    etcd.advance(3 * SECOND);
+    let (output, _) = etcd.run(
         &[1],
-        ClientSubcommand::V2(V2ClientSubcommand::Call(Call::V2Get(get("/x")))),
+        ClientSubcommand::V2(V2ClientSubcommand::Call(Call::V2Get(get_request("/x")))),
     );
-    let [V2Response::Error(error)] = &events(&said)[..] else {
-        panic!("{said:?}");
+    let [V2Response::Error(error)] = &v2_responses(&output)[..] else {
+        panic!("{output:?}");
     };
     assert_eq!((error.code, error.index), (100, 9));
 }
 
 #[test]
-fn a_watch_ends_after_one_change_unless_it_goes_on_for_ever() {
-    let mut etcd = Etcd::new();
+fn watch_ends_after_one_change_unless_forever() {
+    let mut etcd = TestCluster::new();
     let wait = V2Wait {
         key: "/w".to_owned(),
         ..V2Wait::default()
     };
-    let once = etcd.begin(
+    let once = etcd.spawn(
         &[2],
         ClientSubcommand::V2(V2ClientSubcommand::Watch(wait.clone())),
     );
-    let forever = etcd.begin(
+    let forever = etcd.spawn(
         &[2],
         ClientSubcommand::V2(V2ClientSubcommand::WatchForever(wait)),
     );
-    etcd.pass(SECOND);
+    etcd.advance(SECOND);
     for value in ["1", "2", "3"] {
-        done(&mut etcd, set("/w", value, 0));
+        call_and_expect_event(&mut etcd, set_call("/w", value, 0));
     }
-    etcd.pass(SECOND);
-    let values = |run: ProcessId| -> Vec<String> {
-        let events = events(&etcd.said(run)).into_iter();
+    etcd.advance(SECOND);
+    let values = |process: ProcessId| -> Vec<String> {
+        let events = v2_responses(&etcd.program_events(process)).into_iter();
         let values = events.map(|response| match response {
             V2Response::Event(event) => event.node.value.unwrap(),
             other => panic!("{other:?}"),
@@ -109,26 +112,26 @@ fn a_watch_ends_after_one_change_unless_it_goes_on_for_ever() {
 }
 
 #[test]
-fn each_endpoint_that_gives_no_answer_is_told() {
-    let mut etcd = Etcd::new();
+fn each_unavailable_endpoint_is_reported() {
+    let mut etcd = TestCluster::new();
     etcd.crash(2);
     etcd.crash(3);
-    etcd.pass(4 * SECOND);
-    let (said, took) = etcd.run(
+    etcd.advance(4 * SECOND);
+    let (output, took) = etcd.run(
         &[1],
-        ClientSubcommand::V2(V2ClientSubcommand::Call(set("/k", "v", 0))),
+        ClientSubcommand::V2(V2ClientSubcommand::Call(set_call("/k", "v", 0))),
     );
     let Some(ProgramEvent::Ended(ProgramExit::Failed(ProgramError::Unavailable {
         at_sync,
         endpoints,
-    }))) = said.last()
+    }))) = output.last()
     else {
-        panic!("{said:?}");
+        panic!("{output:?}");
     };
-    let what: Vec<V2Failure> = endpoints.iter().map(|(_, what)| *what).collect();
+    let failure: Vec<V2Failure> = endpoints.iter().map(|(_, failure)| *failure).collect();
     assert!(!at_sync);
     assert_eq!(
-        what,
+        failure,
         [
             V2Failure::HeaderTimeout,
             V2Failure::Refused,
@@ -137,7 +140,7 @@ fn each_endpoint_that_gives_no_answer_is_told() {
     );
     assert_eq!(took, 2);
     etcd.crash(1);
-    let (said, _) = etcd.run(&[1], ClientSubcommand::V2(V2ClientSubcommand::Members));
+    let (output, _) = etcd.run(&[1], ClientSubcommand::V2(V2ClientSubcommand::Members));
     let failed = |event: &ProgramEvent| {
         matches!(
             event,
@@ -147,29 +150,30 @@ fn each_endpoint_that_gives_no_answer_is_told() {
             }))
         )
     };
-    assert!(said.last().is_some_and(failed), "{said:?}");
+    assert!(output.last().is_some_and(failed), "{output:?}");
 }
 
 #[test]
-fn the_health_of_the_cluster_is_asked_of_each_member() {
-    let mut etcd = Etcd::new();
+fn cluster_health_queries_each_member() {
+    let mut etcd = TestCluster::new();
     etcd.crash(3);
-    etcd.pass(SECOND);
-    let (said, _) = etcd.run(
+    etcd.advance(SECOND);
+    let (output, _) = etcd.run(
         &[1],
         ClientSubcommand::V2(V2ClientSubcommand::ClusterHealth),
     );
     let healthy = |event: &ProgramEvent| match event {
-        ProgramEvent::Answered { answer, .. } => {
-            Some(answer.body == CallResponseBody::Health(true))
-        }
+        ProgramEvent::Answered {
+            answer: call_response,
+            ..
+        } => Some(call_response.body == CallResponseBody::Health(true)),
         ProgramEvent::Failed { error, .. } => {
             assert_eq!(*error, ProgramError::V2(V2Failure::Refused));
             None
         }
         _ => Some(false),
     };
-    let told: Vec<Option<bool>> = said.iter().map(healthy).collect();
+    let health: Vec<Option<bool>> = output.iter().map(healthy).collect();
     let list = Some(false);
-    assert_eq!(told, [list, Some(true), Some(true), None, Some(false)]);
+    assert_eq!(health, [list, Some(true), Some(true), None, Some(false)]);
 }

@@ -1,0 +1,65 @@
+//! Copies of the run near the playhead, so that stepping back and dragging need not start at a
+//! checkpoint each time.
+
+use crate::history::SeekTarget;
+use crate::run_state::RunState;
+
+/// The distance between two copies, in steps.
+const INTERVAL_STEPS: u64 = 64;
+
+/// The most copies that are kept.
+const MAX_CHECKPOINTS: usize = 16;
+
+/// Copies of the run on the current branch, in the order of their steps.
+#[derive(Clone, Debug, Default)]
+pub(super) struct NearbyCheckpoints {
+    checkpoints: Vec<RunState>,
+}
+
+impl NearbyCheckpoints {
+    /// Keeps a copy of every [`INTERVAL_STEPS`]th step. If there are too many copies, removes the one that
+    /// is furthest from the new one.
+    pub fn maybe_add(&mut self, state: &RunState) {
+        let step = state.position().step;
+        let index = self.count_until(step);
+        let before = index
+            .checked_sub(1)
+            .map(|last| step_number(&self.checkpoints[last]));
+        if !step.is_multiple_of(INTERVAL_STEPS) || before == Some(step) {
+            return;
+        }
+        self.checkpoints.insert(index, state.clone());
+        if self.checkpoints.len() > MAX_CHECKPOINTS {
+            let (first, last) = (
+                step_number(&self.checkpoints[0]),
+                step_number(&self.checkpoints[MAX_CHECKPOINTS]),
+            );
+            let furthest = if step - first >= last - step {
+                0
+            } else {
+                MAX_CHECKPOINTS
+            };
+            self.checkpoints.remove(furthest);
+        }
+    }
+
+    /// The last copy that is not after `target`.
+    pub fn latest_before(&self, target: SeekTarget) -> Option<&RunState> {
+        let mut checkpoints = self.checkpoints.iter().rev();
+        checkpoints.find(|state| target.is_at_or_after(state.position()))
+    }
+
+    /// Forgets the copies after this step. Called when the history after it changes.
+    pub fn discard_after(&mut self, step: u64) {
+        self.checkpoints.truncate(self.count_until(step));
+    }
+
+    fn count_until(&self, step: u64) -> usize {
+        self.checkpoints
+            .partition_point(|checkpoint| step_number(checkpoint) <= step)
+    }
+}
+
+fn step_number(state: &RunState) -> u64 {
+    state.position().step
+}

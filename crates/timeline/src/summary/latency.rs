@@ -1,0 +1,198 @@
+//! How long requests took, gathered so that a picture of a long run needs no look at each of them.
+
+use super::RunSummary;
+use super::request::{Request, RequestEnd, RequestKind};
+use quorum_sim::SimTime;
+use std::collections::BTreeSet;
+use std::ops::Range;
+
+/// A time from 10 ms to 10 s as a height on a logarithmic scale. Shorter and longer ones are at its ends.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
+pub struct LatencyBucket(pub u8);
+
+impl LatencyBucket {
+    pub const MAX: LatencyBucket = LatencyBucket(63);
+
+    pub fn from_micros(us: u64) -> LatencyBucket {
+        const LOG_MIN: u64 = log2_fixed_point(10_000);
+        const LOG_RANGE: u64 = log2_fixed_point(10_000_000) - LOG_MIN;
+        let above = log2_fixed_point(us).saturating_sub(LOG_MIN).min(LOG_RANGE);
+        LatencyBucket(((above * u64::from(LatencyBucket::MAX.0) + LOG_RANGE / 2) / LOG_RANGE) as u8)
+    }
+}
+
+/// The logarithm to base 2, in parts of 256. Between powers of 2 it is a straight line, which is off by less than a tenth.
+const fn log2_fixed_point(n: u64) -> u64 {
+    let n = if n == 0 { 1 } else { n };
+    let exponent = n.ilog2();
+    let rest = n - (1 << exponent);
+    exponent as u64 * 256
+        + if exponent > 8 {
+            rest >> (exponent - 8)
+        } else {
+            rest << (8 - exponent)
+        }
+}
+
+/// What the mark of a request says.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum RequestClass {
+    Write,
+    Read,
+    /// The client does not know whether its write was carried out.
+    Unknown,
+    Failed,
+    /// The client has no answer yet.
+    Waiting,
+}
+
+impl Request {
+    /// What its mark says; `None` if it has none, since nobody waits for it to end.
+    pub fn class(&self) -> Option<RequestClass> {
+        Some(match (self.kind, self.end) {
+            (RequestKind::Other, _) => return None,
+            (_, RequestEnd::Waiting) => RequestClass::Waiting,
+            (_, RequestEnd::Unknown) => RequestClass::Unknown,
+            (_, RequestEnd::Failed) => RequestClass::Failed,
+            (RequestKind::Write, RequestEnd::Answered) => RequestClass::Write,
+            (RequestKind::Read, RequestEnd::Answered) => RequestClass::Read,
+        })
+    }
+}
+
+/// How long the requests of a stretch took: for each sign, the heights at which there is one, as bits.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct LatencyDistribution {
+    all_attempts: [u64; 4],
+    last_attempts: [u64; 4],
+}
+
+impl LatencyDistribution {
+    /// The heights at which there is a request with this sign, as bits. Those that wait have none yet.
+    pub fn bucket_mask(&self, class: RequestClass) -> u64 {
+        self.all_attempts.get(class as usize).copied().unwrap_or(0)
+    }
+
+    /// Returns the same as [`LatencyDistribution::bucket_mask`], without the attempts that were retried.
+    pub fn last_attempt_bucket_mask(&self, class: RequestClass) -> u64 {
+        self.last_attempts.get(class as usize).copied().unwrap_or(0)
+    }
+
+    fn add(&mut self, request: &Request) {
+        if let (Some(class), Some(returned)) = (request.class(), request.returned) {
+            let bucket_bit = 1 << LatencyBucket::from_micros(returned.since(request.called)).0;
+            self.all_attempts[class as usize] |= bucket_bit;
+            if request.next_attempt().is_none() {
+                self.last_attempts[class as usize] |= bucket_bit;
+            }
+        }
+    }
+
+    fn merge(&mut self, other: &LatencyDistribution) {
+        for class in 0..self.all_attempts.len() {
+            self.all_attempts[class] |= other.all_attempts[class];
+            self.last_attempts[class] |= other.last_attempts[class];
+        }
+    }
+}
+
+/// As many requests are gathered in advance.
+const REQUESTS_PER_BLOCK: usize = 16;
+
+/// The waits of all requests, gathered in advance.
+#[derive(Clone, Debug, Default)]
+pub(super) struct LatencyIndex {
+    blocks: Vec<LatencyDistribution>,
+    /// The places of the requests that wait.
+    pending_requests: BTreeSet<usize>,
+}
+
+impl LatencyIndex {
+    pub fn from_requests(requests: &[Request]) -> LatencyIndex {
+        let mut latency_index = LatencyIndex::default();
+        for (index, request) in requests.iter().enumerate() {
+            latency_index.record(index, request);
+        }
+        latency_index
+    }
+
+    /// Notes a request that was sent, or that has ended.
+    pub fn record(&mut self, index: usize, request: &Request) {
+        match request.class() {
+            Some(RequestClass::Waiting) => _ = self.pending_requests.insert(index),
+            _ => _ = self.pending_requests.remove(&index),
+        }
+        self.blocks.resize(
+            self.blocks.len().max(index / REQUESTS_PER_BLOCK + 1),
+            LatencyDistribution::default(),
+        );
+        self.blocks[index / REQUESTS_PER_BLOCK].add(request);
+    }
+
+    /// Recomputes the block of a request that has been retried: a bit cannot be removed on its own.
+    pub fn rebuild_block(&mut self, index: usize, requests: &[Request]) {
+        let block = &mut self.blocks[index / REQUESTS_PER_BLOCK];
+        *block = LatencyDistribution::default();
+        for request in requests[index / REQUESTS_PER_BLOCK * REQUESTS_PER_BLOCK..]
+            .iter()
+            .take(REQUESTS_PER_BLOCK)
+        {
+            block.add(request);
+        }
+    }
+}
+
+impl RunSummary {
+    /// How many requests were sent before this time.
+    pub fn count_requests_before(&self, time: SimTime) -> usize {
+        self.requests
+            .partition_point(|request| request.called < time)
+    }
+
+    /// How long the requests at these places took.
+    pub fn latencies(&self, indices: Range<usize>) -> LatencyDistribution {
+        let mut distribution = LatencyDistribution::default();
+        let (first, last) = (
+            indices.start.div_ceil(REQUESTS_PER_BLOCK),
+            indices.end / REQUESTS_PER_BLOCK,
+        );
+        let mut add_each = |indices: Range<usize>| {
+            for request in self.requests.get(indices).into_iter().flatten() {
+                distribution.add(request);
+            }
+        };
+        if first >= last {
+            add_each(indices);
+            return distribution;
+        }
+        add_each(indices.start..first * REQUESTS_PER_BLOCK);
+        add_each(last * REQUESTS_PER_BLOCK..indices.end);
+        for block in &self.latency_index.blocks[first..last] {
+            distribution.merge(block);
+        }
+        distribution
+    }
+
+    /// The places of the requests that wait for an answer, oldest first.
+    pub fn pending_requests(
+        &self,
+        indices: Range<usize>,
+    ) -> impl DoubleEndedIterator<Item = usize> {
+        let indices = indices.start..indices.end.max(indices.start);
+        self.latency_index.pending_requests.range(indices).copied()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn buckets_are_logarithmic() {
+        let buckets =
+            [0, 10_000, 100_000, 1_000_000, 10_000_000, u64::MAX].map(LatencyBucket::from_micros);
+        assert_eq!(buckets, [0, 0, 21, 42, 63, 63].map(LatencyBucket));
+        let all = (0..2_000).map(|n| LatencyBucket::from_micros(n * 6_000));
+        assert!(all.is_sorted(), "longer is never lower");
+    }
+}

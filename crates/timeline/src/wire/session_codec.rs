@@ -1,0 +1,184 @@
+//! Encodes and decodes a session. `docs/recording.md` specifies the bytes.
+
+use super::action::visit_action;
+use super::error::OpenError;
+use super::field_codec::FieldCodec;
+use super::link_codec;
+use super::options::visit_options;
+use crate::position::Position;
+use crate::recording::RecordedAction;
+use crate::replay::{MAX_ACTIONS, MAX_BRANCHES};
+use crate::saved::{Saved, SavedBranch};
+use crate::session::Session;
+use quorum_cluster::Action;
+use quorum_sim::SimTime;
+
+/// How far a position is after another one.
+#[derive(Default)]
+struct PositionDelta {
+    steps: u64,
+    duration_us: u64,
+}
+
+impl PositionDelta {
+    fn between(from: Position, to: Position) -> PositionDelta {
+        PositionDelta {
+            steps: to.step.saturating_sub(from.step),
+            duration_us: to.time.since(from.time),
+        }
+    }
+
+    /// Writes or reads the steps as this field, and the microseconds as the next one.
+    fn visit(&mut self, coder: &mut FieldCodec<'_>, field: u32) {
+        coder.visit_u64(field, &mut self.steps);
+        coder.visit_u64(field + 1, &mut self.duration_us);
+    }
+
+    fn add_to(&self, from: Position) -> Result<Position, OpenError> {
+        let step = from.step.checked_add(self.steps);
+        let time = from.time.0.checked_add(self.duration_us);
+        checked_position(step, time).ok_or(OpenError::Value("a step or time is out of range"))
+    }
+
+    fn subtract_from(&self, end: Position) -> Result<Position, OpenError> {
+        let step = end.step.checked_sub(self.steps);
+        let time = end.time.0.checked_sub(self.duration_us);
+        checked_position(step, time).ok_or(OpenError::Value("the playhead is before the start"))
+    }
+}
+
+fn checked_position(step: Option<u64>, time: Option<u64>) -> Option<Position> {
+    Some(Position {
+        step: step?,
+        time: SimTime(time?),
+    })
+}
+
+pub(super) fn encode_session(saved: &Saved) -> String {
+    let mut coder = FieldCodec::writer();
+    let written = visit_session(&mut coder, &mut saved.clone());
+    written.expect("only what is read can be wrong");
+    link_codec::write(&coder.into_bytes())
+}
+
+pub(super) fn decode_session(text: &str) -> Result<Saved, OpenError> {
+    let body = link_codec::read(text)?;
+    let mut coder = FieldCodec::reader(&body);
+    let mut saved = Saved::default();
+    visit_session(&mut coder, &mut saved)?;
+    coder.finish()?;
+    Ok(saved)
+}
+
+/// Writes or reads a message about the session, and then its branches.
+fn visit_session(coder: &mut FieldCodec<'_>, saved: &mut Saved) -> Result<(), OpenError> {
+    let mut more_branches = (saved.branches.len() as u64).saturating_sub(1);
+    let mut current = saved.current as u64;
+    let end = saved.branches.get(saved.current);
+    let end = end.map_or(saved.playhead, |branch| branch.end);
+    let mut before_end = PositionDelta::between(saved.playhead, end);
+    coder.visit_length_prefixed(&mut |coder| {
+        coder.visit_u64(1, &mut saved.seed);
+        coder.visit_message(2, &mut |coder| visit_options(coder, &mut saved.options));
+        coder.visit_u64(3, &mut more_branches);
+        coder.visit_u64(4, &mut current);
+        before_end.visit(coder, 5);
+    });
+    coder.check_error()?;
+    if coder.is_reading() {
+        let more = check_count(more_branches, MAX_BRANCHES - 1)?;
+        saved.branches = vec![SavedBranch::default(); more + 1];
+        saved.current = check_count(current, more)?;
+    }
+    let mut actions_left = MAX_ACTIONS;
+    for (number, saved_branch) in saved.branches.iter_mut().enumerate() {
+        visit_branch(coder, saved_branch, number, actions_left)?;
+        actions_left = actions_left.saturating_sub(saved_branch.actions.len());
+    }
+    if coder.is_reading() {
+        saved.playhead = before_end.subtract_from(saved.branches[saved.current].end)?;
+    }
+    Ok(())
+}
+
+/// Writes or reads a message about a branch, and then its actions. At most `actions_left` are read.
+fn visit_branch(
+    coder: &mut FieldCodec<'_>,
+    branch: &mut SavedBranch,
+    number: usize,
+    actions_left: usize,
+) -> Result<(), OpenError> {
+    // The first branch has no name if it has the usual one.
+    if branch.parent.is_none() && branch.name == Session::FIRST_BRANCH {
+        branch.name.clear();
+    }
+    let mut parent = branch.parent.unwrap_or(0) as u64;
+    let mut actions = branch.actions.len() as u64;
+    let last = branch.actions.last();
+    let last = last.map_or(branch.fork, RecordedAction::position);
+    let mut after_last = PositionDelta::between(last, branch.end);
+    coder.visit_length_prefixed(&mut |coder| {
+        coder.visit_string(1, &mut branch.name);
+        coder.visit_u64(2, &mut parent);
+        coder.visit_u64(3, &mut branch.fork.step);
+        coder.visit_u64(4, &mut branch.fork.time.0);
+        coder.visit_u64(5, &mut actions);
+        after_last.visit(coder, 6);
+    });
+    coder.check_error()?;
+    let mut last = branch.fork;
+    if !coder.is_reading() {
+        for action in &mut branch.actions {
+            last = visit_recorded_action(coder, action, last)?;
+        }
+        return Ok(());
+    }
+    for _ in 0..check_count(actions, actions_left)? {
+        let mut decoded = RecordedAction {
+            step: 0,
+            time: SimTime::ZERO,
+            action: Action::Heal,
+        };
+        last = visit_recorded_action(coder, &mut decoded, last)?;
+        branch.actions.push(decoded);
+    }
+    branch.end = after_last.add_to(last)?;
+    if branch.name.is_empty() {
+        branch.name = Session::FIRST_BRANCH.to_owned();
+    }
+    if number > 0 {
+        branch.parent = Some(check_count(parent, number - 1)?);
+    }
+    Ok(())
+}
+
+/// Writes or reads an action. Returns its position. `last` is that of the action before it, or of the fork.
+fn visit_recorded_action(
+    coder: &mut FieldCodec<'_>,
+    record: &mut RecordedAction,
+    last: Position,
+) -> Result<Position, OpenError> {
+    // The action is a step itself, which is not counted.
+    let from = Position {
+        step: last.step.saturating_add(1),
+        ..last
+    };
+    let mut delta = PositionDelta::between(from, record.position());
+    coder.visit_length_prefixed(&mut |coder| {
+        delta.visit(coder, 1);
+        visit_action(coder, &mut record.action);
+    });
+    coder.check_error()?;
+    if coder.is_reading() {
+        Position {
+            step: record.step,
+            time: record.time,
+        } = delta.add_to(from)?;
+    }
+    Ok(record.position())
+}
+
+fn check_count(value: u64, limit: usize) -> Result<usize, OpenError> {
+    let count = usize::try_from(value).ok().filter(|count| *count <= limit);
+    count.ok_or(OpenError::Value("too many branches or actions"))
+}
