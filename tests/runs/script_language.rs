@@ -6,8 +6,8 @@ use quorum::cluster::{ClientId, WorldOptions};
 use quorum::kv::{MAX_REQUEST_BYTES, Request};
 use quorum::raft::NodeId;
 use quorum::script::{
-    Condition, Fault, LinkFault, MAX_SCRIPT_BYTES, MAX_STATEMENTS, Quantifier, Script,
-    ScriptErrors, StatementKind, Target, Test, Trait,
+    Condition, Fault, LinkFault, MAX_SCRIPT_BYTES, MAX_STATEMENTS, MemberPredicate, Predicate,
+    Quantifier, Script, ScriptErrors, StatementKind, Target,
 };
 use quorum::sim::LinkOptions;
 
@@ -117,10 +117,12 @@ fn not_any_and_none_are_read_as_they_stand() {
     );
     let negated: Vec<bool> = read.tests.iter().map(|(negated, _)| *negated).collect();
     assert_eq!(negated, [false, true, false]);
-    assert!(matches!(&read.tests[1].1, Test::Members(who, _) if who.quantifier == Quantifier::Any));
+    assert!(
+        matches!(&read.tests[1].1, Predicate::Members(who, _) if who.quantifier == Quantifier::Any)
+    );
     assert!(matches!(
         &read.tests[2].1,
-        Test::Members(who, Trait::Value(_, None)) if who.quantifier == Quantifier::None
+        Predicate::Members(who, MemberPredicate::Value(_, None)) if who.quantifier == Quantifier::None
     ));
     assert!(condition("expect not no leader").tests == condition("expect leader").tests);
 }

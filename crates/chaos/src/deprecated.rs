@@ -4,7 +4,7 @@
 
 use super::{Case, Judge, Outcome, Story, TimedAction, play_judged, replay_judged};
 use quorum_cluster::TraceEvent;
-use quorum_script::{Condition, Names};
+use quorum_script::{Condition, NameBindings};
 use quorum_timeline::Moment;
 
 /// Now [`TimedAction`].
@@ -19,7 +19,7 @@ pub fn play_unless(
     watch: impl FnMut(&[TraceEvent]),
 ) -> Outcome {
     let holds =
-        |moment: Moment<'_>| condition.is_some_and(|it| it.holds(moment, &Names::default()));
+        |moment: Moment<'_>| condition.is_some_and(|it| it.holds(moment, &NameBindings::default()));
     let judge: Judge<'_> = &holds;
     play_judged(case, condition.map(|_| judge), watch)
 }
@@ -32,7 +32,7 @@ pub fn replay_unless(
     watch: impl FnMut(&[TraceEvent]),
 ) -> Outcome {
     let holds =
-        |moment: Moment<'_>| condition.is_some_and(|it| it.holds(moment, &Names::default()));
+        |moment: Moment<'_>| condition.is_some_and(|it| it.holds(moment, &NameBindings::default()));
     let judge: Judge<'_> = &holds;
     replay_judged(story, condition.map(|_| judge), watch)
 }

@@ -51,7 +51,7 @@ impl Decision {
     pub(super) fn play(&self, place: &PlayedStep, session: &Session) -> Option<PlayedDecision> {
         let mut session = session.clone();
         session.seek_position(place.from);
-        let member = self.member.who(session.world(), &place.names)?;
+        let member = self.member.resolve(session.world(), &place.names)?;
         let asked = session.trace().len();
         let rules = self.without.iter().flatten();
         let runs = rules.filter_map(|rule| Without::play(*rule, place.stop, &session));

@@ -13,7 +13,7 @@ use super::source::Source;
 use super::text::Text;
 use quorum_base::SharedSort;
 use quorum_cluster::EDITION;
-use quorum_script::{MAX_STATEMENTS, Reader, ScriptError, ScriptErrors};
+use quorum_script::{LineParser, MAX_STATEMENTS, ScriptError, ScriptErrors};
 use std::ops::Range;
 
 /// The largest lesson, in bytes.
@@ -38,7 +38,7 @@ pub(super) fn steps(lesson: &str) -> impl Iterator<Item = Section<'_>> {
 /// first, then the story up to the stop, and then the replies.
 struct Parser<'a> {
     source: Source<'a>,
-    script: Reader,
+    script: LineParser,
     errors: Vec<ScriptError>,
 }
 
@@ -58,7 +58,7 @@ impl Lesson {
                 "this lesson has {} bytes; the limit is {MAX_LESSON_BYTES}",
                 text.len()
             );
-            return Err(ScriptErrors::whole(message));
+            return Err(ScriptErrors::from_message(message));
         }
         let mut parser = Parser::new(text);
         let (front, body) = parser.front();
@@ -69,7 +69,7 @@ impl Lesson {
         let (steps, besides): (Vec<Step>, Vec<Besides>) =
             sections.filter_map(|section| parser.step(&section)).unzip();
         if steps.is_empty() && parser.errors.is_empty() {
-            return Err(ScriptErrors::whole(
+            return Err(ScriptErrors::from_message(
                 "this lesson has no steps; start one with a heading: ## Leader election".to_owned(),
             ));
         }
@@ -99,7 +99,7 @@ impl<'a> Parser<'a> {
     fn new(text: &'a str) -> Parser<'a> {
         Parser {
             source: Source::new(text),
-            script: Reader::new(EDITION),
+            script: LineParser::new(EDITION),
             errors: Vec::new(),
         }
     }
@@ -141,7 +141,7 @@ impl Parser<'_> {
     fn step(&mut self, section: &Section<'_>) -> Option<(Step, Besides)> {
         let heading = section.heading.as_ref()?;
         for fence in section.fenced("cluster") {
-            self.script.start_anew();
+            self.script.reset_for_new_cluster();
             self.story(fence);
         }
         self.check(heading, section);
@@ -160,12 +160,12 @@ impl Parser<'_> {
         let (task, puzzle) = task.unzip();
         self.check_marks(heading, &text, question.as_ref());
 
-        let begin = self.script.count();
+        let begin = self.script.statement_count();
         let mut stories = section.fenced("quorum");
         if let Some(fence) = stories.next() {
             self.story(fence);
         }
-        let stop = self.script.count();
+        let stop = self.script.statement_count();
         if let Some(Question { choices, .. }) = &mut question {
             for (choice, answer) in choices.iter_mut().zip(answers) {
                 choice.reply = self.text(answer.reply);
@@ -181,7 +181,7 @@ impl Parser<'_> {
             question,
             task,
             story: begin..stop,
-            rest: stop..self.script.count(),
+            rest: stop..self.script.statement_count(),
         };
         let puzzle = puzzle.flatten();
         let explain = { section.fenced("explain").next() }.map(|fence| self.explain(fence));
@@ -283,12 +283,12 @@ impl Parser<'_> {
         for number in self.lines(&fence.inside) {
             let line = self.source.line(number);
             let is_late = self.script.has_started() && line.trim_start().starts_with("start ");
-            let read = self.script.line(number, line).map_err(|error| match is_late {
+            let read = self.script.parse_line(number, line).map_err(|error| match is_late {
                 true => error.with_help("start a new cluster in a step's first `quorum` block, above its question or task"),
                 false => error,
             });
             self.keep(read);
-            if self.script.count() == MAX_STATEMENTS + 1 {
+            if self.script.statement_count() == MAX_STATEMENTS + 1 {
                 let message = format!("a lesson can have at most {MAX_STATEMENTS} statements");
                 return self.wrong(fence.bytes.clone(), &message, "");
             }

@@ -5,7 +5,7 @@ use super::mark::{Mark, Part};
 use super::text::Text;
 use quorum_cluster::World;
 use quorum_raft::{Index, NodeId};
-use quorum_script::{Failure, Names, Progress, Runner, StatementKind, Verdict};
+use quorum_script::{Failure, NameBindings, Progress, Runner, StatementKind, Verdict};
 use quorum_sim::SimTime;
 use quorum_timeline::{BranchId, Position, RecordedAction, Session};
 use std::ops::Range;
@@ -44,7 +44,7 @@ pub struct PlayedStep {
     /// For each choice, and for each mark of its reply, what has a halo at the stop.
     pub replies: Vec<Vec<Halo>>,
     /// The members that the names of the script stand for at `from`.
-    pub names: Names,
+    pub names: NameBindings,
 }
 
 /// A text, and for each of its marks what has a halo.
@@ -120,7 +120,11 @@ pub(super) fn run_of(lesson: &Lesson, step: usize) -> Option<Session> {
     let mut steps = lesson.steps.iter().enumerate();
     let (_, last) = steps.rfind(|(other, _)| lesson.start_of(*other) == start)?;
     let mut session = lesson.script.session(None).ok()?;
-    let mut runner = Runner::resume(lesson.script.clone(), start.unwrap_or(0), Names::new());
+    let mut runner = Runner::resume(
+        lesson.script.clone(),
+        start.unwrap_or(0),
+        NameBindings::new(),
+    );
     statements(0..last.rest.end, &mut runner, &mut session).ok()?;
     Some(session)
 }
@@ -223,26 +227,26 @@ fn statements(
     session: &mut Session,
 ) -> Result<Vec<Position>, Failure> {
     let mut moments = Vec::new();
-    while runner.place() < range.end {
-        let place = runner.place();
+    while runner.statement_index() < range.end {
+        let place = runner.statement_index();
         let waits = runner
             .statement()
             .is_some_and(|statement| matches!(statement.kind, StatementKind::WaitUntil { .. }));
         match runner.next(session, SimTime(u64::MAX)) {
             Progress::Finished(Verdict::Passed) => break,
             Progress::Finished(Verdict::Failed(failure)) => return Err(*failure),
-            _ if waits && runner.place() > place => moments.push(session.position()),
+            _ if waits && runner.statement_index() > place => moments.push(session.position()),
             _ => {}
         }
     }
     Ok(moments)
 }
 
-pub(super) fn halos(text: &Text, session: &Session, names: &Names) -> Vec<Halo> {
+pub(super) fn halos(text: &Text, session: &Session, names: &NameBindings) -> Vec<Halo> {
     let world = session.world();
     let halo = |mark: &Mark| match mark {
-        Mark::Members(members) => Halo::Members(members.who(world, names)),
-        Mark::Link(one, other) => match (one.who(world, names), other.who(world, names)) {
+        Mark::Members(members) => Halo::Members(members.resolve(world, names)),
+        Mark::Link(one, other) => match (one.resolve(world, names), other.resolve(world, names)) {
             (Some(one), Some(other)) => Halo::Link(one, other),
             _ => Halo::Members(Vec::new()),
         },

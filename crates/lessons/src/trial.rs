@@ -82,7 +82,7 @@ fn attempt(learner: u64, guide: &Guide, session: &Session, step: &Step) -> Attem
     let mut runner = Runner::resume(script, step.story.start, guide.place().names.clone());
     let mut reads = 0;
     pass(learner * LATER_US, &mut guide, &mut session);
-    while runner.place() < step.story.end && guide.phase() == Phase::Doing {
+    while runner.statement_index() < step.story.end && guide.phase() == Phase::Doing {
         let waits = runner.statement().is_some_and(|statement| {
             matches!(
                 statement.kind,
@@ -97,8 +97,8 @@ fn attempt(learner: u64, guide: &Guide, session: &Session, step: &Step) -> Attem
             let (least, most) = READS_US;
             reads = least + learner * 37_000 % most;
         }
-        let place = runner.place();
-        while runner.place() == place {
+        let place = runner.statement_index();
+        while runner.statement_index() == place {
             let limit = session.now().after(GLANCE_US);
             if let Progress::Finished(Verdict::Failed(_)) = runner.next(&mut session, limit) {
                 return Attempt::Failed(guide.reached());

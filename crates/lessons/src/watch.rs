@@ -1,7 +1,7 @@
 //! Notices when the goals of a task are reached.
 
 use super::lesson::Goal;
-use quorum_script::Names;
+use quorum_script::NameBindings;
 use quorum_timeline::{BranchId, Moment, Position, Session, TraceCursor};
 
 /// Sees every step of a learner's run once, also those that pass between two frames.
@@ -41,7 +41,7 @@ impl Watch {
         &mut self,
         session: &Session,
         goals: &[Goal],
-        names: &Names,
+        names: &NameBindings,
     ) -> Option<Position> {
         let (branch, here) = (session.current_branch(), session.position());
         if self.seen.0 != branch || here < self.seen.1.position() {

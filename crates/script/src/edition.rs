@@ -1,28 +1,30 @@
 //! By which rules a script plays that names no edition.
 
+use super::lexer::{TokenKind, tokenize};
 use super::runner::{Runner, Verdict};
 use super::syntax::Script;
-use super::token::{TokenKind, tokens};
 use quorum_cluster::EDITION;
 
 /// The edition of scripts before they could name one.
-const FIRST: u64 = 1;
+const FIRST_EDITION: u64 = 1;
 
 impl Script {
     /// The editions before today's, newest first, that may explain why the story of a script fails. There are none if the
     /// script names its edition. `text` is what the script was read from.
     pub fn older_editions(&self, text: &str) -> impl Iterator<Item = u64> + use<> {
         let start = text.lines().nth(self.start.line.saturating_sub(1));
-        let words = tokens(self.start.line, start.unwrap_or_default()).unwrap_or_default();
-        let is_named =
+        let start_tokens = tokenize(self.start.line, start.unwrap_or_default()).unwrap_or_default();
+        let is_edition_keyword =
             |word: &TokenKind| matches!(word, TokenKind::Word(word) if word == "edition");
-        let names_one = words.iter().any(|token| is_named(&token.kind));
-        (FIRST..EDITION).rev().filter(move |_| !names_one)
+        let has_edition = start_tokens
+            .iter()
+            .any(|token| is_edition_keyword(&token.kind));
+        (FIRST_EDITION..EDITION).rev().filter(move |_| !has_edition)
     }
 
     /// Chooses the rules for a script that names no edition: today's, unless its story succeeds by older ones only.
     /// Returns the edition if it is an older one.
-    pub fn settle_edition(&mut self, text: &str) -> Option<u64> {
+    pub fn select_edition(&mut self, text: &str) -> Option<u64> {
         let succeeds = |edition: u64| {
             let mut script = self.clone();
             script.start.options.edition = edition;
@@ -53,7 +55,7 @@ mod tests {
     use super::*;
 
     /// Before edition 2, a member with an empty disk started as if nothing had happened.
-    const WIPED: &str = "start 3 members
+    const WIPED_DISK_SCRIPT: &str = "start 3 members
 wait until leader
 let one be follower:1
 crash one
@@ -61,34 +63,35 @@ wipe one
 restart one
 expect one is running";
 
-    fn read(text: &str) -> Script {
+    fn parse_script(text: &str) -> Script {
         Script::parse(text).unwrap_or_else(|errors| panic!("{errors}"))
     }
 
     #[test]
-    fn a_script_plays_by_todays_rules_unless_it_needs_older_ones() {
-        let mut script = read(WIPED);
+    fn older_edition_is_selected_only_if_current_one_fails() {
+        let mut script = parse_script(WIPED_DISK_SCRIPT);
         assert_eq!(script.start.options.edition, EDITION);
-        assert_eq!(script.settle_edition(WIPED), Some(1));
+        assert_eq!(script.select_edition(WIPED_DISK_SCRIPT), Some(1));
         assert_eq!(script.start.options.edition, 1);
 
-        let today = WIPED.replace("is running", "is crashed");
-        let mut script = read(&today);
-        assert_eq!(script.settle_edition(&today), None);
+        let today = WIPED_DISK_SCRIPT.replace("is running", "is crashed");
+        let mut script = parse_script(&today);
+        assert_eq!(script.select_edition(&today), None);
         assert_eq!(script.start.options.edition, EDITION);
     }
 
     #[test]
-    fn a_script_that_names_its_edition_keeps_it() {
-        let named = WIPED.replace("members\n", &format!("members with edition {EDITION}\n"));
-        assert_eq!(read(&named).settle_edition(&named), None);
+    fn explicit_edition_is_kept() {
+        let named =
+            WIPED_DISK_SCRIPT.replace("members\n", &format!("members with edition {EDITION}\n"));
+        assert_eq!(parse_script(&named).select_edition(&named), None);
     }
 
     #[test]
-    fn a_script_that_always_fails_fails_by_todays_rules() {
-        let fails = WIPED.replace("one is running", "none is running");
-        let mut script = read(&fails);
-        assert_eq!(script.settle_edition(&fails), None);
+    fn script_failing_in_all_editions_keeps_current_edition() {
+        let fails = WIPED_DISK_SCRIPT.replace("one is running", "none is running");
+        let mut script = parse_script(&fails);
+        assert_eq!(script.select_edition(&fails), None);
         assert_eq!(script.start.options.edition, EDITION);
     }
 }

@@ -5,7 +5,7 @@ use strsim::osa_distance;
 
 /// A place in a script. Lines and columns count from 1, columns in characters.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct Place {
+pub struct SourcePosition {
     pub line: usize,
     /// The column of the first character.
     pub column: usize,
@@ -13,11 +13,11 @@ pub struct Place {
     pub length: usize,
 }
 
-impl Place {
+impl SourcePosition {
     /// From the start of this place to the end of another one of the same line.
-    pub(super) fn to(self, last: Place) -> Place {
+    pub(super) fn extend_to(self, last: SourcePosition) -> SourcePosition {
         let end = (last.column + last.length).max(self.column + 1);
-        Place {
+        SourcePosition {
             length: end - self.column,
             ..self
         }
@@ -27,7 +27,7 @@ impl Place {
 /// An error in a script.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ScriptError {
-    pub place: Place,
+    pub place: SourcePosition,
     /// The line as it was written.
     pub source: String,
     /// What is wrong, as a sentence without a full stop.
@@ -37,7 +37,7 @@ pub struct ScriptError {
 }
 
 /// The widest excerpt of a line that is shown, in characters.
-const EXCERPT: usize = 96;
+const MAX_EXCERPT_CHARS: usize = 96;
 
 impl ScriptError {
     /// The same error, with what to write instead.
@@ -51,12 +51,15 @@ impl ScriptError {
     /// The error as a person reads it, with the line and a caret below the place. `name` is what
     /// the script is called, usually its file name.
     pub fn render(&self, name: &str) -> String {
-        let Place { line, column, .. } = self.place;
+        let SourcePosition { line, column, .. } = self.place;
         if self.source.is_empty() {
             return format!("{name}: {}", self.message);
         }
         let (excerpt, offset) = self.excerpt();
-        let carets = self.place.length.min(EXCERPT - offset.min(EXCERPT - 1));
+        let carets = self
+            .place
+            .length
+            .min(MAX_EXCERPT_CHARS - offset.min(MAX_EXCERPT_CHARS - 1));
         let margin = " ".repeat(line.to_string().len());
         let mut text = format!("{name}:{line}:{column}: {}\n", self.message);
         // Writing to a string cannot fail.
@@ -78,7 +81,7 @@ impl ScriptError {
     /// keeps the caret aligned.
     fn excerpt(&self) -> (String, usize) {
         let before = self.place.column - 1;
-        let skipped = before.saturating_sub(EXCERPT / 2);
+        let skipped = before.saturating_sub(MAX_EXCERPT_CHARS / 2);
         let mut shown = String::new();
         let mut offset = before - skipped;
         if skipped > 0 {
@@ -87,7 +90,7 @@ impl ScriptError {
         }
         let mut characters = self.source.chars().skip(skipped);
         let clean = |c: char| if c.is_control() { ' ' } else { c };
-        shown.extend(characters.by_ref().take(EXCERPT).map(clean));
+        shown.extend(characters.by_ref().take(MAX_EXCERPT_CHARS).map(clean));
         if characters.next().is_some() {
             shown.push('…');
         }
@@ -97,7 +100,7 @@ impl ScriptError {
 
 impl fmt::Display for ScriptError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Place { line, column, .. } = self.place;
+        let SourcePosition { line, column, .. } = self.place;
         write!(f, "line {line}, column {column}: {}", self.message)?;
         match &self.help {
             Some(help) => write!(f, " ({help})"),
@@ -116,19 +119,19 @@ pub struct ScriptErrors {
 }
 
 /// How many errors are shown. The others can wait until these are fixed.
-const SHOWN: usize = 20;
+const MAX_RENDERED_ERRORS: usize = 20;
 
 impl ScriptErrors {
     /// An error of the whole text, at none of its lines.
-    pub fn whole(message: String) -> ScriptErrors {
-        let place = Place {
+    pub fn from_message(message: String) -> ScriptErrors {
+        let span = SourcePosition {
             line: 1,
             column: 1,
             length: 1,
         };
         ScriptErrors {
             errors: vec![ScriptError {
-                place,
+                place: span,
                 source: String::new(),
                 message,
                 help: None,
@@ -141,10 +144,10 @@ impl ScriptErrors {
         let mut blocks: Vec<String> = self
             .errors
             .iter()
-            .take(SHOWN)
+            .take(MAX_RENDERED_ERRORS)
             .map(|error| error.render(name))
             .collect();
-        if let more @ 1.. = self.errors.len().saturating_sub(SHOWN) {
+        if let more @ 1.. = self.errors.len().saturating_sub(MAX_RENDERED_ERRORS) {
             blocks.push(format!("… and {more} more lines with errors"));
         }
         blocks.join("\n\n")
@@ -161,28 +164,33 @@ impl fmt::Display for ScriptErrors {
 impl std::error::Error for ScriptErrors {}
 
 /// `a, b and c`, with another word before the last item if that is not `and`.
-pub(super) fn list(items: &[String], and: &str, nothing: &str) -> String {
+pub(super) fn format_list(items: &[String], conjunction: &str, if_empty: &str) -> String {
     match items {
-        [] => nothing.to_owned(),
-        [one] => one.clone(),
-        [first @ .., last] => format!("{} {and} {last}", first.join(", ")),
+        [] => if_empty.to_owned(),
+        [only] => only.clone(),
+        [first @ .., last] => format!("{} {conjunction} {last}", first.join(", ")),
     }
 }
 
 /// The candidate that `word` was most probably meant to be, if one is near enough.
-pub fn nearest<'a>(word: &str, candidates: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
+pub fn closest_match<'a>(
+    word: &str,
+    candidates: impl IntoIterator<Item = &'a str>,
+) -> Option<&'a str> {
     let length = word.chars().count();
     if length > 32 {
         return None;
     }
-    let allowed = match length {
+    let max_distance = match length {
         0..=2 => 0,
         3..=5 => 1,
         _ => 2,
     };
     let lower = word.to_ascii_lowercase();
     let distance = |candidate: &&str| osa_distance(&lower, &candidate.to_ascii_lowercase());
-    let near = candidates.into_iter().filter(|it| distance(it) <= allowed);
+    let near = candidates
+        .into_iter()
+        .filter(|it| distance(it) <= max_distance);
     near.min_by_key(distance)
 }
 
@@ -191,21 +199,21 @@ mod tests {
     use super::*;
 
     #[test]
-    fn near_misses_are_found_and_far_ones_are_not() {
+    fn closest_match_finds_only_similar_words() {
         let words = ["crash", "restart", "cut", "put"];
-        assert_eq!(nearest("crahs", words), Some("crash"));
-        assert_eq!(nearest("Crash", words), Some("crash"));
-        assert_eq!(nearest("restrat", words), Some("restart"));
-        assert_eq!(nearest("ptu", words), Some("put"));
-        assert_eq!(nearest("explode", words), None);
-        assert_eq!(nearest("x", words), None);
+        assert_eq!(closest_match("crahs", words), Some("crash"));
+        assert_eq!(closest_match("Crash", words), Some("crash"));
+        assert_eq!(closest_match("restrat", words), Some("restart"));
+        assert_eq!(closest_match("ptu", words), Some("put"));
+        assert_eq!(closest_match("explode", words), None);
+        assert_eq!(closest_match("x", words), None);
     }
 
     #[test]
-    fn the_caret_stands_below_the_place_even_in_very_long_lines() {
+    fn caret_stays_aligned_in_long_lines() {
         let source = format!("put k {} vai leader", "ä".repeat(500));
         let error = ScriptError {
-            place: Place {
+            place: SourcePosition {
                 line: 12,
                 column: 508,
                 length: 3,

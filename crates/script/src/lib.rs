@@ -34,36 +34,39 @@
 //! does to the world is an [`Action`](quorum_cluster::Action), so that a recording of its run needs
 //! no script to be played again.
 
+mod comparison;
+mod deprecated;
 mod edition;
 mod error;
+mod evaluate;
 mod faults;
-mod judge;
-mod lost;
+mod kubernetes;
+mod lexer;
+mod lost_writes;
+mod member_state;
 mod members;
-mod number;
 mod parser;
 mod resolver;
 mod runner;
 mod scenarios;
-mod shop;
-mod state;
 mod syntax;
-mod token;
 
+pub use comparison::{Comparison, MemberMetric, NumericPredicate};
 pub use edition::edition_advice;
-pub use error::nearest;
-pub use error::{Place, ScriptError, ScriptErrors};
-pub use faults::{Ends, Fault, Side, Timing, When};
-pub use lost::lost_write;
-pub use members::{Group, Members, MembersItem, Quantifier, Target, Who};
-pub use number::{Comparison, Number, Quantity};
+pub use error::closest_match;
+pub use error::{ScriptError, ScriptErrors, SourcePosition};
+pub use faults::{Fault, LinkEndpoints, Side, StartTime, Timing};
+pub use lost_writes::lost_write;
+pub use members::{Group, MemberSelection, Members, MembersItem, Quantifier, Target};
+pub use parser::{FragmentParser, LineParser};
 pub use parser::{MAX_SCRIPT_BYTES, MAX_STATEMENTS};
-pub use parser::{Reader, Words};
 pub use quorum_cluster::{LinkFault, MemberFault, MessageFault};
-pub use resolver::Names;
+pub use resolver::NameBindings;
 pub use runner::{Failure, FailureKind, Progress, Runner, Verdict};
 pub use scenarios::{SCENARIOS, Scenario, Theme};
 pub use syntax::{
-    Answer, Condition, EntryState, Equality, Maintenance, RoleWord, Script, ShopTest, Start,
-    Statement, StatementKind, Test, Trait,
+    ComparedState, Condition, EntryState, ExpectedResponse, ExpectedRole, KubernetesPredicate,
+    Maintenance, MemberPredicate, Predicate, Script, Start, Statement, StatementKind,
 };
+
+pub use deprecated::*;

@@ -59,7 +59,7 @@ pub enum MembersItem {
 
 /// The members that a test is about.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Who {
+pub struct MemberSelection {
     /// For how many of them the test has to hold.
     pub quantifier: Quantifier,
     pub members: Members,

@@ -1,11 +1,11 @@
 //! Plays a script in a session.
 
-use super::judge::{Judge, violation};
+use super::evaluate::{Evaluator, describe_first_violation};
+use super::kubernetes;
+use super::member_state::MemberState;
 use super::members::{Group, Members, Target};
-use super::resolver::{MemberResolver, Names, Nobody};
-use super::shop;
-use super::state::MemberState;
-use super::syntax::{Maintenance, Membership, Script, Statement, StatementKind};
+use super::resolver::{MemberResolver, NameBindings, ResolveError};
+use super::syntax::{Maintenance, MembershipChange, Script, Statement, StatementKind};
 use quorum_cluster::{
     Action, ActionError, Call, ClientId, ClientSubcommand, DataChange, MemberFault, NewMember,
     Program, Restore, Security, WorldOptionsError, backup_data_dir, default_data_dir, default_name,
@@ -26,36 +26,36 @@ use std::fmt;
 pub struct Runner {
     script: Script,
     /// The place of the statement to be played next, or being played.
-    at: usize,
+    statement_index: usize,
     /// How far that statement has come; `None` before it has begun.
-    stage: Option<Stage>,
-    names: Names,
+    statement_state: Option<StatementState>,
+    names: NameBindings,
     verdict: Option<Verdict>,
 }
 
 /// How far a statement has come.
 #[derive(Clone, Copy, Debug)]
-enum Stage {
+enum StatementState {
     /// The statement takes no time, and has not been carried out yet.
-    Due,
+    Immediate,
     /// The statement takes until this moment at most.
-    Until(SimTime),
+    WaitingUntil(SimTime),
     /// The statement takes this many more events.
-    Events(u64),
+    EventsRemaining(u64),
 }
 
 /// The result of a step of a statement.
-enum Step {
+enum StepOutcome {
     /// An event happened, and there is more to do.
-    Moved,
+    Advanced,
     /// The limit is reached.
-    Paused,
+    TimeLimitReached,
     /// The statement has been played.
-    Done,
+    StatementDone,
 }
 
 /// How a statement failed, and what was found.
-type Failed = (FailureKind, String);
+type StatementError = (FailureKind, String);
 
 /// What a call of [`Runner::next`] did.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -116,7 +116,7 @@ pub enum FailureKind {
 /// A failure in several lines, without the script's name.
 impl fmt::Display for Failure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (wrong, found) = match self.kind {
+        let (headline, label) = match self.kind {
             FailureKind::Expectation => ("expectation failed".to_owned(), "found:"),
             FailureKind::Timeout { within_us } => {
                 let within = SimTime(within_us);
@@ -125,8 +125,8 @@ impl fmt::Display for Failure {
             FailureKind::Impossible => ("cannot run this statement".to_owned(), "because"),
             FailureKind::Violation => ("safety violation".to_owned(), "found:"),
         };
-        writeln!(f, "line {}: {wrong}: {}", self.line, self.statement)?;
-        writeln!(f, "  {found} {}", self.found)?;
+        writeln!(f, "line {}: {headline}: {}", self.line, self.statement)?;
+        writeln!(f, "  {label} {}", self.found)?;
         write!(f, "  at {}:", self.time)?;
         for member in &self.state {
             write!(f, "\n    {member}")?;
@@ -150,17 +150,17 @@ impl Runner {
     pub fn new(script: Script) -> Runner {
         Runner {
             script,
-            at: 0,
-            stage: None,
-            names: Names::new(),
+            statement_index: 0,
+            statement_state: None,
+            names: NameBindings::new(),
             verdict: None,
         }
     }
 
     /// A runner at a later statement, by its place. `names` are those that the statements before it have given.
-    pub fn resume(script: Script, place: usize, names: Names) -> Runner {
+    pub fn resume(script: Script, statement_index: usize, names: NameBindings) -> Runner {
         Runner {
-            at: place,
+            statement_index,
             names,
             ..Runner::new(script)
         }
@@ -171,18 +171,18 @@ impl Runner {
     }
 
     /// The place of the statement that is played next or being played, from 0; at the end, the number of statements.
-    pub fn place(&self) -> usize {
-        self.at
+    pub fn statement_index(&self) -> usize {
+        self.statement_index
     }
 
     /// The members that the names of the script stand for so far.
-    pub fn names(&self) -> &Names {
+    pub fn names(&self) -> &NameBindings {
         &self.names
     }
 
     /// The statement that is played next or being played; `None` at the end.
     pub fn statement(&self) -> Option<&Statement> {
-        self.script.statements.get(self.at)
+        self.script.statements.get(self.statement_index)
     }
 
     /// Plays the whole script.
@@ -201,28 +201,28 @@ impl Runner {
             return Progress::Finished(verdict.clone());
         }
         if session.checker().is_violated()
-            && !self.script.speaks_of_safety()
-            && let Some(found) = violation(session.moment())
+            && !self.script.has_safety_predicate()
+            && let Some(found) = describe_first_violation(session.moment())
         {
             return self.fail(session, (FailureKind::Violation, found));
         }
-        let Some(statement) = self.script.statements.get(self.at) else {
+        let Some(statement) = self.script.statements.get(self.statement_index) else {
             return self.finish(Verdict::Passed);
         };
-        let Some(stage) = self.stage else {
+        let Some(state) = self.statement_state else {
             let line = statement.line;
-            self.stage = Some(first_stage(&statement.kind, session.now()));
+            self.statement_state = Some(initial_statement_state(&statement.kind, session.now()));
             return Progress::Began { line };
         };
-        match self.go_on(session, limit, stage) {
-            Ok(Step::Moved) => Progress::Moved,
-            Ok(Step::Paused) => Progress::Paused,
-            Ok(Step::Done) => {
-                self.at += 1;
-                self.stage = None;
+        match self.step_statement(session, limit, state) {
+            Ok(StepOutcome::Advanced) => Progress::Moved,
+            Ok(StepOutcome::TimeLimitReached) => Progress::Paused,
+            Ok(StepOutcome::StatementDone) => {
+                self.statement_index += 1;
+                self.statement_state = None;
                 Progress::Moved
             }
-            Err(failed) => self.fail(session, failed),
+            Err(error) => self.fail(session, error),
         }
     }
 
@@ -231,7 +231,7 @@ impl Runner {
         Progress::Finished(verdict)
     }
 
-    fn fail(&mut self, session: &Session, (kind, found): Failed) -> Progress {
+    fn fail(&mut self, session: &Session, (kind, found): StatementError) -> Progress {
         let last = self.script.statements.last();
         let (line, statement) = match self.statement().or(last) {
             Some(statement) => (statement.line, statement.text.clone()),
@@ -252,69 +252,80 @@ impl Runner {
     }
 
     /// Plays a step of the current statement.
-    fn go_on(
+    fn step_statement(
         &mut self,
         session: &mut Session,
         limit: SimTime,
-        stage: Stage,
-    ) -> Result<Step, Failed> {
-        let statement = &self.script.statements[self.at];
-        match (&statement.kind, stage) {
+        state: StatementState,
+    ) -> Result<StepOutcome, StatementError> {
+        let statement = &self.script.statements[self.statement_index];
+        match (&statement.kind, state) {
             (StatementKind::Let { name, target }, _) => {
-                let member = self.resolver(session).one(target).map_err(impossible)?;
+                let member = self
+                    .resolver(session)
+                    .resolve_target(target)
+                    .map_err(cannot_execute_error)?;
                 self.names.insert(name.clone(), member);
-                Ok(Step::Done)
+                Ok(StepOutcome::StatementDone)
             }
             (StatementKind::Start(start), _) => {
                 let started = Session::new(start.options.clone(), start.seed);
-                *session = started.map_err(|error| impossible(error.to_string()))?;
+                *session = started.map_err(|error| cannot_execute_error(error.to_string()))?;
                 self.names.clear();
-                Ok(Step::Done)
+                Ok(StepOutcome::StatementDone)
             }
             (StatementKind::Expect(condition), _) => {
-                let judge = self.judge(session);
-                match judge.holds(condition) {
-                    true => Ok(Step::Done),
-                    false => Err((FailureKind::Expectation, judge.found(condition))),
+                let evaluator = self.evaluator(session);
+                match evaluator.is_satisfied(condition) {
+                    true => Ok(StepOutcome::StatementDone),
+                    false => Err((
+                        FailureKind::Expectation,
+                        evaluator.describe_failures(condition),
+                    )),
                 }
             }
             (StatementKind::WaitUntil { condition, .. }, _)
-                if self.judge(session).holds(condition) =>
+                if self.evaluator(session).is_satisfied(condition) =>
             {
-                Ok(Step::Done)
+                Ok(StepOutcome::StatementDone)
             }
-            (kind, Stage::Until(end)) => match (kind, pass(session, end, limit)) {
-                (
-                    StatementKind::WaitUntil {
-                        condition,
-                        within_us,
-                    },
-                    Step::Done,
-                ) => {
-                    let within_us = *within_us;
-                    let found = self.judge(session).found(condition);
-                    Err((FailureKind::Timeout { within_us }, found))
+            (kind, StatementState::WaitingUntil(end)) => {
+                match (kind, step_simulation(session, end, limit)) {
+                    (
+                        StatementKind::WaitUntil {
+                            condition,
+                            within_us,
+                        },
+                        StepOutcome::StatementDone,
+                    ) => {
+                        let within_us = *within_us;
+                        let found = self.evaluator(session).describe_failures(condition);
+                        Err((FailureKind::Timeout { within_us }, found))
+                    }
+                    (_, step) => Ok(step),
                 }
-                (_, step) => Ok(step),
-            },
-            (_, Stage::Events(0)) => Ok(Step::Done),
-            (_, Stage::Events(_)) if session.world().next_time().is_none() => {
-                let found = "no more events are scheduled";
-                Err(impossible(found.to_owned()))
             }
-            (_, Stage::Events(left)) => {
-                let step = pass(session, SimTime(u64::MAX), limit);
-                if let Step::Moved = step {
-                    self.stage = Some(Stage::Events(left - 1));
+            (_, StatementState::EventsRemaining(0)) => Ok(StepOutcome::StatementDone),
+            (_, StatementState::EventsRemaining(_)) if session.world().next_time().is_none() => {
+                let found = "no more events are scheduled";
+                Err(cannot_execute_error(found.to_owned()))
+            }
+            (_, StatementState::EventsRemaining(left)) => {
+                let step = step_simulation(session, SimTime(u64::MAX), limit);
+                if let StepOutcome::Advanced = step {
+                    self.statement_state = Some(StatementState::EventsRemaining(left - 1));
                 }
                 Ok(step)
             }
-            (kind, Stage::Due) => {
-                for action in self.actions(session, kind).map_err(impossible)? {
-                    let refused = |error: ActionError| impossible(error.to_string());
-                    session.act(action).map_err(refused)?;
+            (kind, StatementState::Immediate) => {
+                for action in self
+                    .statement_actions(session, kind)
+                    .map_err(cannot_execute_error)?
+                {
+                    let to_error = |error: ActionError| cannot_execute_error(error.to_string());
+                    session.act(action).map_err(to_error)?;
                 }
-                Ok(Step::Done)
+                Ok(StepOutcome::StatementDone)
             }
         }
     }
@@ -326,15 +337,19 @@ impl Runner {
         }
     }
 
-    fn judge<'a>(&'a self, session: &'a Session) -> Judge<'a> {
-        Judge {
+    fn evaluator<'a>(&'a self, session: &'a Session) -> Evaluator<'a> {
+        Evaluator {
             resolver: self.resolver(session),
             moment: session.moment(),
         }
     }
 
     /// The actions of a statement. Its members are resolved now.
-    fn actions(&self, session: &Session, kind: &StatementKind) -> Result<Vec<Action>, Nobody> {
+    fn statement_actions(
+        &self,
+        session: &Session,
+        kind: &StatementKind,
+    ) -> Result<Vec<Action>, ResolveError> {
         let resolver = self.resolver(session);
         match kind {
             StatementKind::Request {
@@ -343,7 +358,7 @@ impl Runner {
                 client,
             } => Ok(vec![Action::Request {
                 client: *client,
-                member: resolver.one(via)?,
+                member: resolver.resolve_target(via)?,
                 request: request.clone(),
             }]),
             StatementKind::Membership {
@@ -351,39 +366,61 @@ impl Runner {
                 via,
                 client,
             } => {
-                let (job, typed) = membership(&resolver, change)?;
-                Ok(vec![ask(&resolver, *client, via, job, typed)?])
+                let (subcommand, command_line) = membership_subcommand(&resolver, change)?;
+                Ok(vec![client_command_action(
+                    &resolver,
+                    *client,
+                    via,
+                    subcommand,
+                    command_line,
+                )?])
             }
-            StatementKind::Maintenance { work, via, client } => {
-                let (job, typed) = maintenance(&resolver, work)?;
-                Ok(vec![ask(&resolver, *client, via, job, typed)?])
+            StatementKind::Maintenance {
+                work: operation,
+                via,
+                client,
+            } => {
+                let (subcommand, command_line) = maintenance_subcommand(&resolver, operation)?;
+                Ok(vec![client_command_action(
+                    &resolver,
+                    *client,
+                    via,
+                    subcommand,
+                    command_line,
+                )?])
             }
             StatementKind::Client(signal, client) => {
                 let (client, signal) = (*client, *signal);
                 Ok(vec![Action::Signal { client, signal }])
             }
-            StatementKind::Restore(members, from) => restore(&resolver, members, from),
-            StatementKind::Join(members) => resolver.each(members, MemberFault::Join),
-            StatementKind::Crash(members) => resolver.each(members, MemberFault::Crash),
-            StatementKind::Restart(members) => resolver.each(members, MemberFault::Restart),
-            StatementKind::Cut(groups) => Ok(vec![cut(&resolver, groups)?]),
+            StatementKind::Restore(members, from) => restore_actions(&resolver, members, from),
+            StatementKind::Join(members) => resolver.fault_actions(members, MemberFault::Join),
+            StatementKind::Crash(members) => resolver.fault_actions(members, MemberFault::Crash),
+            StatementKind::Restart(members) => {
+                resolver.fault_actions(members, MemberFault::Restart)
+            }
+            StatementKind::Cut(groups) => Ok(vec![partition_action(&resolver, groups)?]),
             &StatementKind::Shop { workers, pods } => Ok(vec![Action::OpenShop { workers, pods }]),
-            StatementKind::CrashWorkers(workers) => Ok(shop::crash(workers)),
-            StatementKind::RestartWorkers(workers) => Ok(shop::restart(workers)),
-            StatementKind::Kubectl(command, typed) => {
-                Ok(vec![shop::kubectl(session.world(), command, typed)])
+            StatementKind::CrashWorkers(workers) => Ok(kubernetes::crash_worker_actions(workers)),
+            StatementKind::RestartWorkers(workers) => {
+                Ok(kubernetes::restart_worker_actions(workers))
             }
+            StatementKind::Kubectl(command, command_line) => Ok(vec![kubernetes::kubectl_action(
+                session.world(),
+                command,
+                command_line,
+            )]),
             StatementKind::Heal => Ok(vec![Action::Heal]),
-            StatementKind::TimeOut(target) => {
-                Ok(vec![MemberFault::TimeOut.action(resolver.one(target)?)])
-            }
-            StatementKind::Fault(fault) => fault.actions(&resolver),
+            StatementKind::TimeOut(target) => Ok(vec![
+                MemberFault::TimeOut.action(resolver.resolve_target(target)?),
+            ]),
+            StatementKind::Fault(fault) => fault.to_actions(&resolver),
             StatementKind::Timed(kind, timing) => {
-                let actions = self.actions(session, kind)?;
+                let actions = self.statement_actions(session, kind)?;
                 let now = session.now();
                 Ok(actions
                     .into_iter()
-                    .map(|action| timing.of(action, now))
+                    .map(|action| timing.apply_to(action, now))
                     .collect())
             }
             StatementKind::Let { .. }
@@ -396,26 +433,28 @@ impl Runner {
     }
 }
 
-fn impossible(because: String) -> Failed {
-    (FailureKind::Impossible, because)
+fn cannot_execute_error(reason: String) -> StatementError {
+    (FailureKind::Impossible, reason)
 }
 
-fn first_stage(kind: &StatementKind, now: SimTime) -> Stage {
+fn initial_statement_state(kind: &StatementKind, now: SimTime) -> StatementState {
     match kind {
-        StatementKind::Wait(us) => Stage::Until(now.after(*us)),
-        StatementKind::WaitUntil { within_us, .. } => Stage::Until(now.after(*within_us)),
-        StatementKind::Step(events) => Stage::Events(*events),
-        _ => Stage::Due,
+        StatementKind::Wait(us) => StatementState::WaitingUntil(now.after(*us)),
+        StatementKind::WaitUntil { within_us, .. } => {
+            StatementState::WaitingUntil(now.after(*within_us))
+        }
+        StatementKind::Step(events) => StatementState::EventsRemaining(*events),
+        _ => StatementState::Immediate,
     }
 }
 
 /// The command with which a client asks for a change of the membership, and how it is typed.
-fn membership(
+fn membership_subcommand(
     resolver: &MemberResolver<'_>,
-    change: &Membership,
-) -> Result<(ClientSubcommand, String), Nobody> {
-    let (call, typed) = match change {
-        Membership::Add {
+    change: &MembershipChange,
+) -> Result<(ClientSubcommand, String), ResolveError> {
+    let (call, command_line) = match change {
+        MembershipChange::Add {
             member,
             learner,
             at,
@@ -426,31 +465,31 @@ fn membership(
             let call = Call::MemberAdd(NewMember { peer_urls, learner });
             (call, format!("member add infra{member}"))
         }
-        Membership::Remove(target) => {
-            let id = member_id(resolver.one(target)?);
+        MembershipChange::Remove(target) => {
+            let id = member_id(resolver.resolve_target(target)?);
             (Call::MemberRemove(id), format!("member remove {id:x}"))
         }
-        Membership::Promote(target) => {
-            let id = member_id(resolver.one(target)?);
+        MembershipChange::Promote(target) => {
+            let id = member_id(resolver.resolve_target(target)?);
             (Call::MemberPromote(id), format!("member promote {id:x}"))
         }
     };
-    Ok((ClientSubcommand::Call(call), typed))
+    Ok((ClientSubcommand::Call(call), command_line))
 }
 
 /// The same for maintenance.
-fn maintenance(
+fn maintenance_subcommand(
     resolver: &MemberResolver<'_>,
-    work: &Maintenance,
-) -> Result<(ClientSubcommand, String), Nobody> {
-    Ok(match work {
+    operation: &Maintenance,
+) -> Result<(ClientSubcommand, String), ResolveError> {
+    Ok(match operation {
         Maintenance::Compact(revision) => {
             let request = Request::Compaction(CompactionRequest {
                 revision: i64::try_from(*revision).unwrap_or(i64::MAX),
                 physical: false,
             });
-            let job = ClientSubcommand::Call(Call::Store(request));
-            (job, format!("etcdctl compact {revision}"))
+            let subcommand = ClientSubcommand::Call(Call::Store(request));
+            (subcommand, format!("etcdctl compact {revision}"))
         }
         Maintenance::Defrag => (
             ClientSubcommand::Each(Call::Defragment),
@@ -458,7 +497,7 @@ fn maintenance(
         ),
         Maintenance::Disarm => (ClientSubcommand::Disarm, "etcdctl alarm disarm".to_owned()),
         Maintenance::MoveLeader(target) => {
-            let id = member_id(resolver.one(target)?);
+            let id = member_id(resolver.resolve_target(target)?);
             (
                 ClientSubcommand::MoveLeader(id),
                 format!("etcdctl move-leader {id:x}"),
@@ -468,74 +507,80 @@ fn maintenance(
 }
 
 /// A client runs a command that talks to a member.
-fn ask(
+fn client_command_action(
     resolver: &MemberResolver<'_>,
     client: ClientId,
     via: &Target,
-    job: ClientSubcommand,
-    typed: String,
-) -> Result<Action, Nobody> {
-    let asked = resolver.world.member(resolver.one(via)?);
+    subcommand: ClientSubcommand,
+    command_line: String,
+) -> Result<Action, ResolveError> {
+    let via_member = resolver.world.member(resolver.resolve_target(via)?);
     // A client that asks has the right certificates, if it needs any.
-    let endpoints = asked.map(|member| match member.client_url() {
+    let endpoints = via_member.map(|member| match member.client_url() {
         url if url.starts_with("https") => with_tls_prefix(url, Security::Trusted),
         url => url.to_owned(),
     });
-    let program = Program::new(endpoints.into_iter().collect(), job);
+    let program = Program::new(endpoints.into_iter().collect(), subcommand);
     Ok(Action::Run {
         client,
         program: Box::new(program),
-        typed,
+        typed: command_line,
     })
 }
 
 /// Creates the data directories of a new cluster from the copy that was kept of a member's data.
-fn restore(
+fn restore_actions(
     resolver: &MemberResolver<'_>,
     members: &Members,
     from: &Target,
-) -> Result<Vec<Action>, Nobody> {
-    let from = resolver.one(from)?;
-    let kept = backup_data_dir(from);
+) -> Result<Vec<Action>, ResolveError> {
+    let from = resolver.resolve_target(from)?;
+    let saved_dir = backup_data_dir(from);
     let directories = resolver.world.data_dirs();
-    let kept = directories.iter().find(|(name, ..)| *name == kept);
-    let (_, _, data) = kept
+    let saved_dir = directories.iter().find(|(name, ..)| *name == saved_dir);
+    let (_, _, data) = saved_dir
         .ok_or_else(|| format!("there is no disk image of infra{from}; create one with `keep`"))?;
     let snapshot = data.store(resolver.world.options()).save();
-    let all = resolver.world.members().map(|member| {
+    let peers = resolver.world.members().map(|member| {
         let id = member.id();
         format!("{}={}", default_name(id), default_peer_url(id))
     });
-    let initial_cluster = all.collect::<Vec<_>>().join(",");
-    let made = resolver.members(members)?.into_iter().map(|member| {
-        let name = default_name(member);
-        let change = DataChange::Restore(Restore {
-            directory: default_data_dir(&name),
-            snapshot: snapshot.clone(),
-            name,
-            initial_cluster: initial_cluster.clone(),
-            token: "restored".to_owned(),
-            bump_revision: 0,
+    let initial_cluster = peers.collect::<Vec<_>>().join(",");
+    let actions = resolver
+        .resolve_members(members)?
+        .into_iter()
+        .map(|member| {
+            let name = default_name(member);
+            let change = DataChange::Restore(Restore {
+                directory: default_data_dir(&name),
+                snapshot: snapshot.clone(),
+                name,
+                initial_cluster: initial_cluster.clone(),
+                token: "restored".to_owned(),
+                bump_revision: 0,
+            });
+            Action::Data {
+                change: Box::new(change),
+            }
         });
-        Action::Data {
-            change: Box::new(change),
-        }
-    });
-    Ok(made.collect())
+    Ok(actions.collect())
 }
 
 /// The groups of a cut, with `others` spelled out.
-fn cut(resolver: &MemberResolver<'_>, groups: &[Option<Members>]) -> Result<Action, Nobody> {
+fn partition_action(
+    resolver: &MemberResolver<'_>,
+    groups: &[Option<Members>],
+) -> Result<Action, ResolveError> {
     let mut sides = Vec::new();
     for group in groups {
         sides.push(match group {
-            Some(members) => resolver.members(members)?,
+            Some(members) => resolver.resolve_members(members)?,
             None => Vec::new(),
         });
     }
     let named: Vec<NodeId> = sides.iter().flatten().copied().collect();
     if let Some(others) = groups.iter().position(Option::is_none) {
-        sides[others] = resolver.group(Group::All)?;
+        sides[others] = resolver.resolve_group(Group::All)?;
         sides[others].retain(|id| !named.contains(id));
         if sides[others].is_empty() {
             return Err("`others` is empty: every member is already listed".to_owned());
@@ -546,20 +591,20 @@ fn cut(resolver: &MemberResolver<'_>, groups: &[Option<Members>]) -> Result<Acti
 
 /// Lets the next event happen if it is due until `end`, and moves the clock there otherwise; but
 /// never past `limit`.
-fn pass(session: &mut Session, end: SimTime, limit: SimTime) -> Step {
+fn step_simulation(session: &mut Session, end: SimTime, limit: SimTime) -> StepOutcome {
     let bound = end.min(limit);
     let next = session.world().next_time();
     if next.is_some_and(|next| next <= bound) {
         session.step();
-        return Step::Moved;
+        return StepOutcome::Advanced;
     }
     // Without an event there is no reason to go to the end of time.
     if bound < SimTime(u64::MAX) {
         session.advance(bound.since(session.now()));
     }
     if end <= limit {
-        Step::Done
+        StepOutcome::StatementDone
     } else {
-        Step::Paused
+        StepOutcome::TimeLimitReached
     }
 }

@@ -66,13 +66,13 @@ impl Scenario {
 }
 
 /// A file of a scenario.
-macro_rules! file {
+macro_rules! include_scenario_file {
     ($name:literal, $ending:literal) => {
         include_str!(concat!("scenarios/", $name, $ending))
     };
 }
 
-macro_rules! scenarios {
+macro_rules! define_scenarios {
     ($($theme:ident { $($name:literal, $title:literal, $text:literal, $words:literal;)* })*) => {
         /// All scenarios, by theme, and in the order in which a course would show them.
         pub const SCENARIOS: &[Scenario] = &[$($(Scenario {
@@ -81,13 +81,13 @@ macro_rules! scenarios {
             title: key!($title),
             text: key!($text),
             words: key!($words),
-            script: file!($name, ".quorum"),
-            played: file!($name, ".played"),
+            script: include_scenario_file!($name, ".quorum"),
+            played: include_scenario_file!($name, ".played"),
         },)*)*];
     };
 }
 
-scenarios! {
+define_scenarios! {
     Elections {
         "first-election", "scenario.first-election.title", "scenario.first-election.text", "scenario.first-election.words";
         "leader-crash", "scenario.leader-crash.title", "scenario.leader-crash.text", "scenario.leader-crash.words";
@@ -132,21 +132,21 @@ mod tests {
     use crate::{Runner, Script, Verdict};
 
     #[test]
-    fn every_scenario_runs_to_its_end_with_its_expectations_true() {
-        let mut wrong = Vec::new();
+    fn all_scenarios_pass() {
+        let mut failures = Vec::new();
         for scenario in SCENARIOS {
             match Script::parse(scenario.script) {
-                Err(errors) => wrong.push(format!("{}: {errors}", scenario.name)),
+                Err(errors) => failures.push(format!("{}: {errors}", scenario.name)),
                 Ok(script) => {
                     let runner = Runner::new(script);
                     let mut session = runner.script().session(None).expect("valid options");
                     let verdict = { runner }.run(&mut session);
                     if !matches!(verdict, Verdict::Passed) {
-                        wrong.push(format!("{}: {verdict:?}", scenario.name));
+                        failures.push(format!("{}: {verdict:?}", scenario.name));
                     }
                 }
             }
         }
-        assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+        assert!(failures.is_empty(), "{}", failures.join("\n"));
     }
 }

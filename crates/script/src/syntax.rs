@@ -1,9 +1,9 @@
 //! The content of a script, as typed values. Whatever can be checked without running it has been checked: member names
 //! exist, keys and values keep etcd's limits, options fit together.
 
+use super::comparison::NumericPredicate;
 use super::faults::{Fault, Timing};
-use super::members::{Members, Target, Who};
-use super::number::Number;
+use super::members::{MemberSelection, Members, Target};
 use bytes::Bytes;
 use quorum_cluster::kubernetes::Kubectl;
 use quorum_cluster::{ClientId, Signal, WorldOptions};
@@ -20,13 +20,13 @@ pub struct Script {
 
 impl Script {
     /// Whether the script itself tests for `safe`. If it does, a violated safety property alone does not fail it.
-    pub(super) fn speaks_of_safety(&self) -> bool {
+    pub(super) fn has_safety_predicate(&self) -> bool {
         self.statements
             .iter()
             .any(|statement| match &statement.kind {
                 StatementKind::Expect(condition) | StatementKind::WaitUntil { condition, .. } => {
-                    let mut tests = condition.tests.iter();
-                    tests.any(|(_, test)| *test == Test::Safe)
+                    let mut predicates = condition.tests.iter();
+                    predicates.any(|(_, predicate)| *predicate == Predicate::Safe)
                 }
                 _ => false,
             })
@@ -67,7 +67,7 @@ pub enum StatementKind {
     },
     /// `add`, `remove`, `promote`: a client asks for a change of the membership.
     Membership {
-        change: Membership,
+        change: MembershipChange,
         /// The member that is asked.
         via: Target,
         client: ClientId,
@@ -144,7 +144,7 @@ pub enum Maintenance {
 
 /// A change of the membership.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Membership {
+pub enum MembershipChange {
     /// `add`
     Add {
         /// The number that the new member will have.
@@ -166,31 +166,31 @@ pub struct Condition {
     /// As it was written.
     pub text: String,
     /// The tests, and whether `not` stands before each of them.
-    pub tests: Vec<(bool, Test)>,
+    pub tests: Vec<(bool, Predicate)>,
 }
 
 /// A single test.
 ///
 /// Later versions may add variants, so match it with a `_` arm.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Test {
+pub enum Predicate {
     /// `leader`: a running member leads, and a majority of the voters, itself included, know it as the leader of its
     /// term and are not cut off from it.
     LeaderKnown,
     /// `leader is infra2`: both are the same member.
     Same(Target, Target),
     /// Whether something is true of these members.
-    Members(Who, Trait),
+    Members(MemberSelection, MemberPredicate),
     /// `term >= 2` without `at`: the highest number that any member has.
-    Highest(Number),
+    Highest(NumericPredicate),
     /// `logs equal`, `stores equal`
-    Equal(Equality, Members),
+    Equal(ComparedState, Members),
     /// `safe`: the checkers have found no violated safety property so far.
     Safe,
     /// `answer of client A …`: the client's latest request.
-    Answer(ClientId, Answer),
+    Answer(ClientId, ExpectedResponse),
     /// `answer of any …`: the latest request of at least one client.
-    AnyAnswer(Answer),
+    AnyAnswer(ExpectedResponse),
     /// `answer of client A was stale`: it was the answer to a read, and a newer write had been acknowledged before the
     /// client asked. Without a client, the latest answer of any client.
     Stale(Option<ClientId>),
@@ -201,13 +201,13 @@ pub enum Test {
     /// `somebody can write`: a write that is sent now would be confirmed, although no fault ended.
     CanWrite,
     /// Whether something is true of the shop.
-    Shop(ShopTest),
+    Shop(KubernetesPredicate),
 }
 
 /// Something that can be true of a shop. Numbers are exact.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
-pub enum ShopTest {
+pub enum KubernetesPredicate {
     /// `6 pods run`: they really do, whatever etcd says.
     PodsRun(usize),
     /// `6 customers are served`
@@ -224,15 +224,15 @@ pub enum ShopTest {
 ///
 /// Later versions may add variants, so match it with a `_` arm.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Trait {
+pub enum MemberPredicate {
     /// `leads`, `is crashed`, …
-    Role(RoleWord),
+    Role(ExpectedRole),
     /// `follows infra2`, or just `follows`: it is a follower and knows its leader.
     Follows(Option<Target>),
     /// `reaches infra2`: messages to all of these would arrive now.
     Reaches(Members),
     /// `commit >= 3`
-    Number(Number),
+    Number(NumericPredicate),
     /// `value name = joe`: its store has this value under the key; with `None`, no value.
     Value(Bytes, Option<Bytes>),
     /// `entry 4 of term 2 is committed`
@@ -246,7 +246,7 @@ pub enum Trait {
 
 /// The state of a member as it sees itself.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum RoleWord {
+pub enum ExpectedRole {
     Leader,
     Follower,
     /// Asks for votes.
@@ -275,7 +275,7 @@ pub enum EntryState {
 
 /// What is compared between members.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Equality {
+pub enum ComparedState {
     /// Their logs, entry by entry.
     Logs,
     /// Their stores, with all revisions. A crashed member has none.
@@ -284,7 +284,7 @@ pub enum Equality {
 
 /// The answer to a client's request.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Answer {
+pub enum ExpectedResponse {
     /// Any answer, even an error.
     Given,
     /// No answer yet.

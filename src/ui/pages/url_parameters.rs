@@ -1,7 +1,7 @@
 //! What the parameters of the page's address ask for, beside the run or the lesson: `docs/embedding.md` lists them.
 //! Parameters that cannot be read are reported, and the others work.
 
-use crate::script::nearest;
+use crate::script::closest_match;
 use crate::sim::SimTime;
 use crate::ui::run::{Allowed, Permission, Speed, ViewId};
 use crate::words::{Language, key, tell};
@@ -101,7 +101,7 @@ impl UrlParameters {
             }
             known if NAMES.contains(&known) || is_of_others(known) => {}
             other => {
-                let meant = nearest(other, NAMES).map(str::to_owned);
+                let meant = closest_match(other, NAMES).map(str::to_owned);
                 return Err(meant.unwrap_or_else(|| NAMES.join(", ")));
             }
         }

@@ -17,7 +17,7 @@ pub(super) fn decided(
 ) -> Vec<Flaw> {
     session.seek_position(place.from);
     let asked = session.trace().len();
-    let Some(member) = decision.member.who(session.world(), &place.names) else {
+    let Some(member) = decision.member.resolve(session.world(), &place.names) else {
         return vec![Flaw::of(step, "`as` matches no member")];
     };
     let mut flaws = Vec::new();

@@ -6,7 +6,7 @@ use super::{BAR, Parser};
 use crate::lesson::{Choice, Goal, NearMiss, Puzzle, Question, Task};
 use crate::markdown::{Fence, sections};
 use crate::text::{Block, Span, Text};
-use quorum_script::nearest;
+use quorum_script::closest_match;
 use std::ops::Range;
 
 /// What begins the lines of a task. Only a puzzle has the last two.
@@ -117,7 +117,8 @@ impl Parser<'_> {
                     }
                 }
                 "still" => {
-                    still_until = self.piece(rest_bytes, rest, |words| words.until());
+                    still_until =
+                        self.piece(rest_bytes, rest, |words| words.parse_until_condition());
                 }
                 _ => {
                     let (words, expected) = match fence.counts_moves {
@@ -127,7 +128,7 @@ impl Parser<'_> {
                         ),
                         false => (&WORDS[..4], "`show`, `still`, `goal` or `hint`"),
                     };
-                    let near = nearest(word, words.iter().copied());
+                    let near = closest_match(word, words.iter().copied());
                     let help = match near {
                         _ if WORDS.contains(&word) => {
                             Some("this is allowed only in a `puzzle`".to_owned())

@@ -1,7 +1,7 @@
 //! The top of a lesson file: its title, how long it takes, what learners know at its end.
 
 use super::Parser;
-use quorum_script::nearest;
+use quorum_script::closest_match;
 
 #[derive(Default)]
 pub(crate) struct Front {
@@ -42,7 +42,7 @@ impl Parser<'_> {
             let (name, value) = line.split_once(':').unwrap_or((line, ""));
             let (name, value) = (name.trim(), unquoted(value.trim()));
             if !FIELDS.contains(&name) {
-                let near = nearest(name, FIELDS);
+                let near = closest_match(name, FIELDS);
                 let help =
                     near.map_or(EXAMPLE.to_owned(), |near| format!("did you mean `{near}`?"));
                 self.wrong(

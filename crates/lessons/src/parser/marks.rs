@@ -6,7 +6,7 @@ use crate::mark::{Mark, Part};
 use crate::markdown::{Fence, Heading, Section, sections};
 use crate::text::{Block, Link, Text};
 use quorum_raft::Index;
-use quorum_script::{ScriptError, Words, nearest};
+use quorum_script::{FragmentParser, ScriptError, closest_match};
 use std::ops::Range;
 
 /// How many things can have a halo at the same time.
@@ -29,7 +29,7 @@ const OF_SHOP: [(&str, Part); 3] = [
     ("controllers", Part::Controllers),
 ];
 
-type Rule = fn(&mut Words<'_>) -> Result<Mark, ScriptError>;
+type Rule = fn(&mut FragmentParser<'_>) -> Result<Mark, ScriptError>;
 
 /// The words for things other than members and parts of the page, with what reads the rest.
 const THINGS: [(&str, Rule); 3] = [
@@ -43,11 +43,11 @@ const THINGS: [(&str, Rule); 3] = [
 ];
 
 /// `PART`, `WORKER`, `messages`, `entry NUMBER`, `link MEMBER MEMBER` or `MEMBERS`
-fn mark(words: &mut Words<'_>) -> Result<Mark, ScriptError> {
+fn mark(words: &mut FragmentParser<'_>) -> Result<Mark, ScriptError> {
     if let Some(part) = words.one_of(&PARTS) {
         return Ok(Mark::Part(part));
     }
-    if words.has_shop()
+    if words.has_kubernetes_demo()
         && let Some(part) = words.one_of(&OF_SHOP)
     {
         return Ok(Mark::Part(part));
@@ -62,7 +62,7 @@ fn mark(words: &mut Words<'_>) -> Result<Mark, ScriptError> {
         // The next word is the one that was not understood.
         let things = THINGS.map(|(word, _)| word);
         let others = PARTS.map(|(word, _)| word).into_iter().chain(things);
-        match words.peek().and_then(|word| nearest(word, others)) {
+        match words.peek().and_then(|word| closest_match(word, others)) {
             Some(near) => error.with_help(format!("did you mean `{near}`?")),
             None => error,
         }
@@ -71,8 +71,8 @@ fn mark(words: &mut Words<'_>) -> Result<Mark, ScriptError> {
 }
 
 /// Reads the name of a part of the page.
-pub(super) fn part(words: &mut Words<'_>) -> Result<Part, ScriptError> {
-    words.one_of(&PARTS).ok_or_else(|| words.unexpected())
+pub(super) fn part(words: &mut FragmentParser<'_>) -> Result<Part, ScriptError> {
+    words.one_of(&PARTS).ok_or_else(|| words.unexpected_token())
 }
 
 impl Parser<'_> {
@@ -81,13 +81,13 @@ impl Parser<'_> {
         &mut self,
         bytes: Range<usize>,
         text: &str,
-        rule: impl FnOnce(&mut Words<'_>) -> Result<T, ScriptError>,
+        rule: impl FnOnce(&mut FragmentParser<'_>) -> Result<T, ScriptError>,
     ) -> Option<T> {
         let place = self.source.place(bytes);
         let line = self.source.line(place.line);
         let read = self
             .script
-            .piece((place.line, place.column), line, text, rule);
+            .parse_fragment((place.line, place.column), line, text, rule);
         self.keep(read)
     }
 
@@ -95,7 +95,7 @@ impl Parser<'_> {
     pub(super) fn list<T>(
         &mut self,
         bytes: Range<usize>,
-        rule: fn(&mut Words<'_>) -> Result<T, ScriptError>,
+        rule: fn(&mut FragmentParser<'_>) -> Result<T, ScriptError>,
     ) -> Vec<T> {
         let mut start = bytes.start;
         let mut read = Vec::new();

@@ -1,24 +1,27 @@
 //! Conditions: what `wait until` waits for and `expect` demands.
 
+use super::super::comparison::{Comparison, MemberMetric, NumericPredicate};
 use super::super::members::{Members, MembersItem};
-use super::super::number::{Comparison, Number, Quantity};
-use super::super::syntax::{Answer, Condition, EntryState, Equality, RoleWord, Test, Trait};
-use super::cursor::{Cursor, Parsed};
-use super::members::{begins_who, members, target, who};
-use super::{Context, bytes, checked, client, shop};
+use super::super::syntax::{
+    ComparedState, Condition, EntryState, ExpectedResponse, ExpectedRole, MemberPredicate,
+    Predicate,
+};
+use super::cursor::{Cursor, ParseResult};
+use super::members::{can_start_selection, parse_members, parse_selection, parse_target};
+use super::{ParseContext, kubernetes, parse_bytes, parse_client, validate_request};
 use quorum_cluster::ClientId;
 use quorum_kv::Request;
 use quorum_raft::{Index, Term};
 
-const ROLES: [(&str, RoleWord); 5] = [
-    ("crashed", RoleWord::Crashed),
-    ("running", RoleWord::Running),
-    ("follower", RoleWord::Follower),
-    ("candidate", RoleWord::Candidate),
-    ("pre-candidate", RoleWord::PreCandidate),
+const ROLE_KEYWORDS: [(&str, ExpectedRole); 5] = [
+    ("crashed", ExpectedRole::Crashed),
+    ("running", ExpectedRole::Running),
+    ("follower", ExpectedRole::Follower),
+    ("candidate", ExpectedRole::Candidate),
+    ("pre-candidate", ExpectedRole::PreCandidate),
 ];
 
-const STATES: [(&str, EntryState); 5] = [
+const ENTRY_STATE_KEYWORDS: [(&str, EntryState); 5] = [
     ("stored", EntryState::Stored),
     ("synced", EntryState::Synced),
     ("committed", EntryState::Committed),
@@ -27,254 +30,311 @@ const STATES: [(&str, EntryState); 5] = [
 ];
 
 /// `[not] TEST { and [not] TEST }`
-pub(super) fn condition(cursor: &mut Cursor<'_>, known: &Context) -> Parsed<Condition> {
-    let start = cursor.position();
-    let mut tests = Vec::new();
+pub(super) fn parse_condition(
+    cursor: &mut Cursor<'_>,
+    context: &ParseContext,
+) -> ParseResult<Condition> {
+    let start = cursor.token_index();
+    let mut predicates = Vec::new();
     loop {
-        let negated = cursor.keyword("not");
-        let (inverted, test) = test(cursor, known)?;
-        tests.push((negated != inverted, test));
-        if !cursor.keyword("and") {
+        let negated = cursor.eat_keyword("not");
+        let (inverted, predicate) = parse_predicate(cursor, context)?;
+        predicates.push((negated != inverted, predicate));
+        if !cursor.eat_keyword("and") {
             break;
         }
     }
     Ok(Condition {
         text: cursor.text_since(start),
-        tests,
+        tests: predicates,
     })
 }
 
 /// A test, and whether it has to fail.
-fn test(cursor: &mut Cursor<'_>, known: &Context) -> Parsed<(bool, Test)> {
-    if cursor.keyword("no") {
-        return no(cursor, known);
+fn parse_predicate(
+    cursor: &mut Cursor<'_>,
+    context: &ParseContext,
+) -> ParseResult<(bool, Predicate)> {
+    if cursor.eat_keyword("no") {
+        return parse_absence_predicate(cursor, context);
     }
-    if let Some(test) = shop::test(cursor, known)? {
-        return Ok(test);
+    if let Some(predicate) = kubernetes::maybe_parse_predicate(cursor, context)? {
+        return Ok(predicate);
     }
     if cursor.peek_second_word() == Some("can")
-        && let Some(nobody) = cursor.one_of(&[("somebody", false), ("nobody", true)])
+        && let Some(nobody) = cursor.eat_one_of(&[("somebody", false), ("nobody", true)])
     {
-        cursor.need("can")?;
-        cursor.need("write")?;
-        return Ok((nobody, Test::CanWrite));
+        cursor.expect_keyword("can")?;
+        cursor.expect_keyword("write")?;
+        return Ok((nobody, Predicate::CanWrite));
     }
-    if let Some(quantity) = cursor.one_of(&Quantity::WORDS) {
-        return Ok((false, number(cursor, known, quantity)?));
+    if let Some(metric) = cursor.eat_one_of(&MemberMetric::KEYWORDS) {
+        return Ok((false, parse_numeric_predicate(cursor, context, metric)?));
     }
     let words = ["safe", "value", "entry", "log", "logs", "stores", "answer"];
-    let test = match words.into_iter().find(|word| cursor.keyword(word)) {
-        Some("safe") => Test::Safe,
-        Some("value") => value(cursor, known)?,
-        Some("entry") => entry(cursor, known)?,
-        Some("log") => log(cursor, known)?,
-        Some("logs") => equal(cursor, known, Equality::Logs)?,
-        Some("stores") => equal(cursor, known, Equality::Stores)?,
-        Some(_) => answer(cursor, known)?,
-        None => about_members(cursor, known)?,
+    let predicate = match words.into_iter().find(|word| cursor.eat_keyword(word)) {
+        Some("safe") => Predicate::Safe,
+        Some("value") => parse_value_predicate(cursor, context)?,
+        Some("entry") => parse_entry_predicate(cursor, context)?,
+        Some("log") => parse_log_predicate(cursor, context)?,
+        Some("logs") => parse_equality_predicate(cursor, context, ComparedState::Logs)?,
+        Some("stores") => parse_equality_predicate(cursor, context, ComparedState::Stores)?,
+        Some(_) => parse_response_predicate(cursor, context)?,
+        None => parse_member_predicate(cursor, context)?,
     };
-    Ok((false, test))
+    Ok((false, predicate))
 }
 
 /// `no leader`, `no value KEY at WHO`
-fn no(cursor: &mut Cursor<'_>, known: &Context) -> Parsed<(bool, Test)> {
-    if cursor.keyword("leader") {
-        return Ok((true, Test::LeaderKnown));
+fn parse_absence_predicate(
+    cursor: &mut Cursor<'_>,
+    context: &ParseContext,
+) -> ParseResult<(bool, Predicate)> {
+    if cursor.eat_keyword("leader") {
+        return Ok((true, Predicate::LeaderKnown));
     }
-    cursor.need("value")?;
-    let key = key(cursor)?;
-    Ok((false, at(cursor, known, Trait::Value(key, None))?))
+    cursor.expect_keyword("value")?;
+    let key = parse_key(cursor)?;
+    Ok((
+        false,
+        parse_at_members(cursor, context, MemberPredicate::Value(key, None))?,
+    ))
 }
 
-fn key(cursor: &mut Cursor<'_>) -> Parsed<bytes::Bytes> {
-    let start = cursor.position();
-    let key = bytes(cursor, "a key")?;
+fn parse_key(cursor: &mut Cursor<'_>) -> ParseResult<bytes::Bytes> {
+    let start = cursor.token_index();
+    let key = parse_bytes(cursor, "a key")?;
     let request = Request::delete(key.clone());
-    checked(cursor, start, &request)?;
+    validate_request(cursor, start, &request)?;
     Ok(key)
 }
 
 /// `at WHO`, which completes a test of members
-fn at(cursor: &mut Cursor<'_>, known: &Context, what: Trait) -> Parsed<Test> {
-    cursor.need("at")?;
-    Ok(Test::Members(who(cursor, known)?, what))
+fn parse_at_members(
+    cursor: &mut Cursor<'_>,
+    context: &ParseContext,
+    predicate: MemberPredicate,
+) -> ParseResult<Predicate> {
+    cursor.expect_keyword("at")?;
+    Ok(Predicate::Members(
+        parse_selection(cursor, context)?,
+        predicate,
+    ))
 }
 
 /// `QUANTITY [COMPARISON] NUMBER [at WHO]`
-fn number(cursor: &mut Cursor<'_>, known: &Context, quantity: Quantity) -> Parsed<Test> {
-    let comparison = cursor.comparison().unwrap_or(Comparison::Equal);
-    let number = Number {
-        quantity,
+fn parse_numeric_predicate(
+    cursor: &mut Cursor<'_>,
+    context: &ParseContext,
+    metric: MemberMetric,
+) -> ParseResult<Predicate> {
+    let comparison = cursor.eat_comparison().unwrap_or(Comparison::Equal);
+    let number = NumericPredicate {
+        quantity: metric,
         comparison,
-        number: cursor.number("a number", 0, u64::MAX)?,
+        number: cursor.expect_number("a number", 0, u64::MAX)?,
     };
-    let who = cursor.after("at", |cursor| who(cursor, known))?;
-    Ok(match who {
-        Some(who) => Test::Members(who, Trait::Number(number)),
-        None => Test::Highest(number),
+    let selection = cursor.parse_after_keyword("at", |cursor| parse_selection(cursor, context))?;
+    Ok(match selection {
+        Some(selection) => Predicate::Members(selection, MemberPredicate::Number(number)),
+        None => Predicate::Highest(number),
     })
 }
 
 /// `value KEY = VALUE at WHO`
-fn value(cursor: &mut Cursor<'_>, known: &Context) -> Parsed<Test> {
-    let key = key(cursor)?;
-    match cursor.comparison() {
+fn parse_value_predicate(
+    cursor: &mut Cursor<'_>,
+    context: &ParseContext,
+) -> ParseResult<Predicate> {
+    let key = parse_key(cursor)?;
+    match cursor.eat_comparison() {
         Some(Comparison::Equal) => {}
         Some(_) => {
             let error = cursor.error_here("values can only be compared with `=`");
             return Err(error.with_help("write: not value KEY = VALUE at …"));
         }
-        None => return Err(cursor.unexpected()),
+        None => return Err(cursor.unexpected_token()),
     }
-    let value = bytes(cursor, "a value")?;
-    at(cursor, known, Trait::Value(key, Some(value)))
+    let value = parse_bytes(cursor, "a value")?;
+    parse_at_members(cursor, context, MemberPredicate::Value(key, Some(value)))
 }
 
 /// `entry INDEX [of term TERM] is STATE at WHO`
-fn entry(cursor: &mut Cursor<'_>, known: &Context) -> Parsed<Test> {
-    let index = Index(cursor.number("the index", 1, u64::MAX)?);
-    let term = cursor.after("of", |cursor| {
-        cursor.need("term")?;
-        Ok(Term(cursor.number("the term", 1, u64::MAX)?))
+fn parse_entry_predicate(
+    cursor: &mut Cursor<'_>,
+    context: &ParseContext,
+) -> ParseResult<Predicate> {
+    let index = Index(cursor.expect_number("the index", 1, u64::MAX)?);
+    let term = cursor.parse_after_keyword("of", |cursor| {
+        cursor.expect_keyword("term")?;
+        Ok(Term(cursor.expect_number("the term", 1, u64::MAX)?))
     })?;
-    cursor.need("is")?;
-    let state = cursor.one_of(&STATES).ok_or_else(|| cursor.unexpected())?;
-    at(cursor, known, Trait::Entry(index, term, state))
+    cursor.expect_keyword("is")?;
+    let state = cursor
+        .eat_one_of(&ENTRY_STATE_KEYWORDS)
+        .ok_or_else(|| cursor.unexpected_token())?;
+    parse_at_members(cursor, context, MemberPredicate::Entry(index, term, state))
 }
 
 /// `log has put KEY VALUE at WHO`, `log has delete KEY at WHO`, `log has lost write at WHO`
-fn log(cursor: &mut Cursor<'_>, known: &Context) -> Parsed<Test> {
-    cursor.need("has")?;
-    if cursor.keyword("lost") {
-        cursor.need("write")?;
-        return at(cursor, known, Trait::LostWrite);
+fn parse_log_predicate(cursor: &mut Cursor<'_>, context: &ParseContext) -> ParseResult<Predicate> {
+    cursor.expect_keyword("has")?;
+    if cursor.eat_keyword("lost") {
+        cursor.expect_keyword("write")?;
+        return parse_at_members(cursor, context, MemberPredicate::LostWrite);
     }
-    let request = write(cursor)?;
-    at(cursor, known, Trait::LogHas(request))
+    let request = parse_write_request(cursor)?;
+    parse_at_members(cursor, context, MemberPredicate::LogHas(request))
 }
 
 /// `put KEY VALUE`, `delete KEY`
-fn write(cursor: &mut Cursor<'_>) -> Parsed<Request> {
-    if cursor.keyword("put") {
-        let key = key(cursor)?;
-        let value = bytes(cursor, "a value")?;
+fn parse_write_request(cursor: &mut Cursor<'_>) -> ParseResult<Request> {
+    if cursor.eat_keyword("put") {
+        let key = parse_key(cursor)?;
+        let value = parse_bytes(cursor, "a value")?;
         return Ok(Request::put(key, value));
     }
-    cursor.need("delete")?;
-    Ok(Request::delete(key(cursor)?))
+    cursor.expect_keyword("delete")?;
+    Ok(Request::delete(parse_key(cursor)?))
 }
 
 /// `logs equal [at MEMBERS]`, `stores equal [at MEMBERS]`
-fn equal(cursor: &mut Cursor<'_>, known: &Context, what: Equality) -> Parsed<Test> {
-    cursor.need("equal")?;
-    let members = cursor.after("at", |cursor| members(cursor, known))?;
-    Ok(Test::Equal(what, members.unwrap_or_else(Members::all)))
+fn parse_equality_predicate(
+    cursor: &mut Cursor<'_>,
+    context: &ParseContext,
+    compared: ComparedState,
+) -> ParseResult<Predicate> {
+    cursor.expect_keyword("equal")?;
+    let members = cursor.parse_after_keyword("at", |cursor| parse_members(cursor, context))?;
+    Ok(Predicate::Equal(
+        compared,
+        members.unwrap_or_else(Members::all),
+    ))
 }
 
 /// `answer [of CLIENT | of kubectl | of any]`, and then nothing, `is OK`, `is pending`, `is nothing`, `is TEXT`, `fails [with TEXT]`,
 /// `was stale` or `lacks own write`;
 /// `answer to put KEY VALUE is pending`
-fn answer(cursor: &mut Cursor<'_>, known: &Context) -> Parsed<Test> {
-    if cursor.keyword("to") {
-        let request = write(cursor)?;
-        cursor.need("is")?;
-        cursor.need("pending")?;
-        return Ok(Test::Awaited(request));
+fn parse_response_predicate(
+    cursor: &mut Cursor<'_>,
+    context: &ParseContext,
+) -> ParseResult<Predicate> {
+    if cursor.eat_keyword("to") {
+        let request = parse_write_request(cursor)?;
+        cursor.expect_keyword("is")?;
+        cursor.expect_keyword("pending")?;
+        return Ok(Predicate::Awaited(request));
     }
     let of_any = cursor.peek_word() == Some("of") && cursor.peek_second_word() == Some("any");
     let client = if of_any {
         cursor.advance();
         cursor.advance();
         None
-    } else if cursor.keyword("of") {
-        match known.workers.is_some() && cursor.keyword("kubectl") {
+    } else if cursor.eat_keyword("of") {
+        match context.worker_count.is_some() && cursor.eat_keyword("kubectl") {
             true => Some(ClientId::KUBECTL),
-            false => Some(client(cursor)?),
+            false => Some(parse_client(cursor)?),
         }
     } else {
-        Some(known.asker)
+        Some(context.default_client)
     };
-    if cursor.keyword("lacks") {
-        cursor.need("own")?;
-        cursor.need("write")?;
-        return Ok(Test::LacksOwnWrite(client));
+    if cursor.eat_keyword("lacks") {
+        cursor.expect_keyword("own")?;
+        cursor.expect_keyword("write")?;
+        return Ok(Predicate::LacksOwnWrite(client));
     }
     if cursor.peek_word() == Some("was") {
-        cursor.need("was")?;
-        cursor.need("stale")?;
-        return Ok(Test::Stale(client));
+        cursor.expect_keyword("was")?;
+        cursor.expect_keyword("stale")?;
+        return Ok(Predicate::Stale(client));
     }
-    let answer = if cursor.keyword("is") {
-        match cursor.text("`OK`, `pending`, `nothing` or a value")? {
-            ("pending", false) => Answer::Pending,
-            ("nothing", false) => Answer::Nothing,
-            (text, _) => Answer::Is(text.to_owned()),
+    let expected = if cursor.eat_keyword("is") {
+        match cursor.expect_text("`OK`, `pending`, `nothing` or a value")? {
+            ("pending", false) => ExpectedResponse::Pending,
+            ("nothing", false) => ExpectedResponse::Nothing,
+            (text, _) => ExpectedResponse::Is(text.to_owned()),
         }
-    } else if cursor.keyword("fails") {
-        if cursor.keyword("with") || !is_over(cursor) {
-            Answer::Fails(Some(cursor.text("an error message")?.0.to_owned()))
+    } else if cursor.eat_keyword("fails") {
+        if cursor.eat_keyword("with") || !is_at_predicate_end(cursor) {
+            ExpectedResponse::Fails(Some(cursor.expect_text("an error message")?.0.to_owned()))
         } else {
-            Answer::Fails(None)
+            ExpectedResponse::Fails(None)
         }
     } else {
-        Answer::Given
+        ExpectedResponse::Given
     };
     Ok(match client {
-        Some(client) => Test::Answer(client, answer),
-        None => Test::AnyAnswer(answer),
+        Some(client) => Predicate::Answer(client, expected),
+        None => Predicate::AnyAnswer(expected),
     })
 }
 
 /// Whether the test ends here.
-fn is_over(cursor: &Cursor<'_>) -> bool {
+fn is_at_predicate_end(cursor: &Cursor<'_>) -> bool {
     cursor.at_end() || matches!(cursor.peek_word(), Some("and" | "within"))
 }
 
 /// `leader`, `leader is infra2`, `WHO leads`, `WHO follows [TARGET]`, `WHO is ROLE`,
 /// `WHO reaches MEMBERS`
-fn about_members(cursor: &mut Cursor<'_>, known: &Context) -> Parsed<Test> {
-    let alone = cursor.peek_word() == Some("leader")
+fn parse_member_predicate(
+    cursor: &mut Cursor<'_>,
+    context: &ParseContext,
+) -> ParseResult<Predicate> {
+    let is_bare_leader = cursor.peek_word() == Some("leader")
         && !matches!(
             cursor.peek_second_word(),
             Some(word) if !matches!(word, "and" | "within")
         );
-    if alone {
+    if is_bare_leader {
         cursor.advance();
-        return Ok(Test::LeaderKnown);
+        return Ok(Predicate::LeaderKnown);
     }
-    if !cursor.peek_word().is_some_and(begins_who) {
-        let mut error = cursor.unexpected();
-        error.message = format!("expected a condition, found {}", cursor.found());
+    if !cursor.peek_word().is_some_and(can_start_selection) {
+        let mut error = cursor.unexpected_token();
+        error.message = format!(
+            "expected a condition, found {}",
+            cursor.describe_next_token()
+        );
         error.help.get_or_insert_with(|| {
             "for example: leader, infra1 is crashed, value name = joe at all, logs equal".to_owned()
         });
         return Err(error);
     }
-    let who = who(cursor, known)?;
-    if cursor.keyword("leads") || cursor.keyword("lead") {
-        return Ok(Test::Members(who, Trait::Role(RoleWord::Leader)));
+    let selection = parse_selection(cursor, context)?;
+    if cursor.eat_keyword("leads") || cursor.eat_keyword("lead") {
+        return Ok(Predicate::Members(
+            selection,
+            MemberPredicate::Role(ExpectedRole::Leader),
+        ));
     }
-    if cursor.keyword("follows") || cursor.keyword("follow") {
-        let leader = match is_over(cursor) {
+    if cursor.eat_keyword("follows") || cursor.eat_keyword("follow") {
+        let leader = match is_at_predicate_end(cursor) {
             true => None,
-            false => Some(target(cursor, known)?),
+            false => Some(parse_target(cursor, context)?),
         };
-        return Ok(Test::Members(who, Trait::Follows(leader)));
+        return Ok(Predicate::Members(
+            selection,
+            MemberPredicate::Follows(leader),
+        ));
     }
-    if cursor.keyword("reaches") || cursor.keyword("reach") {
-        let others = members(cursor, known)?;
-        return Ok(Test::Members(who, Trait::Reaches(others)));
+    if cursor.eat_keyword("reaches") || cursor.eat_keyword("reach") {
+        let others = parse_members(cursor, context)?;
+        return Ok(Predicate::Members(
+            selection,
+            MemberPredicate::Reaches(others),
+        ));
     }
-    if !cursor.keyword("is") && !cursor.keyword("are") {
-        return Err(cursor.unexpected());
+    if !cursor.eat_keyword("is") && !cursor.eat_keyword("are") {
+        return Err(cursor.unexpected_token());
     }
-    if let Some(role) = cursor.one_of(&ROLES) {
-        return Ok(Test::Members(who, Trait::Role(role)));
+    if let Some(role) = cursor.eat_one_of(&ROLE_KEYWORDS) {
+        return Ok(Predicate::Members(selection, MemberPredicate::Role(role)));
     }
-    match who.members.items.as_slice() {
-        [MembersItem::One(one)] if who.members.except.is_empty() => {
-            Ok(Test::Same(one.clone(), target(cursor, known)?))
-        }
-        _ => Err(cursor.unexpected()),
+    match selection.members.items.as_slice() {
+        [MembersItem::One(first)] if selection.members.except.is_empty() => Ok(Predicate::Same(
+            first.clone(),
+            parse_target(cursor, context)?,
+        )),
+        _ => Err(cursor.unexpected_token()),
     }
 }

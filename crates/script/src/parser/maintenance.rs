@@ -2,12 +2,12 @@
 
 use super::super::members::Target;
 use super::super::syntax::{Maintenance, StatementKind};
-use super::cursor::{Cursor, Parsed};
-use super::{Context, asker, client, members};
+use super::cursor::{Cursor, ParseResult};
+use super::{ParseContext, members, parse_as_client, parse_client};
 use quorum_cluster::Signal;
 
 /// Words before `client`, and the signal that each sends to the client's process.
-const SIGNALS: [(&str, Signal); 3] = [
+const SIGNAL_KEYWORDS: [(&str, Signal); 3] = [
     ("pause", Signal::Stop),
     ("resume", Signal::Continue),
     ("kill", Signal::Kill),
@@ -15,43 +15,51 @@ const SIGNALS: [(&str, Signal); 3] = [
 
 /// `compact REVISION via MEMBER [as CLIENT]`, `defrag via MEMBER [as CLIENT]`, `disarm via MEMBER [as CLIENT]`,
 /// `move-leader MEMBER [as CLIENT]`, `restore MEMBER at MEMBERS`
-pub(super) fn maintenance(
+pub(super) fn parse_maintenance_statement(
     cursor: &mut Cursor<'_>,
-    known: &Context,
+    context: &ParseContext,
     verb: &str,
-) -> Parsed<StatementKind> {
-    let work = match verb {
+) -> ParseResult<StatementKind> {
+    let operation = match verb {
         "restore" => {
-            let from = members::target(cursor, known)?;
-            cursor.need("at")?;
-            let restored = members::members(cursor, known)?;
+            let from = members::parse_target(cursor, context)?;
+            cursor.expect_keyword("at")?;
+            let restored = members::parse_members(cursor, context)?;
             return Ok(StatementKind::Restore(restored, from));
         }
-        "compact" => Maintenance::Compact(cursor.number("a revision", 1, i64::MAX as u64)?),
+        "compact" => {
+            Maintenance::Compact(cursor.expect_number("a revision", 1, i64::MAX as u64)?)
+        }
         "defrag" => Maintenance::Defrag,
         "disarm" => Maintenance::Disarm,
-        _ => Maintenance::MoveLeader(members::target(cursor, known)?),
+        _ => Maintenance::MoveLeader(members::parse_target(cursor, context)?),
     };
-    let via = match &work {
+    let via = match &operation {
         // Only the leader can transfer the leadership.
         Maintenance::MoveLeader(_) => Target::Leader,
         _ => {
-            cursor.need("via")?;
-            members::target(cursor, known)?
+            cursor.expect_keyword("via")?;
+            members::parse_target(cursor, context)?
         }
     };
-    let client = asker(cursor)?;
-    Ok(StatementKind::Maintenance { work, via, client })
+    let client = parse_as_client(cursor)?;
+    Ok(StatementKind::Maintenance {
+        work: operation,
+        via,
+        client,
+    })
 }
 
 /// `pause client A`, `resume client A`, `kill client A`; `None` if another statement begins here.
-pub(super) fn signal(cursor: &mut Cursor<'_>) -> Parsed<Option<StatementKind>> {
+pub(super) fn maybe_parse_client_signal(
+    cursor: &mut Cursor<'_>,
+) -> ParseResult<Option<StatementKind>> {
     let word = cursor.peek_word().unwrap_or_default();
-    let signal = SIGNALS.iter().find(|(verb, _)| *verb == word);
+    let signal = SIGNAL_KEYWORDS.iter().find(|(verb, _)| *verb == word);
     match signal {
         Some((_, signal)) if cursor.peek_second_word() == Some("client") => {
             cursor.advance();
-            Ok(Some(StatementKind::Client(*signal, client(cursor)?)))
+            Ok(Some(StatementKind::Client(*signal, parse_client(cursor)?)))
         }
         _ => Ok(None),
     }

@@ -1,13 +1,13 @@
 //! Members by name or by description.
 
-use super::super::error::{ScriptError, nearest};
-use super::super::members::{Group, Members, MembersItem, Quantifier, Target, Who};
-use super::cursor::{Cursor, Parsed, next_word, plain_number};
-use super::{Context, shop};
+use super::super::error::{ScriptError, closest_match};
+use super::super::members::{Group, MemberSelection, Members, MembersItem, Quantifier, Target};
+use super::cursor::{Cursor, ParseResult, parse_positive_number, peek_word_without_comma};
+use super::{ParseContext, kubernetes};
 use quorum_raft::{NodeId, Term};
 
 /// The groups, each with the word that stands for one of its members before a colon.
-const GROUPS: [(&str, &str, Group); 7] = [
+const GROUP_KEYWORDS: [(&str, &str, Group); 7] = [
     ("all", "member", Group::All),
     ("running", "running", Group::Running),
     ("crashed", "crashed", Group::Crashed),
@@ -17,8 +17,8 @@ const GROUPS: [(&str, &str, Group); 7] = [
     ("minority", "minority", Group::Minority),
 ];
 
-/// Words that end a list of members. Neither they nor the words of [`GROUPS`] can be names.
-const RESERVED: [&str; 37] = [
+/// Words that end a list of members. Neither they nor the words of [`GROUP_KEYWORDS`] can be names.
+const RESERVED_WORDS: [&str; 37] = [
     "leader", "of", "term", "except", "any", "none", "others", "at", "and", "not", "no", "is",
     "are", "lead", "leads", "follow", "follows", "reach", "reaches", "within", "until", "via",
     "as", "be", "local", "has", "value", "entry", "log", "logs", "stores", "equal", "answer",
@@ -27,23 +27,23 @@ const RESERVED: [&str; 37] = [
 
 /// Whether a word has a meaning of its own among members and conditions.
 pub(super) fn is_reserved(word: &str) -> bool {
-    let group = |(many, one, _): &(&str, &str, Group)| word == *many || word == *one;
-    RESERVED.contains(&word) || GROUPS.iter().any(group)
+    let group = |(plural, singular, _): &(&str, &str, Group)| word == *plural || word == *singular;
+    RESERVED_WORDS.contains(&word) || GROUP_KEYWORDS.iter().any(group)
 }
 
 /// `leader [of term NUMBER]`, `infra2`, `follower:1`, or a name
-pub(super) fn target(cursor: &mut Cursor<'_>, known: &Context) -> Parsed<Target> {
-    let word = match next_word(cursor) {
-        Some(word) if could_be_target(word) => word,
+pub(super) fn parse_target(cursor: &mut Cursor<'_>, context: &ParseContext) -> ParseResult<Target> {
+    let word = match peek_word_without_comma(cursor) {
+        Some(word) if can_be_target(word) => word,
         _ => {
-            cursor.could_be("a member");
-            cursor.could_be("`leader`");
-            let error = cursor.unexpected();
-            let mut groups = GROUPS.iter();
+            cursor.record_expected("a member");
+            cursor.record_expected("`leader`");
+            let error = cursor.unexpected_token();
+            let mut groups = GROUP_KEYWORDS.iter();
             return Err(
-                match groups.find(|(many, ..)| cursor.peek_word() == Some(many)) {
-                    Some((many, one, _)) => error.with_help(format!(
-                        "this needs a single member; for the first of `{many}`, write `{one}:1`"
+                match groups.find(|(plural, ..)| cursor.peek_word() == Some(plural)) {
+                    Some((plural, singular, _)) => error.with_help(format!(
+                        "this needs a single member; for the first of `{plural}`, write `{singular}:1`"
                     )),
                     None => error,
                 },
@@ -55,27 +55,31 @@ pub(super) fn target(cursor: &mut Cursor<'_>, known: &Context) -> Parsed<Target>
         if cursor.peek_word() == Some("of") && cursor.peek_second_word() == Some("term") {
             cursor.advance();
             cursor.advance();
-            let term = cursor.number("the term", 1, u64::MAX)?;
+            let term = cursor.expect_number("the term", 1, u64::MAX)?;
             return Ok(Target::LeaderOf(Term(term)));
         }
         return Ok(Target::Leader);
     }
-    let read = named(cursor, word, known)?;
+    let target = parse_named_target(cursor, word, context)?;
     cursor.advance();
-    Ok(read)
+    Ok(target)
 }
 
-fn could_be_target(word: &str) -> bool {
+fn can_be_target(word: &str) -> bool {
     word == "leader" || !is_reserved(word)
 }
 
 /// Any target but `leader`.
-fn named(cursor: &Cursor<'_>, word: &str, known: &Context) -> Parsed<Target> {
-    let members = known.members;
-    if known.names.contains(word) {
+fn parse_named_target(
+    cursor: &Cursor<'_>,
+    word: &str,
+    context: &ParseContext,
+) -> ParseResult<Target> {
+    let members = context.member_count;
+    if context.defined_names.contains(word) {
         return Ok(Target::Name(word.to_owned()));
     }
-    if let Some(number) = word.strip_prefix("infra").and_then(plain_number) {
+    if let Some(number) = word.strip_prefix("infra").and_then(parse_positive_number) {
         if (1..=members).contains(&number) {
             return Ok(Target::Member(NodeId(number)));
         }
@@ -85,42 +89,48 @@ fn named(cursor: &Cursor<'_>, word: &str, known: &Context) -> Parsed<Target> {
         };
         return Err(cursor.error_here(format!("this cluster has no {word}; {last}")));
     }
-    if let Some((group, place)) = word.split_once(':') {
-        let found = GROUPS.iter().find(|(_, one, _)| *one == group);
-        return match (found, plain_number(place)) {
-            (Some((.., group)), Some(place @ 1..)) if place <= members => Ok(Target::Nth(
+    if let Some((group, position)) = word.split_once(':') {
+        let found = GROUP_KEYWORDS
+            .iter()
+            .find(|(_, singular, _)| *singular == group);
+        return match (found, parse_positive_number(position)) {
+            (Some((.., group)), Some(position @ 1..)) if position <= members => Ok(Target::Nth(
                 *group,
-                usize::try_from(place).unwrap_or(usize::MAX),
+                usize::try_from(position).unwrap_or(usize::MAX),
             )),
             (Some(_), _) => Err(cursor.error_here(format!(
                 "`{group}:` must be followed by a number from 1 to {members}"
             ))),
-            (None, _) => Err(unknown(cursor, word, known)),
+            (None, _) => Err(unknown_member_error(cursor, word, context)),
         };
     }
-    Err(unknown(cursor, word, known))
+    Err(unknown_member_error(cursor, word, context))
 }
 
-fn unknown(cursor: &Cursor<'_>, word: &str, known: &Context) -> ScriptError {
-    if let Some(error) = shop::no_member(cursor, word, known) {
+fn unknown_member_error(cursor: &Cursor<'_>, word: &str, context: &ParseContext) -> ScriptError {
+    if let Some(error) = kubernetes::not_a_member_error(cursor, word, context) {
         return error;
     }
-    let numbered = (1..=known.members).map(|n| format!("infra{n}"));
-    let described = GROUPS.iter().map(|(_, one, _)| format!("{one}:1"));
-    let words = RESERVED.iter().map(|word| (*word).to_owned());
-    let groups = GROUPS.iter().map(|(many, ..)| (*many).to_owned());
-    let all: Vec<String> = numbered
-        .chain(known.names.iter().cloned())
+    let numbered = (1..=context.member_count).map(|n| format!("infra{n}"));
+    let described = GROUP_KEYWORDS
+        .iter()
+        .map(|(_, singular, _)| format!("{singular}:1"));
+    let words = RESERVED_WORDS.iter().map(|word| (*word).to_owned());
+    let groups = GROUP_KEYWORDS
+        .iter()
+        .map(|(plural, ..)| (*plural).to_owned());
+    let candidates: Vec<String> = numbered
+        .chain(context.defined_names.iter().cloned())
         .chain(described)
         .chain(words)
         .chain(groups)
         .collect();
-    let near = nearest(word, all.iter().map(String::as_str));
-    let help = match near {
-        Some(near) => format!("did you mean `{near}`?"),
+    let suggestion = closest_match(word, candidates.iter().map(String::as_str));
+    let help = match suggestion {
+        Some(suggestion) => format!("did you mean `{suggestion}`?"),
         None => format!(
             "use infra1 to infra{}, leader, follower:1, or a name defined with `let`",
-            known.members
+            context.member_count
         ),
     };
     let error = cursor.error_here(format!("unknown member or name `{word}`"));
@@ -128,74 +138,84 @@ fn unknown(cursor: &Cursor<'_>, word: &str, known: &Context) -> ScriptError {
 }
 
 /// `MEMBER { MEMBER } [except MEMBER { MEMBER }]`, where a member can be a whole group
-pub(super) fn members(cursor: &mut Cursor<'_>, known: &Context) -> Parsed<Members> {
-    let items = items(cursor, known)?;
+pub(super) fn parse_members(
+    cursor: &mut Cursor<'_>,
+    context: &ParseContext,
+) -> ParseResult<Members> {
+    let items = parse_items(cursor, context)?;
     Ok(Members {
         items,
-        except: except(cursor, known)?,
+        except: parse_except_clause(cursor, context)?,
     })
 }
 
-fn except(cursor: &mut Cursor<'_>, known: &Context) -> Parsed<Vec<MembersItem>> {
-    let except = cursor.after("except", |cursor| items(cursor, known))?;
+fn parse_except_clause(
+    cursor: &mut Cursor<'_>,
+    context: &ParseContext,
+) -> ParseResult<Vec<MembersItem>> {
+    let except = cursor.parse_after_keyword("except", |cursor| parse_items(cursor, context))?;
     Ok(except.unwrap_or_default())
 }
 
-fn items(cursor: &mut Cursor<'_>, known: &Context) -> Parsed<Vec<MembersItem>> {
-    let mut items = vec![item(cursor, known)?];
-    while let Some(word) = next_word(cursor) {
-        if !could_be_target(word) && group(word).is_none() {
+fn parse_items(cursor: &mut Cursor<'_>, context: &ParseContext) -> ParseResult<Vec<MembersItem>> {
+    let mut items = vec![parse_item(cursor, context)?];
+    while let Some(word) = peek_word_without_comma(cursor) {
+        if !can_be_target(word) && group_from_keyword(word).is_none() {
             break;
         }
-        items.push(item(cursor, known)?);
+        items.push(parse_item(cursor, context)?);
     }
     Ok(items)
 }
 
-fn item(cursor: &mut Cursor<'_>, known: &Context) -> Parsed<MembersItem> {
-    if let Some(group) = next_word(cursor).and_then(group) {
+fn parse_item(cursor: &mut Cursor<'_>, context: &ParseContext) -> ParseResult<MembersItem> {
+    if let Some(group) = peek_word_without_comma(cursor).and_then(group_from_keyword) {
         cursor.advance();
         return Ok(MembersItem::Group(group));
     }
-    Ok(MembersItem::One(target(cursor, known)?))
+    Ok(MembersItem::One(parse_target(cursor, context)?))
 }
 
-fn group(word: &str) -> Option<Group> {
-    let found = GROUPS.iter().find(|(many, ..)| *many == word)?;
+fn group_from_keyword(word: &str) -> Option<Group> {
+    let found = GROUP_KEYWORDS.iter().find(|(plural, ..)| *plural == word)?;
     Some(found.2)
 }
 
-/// Whether a word can begin what [`who`] reads.
-pub(super) fn begins_who(word: &str) -> bool {
-    matches!(word, "any" | "none") || could_be_target(word) || group(word).is_some()
+/// Whether a word can begin what [`parse_selection`] reads.
+pub(super) fn can_start_selection(word: &str) -> bool {
+    matches!(word, "any" | "none") || can_be_target(word) || group_from_keyword(word).is_some()
 }
 
 /// `MEMBERS`, `any [of MEMBERS]`, `none [of MEMBERS]`, `2 [of MEMBERS]`
-pub(super) fn who(cursor: &mut Cursor<'_>, known: &Context) -> Parsed<Who> {
+pub(super) fn parse_selection(
+    cursor: &mut Cursor<'_>,
+    context: &ParseContext,
+) -> ParseResult<MemberSelection> {
     let quantifiers = [("any", Quantifier::Any), ("none", Quantifier::None)];
-    let quantifier = match cursor.peek_word().and_then(plain_number) {
+    let quantifier = match cursor.peek_word().and_then(parse_positive_number) {
         Some(_) => {
-            let least = cursor.number("the number of members", 1, known.members)?;
+            let min_count =
+                cursor.expect_number("the number of members", 1, context.member_count)?;
             Some(Quantifier::AtLeast(
-                usize::try_from(least).unwrap_or(usize::MAX),
+                usize::try_from(min_count).unwrap_or(usize::MAX),
             ))
         }
-        None => cursor.one_of(&quantifiers),
+        None => cursor.eat_one_of(&quantifiers),
     };
     let Some(quantifier) = quantifier else {
-        return Ok(Who {
+        return Ok(MemberSelection {
             quantifier: Quantifier::All,
-            members: members(cursor, known)?,
+            members: parse_members(cursor, context)?,
         });
     };
-    let members = match cursor.after("of", |cursor| members(cursor, known))? {
+    let members = match cursor.parse_after_keyword("of", |cursor| parse_members(cursor, context))? {
         Some(members) => members,
         None => Members {
-            except: except(cursor, known)?,
+            except: parse_except_clause(cursor, context)?,
             ..Members::all()
         },
     };
-    Ok(Who {
+    Ok(MemberSelection {
         quantifier,
         members,
     })

@@ -1,36 +1,40 @@
 //! Changes of the membership, which a client asks for.
 
-use super::super::syntax::{Membership, StatementKind};
-use super::cursor::{Cursor, Parsed};
-use super::{Context, asker, members};
+use super::super::syntax::{MembershipChange, StatementKind};
+use super::cursor::{Cursor, ParseResult};
+use super::{ParseContext, members, parse_as_client};
 use quorum_cluster::{MAX_MEMBERS, check_url};
 use quorum_raft::NodeId;
 
 /// `add NEW [learner] [at URL] via MEMBER [as CLIENT]`, `remove MEMBER via MEMBER [as CLIENT]`,
 /// `promote MEMBER via MEMBER [as CLIENT]`, `join MEMBERS`
-pub(super) fn membership(
+pub(super) fn parse_membership_statement(
     cursor: &mut Cursor<'_>,
-    known: &mut Context,
+    context: &mut ParseContext,
     verb: &str,
-) -> Parsed<StatementKind> {
+) -> ParseResult<StatementKind> {
     let change = match verb {
-        "join" => return Ok(StatementKind::Join(members::members(cursor, known)?)),
+        "join" => {
+            return Ok(StatementKind::Join(members::parse_members(
+                cursor, context,
+            )?));
+        }
         "add" => {
-            let member = new_member(cursor, known)?;
-            let learner = cursor.keyword("learner");
-            let at = cursor.after("at", url)?;
-            Membership::Add {
+            let member = parse_new_member(cursor, context)?;
+            let learner = cursor.eat_keyword("learner");
+            let at = cursor.parse_after_keyword("at", parse_peer_url)?;
+            MembershipChange::Add {
                 member,
                 learner,
                 at,
             }
         }
-        "remove" => Membership::Remove(members::target(cursor, known)?),
-        _ => Membership::Promote(members::target(cursor, known)?),
+        "remove" => MembershipChange::Remove(members::parse_target(cursor, context)?),
+        _ => MembershipChange::Promote(members::parse_target(cursor, context)?),
     };
-    cursor.need("via")?;
-    let via = members::target(cursor, known)?;
-    let client = asker(cursor)?;
+    cursor.expect_keyword("via")?;
+    let via = members::parse_target(cursor, context)?;
+    let client = parse_as_client(cursor)?;
     Ok(StatementKind::Membership {
         change,
         via,
@@ -39,27 +43,27 @@ pub(super) fn membership(
 }
 
 /// A peer URL, by etcd's rules.
-fn url(cursor: &mut Cursor<'_>) -> Parsed<String> {
-    let place = cursor.place();
-    let (url, _) = cursor.text("a URL in quotes")?;
+fn parse_peer_url(cursor: &mut Cursor<'_>) -> ParseResult<String> {
+    let span = cursor.peek_span();
+    let (url, _) = cursor.expect_text("a URL in quotes")?;
     match check_url(url) {
         Ok(()) => Ok(url.to_owned()),
-        Err(why) => Err(cursor.error_at(place, why)),
+        Err(message) => Err(cursor.error_at(span, message)),
     }
 }
 
 /// The name of a member that is added. It has the next number.
-fn new_member(cursor: &mut Cursor<'_>, known: &mut Context) -> Parsed<NodeId> {
-    let next = known.members + 1;
+fn parse_new_member(cursor: &mut Cursor<'_>, context: &mut ParseContext) -> ParseResult<NodeId> {
+    let next = context.member_count + 1;
     if next > MAX_MEMBERS as u64 {
-        let most = format!("a script can have at most {MAX_MEMBERS} members");
-        return Err(cursor.error_here(most));
+        let message = format!("a script can have at most {MAX_MEMBERS} members");
+        return Err(cursor.error_here(message));
     }
     let name = format!("infra{next}");
     if cursor.peek_word() != Some(&name) {
         return Err(cursor.error_here(format!("the next new member must be named {name}")));
     }
     cursor.advance();
-    known.members = next;
+    context.member_count = next;
     Ok(NodeId(next))
 }

@@ -7,28 +7,28 @@
 mod conditions;
 mod cursor;
 mod faults;
+mod kubernetes;
+mod line_parser;
 mod maintenance;
 mod members;
 mod membership;
-mod reader;
-mod shop;
 mod start;
 #[cfg(test)]
 mod tests;
 
 use super::error::{ScriptError, ScriptErrors};
 use super::faults::{Fault, Side};
+use super::lexer::TokenKind;
 use super::syntax::{Condition, Script, StatementKind};
-use super::token::TokenKind;
 use bytes::Bytes;
-use cursor::{Cursor, Parsed, is_digits};
+use cursor::{Cursor, ParseResult, is_digits};
 use quorum_base::pasted;
 use quorum_cluster::{ClientId, EDITION, LinkFault};
 use quorum_kv::{KvError, Request};
 use quorum_timeline::is_recording;
 use std::collections::BTreeSet;
 
-pub use reader::{Reader, Words};
+pub use line_parser::{FragmentParser, LineParser};
 
 /// The largest script, in bytes: room for some values of etcd's limit.
 pub const MAX_SCRIPT_BYTES: usize = 4 * 1024 * 1024;
@@ -40,16 +40,16 @@ pub const MAX_STATEMENTS: usize = 10_000;
 const MAX_DURATION_US: u64 = 3_600_000_000;
 
 /// What error messages call a duration.
-const A_DURATION: &str = "a duration (200ms, 1.5s)";
+const DURATION_DESCRIPTION: &str = "a duration (200ms, 1.5s)";
 
 /// The most events of one `step`.
-const MAX_EVENTS: u64 = 1_000_000;
+const MAX_EVENTS_PER_STEP: u64 = 1_000_000;
 
 /// How long `wait until` waits if the script does not say, in microseconds.
-const DEFAULT_WITHIN_US: u64 = 5_000_000;
+const DEFAULT_WAIT_TIMEOUT_US: u64 = 5_000_000;
 
 /// The words that begin a statement, besides `start` and those below.
-const VERBS: [&str; 21] = [
+const STATEMENT_KEYWORDS: [&str; 21] = [
     "put",
     "get",
     "delete",
@@ -74,29 +74,29 @@ const VERBS: [&str; 21] = [
 ];
 
 /// The words that begin a statement about maintenance.
-const MAINTENANCE: [&str; 5] = ["compact", "defrag", "disarm", "move-leader", "restore"];
+const MAINTENANCE_KEYWORDS: [&str; 5] = ["compact", "defrag", "disarm", "move-leader", "restore"];
 
 /// All words that begin a statement, besides `start`.
-fn verbs() -> impl Iterator<Item = &'static str> {
-    let verbs = VERBS.into_iter().chain(MAINTENANCE);
-    verbs.chain(faults::verbs())
+fn statement_keywords() -> impl Iterator<Item = &'static str> {
+    let verbs = STATEMENT_KEYWORDS.into_iter().chain(MAINTENANCE_KEYWORDS);
+    verbs.chain(faults::fault_keywords())
 }
 
 /// What is known from the lines above.
 #[derive(Debug)]
-struct Context {
+struct ParseContext {
     /// The edition of etcd's rules, if the script names none.
     edition: u64,
     /// How many members the cluster has; the most there can be if `start` is bad.
-    members: u64,
+    member_count: u64,
     /// The names that were given.
-    names: BTreeSet<String>,
+    defined_names: BTreeSet<String>,
     /// Whether there was a `start`, good or bad.
-    started: bool,
+    has_start_statement: bool,
     /// How many workers the shop has; `None` without a shop.
-    workers: Option<u8>,
+    worker_count: Option<u8>,
     /// The client that `answer` is about: client A, or kubectl if it has asked since client A did.
-    asker: ClientId,
+    default_client: ClientId,
 }
 
 impl Script {
@@ -105,12 +105,12 @@ impl Script {
     /// # Errors
     /// Everything that is wrong with it.
     pub fn parse(text: &str) -> Result<Script, ScriptErrors> {
-        let (_, script) = pasted::parse_with_cleanup(text, read);
+        let (_, script) = pasted::parse_with_cleanup(text, parse_script);
         script.map_err(|errors| match is_recording(text) {
-            true => ScriptErrors::whole(
+            true => ScriptErrors::from_message(
                 "this is a saved run, not a script; open it in the Quorum web app".to_owned(),
             ),
-            false => as_written(errors, text),
+            false => remap_errors_to_source(errors, text),
         })
     }
 }
@@ -121,13 +121,13 @@ impl Condition {
     /// # Errors
     /// What is wrong with it.
     pub fn parse(text: &str) -> Result<Condition, ScriptError> {
-        let reader = Reader::new(EDITION);
-        reader.piece((1, 1), text, text, |words| words.condition())
+        let parser = LineParser::new(EDITION);
+        parser.parse_fragment((1, 1), text, text, |fragment| fragment.condition())
     }
 }
 
 /// Lets errors show the lines of `text`, which may have had a margin that was not read.
-fn as_written(mut errors: ScriptErrors, text: &str) -> ScriptErrors {
+fn remap_errors_to_source(mut errors: ScriptErrors, text: &str) -> ScriptErrors {
     let lines: Vec<&str> = text.lines().collect();
     for error in errors
         .errors
@@ -145,19 +145,19 @@ fn as_written(mut errors: ScriptErrors, text: &str) -> ScriptErrors {
     errors
 }
 
-fn read(text: &str) -> Result<Script, ScriptErrors> {
+fn parse_script(text: &str) -> Result<Script, ScriptErrors> {
     if text.len() > MAX_SCRIPT_BYTES {
-        return Err(ScriptErrors::whole(format!(
+        return Err(ScriptErrors::from_message(format!(
             "this script has {} bytes; the limit is {MAX_SCRIPT_BYTES}",
             text.len()
         )));
     }
-    let mut reader = Reader::new(EDITION);
+    let mut parser = LineParser::new(EDITION);
     let mut errors = Vec::new();
     for (number, source) in (1..).zip(text.lines()) {
-        errors.extend(reader.line(number, source).err());
-        if reader.count() > MAX_STATEMENTS {
-            return Err(ScriptErrors::whole(format!(
+        errors.extend(parser.parse_line(number, source).err());
+        if parser.statement_count() > MAX_STATEMENTS {
+            return Err(ScriptErrors::from_message(format!(
                 "this script has more than {MAX_STATEMENTS} statements; split it"
             )));
         }
@@ -165,23 +165,26 @@ fn read(text: &str) -> Result<Script, ScriptErrors> {
     if !errors.is_empty() {
         return Err(ScriptErrors { errors });
     }
-    reader.finish().ok_or_else(|| {
-        ScriptErrors::whole(
+    parser.finish().ok_or_else(|| {
+        ScriptErrors::from_message(
             "this script is empty; start a cluster, for example: start 5 members seed 7".to_owned(),
         )
     })
 }
 
 /// `[when] STATEMENT [for DURATION]`
-fn statement(cursor: &mut Cursor<'_>, known: &mut Context) -> Parsed<StatementKind> {
-    let when = faults::when(cursor)?;
-    let start = cursor.position();
-    let kind = plain_statement(cursor, known)?;
-    if when.is_some() && !faults::can_wait(&kind) {
-        let place = cursor.place_of(start);
-        return Err(cursor.error_at(place, "this statement cannot be scheduled"));
+fn parse_statement(
+    cursor: &mut Cursor<'_>,
+    context: &mut ParseContext,
+) -> ParseResult<StatementKind> {
+    let when = faults::parse_start_time(cursor)?;
+    let start = cursor.token_index();
+    let kind = parse_untimed_statement(cursor, context)?;
+    if when.is_some() && !faults::can_be_scheduled(&kind) {
+        let span = cursor.span_at(start);
+        return Err(cursor.error_at(span, "this statement cannot be scheduled"));
     }
-    known.asker = match &kind {
+    context.default_client = match &kind {
         StatementKind::Kubectl(..) => ClientId::KUBECTL,
         StatementKind::Request { client, .. }
         | StatementKind::Membership { client, .. }
@@ -190,54 +193,59 @@ fn statement(cursor: &mut Cursor<'_>, known: &mut Context) -> Parsed<StatementKi
         {
             *client
         }
-        _ => known.asker,
+        _ => context.default_client,
     };
-    faults::timed(cursor, kind, when)
+    faults::parse_timing_suffix(cursor, kind, when)
 }
 
-fn plain_statement(cursor: &mut Cursor<'_>, known: &mut Context) -> Parsed<StatementKind> {
+fn parse_untimed_statement(
+    cursor: &mut Cursor<'_>,
+    context: &mut ParseContext,
+) -> ParseResult<StatementKind> {
     if cursor.peek_word() == Some("start") {
         return Err(cursor.error_here("`start` is allowed only as the first statement"));
     }
-    if let Some(signal) = maintenance::signal(cursor)? {
+    if let Some(signal) = maintenance::maybe_parse_client_signal(cursor)? {
         return Ok(signal);
     }
-    let Some(verb) = verbs().find(|word| cursor.keyword(word)) else {
-        return Err(unknown_statement(cursor));
+    let Some(verb) = statement_keywords().find(|word| cursor.eat_keyword(word)) else {
+        return Err(unknown_statement_error(cursor));
     };
     Ok(match verb {
-        "put" | "get" | "delete" => request(cursor, known, verb)?,
-        "shop" => shop::shop(cursor, known)?,
-        "kubectl" => shop::kubectl(cursor, known)?,
-        "crash" if shop::is_worker_next(cursor, known) => {
-            StatementKind::CrashWorkers(shop::workers(cursor, known)?)
+        "put" | "get" | "delete" => parse_request(cursor, context, verb)?,
+        "shop" => kubernetes::parse_start_demo(cursor, context)?,
+        "kubectl" => kubernetes::parse_kubectl(cursor, context)?,
+        "crash" if kubernetes::is_worker_next(cursor, context) => {
+            StatementKind::CrashWorkers(kubernetes::parse_workers(cursor, context)?)
         }
-        "restart" if shop::is_worker_next(cursor, known) => {
-            StatementKind::RestartWorkers(shop::workers(cursor, known)?)
+        "restart" if kubernetes::is_worker_next(cursor, context) => {
+            StatementKind::RestartWorkers(kubernetes::parse_workers(cursor, context)?)
         }
-        "crash" => StatementKind::Crash(members::members(cursor, known)?),
-        "restart" => StatementKind::Restart(members::members(cursor, known)?),
-        "partition" | "cut" => partition(cursor, known, verb)?,
+        "crash" => StatementKind::Crash(members::parse_members(cursor, context)?),
+        "restart" => StatementKind::Restart(members::parse_members(cursor, context)?),
+        "partition" | "cut" => parse_partition(cursor, context, verb)?,
         "heal" => StatementKind::Heal,
-        "time-out" => StatementKind::TimeOut(members::target(cursor, known)?),
-        "let" => name(cursor, known)?,
-        "wait" => wait(cursor, known)?,
-        "step" => step(cursor)?,
-        "expect" => StatementKind::Expect(conditions::condition(cursor, known)?),
+        "time-out" => StatementKind::TimeOut(members::parse_target(cursor, context)?),
+        "let" => parse_let(cursor, context)?,
+        "wait" => parse_wait(cursor, context)?,
+        "step" => parse_step(cursor)?,
+        "expect" => StatementKind::Expect(conditions::parse_condition(cursor, context)?),
         "network" => {
-            cursor.need("reset")?;
+            cursor.expect_keyword("reset")?;
             StatementKind::Fault(Fault::ResetNetwork)
         }
-        "add" | "remove" | "promote" | "join" => membership::membership(cursor, known, verb)?,
-        "compact" | "defrag" | "disarm" | "move-leader" | "restore" => {
-            maintenance::maintenance(cursor, known, verb)?
+        "add" | "remove" | "promote" | "join" => {
+            membership::parse_membership_statement(cursor, context, verb)?
         }
-        _ => faults::fault(cursor, known, verb)?,
+        "compact" | "defrag" | "disarm" | "move-leader" | "restore" => {
+            maintenance::parse_maintenance_statement(cursor, context, verb)?
+        }
+        _ => faults::parse_fault(cursor, context, verb)?,
     })
 }
 
 /// Words that other programs use, and the word for the same thing here.
-const OTHER_WORDS: [(&str, &str); 9] = [
+const KEYWORD_SUGGESTIONS: [(&str, &str); 9] = [
     ("kill", "crash"),
     ("stop", "crash"),
     ("del", "delete"),
@@ -249,45 +257,49 @@ const OTHER_WORDS: [(&str, &str); 9] = [
     ("timeout", "time-out"),
 ];
 
-fn unknown_statement(cursor: &Cursor<'_>) -> ScriptError {
-    let error = cursor.unexpected();
-    let mut others = OTHER_WORDS.iter();
+fn unknown_statement_error(cursor: &Cursor<'_>) -> ScriptError {
+    let error = cursor.unexpected_token();
+    let mut others = KEYWORD_SUGGESTIONS.iter();
     let other = others.find(|(word, _)| Some(*word) == cursor.peek_word());
-    let meant = other.map(|(_, word)| format!("did you mean `{word}`?"));
+    let suggestion = other.map(|(_, word)| format!("did you mean `{word}`?"));
     let all = || {
         format!(
             "valid statements: {}",
-            verbs().collect::<Vec<_>>().join(", ")
+            statement_keywords().collect::<Vec<_>>().join(", ")
         )
     };
     ScriptError {
         message: match cursor.peek() {
-            Some(token) => format!("unknown statement {}", token.shown()),
+            Some(token) => format!("unknown statement {}", token.to_display_string()),
             None => error.message,
         },
-        help: meant.or(error.help).or_else(|| Some(all())),
+        help: suggestion.or(error.help).or_else(|| Some(all())),
         ..error
     }
 }
 
 /// `put KEY VALUE via TARGET [as CLIENT]`, `get KEY via TARGET [serializable | local] [as CLIENT]`,
 /// `delete KEY via TARGET [as CLIENT]`
-fn request(cursor: &mut Cursor<'_>, known: &Context, verb: &str) -> Parsed<StatementKind> {
-    let start = cursor.position();
-    let key = bytes(cursor, "a key")?;
+fn parse_request(
+    cursor: &mut Cursor<'_>,
+    context: &ParseContext,
+    verb: &str,
+) -> ParseResult<StatementKind> {
+    let start = cursor.token_index();
+    let key = parse_bytes(cursor, "a key")?;
     let mut request = match verb {
-        "put" => Request::put(key, value(cursor)?),
+        "put" => Request::put(key, parse_value(cursor)?),
         "get" => Request::get(key, false),
         _ => Request::delete(key),
     };
-    checked(cursor, start, &request)?;
-    cursor.need("via")?;
-    let via = members::target(cursor, known)?;
+    validate_request(cursor, start, &request)?;
+    cursor.expect_keyword("via")?;
+    let via = members::parse_target(cursor, context)?;
     if let Request::Range(range) = &mut request {
         // `serializable` is not reserved, since released scripts may use it as a name.
-        range.serializable = cursor.keyword("serializable") || cursor.keyword("local");
+        range.serializable = cursor.eat_keyword("serializable") || cursor.eat_keyword("local");
     }
-    let client = asker(cursor)?;
+    let client = parse_as_client(cursor)?;
     Ok(StatementKind::Request {
         request,
         via,
@@ -296,49 +308,51 @@ fn request(cursor: &mut Cursor<'_>, known: &Context, verb: &str) -> Parsed<State
 }
 
 /// A value: a text, or `bytes NUMBER` for any value of that length.
-fn value(cursor: &mut Cursor<'_>) -> Parsed<Bytes> {
+fn parse_value(cursor: &mut Cursor<'_>) -> ParseResult<Bytes> {
     let is_length = |word: &str| word.parse::<usize>().is_ok();
     if cursor.peek_word() == Some("bytes") && cursor.peek_second_word().is_some_and(is_length) {
         cursor.advance();
-        let most = quorum_kv::MAX_REQUEST_BYTES as u64;
-        let length = cursor.number("a number of bytes", 1, most)?;
+        let max = quorum_kv::MAX_REQUEST_BYTES as u64;
+        let length = cursor.expect_number("a number of bytes", 1, max)?;
         return Ok(vec![b'.'; length as usize].into());
     }
-    bytes(cursor, "a value")
+    parse_bytes(cursor, "a value")
 }
 
-fn bytes(cursor: &mut Cursor<'_>, thing: &'static str) -> Parsed<Bytes> {
-    let (text, _) = cursor.text(thing)?;
+fn parse_bytes(cursor: &mut Cursor<'_>, description: &'static str) -> ParseResult<Bytes> {
+    let (text, _) = cursor.expect_text(description)?;
     Ok(Bytes::copy_from_slice(text.as_bytes()))
 }
 
 /// Checks etcd's limits. The key was read at `start`.
-fn checked(cursor: &Cursor<'_>, start: usize, request: &Request) -> Parsed<()> {
-    let Err(refused) = request.validate() else {
+fn validate_request(cursor: &Cursor<'_>, start: usize, request: &Request) -> ParseResult<()> {
+    let Err(kv_error) = request.validate() else {
         return Ok(());
     };
-    let place = match refused {
-        KvError::EmptyKey => cursor.place_of(start),
-        _ => cursor.place_since(start),
+    let span = match kv_error {
+        KvError::EmptyKey => cursor.span_at(start),
+        _ => cursor.span_since(start),
     };
-    let help = match refused {
+    let help = match kv_error {
         KvError::EmptyKey => "a key cannot be empty".to_owned(),
         _ => format!(
             "the key and value can total at most {} bytes",
             quorum_kv::MAX_REQUEST_BYTES
         ),
     };
-    let error = cursor.error_at(place, refused.to_string());
+    let error = cursor.error_at(span, kv_error.to_string());
     Err(error.with_help(help))
 }
 
 /// `[as CLIENT]`: by default it is client A.
-fn asker(cursor: &mut Cursor<'_>) -> Parsed<ClientId> {
-    Ok(cursor.after("as", client)?.unwrap_or(ClientId(0)))
+fn parse_as_client(cursor: &mut Cursor<'_>) -> ParseResult<ClientId> {
+    Ok(cursor
+        .parse_after_keyword("as", parse_client)?
+        .unwrap_or(ClientId(0)))
 }
 
 /// `[client] LETTER`
-fn client(cursor: &mut Cursor<'_>) -> Parsed<ClientId> {
+fn parse_client(cursor: &mut Cursor<'_>) -> ParseResult<ClientId> {
     if cursor.peek_word() == Some("client") {
         cursor.advance();
     }
@@ -349,8 +363,8 @@ fn client(cursor: &mut Cursor<'_>) -> Parsed<ClientId> {
             Ok(ClientId(letter - b'A'))
         }
         _ => {
-            cursor.could_be("a client (a letter from A to Z)");
-            let mut error = cursor.unexpected();
+            cursor.record_expected("a client (a letter from A to Z)");
+            let mut error = cursor.unexpected_token();
             if let [letter @ b'a'..=b'z'] = word.as_bytes() {
                 let upper = char::from(letter.to_ascii_uppercase());
                 error.help = Some(format!("did you mean `{upper}`?"));
@@ -361,73 +375,83 @@ fn client(cursor: &mut Cursor<'_>) -> Parsed<ClientId> {
 }
 
 /// `( partition | cut ) MEMBERS | MEMBERS { | MEMBERS }`, where one group may be `others`, or `cut LINKS`
-fn partition(cursor: &mut Cursor<'_>, known: &Context, verb: &str) -> Parsed<StatementKind> {
-    let verb_place = cursor.place_of(cursor.position() - 1);
+fn parse_partition(
+    cursor: &mut Cursor<'_>,
+    context: &ParseContext,
+    verb: &str,
+) -> ParseResult<StatementKind> {
+    let verb_span = cursor.span_at(cursor.token_index() - 1);
     let mut groups = Vec::new();
-    let mut others = false;
+    let mut has_others = false;
     loop {
-        if !others && cursor.keyword("others") {
-            others = true;
+        if !has_others && cursor.eat_keyword("others") {
+            has_others = true;
             groups.push(None);
         } else {
-            let side = faults::side(cursor, known)?;
+            let side = faults::parse_link_side(cursor, context)?;
             let arrow = cursor.peek().map(|token| &token.kind);
-            let linked = matches!(arrow, Some(TokenKind::Arrow | TokenKind::BothWays));
+            let is_link = matches!(
+                arrow,
+                Some(TokenKind::Arrow | TokenKind::BidirectionalArrow)
+            );
             match side {
-                Side::Members(members) if !linked || !groups.is_empty() => {
+                Side::Members(members) if !is_link || !groups.is_empty() => {
                     groups.push(Some(members));
                 }
                 _ if verb == "partition" => {
                     let message = "`partition` takes groups of members, not links or clients";
                     let help = "write partition infra1 | others, or cut infra1 -> infra2";
-                    return Err(cursor.error_at(verb_place, message).with_help(help));
+                    return Err(cursor.error_at(verb_span, message).with_help(help));
                 }
                 side => {
-                    let ends = faults::ends(cursor, known, side)?;
-                    return Ok(StatementKind::Fault(Fault::Links(LinkFault::Cut, ends)));
+                    let endpoints = faults::parse_link_destination(cursor, context, side)?;
+                    return Ok(StatementKind::Fault(Fault::Links(
+                        LinkFault::Cut,
+                        endpoints,
+                    )));
                 }
             }
         }
-        let bar = cursor
+        let has_pipe = cursor
             .peek()
-            .is_some_and(|token| token.kind == TokenKind::Bar);
-        if bar {
+            .is_some_and(|token| token.kind == TokenKind::Pipe);
+        if has_pipe {
             cursor.advance();
         } else if groups.len() < 2 {
-            cursor.could_be("`|` and the other side");
-            let mut error = cursor.unexpected();
+            cursor.record_expected("`|` and the other side");
+            let mut error = cursor.unexpected_token();
             if cursor.at_end() {
                 error.help = Some(format!("list both sides: {verb} infra1 | others"));
             }
             return Err(error);
         } else {
-            cursor.could_be("`|`");
+            cursor.record_expected("`|`");
             return Ok(StatementKind::Cut(groups));
         }
     }
 }
 
 /// `let NAME be TARGET`
-fn name(cursor: &mut Cursor<'_>, known: &mut Context) -> Parsed<StatementKind> {
-    let place = cursor.place();
-    let (name, quoted) = cursor.text("a name")?;
-    let letters = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
+fn parse_let(cursor: &mut Cursor<'_>, context: &mut ParseContext) -> ParseResult<StatementKind> {
+    let span = cursor.peek_span();
+    let (name, quoted) = cursor.expect_text("a name")?;
+    let is_name_char = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
     let well_formed =
-        name.starts_with(|c: char| c.is_ascii_lowercase()) && name.chars().all(letters);
-    let meant = if quoted || !well_formed {
+        name.starts_with(|c: char| c.is_ascii_lowercase()) && name.chars().all(is_name_char);
+    let problem = if quoted || !well_formed {
         Some("use lower-case letters, digits and hyphens, without quotes")
     } else if members::is_reserved(name) || name.starts_with("infra") {
         Some("this word is reserved; choose another name, such as `old`")
     } else {
         None
     };
-    if let Some(help) = meant {
-        let error = cursor.error_at(place, format!("`{name}` is not a valid name"));
+    if let Some(help) = problem {
+        let error = cursor.error_at(span, format!("`{name}` is not a valid name"));
         return Err(error.with_help(help));
     }
-    cursor.need("be")?;
-    let target = members::target(cursor, known)?;
-    known.names.insert(name.to_owned());
+    cursor.expect_keyword("be")?;
+    let target = members::parse_target(cursor, context)?;
+    context.defined_names.insert(name.to_owned());
     Ok(StatementKind::Let {
         name: name.to_owned(),
         target,
@@ -435,40 +459,40 @@ fn name(cursor: &mut Cursor<'_>, known: &mut Context) -> Parsed<StatementKind> {
 }
 
 /// `wait DURATION` or `wait until CONDITION [within DURATION]`
-fn wait(cursor: &mut Cursor<'_>, known: &Context) -> Parsed<StatementKind> {
-    if !cursor.keyword("until") {
-        return Ok(StatementKind::Wait(duration(cursor)?));
+fn parse_wait(cursor: &mut Cursor<'_>, context: &ParseContext) -> ParseResult<StatementKind> {
+    if !cursor.eat_keyword("until") {
+        return Ok(StatementKind::Wait(parse_duration(cursor)?));
     }
-    let condition = conditions::condition(cursor, known)?;
-    let within_us = cursor.after("within", duration)?;
+    let condition = conditions::parse_condition(cursor, context)?;
+    let within_us = cursor.parse_after_keyword("within", parse_duration)?;
     Ok(StatementKind::WaitUntil {
         condition,
-        within_us: within_us.unwrap_or(DEFAULT_WITHIN_US),
+        within_us: within_us.unwrap_or(DEFAULT_WAIT_TIMEOUT_US),
     })
 }
 
 /// `step [NUMBER]`
-fn step(cursor: &mut Cursor<'_>) -> Parsed<StatementKind> {
+fn parse_step(cursor: &mut Cursor<'_>) -> ParseResult<StatementKind> {
     let events = if cursor.at_end() {
         1
     } else {
-        cursor.number("the number of events", 1, MAX_EVENTS)?
+        cursor.expect_number("the number of events", 1, MAX_EVENTS_PER_STEP)?
     };
     Ok(StatementKind::Step(events))
 }
 
 /// A number with `us`, `ms` or `s`, with up to three decimals.
-fn duration(cursor: &mut Cursor<'_>) -> Parsed<u64> {
+fn parse_duration(cursor: &mut Cursor<'_>) -> ParseResult<u64> {
     let word = cursor.peek_word().unwrap_or_default();
-    match duration_us(word) {
+    match duration_us_from_str(word) {
         Ok(us) => {
             cursor.advance();
             Ok(us)
         }
         Err(Some(message)) => Err(cursor.error_here(message)),
         Err(None) => {
-            cursor.could_be(A_DURATION);
-            let mut error = cursor.unexpected();
+            cursor.record_expected(DURATION_DESCRIPTION);
+            let mut error = cursor.unexpected_token();
             if !word.is_empty() && word.bytes().all(|b| b.is_ascii_digit() || b == b'.') {
                 error.help = Some(format!("add a unit: {word}ms or {word}s"));
             } else if word.starts_with(|c: char| c.is_ascii_digit()) {
@@ -480,13 +504,13 @@ fn duration(cursor: &mut Cursor<'_>) -> Parsed<u64> {
 }
 
 /// The digits of a number before and behind its point; `None` if it is none.
-fn parts_of(number: &str) -> Option<(&str, &str)> {
-    let (whole, fraction) = number.split_once('.').unwrap_or((number, "0"));
-    (is_digits(whole) && is_digits(fraction)).then_some((whole, fraction))
+fn split_decimal(number: &str) -> Option<(&str, &str)> {
+    let (integer, fraction) = number.split_once('.').unwrap_or((number, "0"));
+    (is_digits(integer) && is_digits(fraction)).then_some((integer, fraction))
 }
 
 /// The microseconds of a duration. An error has a message if the word is a duration, but not an allowed one.
-fn duration_us(word: &str) -> Result<u64, Option<String>> {
+fn duration_us_from_str(word: &str) -> Result<u64, Option<String>> {
     let digits = word
         .find(|c: char| !c.is_ascii_digit() && c != '.')
         .unwrap_or(word.len());
@@ -497,16 +521,16 @@ fn duration_us(word: &str) -> Result<u64, Option<String>> {
         "s" => 1_000_000,
         _ => return Err(None),
     };
-    let (whole, fraction) = parts_of(number).ok_or(None)?;
+    let (integer, fraction) = split_decimal(number).ok_or(None)?;
     let too_long = || Some(format!("{word} is too long; the maximum is 3600s"));
     if fraction.len() > 3 || (unit_us == 1 && fraction.bytes().any(|b| b != b'0')) {
         return Err(Some(format!(
             "{word} is too precise; use at most three decimals and whole microseconds"
         )));
     }
-    let whole: u64 = whole.parse().map_err(|_| too_long())?;
+    let integer: u64 = integer.parse().map_err(|_| too_long())?;
     let thousandths: u64 = format!("{fraction:0<3}").parse().map_err(|_| None)?;
-    let us = whole
+    let us = integer
         .checked_mul(unit_us)
         .and_then(|us| us.checked_add(thousandths * unit_us / 1_000))
         .filter(|us| *us <= MAX_DURATION_US);

@@ -2,19 +2,19 @@
 
 use super::super::{Runner, Script, ScriptError, Verdict};
 
-const START: &str = "start 5 members seed 7\nwait until leader\n";
+const SCRIPT_PRELUDE: &str = "start 5 members seed 7\nwait until leader\n";
 
 /// Runs the statements, which must pass, and returns the trace hash.
-fn hash(statements: &str) -> u64 {
-    let script = Script::parse(&format!("{START}{statements}")).unwrap();
+fn run_and_hash_trace(statements: &str) -> u64 {
+    let script = Script::parse(&format!("{SCRIPT_PRELUDE}{statements}")).unwrap();
     let mut session = script.session(None).unwrap();
     let verdict = Runner::new(script).run(&mut session);
     assert!(matches!(verdict, Verdict::Passed), "{verdict:?}");
     session.trace_hash()
 }
 
-fn error(statement: &str) -> ScriptError {
-    let mut errors = Script::parse(&format!("{START}{statement}")).unwrap_err();
+fn first_parse_error(statement: &str) -> ScriptError {
+    let mut errors = Script::parse(&format!("{SCRIPT_PRELUDE}{statement}")).unwrap_err();
     errors.errors.remove(0)
 }
 
@@ -26,15 +26,20 @@ fn partition_and_cut_give_the_same_trace_hash() {
         "VERB infra1 | infra2 infra3 | others for 300ms",
         "after 100ms VERB leader | others for 300ms",
     ] {
-        let run = |verb| hash(&format!("{}\nwait 1s", statement.replace("VERB", verb)));
+        let run =
+            |verb| run_and_hash_trace(&format!("{}\nwait 1s", statement.replace("VERB", verb)));
         assert_eq!(run("partition"), run("cut"), "{statement}");
-        assert_ne!(run("partition"), hash("wait 1s"), "{statement}");
+        assert_ne!(
+            run("partition"),
+            run_and_hash_trace("wait 1s"),
+            "{statement}"
+        );
     }
 }
 
 #[test]
 fn serializable_and_local_give_the_same_trace_hash() {
-    let run = |word| hash(&format!("get a via follower:1 {word} as B\nwait 1s"));
+    let run = |word| run_and_hash_trace(&format!("get a via follower:1 {word} as B\nwait 1s"));
     assert_eq!(run("serializable"), run("local"));
     assert_ne!(run("serializable"), run(""));
 }
@@ -52,14 +57,14 @@ fn new_keywords_remain_valid_as_names() {
         partition leader NAME | others
         expect NAME is follower
         wait 1s";
-    let run = |name| hash(&script.replace("NAME", name));
+    let run = |name| run_and_hash_trace(&script.replace("NAME", name));
     assert_eq!(run("partition"), run("away"));
     assert_eq!(run("serializable"), run("away"));
 }
 
 #[test]
 fn new_keywords_remain_valid_as_keys_and_values() {
-    hash(
+    run_and_hash_trace(
         "put partition serializable via leader
         put serializable partition via leader
         wait until value partition = serializable at all and value serializable = partition at all
@@ -75,7 +80,7 @@ fn misspelt_keywords_get_suggestions() {
         ("get a via leader serialisable", "serializable"),
         ("get a via leader locl", "local"),
     ] {
-        let help = error(statement).help;
+        let help = first_parse_error(statement).help;
         assert_eq!(help, Some(format!("did you mean `{keyword}`?")));
     }
 }
@@ -83,7 +88,7 @@ fn misspelt_keywords_get_suggestions() {
 #[test]
 fn partition_of_a_link_suggests_cut() {
     for statement in ["partition infra1 -> infra2", "partition client A <-> all"] {
-        let help = error(statement).help.unwrap();
+        let help = first_parse_error(statement).help.unwrap();
         assert!(help.contains("cut infra1 -> infra2"), "{help}");
     }
 }

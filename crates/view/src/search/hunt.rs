@@ -6,7 +6,7 @@ use quorum_chaos::{
     replay_judged, shrink,
 };
 use quorum_raft::rules::{Rule, Rules};
-use quorum_script::{Condition, Names, lost_write};
+use quorum_script::{Condition, NameBindings, lost_write};
 use quorum_sim::SimTime;
 use quorum_timeline::{Moment, Position, RecordedAction, Recording, Saved};
 
@@ -67,7 +67,7 @@ impl Wanted {
         let condition = self.condition.as_ref();
         condition.is_some_and(|condition| match condition.text == LOST_WRITE {
             true => lost_write(moment).is_some(),
-            false => condition.holds(moment, &Names::default()),
+            false => condition.holds(moment, &NameBindings::default()),
         })
     }
 }

@@ -1,7 +1,7 @@
 use crate::{Runner, Script, Verdict};
 
 #[track_caller]
-fn passes(script: &str) {
+fn assert_script_passes(script: &str) {
     let script = Script::parse(script).unwrap_or_else(|errors| panic!("{errors}"));
     let mut session = script.session(None).unwrap();
     let verdict = Runner::new(script).run(&mut session);
@@ -9,8 +9,8 @@ fn passes(script: &str) {
 }
 
 #[test]
-fn a_number_means_at_least_so_many() {
-    passes(
+fn numeric_quantifier_means_at_least() {
+    assert_script_passes(
         "start 5 members seed 7\n\
          wait until leader\n\
          crash infra1 infra2\n\
@@ -25,7 +25,7 @@ fn a_number_means_at_least_so_many() {
 
 /// Five members become three. Then a partition separates one of these, together with the removed members, from the
 /// others.
-const REMOVED: &str = "wait until leader\n\
+const REMOVE_THEN_PARTITION_SCRIPT: &str = "wait until leader\n\
     wait 6s\n\
     let one be follower:1\n\
     let two be follower:2\n\
@@ -39,24 +39,24 @@ const REMOVED: &str = "wait until leader\n\
     cut one two three | others\n";
 
 #[test]
-fn a_removed_member_is_on_no_side_of_a_cut() {
-    passes(&format!(
-        "start 5 members seed 7\n{REMOVED}\
+fn removed_members_are_in_neither_majority_nor_minority() {
+    assert_script_passes(&format!(
+        "start 5 members seed 7\n{REMOVE_THEN_PARTITION_SCRIPT}\
          expect 2 of majority are running and none of majority is crashed and none of minority is crashed",
     ));
 }
 
 #[test]
-fn scripts_of_the_first_editions_count_whoever_was_ever_there() {
-    passes(&format!(
-        "start 5 members seed 7 with edition 2\n{REMOVED}\
+fn old_editions_count_removed_members_in_majority() {
+    assert_script_passes(&format!(
+        "start 5 members seed 7 with edition 2\n{REMOVE_THEN_PARTITION_SCRIPT}\
          expect any of majority is crashed",
     ));
 }
 
 #[test]
-fn a_read_is_stale_if_somebody_knew_better_before_it_was_asked() {
-    passes(
+fn read_is_stale_if_newer_write_was_acknowledged_first() {
+    assert_script_passes(
         "start 5 members seed 30\n\
          wait until leader\n\
          put name joe via leader as A\n\
@@ -92,8 +92,8 @@ fn a_read_is_stale_if_somebody_knew_better_before_it_was_asked() {
 }
 
 #[test]
-fn a_write_is_awaited_from_its_request_to_its_answer() {
-    passes(
+fn write_is_pending_until_response() {
+    assert_script_passes(
         "start 3 members seed 7\n\
          wait until leader\n\
          put k 1 via infra1 as A\n\
@@ -106,8 +106,8 @@ fn a_write_is_awaited_from_its_request_to_its_answer() {
 }
 
 #[test]
-fn a_write_is_lost_when_another_entry_is_committed_at_its_place() {
-    passes(
+fn write_is_lost_when_conflicting_entry_commits() {
+    assert_script_passes(
         "start 5 members seed 7\n\
          wait until leader\n\
          wait until entry 1 is applied at all\n\
@@ -124,8 +124,8 @@ fn a_write_is_lost_when_another_entry_is_committed_at_its_place() {
 }
 
 #[test]
-fn somebody_can_write_while_a_leader_has_a_majority_and_members_may_still_be_called_nobody() {
-    passes(
+fn can_write_needs_quorum_and_nobody_is_not_reserved() {
+    assert_script_passes(
         "start 3 members seed 7\n\
          expect nobody can write and not somebody can write\n\
          wait until somebody can write\n\

@@ -4,8 +4,8 @@ use std::fmt;
 
 /// Compares a number of a member with a given one.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Number {
-    pub quantity: Quantity,
+pub struct NumericPredicate {
+    pub quantity: MemberMetric,
     pub comparison: Comparison,
     pub number: u64,
 }
@@ -13,7 +13,7 @@ pub struct Number {
 /// A number that each member has. A crashed member has what is on its disk; it has applied
 /// nothing and has no revision.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Quantity {
+pub enum MemberMetric {
     /// The current term.
     Term,
     /// The commit index.
@@ -74,31 +74,31 @@ impl Comparison {
     }
 }
 
-impl Quantity {
+impl MemberMetric {
     /// All of them, as scripts write them.
-    pub(super) const WORDS: [(&str, Quantity); 6] = [
-        ("term", Quantity::Term),
-        ("commit", Quantity::Commit),
-        ("applied", Quantity::Applied),
-        ("last", Quantity::Last),
-        ("synced", Quantity::Synced),
-        ("revision", Quantity::Revision),
+    pub(super) const KEYWORDS: [(&str, MemberMetric); 6] = [
+        ("term", MemberMetric::Term),
+        ("commit", MemberMetric::Commit),
+        ("applied", MemberMetric::Applied),
+        ("last", MemberMetric::Last),
+        ("synced", MemberMetric::Synced),
+        ("revision", MemberMetric::Revision),
     ];
 }
 
 impl fmt::Display for Comparison {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(word_for(self, &Comparison::SYMBOLS))
+        f.write_str(keyword_for(self, &Comparison::SYMBOLS))
     }
 }
 
-impl fmt::Display for Quantity {
+impl fmt::Display for MemberMetric {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(word_for(self, &Quantity::WORDS))
+        f.write_str(keyword_for(self, &MemberMetric::KEYWORDS))
     }
 }
 
-fn word_for<T: PartialEq>(meaning: &T, words: &[(&'static str, T)]) -> &'static str {
-    let found = words.iter().find(|(_, other)| other == meaning);
+fn keyword_for<T: PartialEq>(value: &T, keywords: &[(&'static str, T)]) -> &'static str {
+    let found = keywords.iter().find(|(_, candidate)| candidate == value);
     found.map_or("", |(word, _)| word)
 }

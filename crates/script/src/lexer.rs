@@ -1,47 +1,47 @@
 //! Splits a line of a script into tokens.
 
-use super::error::{Place, ScriptError};
-use super::number::Comparison;
+use super::comparison::Comparison;
+use super::error::{ScriptError, SourcePosition};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) enum TokenKind {
     /// A word without quotes.
     Word(String),
     /// A word in quotes, with its escapes resolved. Never a keyword.
-    Quoted(String),
+    QuotedString(String),
     /// `|`
-    Bar,
+    Pipe,
     /// `=`, `<` and so on.
     Comparison(Comparison),
     /// `->`
     Arrow,
     /// `<->`
-    BothWays,
+    BidirectionalArrow,
 }
 
 /// A token and where it stands.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Token {
     pub(super) kind: TokenKind,
-    pub(super) place: Place,
+    pub(super) span: SourcePosition,
 }
 
 impl Token {
     /// The token as the author of a script would recognise it.
-    pub(super) fn shown(&self) -> String {
+    pub(super) fn to_display_string(&self) -> String {
         match &self.kind {
-            TokenKind::Word(word) => format!("`{}`", clip(word)),
-            TokenKind::Quoted(text) => format!("\"{}\"", clip(text)),
-            TokenKind::Bar => "`|`".to_owned(),
+            TokenKind::Word(word) => format!("`{}`", truncate(word)),
+            TokenKind::QuotedString(text) => format!("\"{}\"", truncate(text)),
+            TokenKind::Pipe => "`|`".to_owned(),
             TokenKind::Comparison(comparison) => format!("`{comparison}`"),
             TokenKind::Arrow => "`->`".to_owned(),
-            TokenKind::BothWays => "`<->`".to_owned(),
+            TokenKind::BidirectionalArrow => "`<->`".to_owned(),
         }
     }
 }
 
 /// The first characters of a long word.
-fn clip(text: &str) -> String {
+fn truncate(text: &str) -> String {
     match text.char_indices().nth(40) {
         Some((end, _)) => format!("{}…", &text[..end]),
         None => text.to_owned(),
@@ -49,26 +49,26 @@ fn clip(text: &str) -> String {
 }
 
 /// Cuts a line into tokens. A `#` where a token could begin starts a comment.
-pub(super) fn tokens(line: usize, source: &str) -> Result<Vec<Token>, ScriptError> {
-    let mut reader = Lexer {
+pub(super) fn tokenize(line: usize, source: &str) -> Result<Vec<Token>, ScriptError> {
+    let mut lexer = Lexer {
         line,
         source,
         characters: source.chars().collect(),
-        at: 0,
+        offset: 0,
     };
     let mut tokens = Vec::new();
-    while let Some(c) = reader.peek() {
+    while let Some(c) = lexer.peek() {
         if c.is_whitespace() {
-            reader.at += 1;
+            lexer.offset += 1;
             continue;
         }
         if c == '#' {
             break;
         }
-        let start = reader.at;
-        let kind = reader.token(c)?;
-        let place = reader.place(start);
-        tokens.push(Token { kind, place });
+        let start = lexer.offset;
+        let kind = lexer.lex_token(c)?;
+        let span = lexer.span_since(start);
+        tokens.push(Token { kind, span });
     }
     Ok(tokens)
 }
@@ -77,69 +77,72 @@ struct Lexer<'a> {
     line: usize,
     source: &'a str,
     characters: Vec<char>,
-    at: usize,
+    offset: usize,
 }
 
 impl Lexer<'_> {
     fn peek(&self) -> Option<char> {
-        self.characters.get(self.at).copied()
+        self.characters.get(self.offset).copied()
     }
 
     /// From the position `start` to the current one.
-    fn place(&self, start: usize) -> Place {
-        Place {
+    fn span_since(&self, start: usize) -> SourcePosition {
+        SourcePosition {
             line: self.line,
             column: start + 1,
-            length: (self.at - start).max(1),
+            length: (self.offset - start).max(1),
         }
     }
 
-    fn error(&self, start: usize, message: impl Into<String>, help: &str) -> ScriptError {
+    fn error_since(&self, start: usize, message: impl Into<String>, help: &str) -> ScriptError {
         ScriptError {
-            place: self.place(start),
+            place: self.span_since(start),
             source: self.source.to_owned(),
             message: message.into(),
             help: (!help.is_empty()).then(|| help.to_owned()),
         }
     }
 
-    fn token(&mut self, first: char) -> Result<TokenKind, ScriptError> {
-        for (arrow, kind) in [("->", TokenKind::Arrow), ("<->", TokenKind::BothWays)] {
+    fn lex_token(&mut self, first: char) -> Result<TokenKind, ScriptError> {
+        for (arrow, kind) in [
+            ("->", TokenKind::Arrow),
+            ("<->", TokenKind::BidirectionalArrow),
+        ] {
             let length = arrow.chars().count();
-            let here = self.characters[self.at..].iter().take(length);
+            let here = self.characters[self.offset..].iter().take(length);
             if here.copied().eq(arrow.chars()) {
-                self.at += length;
+                self.offset += length;
                 return Ok(kind);
             }
         }
         match first {
-            '"' => self.quoted(),
+            '"' => self.lex_quoted_string(),
             '|' => {
-                self.at += 1;
-                Ok(TokenKind::Bar)
+                self.offset += 1;
+                Ok(TokenKind::Pipe)
             }
-            '=' | '<' | '>' | '!' => self.comparison(),
-            _ => Ok(self.word()),
+            '=' | '<' | '>' | '!' => self.lex_comparison(),
+            _ => Ok(self.lex_word()),
         }
     }
 
-    fn word(&mut self) -> TokenKind {
-        let start = self.at;
+    fn lex_word(&mut self) -> TokenKind {
+        let start = self.offset;
         while self
             .peek()
             .is_some_and(|c| !c.is_whitespace() && !"|\"=<>!".contains(c))
         {
-            self.at += 1;
+            self.offset += 1;
         }
-        TokenKind::Word(self.characters[start..self.at].iter().collect())
+        TokenKind::Word(self.characters[start..self.offset].iter().collect())
     }
 
-    fn comparison(&mut self) -> Result<TokenKind, ScriptError> {
-        let start = self.at;
+    fn lex_comparison(&mut self) -> Result<TokenKind, ScriptError> {
+        let start = self.offset;
         while self.peek().is_some_and(|c| "=<>!".contains(c)) {
-            self.at += 1;
+            self.offset += 1;
         }
-        let text: String = self.characters[start..self.at].iter().collect();
+        let text: String = self.characters[start..self.offset].iter().collect();
         match Comparison::from_symbol(&text) {
             Some(comparison) => Ok(TokenKind::Comparison(comparison)),
             None => {
@@ -150,39 +153,39 @@ impl Lexer<'_> {
                     "=>" => "write `>=`",
                     _ => "quote a key or value that contains these characters: \"a=b!\"",
                 };
-                Err(self.error(start, format!("unknown comparison operator `{text}`"), help))
+                Err(self.error_since(start, format!("unknown comparison operator `{text}`"), help))
             }
         }
     }
 
-    fn quoted(&mut self) -> Result<TokenKind, ScriptError> {
-        let start = self.at;
-        self.at += 1;
+    fn lex_quoted_string(&mut self) -> Result<TokenKind, ScriptError> {
+        let start = self.offset;
+        self.offset += 1;
         let mut text = String::new();
         loop {
             match self.peek() {
                 None => {
-                    return Err(self.error(
+                    return Err(self.error_since(
                         start,
                         "unterminated string",
                         "add a closing \" on the same line",
                     ));
                 }
                 Some('"') => break,
-                Some('\\') => text.push(self.escape()?),
+                Some('\\') => text.push(self.lex_escape()?),
                 Some(c) => text.push(c),
             }
-            self.at += 1;
+            self.offset += 1;
         }
-        self.at += 1;
-        Ok(TokenKind::Quoted(text))
+        self.offset += 1;
+        Ok(TokenKind::QuotedString(text))
     }
 
     /// Reads an escape and stays on its last character.
-    fn escape(&mut self) -> Result<char, ScriptError> {
-        let start = self.at;
-        self.at += 1;
-        let known = match self.peek() {
+    fn lex_escape(&mut self) -> Result<char, ScriptError> {
+        let start = self.offset;
+        self.offset += 1;
+        let unescaped = match self.peek() {
             Some(c @ ('"' | '\\')) => Some(c),
             Some('n') => Some('\n'),
             Some('t') => Some('\t'),
@@ -190,10 +193,10 @@ impl Lexer<'_> {
             Some('0') => Some('\0'),
             _ => None,
         };
-        known.ok_or_else(|| {
-            self.at = (self.at + 1).min(self.characters.len());
+        unescaped.ok_or_else(|| {
+            self.offset = (self.offset + 1).min(self.characters.len());
             let message = "unknown escape sequence";
-            self.error(
+            self.error_since(
                 start,
                 message,
                 r#"the valid escapes are \" \\ \n \t \r \0; write \\ for a backslash"#,
@@ -204,23 +207,23 @@ impl Lexer<'_> {
 
 #[cfg(test)]
 mod tests {
-    use super::TokenKind::{Bar, Quoted, Word};
+    use super::TokenKind::{Pipe, QuotedString, Word};
     use super::*;
 
-    fn kinds(source: &str) -> Vec<TokenKind> {
-        let tokens = tokens(1, source).unwrap();
+    fn token_kinds(source: &str) -> Vec<TokenKind> {
+        let tokens = tokenize(1, source).unwrap();
         tokens.into_iter().map(|token| token.kind).collect()
     }
 
     #[test]
-    fn words_end_at_spaces_bars_quotes_and_comparisons() {
+    fn words_end_at_spaces_pipes_quotes_and_comparisons() {
         assert_eq!(
-            kinds("a|b \"c\" d>=1"),
+            token_kinds("a|b \"c\" d>=1"),
             [
                 Word("a".into()),
-                Bar,
+                Pipe,
                 Word("b".into()),
-                Quoted("c".into()),
+                QuotedString("c".into()),
                 Word("d".into()),
                 TokenKind::Comparison(Comparison::AtLeast),
                 Word("1".into()),
@@ -229,33 +232,33 @@ mod tests {
     }
 
     #[test]
-    fn a_comment_begins_only_where_a_token_could() {
-        assert_eq!(kinds("a#b # c"), [Word("a#b".into())]);
-        assert_eq!(kinds("# nothing"), []);
-        assert_eq!(kinds("\"# no\""), [Quoted("# no".into())]);
+    fn comment_starts_only_at_token_boundary() {
+        assert_eq!(token_kinds("a#b # c"), [Word("a#b".into())]);
+        assert_eq!(token_kinds("# nothing"), []);
+        assert_eq!(token_kinds("\"# no\""), [QuotedString("# no".into())]);
     }
 
     #[test]
     fn escapes_are_resolved() {
         assert_eq!(
-            kinds(r#""a \"b\" \\ \n""#),
-            [Quoted("a \"b\" \\ \n".into())]
+            token_kinds(r#""a \"b\" \\ \n""#),
+            [QuotedString("a \"b\" \\ \n".into())]
         );
     }
 
     #[test]
-    fn open_quotes_and_unknown_escapes_are_named_with_their_place() {
-        let error = tokens(3, "put a \"b").unwrap_err();
+    fn lexer_errors_report_position_and_help() {
+        let error = tokenize(3, "put a \"b").unwrap_err();
         assert_eq!((error.place.column, error.place.length), (7, 2));
-        let error = tokens(3, r#"put a "b\q""#).unwrap_err();
+        let error = tokenize(3, r#"put a "b\q""#).unwrap_err();
         assert_eq!((error.place.column, error.place.length), (9, 2));
-        let error = tokens(3, "term == 2").unwrap_err();
+        let error = tokenize(3, "term == 2").unwrap_err();
         assert_eq!(error.help.as_deref(), Some("use `=` for equality"));
     }
 
     #[test]
     fn columns_count_characters() {
-        let tokens = tokens(1, "put ключ значение via infra1").unwrap();
-        assert_eq!(tokens[2].place.column, 10);
+        let tokens = tokenize(1, "put ключ значение via infra1").unwrap();
+        assert_eq!(tokens[2].span.column, 10);
     }
 }

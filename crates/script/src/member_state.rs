@@ -1,6 +1,6 @@
 //! The state of a member, whether it runs or has crashed.
 
-use super::resolver::name;
+use super::resolver::member_name;
 use bytes::Bytes;
 use quorum_cluster::{Command, Member};
 use quorum_kv::{Request, Store};
@@ -23,38 +23,39 @@ impl<'a> MemberState<'a> {
     }
 
     pub(super) fn name(self) -> String {
-        name(self.member.id())
+        member_name(self.member.id())
     }
 
     pub(super) fn term(self) -> Term {
-        let stored = self.member.persistent_state().hard_state.term;
-        self.node().map_or(stored, Node::term)
+        let persisted = self.member.persistent_state().hard_state.term;
+        self.node().map_or(persisted, Node::term)
     }
 
-    pub(super) fn commit(self) -> Index {
-        let stored = self.member.persistent_state().hard_state.commit;
-        self.node().map_or(stored, Node::commit_index)
+    pub(super) fn commit_index(self) -> Index {
+        let persisted = self.member.persistent_state().hard_state.commit;
+        self.node().map_or(persisted, Node::commit_index)
     }
 
     /// The last index of the log.
-    pub(super) fn last(self) -> Index {
-        self.node().map_or_else(|| self.synced(), Node::last_index)
+    pub(super) fn last_index(self) -> Index {
+        self.node()
+            .map_or_else(|| self.synced_index(), Node::last_index)
     }
 
     /// The last index that is durable.
-    pub(super) fn synced(self) -> Index {
+    pub(super) fn synced_index(self) -> Index {
         match self.node() {
             Some(node) => node.persisted_index(),
             None => {
-                let stored = self.member.persistent_state();
-                let last = stored.entries.last().map(|entry| entry.index);
-                last.unwrap_or(stored.snapshot.index)
+                let persisted = self.member.persistent_state();
+                let last = persisted.entries.last().map(|entry| entry.index);
+                last.unwrap_or(persisted.snapshot.index)
             }
         }
     }
 
     /// The last index applied to the store.
-    pub(super) fn applied(self) -> Option<Index> {
+    pub(super) fn applied_index(self) -> Option<Index> {
         Some(self.node()?.applied_index())
     }
 
@@ -67,10 +68,10 @@ impl<'a> MemberState<'a> {
     }
 
     /// Returns whether the member has committed another entry in the place of this one.
-    pub(super) fn has_replaced(self, entry: &Entry) -> bool {
-        let there = self.entry(entry.index);
-        let there = there.filter(|_| entry.index <= self.commit());
-        there.is_some_and(|there| there.term != entry.term)
+    pub(super) fn has_committed_conflict(self, entry: &Entry) -> bool {
+        let own_entry = self.entry(entry.index);
+        let own_entry = own_entry.filter(|_| entry.index <= self.commit_index());
+        own_entry.is_some_and(|own_entry| own_entry.term != entry.term)
     }
 
     /// All entries that the log still has, in order.
@@ -82,32 +83,34 @@ impl<'a> MemberState<'a> {
                 first.map_or(Index(1), |entry| entry.index)
             }
         };
-        (first.0..=self.last().0).filter_map(move |index| self.entry(Index(index)))
+        (first.0..=self.last_index().0).filter_map(move |index| self.entry(Index(index)))
     }
 
     /// What the member does, in words: `infra1 leads term 2`.
-    pub(super) fn role(self) -> String {
+    pub(super) fn describe_role(self) -> String {
         let Some(node) = self.node() else {
             return format!("{} is crashed", self.name());
         };
         let term = node.term();
-        let does = match (node.role(), node.leader()) {
+        let description = match (node.role(), node.leader()) {
             (Role::Leader, _) => format!("is the leader of term {term}"),
             (Role::Candidate, _) => format!("is a candidate in term {term}"),
             (Role::PreCandidate, _) => format!("is a pre-candidate in term {term}"),
-            (Role::Follower, Some(leader)) => format!("follows {} in term {term}", name(leader)),
+            (Role::Follower, Some(leader)) => {
+                format!("follows {} in term {term}", member_name(leader))
+            }
             (Role::Follower, None) => format!("has no leader in term {term}"),
         };
-        format!("{} {does}", self.name())
+        format!("{} {description}", self.name())
     }
 
     /// Everything in a line: role, indexes, revision.
     pub(super) fn summary(self) -> String {
-        let synced = match (self.last(), self.synced()) {
+        let synced = match (self.last_index(), self.synced_index()) {
             (last, synced) if last == synced => String::new(),
             (_, synced) => format!(" (synced {synced})"),
         };
-        let applied = match (self.applied(), self.store()) {
+        let applied = match (self.applied_index(), self.store()) {
             (Some(applied), Some(store)) => {
                 format!(", applied {applied}, revision {}", store.revision().0)
             }
@@ -115,52 +118,56 @@ impl<'a> MemberState<'a> {
         };
         format!(
             "{}: last {}{synced}, commit {}{applied}",
-            self.role(),
-            self.last(),
-            self.commit()
+            self.describe_role(),
+            self.last_index(),
+            self.commit_index()
         )
     }
 }
 
 /// An entry in a few words: `term 2 put name joe`.
-pub(super) fn entry_words(entry: &Entry) -> String {
-    let what = match &entry.payload {
+pub(super) fn format_entry(entry: &Entry) -> String {
+    let payload = match &entry.payload {
         Payload::Noop => "no-op".to_owned(),
         Payload::ConfChange(_) => "configuration change".to_owned(),
         Payload::Command(data) => match Command::decode(data) {
-            Some(command) => command.request().map_or_else(String::new, request_words),
+            Some(command) => command.request().map_or_else(String::new, format_request),
             None => "unknown command".to_owned(),
         },
     };
-    format!("term {} {what}", entry.term)
+    format!("term {} {payload}", entry.term)
 }
 
 /// A request as a script writes it.
-pub(super) fn request_words(request: &Request) -> String {
+pub(super) fn format_request(request: &Request) -> String {
     match request {
-        Request::Put(put) => format!("put {} {}", word(&put.key), word(&put.value)),
-        Request::Range(range) => format!("get {}", word(&range.key)),
-        Request::DeleteRange(delete) => format!("delete {}", word(&delete.key)),
+        Request::Put(put) => format!(
+            "put {} {}",
+            format_bytes(&put.key),
+            format_bytes(&put.value)
+        ),
+        Request::Range(range) => format!("get {}", format_bytes(&range.key)),
+        Request::DeleteRange(delete) => format!("delete {}", format_bytes(&delete.key)),
         other => other.name().to_owned(),
     }
 }
 
 /// A key or value as a script writes it, in quotes where it needs them, and clipped.
-pub(super) fn word(text: &Bytes) -> String {
-    const SHOWN: usize = 60;
+pub(super) fn format_bytes(text: &Bytes) -> String {
+    const MAX_DISPLAY_CHARS: usize = 60;
     let text = String::from_utf8_lossy(text);
-    let clipped: String = text.chars().take(SHOWN).collect();
-    let dots = if clipped.len() < text.len() {
+    let clipped: String = text.chars().take(MAX_DISPLAY_CHARS).collect();
+    let ellipsis = if clipped.len() < text.len() {
         "…"
     } else {
         ""
     };
-    let plain = |c: char| match c.is_ascii() {
+    let is_plain = |c: char| match c.is_ascii() {
         true => c.is_ascii_graphic() && !"\"|=<>!#\\".contains(c),
         false => !c.is_whitespace() && !c.is_control(),
     };
-    if !clipped.is_empty() && clipped.chars().all(plain) {
-        return format!("{clipped}{dots}");
+    if !clipped.is_empty() && clipped.chars().all(is_plain) {
+        return format!("{clipped}{ellipsis}");
     }
     let mut quoted = String::from("\"");
     for c in clipped.chars() {
@@ -170,5 +177,5 @@ pub(super) fn word(text: &Bytes) -> String {
             c => quoted.push(c),
         }
     }
-    quoted + "\"" + dots
+    quoted + "\"" + ellipsis
 }

@@ -1,6 +1,6 @@
 //! Finds writes that were confirmed and are lost.
 
-use super::state::MemberState;
+use super::member_state::MemberState;
 use quorum_cluster::{Command, Operation, Outcome};
 use quorum_kv::Request;
 use quorum_raft::{Entry, Payload};
@@ -14,7 +14,7 @@ pub fn lost_write(moment: Moment<'_>) -> Option<&Operation> {
     }
     let members = || moment.world().members();
     let members = || members().map(|member| MemberState { member });
-    let is_replaced = |entry: &&Entry| members().any(|other| other.has_replaced(entry));
+    let is_replaced = |entry: &&Entry| members().any(|other| other.has_committed_conflict(entry));
     let replaced = members().flat_map(MemberState::entries).filter(is_replaced);
     { replaced }.find_map(|entry| {
         let Payload::Command(data) = &entry.payload else {
@@ -22,11 +22,11 @@ pub fn lost_write(moment: Moment<'_>) -> Option<&Operation> {
         };
         let id = Command::decode(data)?.operation;
         let mut operations = moment.operations().iter();
-        operations.find(|operation| operation.id == id && is_confirmed(operation))
+        operations.find(|operation| operation.id == id && is_acknowledged_write(operation))
     })
 }
 
-fn is_confirmed(operation: &Operation) -> bool {
+fn is_acknowledged_write(operation: &Operation) -> bool {
     let is_write = !matches!(operation.request(), None | Some(Request::Range(_)));
     is_write && matches!(operation.returned, Some((_, Outcome::Answered(_))))
 }

@@ -1,0 +1,76 @@
+//! Carries out the statements about a shop, and judges its tests.
+
+use super::error::format_list;
+use super::syntax::KubernetesPredicate;
+use quorum_cluster::kubernetes::{Controllers, Kubectl, KubernetesStatus};
+use quorum_cluster::{Action, ClientId, Signal, World};
+
+/// A `shop` that is planned for later has not opened yet.
+const NOT_RUNNING_MESSAGE: &str = "the Kubernetes demo is not running";
+
+pub(super) fn crash_worker_actions(workers: &[ClientId]) -> Vec<Action> {
+    let signal = Signal::Kill;
+    let kill = |&client| Action::Signal { client, signal };
+    workers.iter().map(kill).collect()
+}
+
+pub(super) fn restart_worker_actions(workers: &[ClientId]) -> Vec<Action> {
+    let restart = |&client| Action::RestartWorker { client };
+    workers.iter().map(restart).collect()
+}
+
+pub(super) fn kubectl_action(world: &World, command: &Kubectl, command_line: &str) -> Action {
+    Action::Run {
+        client: ClientId::KUBECTL,
+        program: Box::new(command.program(world.options())),
+        typed: command_line.to_owned(),
+    }
+}
+
+/// Whether a test holds, or why it cannot be judged.
+pub(super) fn evaluate_predicate(
+    world: &World,
+    predicate: KubernetesPredicate,
+) -> Result<bool, String> {
+    let status = world.kubernetes_status().ok_or(NOT_RUNNING_MESSAGE)?;
+    Ok(match predicate {
+        KubernetesPredicate::PodsRun(pods) => status.running_pods() == pods,
+        KubernetesPredicate::CustomersAreServed(customers) => {
+            status.served_customers() == customers
+        }
+        KubernetesPredicate::CustomersWait(customers) => status.waiting_customers() == customers,
+        KubernetesPredicate::WorkerRuns(client) => {
+            let mut workers = status.workers.iter();
+            workers.any(|worker| worker.client == client && worker.runs)
+        }
+        KubernetesPredicate::ControllersHaveGivenUp => have_controllers_given_up(&status),
+    })
+}
+
+/// How the shop is, in words.
+pub(super) fn describe_status(world: &World) -> String {
+    let Some(status) = world.kubernetes_status() else {
+        return NOT_RUNNING_MESSAGE.to_owned();
+    };
+    let crashed = status.workers.iter().filter(|worker| !worker.runs);
+    let crashed: Vec<String> = crashed.map(|worker| worker.client.to_string()).collect();
+    format!(
+        "Pods running: {}, customers served: {}, waiting: {}, crashed: {}; the controllers {}",
+        status.running_pods(),
+        status.served_customers(),
+        status.waiting_customers(),
+        format_list(&crashed, "and", "no worker"),
+        if have_controllers_given_up(&status) {
+            "have given up"
+        } else {
+            "are running"
+        },
+    )
+}
+
+fn have_controllers_given_up(status: &KubernetesStatus) -> bool {
+    matches!(
+        status.controllers,
+        Controllers::HearNothing | Controllers::AreRefused
+    )
+}
