@@ -4,7 +4,7 @@ use crate::support::files;
 use crate::support::sessions::{SECOND, act, cluster, leader, member, others, outcome, put, run};
 use crate::support::storms::fingerprints;
 use clap::Parser;
-use quorum::chaos::{Case, Profile, Story, TimedAction, play, replay};
+use quorum::chaos::{Case, FaultSchedule, Profile, TimedAction, play, replay};
 use quorum::cluster::{
     Action, Call, ClientId, ClientSubcommand, Links, NewMember, OperationId, Outcome, Program,
     ProgramEvent, TraceEventKind, WorldOptions, default_client_url, member_id,
@@ -157,7 +157,7 @@ fn who_has_not_heard_of_two_removals_does_not_make_the_checkers_count_the_remove
 fn the_calm_waits_for_removals_that_are_under_way() {
     for later in 0..16 {
         let time = SimTime(1_000_000);
-        let story = Story {
+        let story = FaultSchedule {
             options: WorldOptions::with_members(5),
             seed: 7,
             deeds: vec![TimedAction {
@@ -182,7 +182,7 @@ fn whoever_crashes_after_a_removal_does_not_count_the_removed_member_again() {
                 time: time.after(later),
                 action,
             };
-            let story = Story {
+            let story = FaultSchedule {
                 options: WorldOptions {
                     edition,
                     ..WorldOptions::with_members(2)

@@ -27,12 +27,12 @@ impl Case {
     /// The options of the world. Everything that Raft has to tolerate differs from seed to seed: pre-vote, how reads
     /// are confirmed, the size of messages, the speed of the network and the disks.
     pub fn options(&self) -> WorldOptions {
-        let mut rng = self.stream("chaos options");
+        let mut rng = self.rng_stream("chaos options");
         let mut options = WorldOptions::with_members(self.members);
         options.raft.rules = self.rules;
         if self.profile != Profile::Calm {
-            options.raft = vary_raft(options.raft, &mut rng);
-            make_rules_matter(&mut options.raft);
+            options.raft = randomize_raft_options(options.raft, &mut rng);
+            exercise_disabled_rules(&mut options.raft);
             // A member that joins proposes its name, and as a follower it has to forward the proposal.
             options.raft.forward_proposals |= self.profile == Profile::Membership;
             options.network = LinkOptions {
@@ -56,12 +56,12 @@ impl Case {
     }
 
     /// A random number generator for one `kind` of decision, independent of all others.
-    pub(super) fn stream(&self, kind: &str) -> Pcg32 {
+    pub(super) fn rng_stream(&self, kind: &str) -> Pcg32 {
         rng_stream(self.seed, kind, [self.members as u64, self.profile as u64])
     }
 }
 
-fn vary_raft(options: Options, rng: &mut Pcg32) -> Options {
+fn randomize_raft_options(options: Options, rng: &mut Pcg32) -> Options {
     let check_quorum = rng.random_ratio(3, 4);
     let leases = check_quorum && rng.random_ratio(1, 4);
     Options {
@@ -81,17 +81,17 @@ fn vary_raft(options: Options, rng: &mut Pcg32) -> Options {
 }
 
 /// Chooses options under which a rule that is switched off makes a difference.
-fn make_rules_matter(options: &mut Options) {
+fn exercise_disabled_rules(options: &mut Options) {
     let rules = options.rules;
-    let off = |some: &[Rule]| some.iter().any(|rule| !rules.is_on(*rule));
-    if off(&[
+    let any_disabled = |candidates: &[Rule]| candidates.iter().any(|rule| !rules.is_on(*rule));
+    if any_disabled(&[
         Rule::BoundedLease,
         Rule::LeaseEndsOnTransfer,
         Rule::RestartedVoterWaits,
     ]) {
         options.check_quorum = true;
         options.read_mode = ReadMode::LeaseBased;
-    } else if off(&[Rule::ReadFreshRound]) {
+    } else if any_disabled(&[Rule::ReadFreshRound]) {
         options.read_mode = ReadMode::Safe;
     }
 }
@@ -101,7 +101,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn options_differ_from_seed_to_seed_and_always_make_sense() {
+    fn options_are_valid_and_vary_by_seed() {
         let case = |seed| Case {
             seed,
             members: 5,

@@ -19,67 +19,70 @@ use rand_pcg::Pcg32;
 // Most writes concern a single key; `pair` says why.
 
 /// The first clients have a workload. The others send single requests and watch.
-const AT_WORK: u8 = 3;
-const OTHERS: u8 = 3;
+const WORKLOAD_CLIENTS: u8 = 3;
+const AD_HOC_CLIENTS: u8 = 3;
 
 /// No more programs are started while this many are running.
-const MOST_PROGRAMS: usize = 4;
+const MAX_RUNNING_PROGRAMS: usize = 4;
 
 /// Draws what clients do.
 #[derive(Clone, Debug)]
-pub(super) struct Clients {
+pub(super) struct ClientActionGenerator {
     rng: Pcg32,
     /// How many of the first actions are done: each client's workload, and a watch.
-    begun: u8,
-    values: u64,
+    setup_actions_done: u8,
+    value_counter: u64,
 }
 
-impl Clients {
-    pub fn new(case: &Case) -> Clients {
-        Clients {
-            rng: case.stream("chaos clients"),
-            begun: 0,
-            values: 0,
+impl ClientActionGenerator {
+    pub fn new(case: &Case) -> ClientActionGenerator {
+        ClientActionGenerator {
+            rng: case.rng_stream("chaos clients"),
+            setup_actions_done: 0,
+            value_counter: 0,
         }
     }
 
     /// The first actions of a run: the workloads, then a watch. `None` when all of them have been drawn.
-    pub fn begin(&mut self, world: &World) -> Option<Action> {
-        if self.begun > AT_WORK {
+    pub fn next_setup_action(&mut self, world: &World) -> Option<Action> {
+        if self.setup_actions_done > WORKLOAD_CLIENTS {
             return None;
         }
-        self.begun += 1;
-        Some(match self.begun {
-            ..=AT_WORK => self.workload(ClientId(self.begun - 1)),
-            _ => self.watch(world),
+        self.setup_actions_done += 1;
+        Some(match self.setup_actions_done {
+            ..=WORKLOAD_CLIENTS => self.random_workload(ClientId(self.setup_actions_done - 1)),
+            _ => self.random_watch(world),
         })
     }
 
     /// Draws the next action. The world may refuse it.
-    pub fn draw(&mut self, world: &World) -> Action {
+    pub fn next_action(&mut self, world: &World) -> Action {
         match self.rng.random_range(0..40) {
             0 => {
-                let client = ClientId(self.rng.random_range(0..AT_WORK));
-                self.workload(client)
+                let client = ClientId(self.rng.random_range(0..WORKLOAD_CLIENTS));
+                self.random_workload(client)
             }
-            1..4 if world.programs().count() < MOST_PROGRAMS => self.watch(world),
-            4 => self.interrupt(world),
+            1..4 if world.programs().count() < MAX_RUNNING_PROGRAMS => self.random_watch(world),
+            4 => self.interrupt_watch(world),
             _ => {
-                let request = self.request(world);
+                let request = self.random_request(world);
                 Action::Request {
-                    client: self.other(),
-                    member: any_member(&mut self.rng, world),
+                    client: self.random_ad_hoc_client(),
+                    member: random_member(&mut self.rng, world),
                     request,
                 }
             }
         }
     }
 
-    fn other(&mut self) -> ClientId {
-        ClientId(self.rng.random_range(AT_WORK..AT_WORK + OTHERS))
+    fn random_ad_hoc_client(&mut self) -> ClientId {
+        ClientId(
+            self.rng
+                .random_range(WORKLOAD_CLIENTS..WORKLOAD_CLIENTS + AD_HOC_CLIENTS),
+        )
     }
 
-    fn workload(&mut self, client: ClientId) -> Action {
+    fn random_workload(&mut self, client: ClientId) -> Action {
         let reads = self.rng.random_range(10..70);
         let workload = Workload {
             per_second: self.rng.random_range(1..=15),
@@ -102,10 +105,10 @@ impl Clients {
     }
 
     /// Watches some of the keys, from now on or from an earlier revision, with all members as endpoints.
-    fn watch(&mut self, world: &World) -> Action {
+    fn random_watch(&mut self, world: &World) -> Action {
         let mut members: Vec<NodeId> = world.members().map(|member| member.id()).collect();
-        let turn = self.rng.random_range(0..members.len());
-        members.rotate_left(turn);
+        let rotation = self.rng.random_range(0..members.len());
+        members.rotate_left(rotation);
         let ranges = [
             ("", "\0"),
             ("load/", "load0"),
@@ -113,14 +116,14 @@ impl Clients {
             ("key", "kez"),
             ("key1", "load/1"),
         ];
-        let (key, range_end) = one_of(&mut self.rng, &ranges);
-        let newest = newest(world);
+        let (key, range_end) = choose_one(&mut self.rng, &ranges);
+        let latest = latest_revision(world);
         let request = WatchRequest {
             key: key.into(),
             range_end: range_end.into(),
             start_revision: match self.rng.random_range(0..4) {
                 0 => 1,
-                1 => self.rng.random_range(1..=newest + 3),
+                1 => self.rng.random_range(1..=latest + 3),
                 _ => 0,
             },
             prev_kv: self.rng.random_ratio(1, 2),
@@ -135,87 +138,88 @@ impl Clients {
             ..Program::default()
         };
         Action::Run {
-            client: self.other(),
+            client: self.random_ad_hoc_client(),
             program: Box::new(program),
             typed: String::new(),
         }
     }
 
     /// Ends a watch. (If there is none, the action is impossible.)
-    fn interrupt(&mut self, world: &World) -> Action {
-        let watches = |job: &ClientSubcommand| matches!(job, ClientSubcommand::Watch(_));
-        let running = world.programs().find(|it| watches(&it.program.job));
-        let run = running.map_or(world.next_process_id(), |running| running.run);
-        Action::Interrupt { run }
+    fn interrupt_watch(&mut self, world: &World) -> Action {
+        let is_watch =
+            |subcommand: &ClientSubcommand| matches!(subcommand, ClientSubcommand::Watch(_));
+        let running = world.programs().find(|it| is_watch(&it.program.job));
+        let process = running.map_or(world.next_process_id(), |running| running.run);
+        Action::Interrupt { run: process }
     }
 
-    fn key(&mut self) -> Bytes {
+    fn random_key(&mut self) -> Bytes {
         format!("key{}", self.rng.random_range(0..4)).into()
     }
 
-    fn value(&mut self) -> Bytes {
-        self.values += 1;
-        self.values.to_string().into()
+    fn next_value(&mut self) -> Bytes {
+        self.value_counter += 1;
+        self.value_counter.to_string().into()
     }
 
-    fn request(&mut self, world: &World) -> Request {
-        let key = self.key();
+    fn random_request(&mut self, world: &World) -> Request {
+        let key = self.random_key();
         match self.rng.random_range(0..40) {
-            0..16 => Request::put(key, self.value()),
+            0..16 => Request::put(key, self.next_value()),
             16..21 => Request::delete(key),
             21..28 => Request::get(key, false),
             28 => Request::get(key, true),
-            29..33 => Request::Range(self.stale_range(world)),
-            33 | 34 => self.pair(),
+            29..33 => Request::Range(self.random_stale_range(world)),
+            33 | 34 => self.random_two_key_request(),
             35 => Request::LeaseGrant(LeaseGrantRequest {
                 ttl: 1,
                 id: LeaseId(self.rng.random_range(1..4)),
             }),
             36 | 37 => Request::Put(PutRequest {
                 key: "leased".into(),
-                value: self.value(),
+                value: self.next_value(),
                 lease: LeaseId(self.rng.random_range(1..4)),
                 prev_kv: true,
                 ..PutRequest::default()
             }),
             38 => Request::get("leased", false),
             _ => Request::Compaction(CompactionRequest {
-                revision: newest(world) - self.rng.random_range(0..20),
+                revision: latest_revision(world) - self.rng.random_range(0..20),
                 physical: false,
             }),
         }
     }
 
     /// Reads several keys, at an old revision or from the store of one member, which may be stale.
-    fn stale_range(&mut self, world: &World) -> RangeRequest {
-        let some = |rng: &mut Pcg32, most: i64| match rng.random_ratio(1, 2) {
-            true => rng.random_range(0..=most),
+    fn random_stale_range(&mut self, world: &World) -> RangeRequest {
+        let random_or_zero = |rng: &mut Pcg32, max: i64| match rng.random_ratio(1, 2) {
+            true => rng.random_range(0..=max),
             false => 0,
         };
-        let newest = newest(world);
+        let latest = latest_revision(world);
         let ranges = [("\0", "\0"), ("key", "kez"), ("load/", "load0")];
-        let (key, range_end) = one_of(&mut self.rng, &ranges);
-        let revision = some(&mut self.rng, newest);
+        let (key, range_end) = choose_one(&mut self.rng, &ranges);
+        let revision = random_or_zero(&mut self.rng, latest);
         let orders = [SortOrder::None, SortOrder::Ascend, SortOrder::Descend];
         let targets = [SortTarget::Key, SortTarget::Mod, SortTarget::Value];
         RangeRequest {
             key: key.into(),
             range_end: range_end.into(),
-            limit: some(&mut self.rng, 4),
+            limit: random_or_zero(&mut self.rng, 4),
             revision,
-            sort_order: one_of(&mut self.rng, &orders),
-            sort_target: one_of(&mut self.rng, &targets),
+            sort_order: choose_one(&mut self.rng, &orders),
+            sort_target: choose_one(&mut self.rng, &targets),
             serializable: revision == 0 || self.rng.random_ratio(1, 2),
             keys_only: self.rng.random_ratio(1, 4),
             count_only: self.rng.random_ratio(1, 8),
-            min_mod_revision: some(&mut self.rng, newest) / 4,
+            min_mod_revision: random_or_zero(&mut self.rng, latest) / 4,
             ..RangeRequest::default()
         }
     }
 
     /// A request for two keys at once. Nothing else writes these two keys: operations on keys that occur in one request
     /// have to be linearized together, which takes long if there are many.
-    fn pair(&mut self) -> Request {
+    fn random_two_key_request(&mut self) -> Request {
         let [first, second] = [Bytes::from_static(b"pair0"), Bytes::from_static(b"pair1")];
         let end = Bytes::from_static(b"pair2");
         let delete = DeleteRangeRequest {
@@ -223,7 +227,7 @@ impl Clients {
             range_end: end.clone(),
             prev_kv: true,
         };
-        let value = self.value();
+        let value = self.next_value();
         let put = |key: &Bytes| {
             RequestOp::Put(PutRequest {
                 key: key.clone(),
@@ -254,17 +258,17 @@ impl Clients {
     }
 }
 
-pub(super) fn any_member(rng: &mut Pcg32, world: &World) -> NodeId {
+pub(super) fn random_member(rng: &mut Pcg32, world: &World) -> NodeId {
     let ids: Vec<NodeId> = world.members().map(|member| member.id()).collect();
-    one_of(rng, &ids)
+    choose_one(rng, &ids)
 }
 
-fn one_of<T: Copy>(rng: &mut Pcg32, all: &[T]) -> T {
-    *all.choose(rng).expect("there are some")
+fn choose_one<T: Copy>(rng: &mut Pcg32, items: &[T]) -> T {
+    *items.choose(rng).expect("there are some")
 }
 
 /// The newest revision that any member has.
-fn newest(world: &World) -> i64 {
+fn latest_revision(world: &World) -> i64 {
     let servers = world.members().filter_map(|member| member.server());
     let revisions = servers.map(|server| server.store().revision().0);
     i64::try_from(revisions.max().unwrap_or(1)).unwrap_or(i64::MAX)

@@ -2,8 +2,17 @@
 //! says what its successor is. The project itself uses none of them.
 #![deprecated(note = "each name in here says what it is called now")]
 
-use super::{Case, Judge, Outcome, Story, TimedAction, play_judged, replay_judged};
+use super::{
+    Case, FailurePredicate, FaultSchedule, Outcome, TimedAction, play_with_predicate,
+    replay_with_predicate,
+};
+#[cfg(not(target_arch = "wasm32"))]
+use crate::campaign::CampaignResults;
+use crate::failure::Failure;
+use crate::play::play_with_operator_errors;
+use crate::rule_scenarios::{RuleScenario, scenario_for_rule};
 use quorum_cluster::TraceEvent;
+use quorum_raft::rules::Rule;
 use quorum_script::{Condition, NameBindings};
 use quorum_timeline::Moment;
 
@@ -11,8 +20,8 @@ use quorum_timeline::Moment;
 #[deprecated(note = "now `chaos::TimedAction`")]
 pub type Deed = TimedAction;
 
-/// Now [`play_judged`]. With a condition, the run fails if that holds after a step, and for no other reason.
-#[deprecated(note = "now `chaos::play_judged`")]
+/// Now [`play_with_predicate`]. With a condition, the run fails if that holds after a step, and for no other reason.
+#[deprecated(note = "now `chaos::play_with_predicate`")]
 pub fn play_unless(
     case: &Case,
     condition: Option<&Condition>,
@@ -20,19 +29,37 @@ pub fn play_unless(
 ) -> Outcome {
     let holds =
         |moment: Moment<'_>| condition.is_some_and(|it| it.holds(moment, &NameBindings::default()));
-    let judge: Judge<'_> = &holds;
-    play_judged(case, condition.map(|_| judge), watch)
+    let judge: FailurePredicate<'_> = &holds;
+    play_with_predicate(case, condition.map(|_| judge), watch)
 }
 
-/// Now [`replay_judged`], with a condition as in [`play_unless`].
-#[deprecated(note = "now `chaos::replay_judged`")]
+/// Now [`replay_with_predicate`], with a condition as in [`play_unless`].
+#[deprecated(note = "now `chaos::replay_with_predicate`")]
 pub fn replay_unless(
-    story: &Story,
+    story: &FaultSchedule,
     condition: Option<&Condition>,
     watch: impl FnMut(&[TraceEvent]),
 ) -> Outcome {
     let holds =
         |moment: Moment<'_>| condition.is_some_and(|it| it.holds(moment, &NameBindings::default()));
-    let judge: Judge<'_> = &holds;
-    replay_judged(story, condition.map(|_| judge), watch)
+    let judge: FailurePredicate<'_> = &holds;
+    replay_with_predicate(story, condition.map(|_| judge), watch)
+}
+
+quorum_base::renamed! {
+    "CampaignResults" => #[cfg(not(target_arch = "wasm32"))] pub type Tally = CampaignResults;
+    "CertaintyViolation" => pub use crate::certainty::CertaintyViolation as Refutation;
+    "play_with_predicate" => pub fn play_judged(case: &Case, fails_when: Option<FailurePredicate<'_>>, on_step: impl FnMut(&[TraceEvent])) -> Outcome { play_with_predicate(case, fails_when, on_step) }
+    "play_with_operator_errors" => pub fn play_carelessly(case: &Case, fails_when: Option<FailurePredicate<'_>>, on_step: impl FnMut(&[TraceEvent])) -> Outcome { play_with_operator_errors(case, fails_when, on_step) }
+    "replay_with_predicate" => pub fn replay_judged(schedule: &FaultSchedule, fails_when: Option<FailurePredicate<'_>>, on_step: impl FnMut(&[TraceEvent])) -> Outcome { replay_with_predicate(schedule, fails_when, on_step) }
+    "FailurePredicate" => pub type Judge<'a> = FailurePredicate<'a>;
+    "RuleScenario" => pub type Script = RuleScenario;
+    "scenario_for_rule" => pub fn script_for(rule: Rule) -> Option<RuleScenario> { scenario_for_rule(rule) }
+    "FaultSchedule" => pub type Story = FaultSchedule;
+}
+
+impl Failure {
+    quorum_base::renamed! {
+        "Failure::is_same_kind" => pub fn is_like(&self, other: &Failure) -> bool { self.is_same_kind(other) }
+    }
 }

@@ -1,13 +1,13 @@
 //! Why a run fails.
 
-use super::certain::Refutation;
+use super::certainty::CertaintyViolation;
 use quorum_cluster::Violation;
 use std::fmt;
 use std::mem::discriminant;
 
 /// How many election timeouts the healed cluster may take to elect a leader. (In one of some thousand runs, the two
 /// members that are left of three split their votes ten times in a row before they elect one.)
-pub(super) const ELECTION_TIMEOUTS: u64 = 20;
+pub(super) const MAX_ELECTION_TIMEOUTS: u64 = 20;
 
 /// What went wrong in a chaos run.
 ///
@@ -17,8 +17,8 @@ pub enum Failure {
     /// A property did not hold.
     Violated(Box<Violation>),
     /// An entry was not as certain as [`Certainty`](quorum_timeline::Certainty) says.
-    Uncertain(Refutation),
-    /// The judge of [`play_judged`](super::play_judged) said so.
+    Uncertain(CertaintyViolation),
+    /// The judge of [`play_with_predicate`](super::play_with_predicate) said so.
     Met,
     /// The linearizability check gave up, since it would take too many steps.
     Undecided,
@@ -30,7 +30,7 @@ pub enum Failure {
 
 impl Failure {
     /// Whether two failures are of the same kind, whatever the details.
-    pub fn is_like(&self, other: &Failure) -> bool {
+    pub fn is_same_kind(&self, other: &Failure) -> bool {
         match (self, other) {
             (Failure::Violated(one), Failure::Violated(other)) => one.property == other.property,
             (Failure::Stuck(one), Failure::Stuck(other)) => {
@@ -45,13 +45,13 @@ impl fmt::Display for Failure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Failure::Violated(violation) => violation.fmt(f),
-            Failure::Uncertain(Refutation::Early(member, index)) => {
+            Failure::Uncertain(CertaintyViolation::Early(member, index)) => {
                 write!(
                     f,
                     "{member} considered entry {index} committed while it could still be lost"
                 )
             }
-            Failure::Uncertain(Refutation::Lost(member, index)) => {
+            Failure::Uncertain(CertaintyViolation::Lost(member, index)) => {
                 write!(
                     f,
                     "entry {index} was certain to survive, but {member} was elected without it"
@@ -97,7 +97,7 @@ impl fmt::Display for Stuck {
         match self {
             Stuck::NoLeader { members } => write!(
                 f,
-                "still no leader {ELECTION_TIMEOUTS} election timeouts after all faults ended: {members}"
+                "still no leader {MAX_ELECTION_TIMEOUTS} election timeouts after all faults ended: {members}"
             ),
             Stuck::Unanswered { requests } => write!(
                 f,
@@ -121,16 +121,16 @@ mod tests {
     use quorum_sim::{FlightId, SimTime};
 
     #[test]
-    fn another_property_is_another_failure() {
+    fn violations_of_different_properties_differ_in_kind() {
         let violated = |property| {
-            let seen = Evidence {
+            let evidence = Evidence {
                 step: 1,
                 time: SimTime(1),
                 claim: Observation::NotUnderWay {
                     flight: FlightId(1),
                 },
             };
-            let (earlier, later) = (seen.clone(), seen);
+            let (earlier, later) = (evidence.clone(), evidence);
             let violation = Violation {
                 property,
                 earlier,
@@ -139,6 +139,6 @@ mod tests {
             Failure::Violated(violation.into())
         };
         let [one, other] = [Property::ElectionSafety, Property::FreshAnswers].map(violated);
-        assert!(one.is_like(&one) && !one.is_like(&other));
+        assert!(one.is_same_kind(&one) && !one.is_same_kind(&other));
     }
 }

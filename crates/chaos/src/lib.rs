@@ -17,33 +17,35 @@
 #[cfg(not(target_arch = "wasm32"))]
 mod campaign;
 mod case;
-mod certain;
+mod certainty;
 mod clients;
+mod data_dirs;
 mod deprecated;
-mod directories;
 mod failure;
 mod faults;
 mod membership;
+mod nemesis;
 mod play;
 mod profile;
 mod recovery;
 mod replace;
+mod rule_scenarios;
 mod run;
-mod scripts;
+mod schedule;
 mod shrink;
-mod storm;
-mod story;
 
 #[cfg(not(target_arch = "wasm32"))]
-pub use campaign::{Campaign, Finding, Tally};
+pub use campaign::{Campaign, CampaignResults, Finding};
 pub use case::Case;
-pub use certain::Refutation;
+pub use certainty::CertaintyViolation;
 #[expect(deprecated, reason = "released names, for programs that use them")]
 pub use deprecated::*;
 pub use failure::{Failure, Stuck};
-pub use play::{play, play_carelessly, play_judged, replay, replay_judged};
+pub use play::{
+    play, play_with_operator_errors, play_with_predicate, replay, replay_with_predicate,
+};
 pub use profile::Profile;
-pub use run::Judge;
-pub use scripts::{Script, script_for};
+pub use rule_scenarios::{RuleScenario, scenario_for_rule};
+pub use run::FailurePredicate;
+pub use schedule::{FaultSchedule, Outcome, TimedAction};
 pub use shrink::shrink;
-pub use story::{Outcome, Story, TimedAction};

@@ -2,90 +2,95 @@
 
 use super::case::Case;
 use super::failure::Failure;
+use super::nemesis::Nemesis;
 use super::recovery::recover;
-use super::run::{CheckedRun, Judge};
-use super::storm::Storm;
-use super::story::{Outcome, Story};
+use super::run::{CheckedRun, FailurePredicate};
+use super::schedule::{FaultSchedule, Outcome};
 use quorum_cluster::TraceEvent;
 
 /// Plays a case: the storm, and then the recovery. `watch` is called with the facts of every step.
-pub fn play(case: &Case, watch: impl FnMut(&[TraceEvent])) -> Outcome {
-    play_judged(case, None, watch)
+pub fn play(case: &Case, on_step: impl FnMut(&[TraceEvent])) -> Outcome {
+    play_with_predicate(case, None, on_step)
 }
 
 /// Plays a case as [`play`] does. With a judge, the run fails if that says so after a step, and for no other reason.
-pub fn play_judged(
+pub fn play_with_predicate(
     case: &Case,
-    judge: Option<Judge<'_>>,
-    watch: impl FnMut(&[TraceEvent]),
+    fails_when: Option<FailurePredicate<'_>>,
+    on_step: impl FnMut(&[TraceEvent]),
 ) -> Outcome {
-    storm(case, false, judge, watch)
+    run_with_nemesis(case, false, fails_when, on_step)
 }
 
-/// Plays a case as [`play_judged`] does, with operators who make a mistake that costs data: they start a member whose disk is empty as one that
+/// Plays a case as [`play_with_predicate`] does, with operators who make a mistake that costs data: they start a member whose disk is empty as one that
 /// belongs to the cluster.
-pub fn play_carelessly(
+pub fn play_with_operator_errors(
     case: &Case,
-    judge: Option<Judge<'_>>,
-    watch: impl FnMut(&[TraceEvent]),
+    fails_when: Option<FailurePredicate<'_>>,
+    on_step: impl FnMut(&[TraceEvent]),
 ) -> Outcome {
-    storm(case, true, judge, watch)
+    run_with_nemesis(case, true, fails_when, on_step)
 }
 
-fn storm(
+fn run_with_nemesis(
     case: &Case,
-    is_careless: bool,
-    judge: Option<Judge<'_>>,
-    mut watch: impl FnMut(&[TraceEvent]),
+    restarts_wiped_members: bool,
+    fails_when: Option<FailurePredicate<'_>>,
+    mut on_step: impl FnMut(&[TraceEvent]),
 ) -> Outcome {
-    let mut storm = Storm::new(case, is_careless);
-    let mut run = CheckedRun::new(case.options(), case.seed, judge, &mut watch);
+    let mut nemesis = Nemesis::new(case, restarts_wiped_members);
+    let mut run = CheckedRun::new(case.options(), case.seed, fails_when, &mut on_step);
     while run.failure.is_none() && run.world.steps() < case.events {
-        if let Some(action) = storm.next(run.world.steps(), &run.world) {
-            run.finish_moment();
-            run.act_if_possible(action);
+        if let Some(action) = nemesis.poll_action(run.world.steps(), &run.world) {
+            run.run_due_events();
+            run.try_inject_action(action);
         }
         if run.failure.is_none() && !run.step() {
-            match storm.wake(&run.world) {
-                Some(action) => run.act_if_possible(action),
+            match nemesis.restart_when_idle(&run.world) {
+                Some(action) => run.try_inject_action(action),
                 None => break,
             }
         }
     }
-    run.finish_moment();
-    recovered(run)
+    run.run_due_events();
+    finish_with_recovery(run)
 }
 
 /// Plays a story again: the same actions at the same times, and then the recovery. Actions that have
 /// become impossible are left out.
-pub fn replay(story: &Story, watch: impl FnMut(&[TraceEvent])) -> Outcome {
-    replay_judged(story, None, watch)
+pub fn replay(schedule: &FaultSchedule, on_step: impl FnMut(&[TraceEvent])) -> Outcome {
+    replay_with_predicate(schedule, None, on_step)
 }
 
 /// Plays a story again as [`replay`] does. `judge` decides alone whether the run fails, if it is there.
-pub fn replay_judged(
-    story: &Story,
-    judge: Option<Judge<'_>>,
-    mut watch: impl FnMut(&[TraceEvent]),
+pub fn replay_with_predicate(
+    schedule: &FaultSchedule,
+    fails_when: Option<FailurePredicate<'_>>,
+    mut on_step: impl FnMut(&[TraceEvent]),
 ) -> Outcome {
-    let mut run = CheckedRun::new(story.options.clone(), story.seed, judge, &mut watch);
-    for timed in &story.deeds {
+    let mut run = CheckedRun::new(
+        schedule.options.clone(),
+        schedule.seed,
+        fails_when,
+        &mut on_step,
+    );
+    for timed in &schedule.deeds {
         run.advance_to(timed.time);
-        run.act_if_possible(timed.action.clone());
+        run.try_inject_action(timed.action.clone());
     }
-    run.advance_to(story.end);
-    recovered(run)
+    run.advance_to(schedule.end);
+    finish_with_recovery(run)
 }
 
 /// Ends the storm, plays the recovery, and returns the outcome of the run.
-fn recovered(mut run: CheckedRun<'_>) -> Outcome {
-    run.end_story();
+fn finish_with_recovery(mut run: CheckedRun<'_>) -> Outcome {
+    run.end_schedule();
     if run.failure.is_none()
         && let Err(stuck) = recover(&mut run)
     {
         run.fail(Failure::Stuck(stuck));
     }
-    run.outcome()
+    run.into_outcome()
 }
 
 #[cfg(test)]
@@ -95,14 +100,14 @@ mod tests {
     use quorum_raft::rules::Rules;
     use quorum_timeline::trace_hash;
 
-    fn hash_of(play: impl FnOnce(&mut Vec<TraceEvent>) -> Outcome) -> (u64, Outcome) {
+    fn run_and_hash_trace(play: impl FnOnce(&mut Vec<TraceEvent>) -> Outcome) -> (u64, Outcome) {
         let mut trace = Vec::new();
         let outcome = play(&mut trace);
         (trace_hash(trace.iter()), outcome)
     }
 
     #[test]
-    fn a_story_and_a_recording_give_the_run_again() {
+    fn schedule_and_recording_reproduce_trace() {
         for seed in 0..20 {
             let case = Case {
                 seed,
@@ -112,9 +117,11 @@ mod tests {
                 rules: Rules::all(),
             };
             let (first, outcome) =
-                hash_of(|trace| play(&case, |facts| trace.extend_from_slice(facts)));
-            let story = &outcome.story;
-            let (again, _) = hash_of(|trace| replay(story, |facts| trace.extend_from_slice(facts)));
+                run_and_hash_trace(|trace| play(&case, |events| trace.extend_from_slice(events)));
+            let schedule = &outcome.story;
+            let (again, _) = run_and_hash_trace(|trace| {
+                replay(schedule, |events| trace.extend_from_slice(events))
+            });
             assert_eq!(first, again, "seed {seed}");
             let recorded = outcome.recording.replay().expect("it is a run");
             assert_eq!(recorded.trace_hash(), first, "seed {seed}");

@@ -4,43 +4,43 @@
 //! too many runs have been tried.
 
 use super::failure::Failure;
-use super::story::{Outcome, Story, TimedAction};
+use super::schedule::{FaultSchedule, Outcome, TimedAction};
 use quorum_cluster::Action;
 use quorum_raft::NodeId;
 use quorum_sim::SimTime;
 
 /// How many runs are tried at most.
-const TRIALS: u32 = 600;
+const MAX_TRIALS: u32 = 600;
 
 /// Looks for a shorter story that fails like this one: fewer members, fewer actions, less time.
 /// `play` plays a story; pass [`replay`](super::replay), or a wrapper around it that catches panics. Returns the
 /// outcome of the shortest run that was found; `None` if the story does not fail when it is played again.
 pub fn shrink(
-    story: &Story,
+    schedule: &FaultSchedule,
     failure: &Failure,
-    mut play: impl FnMut(&Story) -> Outcome,
+    mut play: impl FnMut(&FaultSchedule) -> Outcome,
 ) -> Option<Outcome> {
     let mut trials = 0;
-    let mut fails = |story: &Story| {
+    let mut fails = |schedule: &FaultSchedule| {
         trials += 1;
-        let outcome = play(story);
+        let outcome = play(schedule);
         let same = outcome
             .failure
             .as_ref()
-            .is_some_and(|other| other.is_like(failure));
-        (trials <= TRIALS && same).then_some(outcome)
+            .is_some_and(|other| other.is_same_kind(failure));
+        (trials <= MAX_TRIALS && same).then_some(outcome)
     };
-    let mut best = fails(story)?;
+    let mut best = fails(schedule)?;
     loop {
         let before = best.story.clone();
         for members in 1..before.options.members {
-            if let Some(outcome) = fails(&with_members(&best.story, members)) {
+            if let Some(outcome) = fails(&with_member_count(&best.story, members)) {
                 best = outcome;
                 break;
             }
         }
-        best = fewer_actions(best, &mut fails);
-        best = less_time(best, &mut fails);
+        best = shrink_actions(best, &mut fails);
+        best = shrink_waits(best, &mut fails);
         if best.story == before {
             return Some(best);
         }
@@ -49,8 +49,8 @@ pub fn shrink(
 
 /// The same story with fewer members. Partitions leave the others out; other actions on them are refused when it is
 /// played.
-fn with_members(story: &Story, members: usize) -> Story {
-    let mut smaller = story.clone();
+fn with_member_count(schedule: &FaultSchedule, members: usize) -> FaultSchedule {
+    let mut smaller = schedule.clone();
     smaller.options.members = members;
     let exists = |id: &NodeId| id.0 <= members as u64;
     for timed in &mut smaller.deeds {
@@ -62,7 +62,10 @@ fn with_members(story: &Story, members: usize) -> Story {
 }
 
 /// Leaves out actions: first half of them at once, then a quarter, and so on.
-fn fewer_actions(mut best: Outcome, fails: &mut impl FnMut(&Story) -> Option<Outcome>) -> Outcome {
+fn shrink_actions(
+    mut best: Outcome,
+    fails: &mut impl FnMut(&FaultSchedule) -> Option<Outcome>,
+) -> Outcome {
     let mut size = best.story.deeds.len();
     while size > 0 {
         let mut at = 0;
@@ -81,10 +84,13 @@ fn fewer_actions(mut best: Outcome, fails: &mut impl FnMut(&Story) -> Option<Out
 }
 
 /// Takes out waiting time before each action, and before the end: all of it, half of it, or a quarter.
-fn less_time(mut best: Outcome, fails: &mut impl FnMut(&Story) -> Option<Outcome>) -> Outcome {
-    for place in 0..=best.story.deeds.len() {
-        for part in [1, 2, 4] {
-            let Some(shorter) = without_wait(&best.story, place, part) else {
+fn shrink_waits(
+    mut best: Outcome,
+    fails: &mut impl FnMut(&FaultSchedule) -> Option<Outcome>,
+) -> Outcome {
+    for index in 0..=best.story.deeds.len() {
+        for divisor in [1, 2, 4] {
+            let Some(shorter) = shorten_wait(&best.story, index, divisor) else {
                 break;
             };
             if let Some(outcome) = fails(&shorter) {
@@ -98,20 +104,20 @@ fn less_time(mut best: Outcome, fails: &mut impl FnMut(&Story) -> Option<Outcome
 
 /// The story without a part of the time before an action (or before the end, if there is no such
 /// action). `None` if there is no time to take out.
-fn without_wait(story: &Story, place: usize, part: u64) -> Option<Story> {
+fn shorten_wait(schedule: &FaultSchedule, index: usize, divisor: u64) -> Option<FaultSchedule> {
     let time_of = |timed: &TimedAction| timed.time;
-    let before = place
+    let before = index
         .checked_sub(1)
-        .and_then(|before| story.deeds.get(before));
+        .and_then(|before| schedule.deeds.get(before));
     let before = before.map_or(SimTime::ZERO, time_of);
-    let at = story.deeds.get(place).map_or(story.end, time_of);
-    let cut = at.since(before) / part;
+    let at = schedule.deeds.get(index).map_or(schedule.end, time_of);
+    let cut = at.since(before) / divisor;
     if cut < 1_000 {
         return None;
     }
     let earlier = |time: SimTime| SimTime(time.0 - cut);
-    let mut shorter = story.clone();
-    for timed in &mut shorter.deeds[place.min(story.deeds.len())..] {
+    let mut shorter = schedule.clone();
+    for timed in &mut shorter.deeds[index.min(schedule.deeds.len())..] {
         timed.time = earlier(timed.time);
     }
     shorter.end = earlier(shorter.end);
@@ -126,14 +132,14 @@ mod tests {
     use quorum_raft::rules::{Rule, Rules};
 
     #[test]
-    fn a_cut_keeps_the_members_that_are_left() {
+    fn shrinking_members_filters_partition_groups() {
         let groups = |groups: &[&[u64]]| Action::Partition {
             groups: groups
                 .iter()
                 .map(|group| group.iter().copied().map(NodeId).collect())
                 .collect(),
         };
-        let story = Story {
+        let schedule = FaultSchedule {
             options: WorldOptions::with_members(5),
             seed: 7,
             deeds: vec![TimedAction {
@@ -142,12 +148,12 @@ mod tests {
             }],
             end: SimTime::ZERO,
         };
-        let smaller = with_members(&story, 3);
+        let smaller = with_member_count(&schedule, 3);
         assert_eq!(smaller.deeds[0].action, groups(&[&[1], &[2, 3]]));
     }
 
     #[test]
-    fn a_failing_run_gets_shorter_and_fails_alike() {
+    fn shrunk_run_is_shorter_with_same_failure() {
         let case = |seed| Case {
             seed,
             members: 4,
@@ -162,9 +168,13 @@ mod tests {
         let found = outcomes.find(is_late);
         let found = found.expect("half of the members is no majority");
         let failure = found.failure.expect("it failed");
-        let shrunk =
-            shrink(&found.story, &failure, |story| replay(story, |_| ())).expect("it fails again");
-        assert!(shrunk.failure.is_some_and(|other| other.is_like(&failure)));
+        let shrunk = shrink(&found.story, &failure, |schedule| replay(schedule, |_| ()))
+            .expect("it fails again");
+        assert!(
+            shrunk
+                .failure
+                .is_some_and(|other| other.is_same_kind(&failure))
+        );
         let (before, after) = (found.story.deeds.len(), shrunk.story.deeds.len());
         assert!(after <= before / 4, "{before} actions became {after}");
         assert!(shrunk.story.end < found.story.end);

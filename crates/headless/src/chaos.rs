@@ -2,7 +2,7 @@
 
 use super::Status;
 use indicatif::{ProgressBar, ProgressStyle};
-use quorum_chaos::{Campaign, Case, Finding, Profile, Tally};
+use quorum_chaos::{Campaign, CampaignResults, Case, Finding, Profile};
 use quorum_raft::rules::{Rule, Rules};
 use quorum_timeline::Saved;
 use std::io::{self, Write};
@@ -92,7 +92,7 @@ pub(super) fn all_cores() -> usize {
 }
 
 /// Runs a campaign behind a progress bar (drawn on a terminal only).
-fn with_progress(campaign: &Campaign) -> Tally {
+fn with_progress(campaign: &Campaign) -> CampaignResults {
     let seeds = campaign.seeds.end.saturating_sub(campaign.seeds.start);
     let bar = ProgressBar::new(seeds);
     let style = ProgressStyle::with_template("{bar:40} {pos}/{len} seeds, {per_sec}, {eta} left");
@@ -104,7 +104,7 @@ fn with_progress(campaign: &Campaign) -> Tally {
 
 fn tell(
     campaign: &Campaign,
-    tally: &Tally,
+    tally: &CampaignResults,
     took: Duration,
     out: &mut impl Write,
 ) -> io::Result<()> {

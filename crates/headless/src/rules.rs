@@ -2,7 +2,7 @@
 
 use super::Status;
 use super::chaos::all_cores;
-use quorum_chaos::{Campaign, Case, Profile, script_for};
+use quorum_chaos::{Campaign, Case, Profile, scenario_for_rule};
 use quorum_raft::rules::{Rule, Rules};
 use std::io::{self, Write};
 
@@ -80,7 +80,7 @@ pub(super) fn run(options: &RulesOptions, out: &mut impl Write) -> Status {
 impl RulesOptions {
     fn experiment(&self, rule: Rule) -> Option<Found> {
         let rules = Rules::all().without(rule);
-        match script_for(rule) {
+        match scenario_for_rule(rule) {
             Some(script) => (0..self.seeds).find_map(|seed| Some((seed + 1, script(seed, rules)?))),
             None => self.storms(rules, profile_for(rule)),
         }

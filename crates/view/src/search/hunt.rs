@@ -2,8 +2,8 @@
 //! results can be written as text, since threads share no memory.
 
 use quorum_chaos::{
-    Case, Failure, Judge, Outcome, Profile, Story, TimedAction, play_carelessly, play_judged,
-    replay_judged, shrink,
+    Case, Failure, FailurePredicate, FaultSchedule, Outcome, Profile, TimedAction,
+    play_with_operator_errors, play_with_predicate, replay_with_predicate, shrink,
 };
 use quorum_raft::rules::{Rule, Rules};
 use quorum_script::{Condition, NameBindings, lost_write};
@@ -48,18 +48,24 @@ impl Wanted {
 
     fn play(&self, seed: u64) -> Outcome {
         let holds = |moment: Moment<'_>| self.is_met(moment);
-        let judge = self.condition.as_ref().map(|_| &holds as Judge<'_>);
+        let judge = self
+            .condition
+            .as_ref()
+            .map(|_| &holds as FailurePredicate<'_>);
         match self.profile {
-            Profile::Operators => play_carelessly(&self.case(seed), judge, |_| ()),
-            _ => play_judged(&self.case(seed), judge, |_| ()),
+            Profile::Operators => play_with_operator_errors(&self.case(seed), judge, |_| ()),
+            _ => play_with_predicate(&self.case(seed), judge, |_| ()),
         }
     }
 
     /// Plays a run again.
-    pub fn replay(&self, story: &Story) -> Outcome {
+    pub fn replay(&self, story: &FaultSchedule) -> Outcome {
         let holds = |moment: Moment<'_>| self.is_met(moment);
-        let judge = self.condition.as_ref().map(|_| &holds as Judge<'_>);
-        replay_judged(story, judge, |_| ())
+        let judge = self
+            .condition
+            .as_ref()
+            .map(|_| &holds as FailurePredicate<'_>);
+        replay_with_predicate(story, judge, |_| ())
     }
 
     /// Whether what must never be the case is the case.
@@ -99,7 +105,7 @@ pub struct Found {
     /// The seed with which it was found.
     pub seed: u64,
     /// The shortest run so far that fails in the same way.
-    pub story: Story,
+    pub story: FaultSchedule,
     /// Whether no shorter one was found.
     pub is_shortest: bool,
 }
@@ -109,7 +115,7 @@ struct Failed {
     failure: Failure,
     best: Outcome,
     /// Shorter runs that do not fail in the same way.
-    sound: Vec<Story>,
+    sound: Vec<FaultSchedule>,
 }
 
 impl Hunt {
@@ -220,7 +226,7 @@ impl Failed {
             left -= 1;
             let outcome = wanted.replay(story);
             let same = outcome.failure.as_ref();
-            if !same.is_some_and(|other| other.is_like(&self.failure)) {
+            if !same.is_some_and(|other| other.is_same_kind(&self.failure)) {
                 sound.push(story.clone());
             }
             outcome
@@ -261,7 +267,7 @@ impl Report {
 }
 
 /// A story as a saved run. The steps in it only number the actions.
-fn written(story: &Story) -> String {
+fn written(story: &FaultSchedule) -> String {
     let deeds = story.deeds.iter().zip(0..);
     let actions = deeds.map(|(timed, step)| RecordedAction {
         step,
@@ -280,14 +286,14 @@ fn written(story: &Story) -> String {
     Saved::from(recording).to_base64url()
 }
 
-fn story_of(code: &str) -> Option<Story> {
+fn story_of(code: &str) -> Option<FaultSchedule> {
     let saved = Saved::from_text(code).ok()?;
     let branch = saved.branches.into_iter().next()?;
     let timed = |recorded: RecordedAction| TimedAction {
         time: recorded.time,
         action: recorded.action,
     };
-    Some(Story {
+    Some(FaultSchedule {
         options: saved.options,
         seed: saved.seed,
         deeds: branch.actions.into_iter().map(timed).collect(),

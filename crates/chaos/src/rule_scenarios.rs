@@ -6,32 +6,32 @@ use quorum_raft::rules::{Rule, Rules};
 use quorum_raft::{NodeId, Role, Term};
 
 /// A scripted run. Takes the seed and the rules in force, and returns what went wrong, if anything.
-pub type Script = fn(u64, Rules) -> Option<String>;
+pub type RuleScenario = fn(u64, Rules) -> Option<String>;
 
 /// The script that shows what a rule is good for, if there is one.
-pub fn script_for(rule: Rule) -> Option<Script> {
+pub fn scenario_for_rule(rule: Rule) -> Option<RuleScenario> {
     match rule {
-        Rule::PreVote => Some(a_member_comes_back),
-        Rule::LeaderStickiness => Some(a_member_campaigns),
-        Rule::CheckQuorum => Some(the_leader_is_alone),
+        Rule::PreVote => Some(check_rejoin_keeps_leader),
+        Rule::LeaderStickiness => Some(check_campaign_keeps_leader),
+        Rule::CheckQuorum => Some(check_isolated_leader_steps_down),
         _ => None,
     }
 }
 
 /// A member that was cut off for a while comes back: the leader stays.
-fn a_member_comes_back(seed: u64, rules: Rules) -> Option<String> {
-    leader_stays(seed, rules, |world, lost| {
-        let groups = vec![vec![lost]];
+fn check_rejoin_keeps_leader(seed: u64, rules: Rules) -> Option<String> {
+    check_leader_unchanged(seed, rules, |world, isolated| {
+        let groups = vec![vec![isolated]];
         world.act(Action::Partition { groups }).ok()?;
-        pass(world, 10);
+        advance_election_timeouts(world, 10);
         world.act(Action::Heal).ok()?;
-        Some(format!("infra{lost} rejoined"))
+        Some(format!("infra{isolated} rejoined"))
     })
 }
 
 /// A member campaigns although everybody hears from the leader: the leader stays.
-fn a_member_campaigns(seed: u64, rules: Rules) -> Option<String> {
-    leader_stays(seed, rules, |world, member| {
+fn check_campaign_keeps_leader(seed: u64, rules: Rules) -> Option<String> {
+    check_leader_unchanged(seed, rules, |world, member| {
         world.act(Action::TimeOutNow { member }).ok()?;
         Some(format!("infra{member} started an election"))
     })
@@ -39,57 +39,57 @@ fn a_member_campaigns(seed: u64, rules: Rules) -> Option<String> {
 
 /// Lets something happen to a follower, and gets told what that was. Returns what went wrong if the leader does not lead
 /// on.
-fn leader_stays(
+fn check_leader_unchanged(
     seed: u64,
     rules: Rules,
     disturb: fn(&mut World, NodeId) -> Option<String>,
 ) -> Option<String> {
-    let mut world = settled(seed, rules)?;
-    let (leader, term) = reign(&world)?;
+    let mut world = world_with_leader(seed, rules)?;
+    let (leader, term) = leader_and_term(&world)?;
     let follower = world.members().find(|member| member.id() != leader)?.id();
-    let after = disturb(&mut world, follower)?;
-    pass(&mut world, 5);
-    let now = reign(&world);
+    let disturbance = disturb(&mut world, follower)?;
+    advance_election_timeouts(&mut world, 5);
+    let now = leader_and_term(&world);
     (now != Some((leader, term))).then(|| {
         let now = now.map_or("there is no leader".to_owned(), |(leader, term)| {
             format!("infra{leader} is the leader of term {term}")
         });
-        format!("infra{leader} was the healthy leader of term {term}; after {after}, {now}")
+        format!("infra{leader} was the healthy leader of term {term}; after {disturbance}, {now}")
     })
 }
 
 /// A leader that is cut off from all others steps down.
-fn the_leader_is_alone(seed: u64, rules: Rules) -> Option<String> {
-    let mut world = settled(seed, rules)?;
-    let (leader, term) = reign(&world)?;
+fn check_isolated_leader_steps_down(seed: u64, rules: Rules) -> Option<String> {
+    let mut world = world_with_leader(seed, rules)?;
+    let (leader, term) = leader_and_term(&world)?;
     let groups = vec![vec![leader]];
     world.act(Action::Partition { groups }).ok()?;
-    pass(&mut world, 10);
+    advance_election_timeouts(&mut world, 10);
     let node = world.member(leader)?.server()?.node();
-    let still = (node.role(), node.term()) == (Role::Leader, term);
-    still.then(|| {
+    let still_leader = (node.role(), node.term()) == (Role::Leader, term);
+    still_leader.then(|| {
         format!("infra{leader} is still the leader of term {term} after ten election timeouts in isolation")
     })
 }
 
 /// Five members that have had time to elect a leader.
-fn settled(seed: u64, rules: Rules) -> Option<World> {
+fn world_with_leader(seed: u64, rules: Rules) -> Option<World> {
     let mut options = WorldOptions::with_members(5);
     options.raft.rules = rules;
     let mut world = World::new(options, seed).ok()?;
-    pass(&mut world, 5);
+    advance_election_timeouts(&mut world, 5);
     Some(world)
 }
 
 /// Lets time pass, in units of the longest election timeout.
-fn pass(world: &mut World, election_timeouts: u64) {
+fn advance_election_timeouts(world: &mut World, election_timeouts: u64) {
     let timeout = world.options().raft.election_timeout_max * TICK_US;
     world.advance_to(world.now().after(timeout * election_timeouts));
     world.take_trace();
 }
 
 /// The leader and its term.
-fn reign(world: &World) -> Option<(NodeId, Term)> {
+fn leader_and_term(world: &World) -> Option<(NodeId, Term)> {
     let leader = world.leader()?;
     Some((leader.id(), leader.server()?.node().term()))
 }
@@ -99,17 +99,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn with_all_rules_no_script_goes_wrong_and_without_its_rule_each_does() {
+    fn scenarios_fail_only_without_their_rule() {
         for rule in Rule::ALL {
-            let Some(script) = script_for(rule) else {
+            let Some(scenario) = scenario_for_rule(rule) else {
                 continue;
             };
             for seed in 0..20 {
-                assert_eq!(script(seed, Rules::all()), None, "{rule:?}, seed {seed}");
+                assert_eq!(scenario(seed, Rules::all()), None, "{rule:?}, seed {seed}");
             }
             let without = Rules::all().without(rule);
             assert!(
-                (0..20).any(|seed| script(seed, without).is_some()),
+                (0..20).any(|seed| scenario(seed, without).is_some()),
                 "{rule:?}"
             );
         }

@@ -14,7 +14,7 @@ pub struct TimedAction {
 
 /// The storm of a run as a list of actions. Playing it again draws nothing at random.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Story {
+pub struct FaultSchedule {
     pub options: WorldOptions,
     pub seed: u64,
     /// The actions, in order.
@@ -25,7 +25,7 @@ pub struct Story {
 
 #[derive(Clone, Debug)]
 pub struct Outcome {
-    pub story: Story,
+    pub story: FaultSchedule,
     /// The whole run, with the actions of the recovery.
     pub recording: Recording,
     pub steps: u64,

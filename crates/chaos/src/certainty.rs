@@ -8,7 +8,7 @@ use quorum_timeline::Certainty;
 
 /// What has refuted the rule.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Refutation {
+pub enum CertaintyViolation {
     /// A member considered this entry committed, and it was not certain.
     Early(NodeId, Index),
     /// This entry was certain, and a member was elected that did not have it.
@@ -17,20 +17,20 @@ pub enum Refutation {
 
 /// Looks for a refutation in one run.
 #[derive(Default)]
-pub(super) struct Refuter {
+pub(super) struct CertaintyChecker {
     certainty: Certainty,
 }
 
-impl Refuter {
+impl CertaintyChecker {
     /// Has to see the facts of every step.
-    pub fn observe(&mut self, facts: &[TraceEvent], world: &World) -> Option<Refutation> {
-        self.certainty.observe(facts, world);
+    pub fn observe(&mut self, events: &[TraceEvent], world: &World) -> Option<CertaintyViolation> {
+        self.certainty.observe(events, world);
         // Without a rule of Raft, no promise holds.
         if world.options().raft.rules != Rules::all() {
             return None;
         }
         let (term, last) = self.certainty.last_certain();
-        facts.iter().find_map(|event| {
+        events.iter().find_map(|event| {
             let TraceEventKind::Learned { member, event } = &event.fact else {
                 return None;
             };
@@ -40,19 +40,19 @@ impl Refuter {
             }
             match event {
                 Event::Committed { index } if *index > last => {
-                    Some(Refutation::Early(*member, *index))
+                    Some(CertaintyViolation::Early(*member, *index))
                 }
                 // A leader of an older term can be elected late, when it can do no harm any more.
                 Event::RoleChanged {
                     role: Role::Leader,
-                    term: own,
+                    term: leader_term,
                     ..
-                } if *own > term => {
+                } if *leader_term > term => {
                     let node = world.member(*member)?.server()?.node();
-                    let has_it = node
+                    let has_entry = node
                         .term_at(last)
                         .map_or(last < node.last_index(), |it| it == term);
-                    (!has_it).then_some(Refutation::Lost(*member, last))
+                    (!has_entry).then_some(CertaintyViolation::Lost(*member, last))
                 }
                 _ => None,
             }

@@ -1,0 +1,68 @@
+//! The storm: what is done to the world, drawn at random.
+
+use super::case::Case;
+use super::clients::ClientActionGenerator;
+use super::faults::FaultGenerator;
+use quorum_cluster::{Action, World};
+use rand::RngExt;
+use rand_pcg::Pcg32;
+
+/// Steps between two actions of clients, on average. Their workloads do not count.
+const MEAN_STEPS_PER_CLIENT_ACTION: u64 = 32;
+
+/// Steps between two faults, on average.
+const MEAN_STEPS_PER_FAULT: u64 = 40;
+
+/// Draws the actions of a storm.
+#[derive(Clone, Debug)]
+pub(super) struct Nemesis {
+    rng: Pcg32,
+    faults: FaultGenerator,
+    clients: ClientActionGenerator,
+    next_client_action_step: u64,
+    next_fault_step: u64,
+}
+
+impl Nemesis {
+    /// `is_careless`: see [`FaultGenerator::new`].
+    pub fn new(case: &Case, restarts_wiped_members: bool) -> Nemesis {
+        let mut nemesis = Nemesis {
+            rng: case.rng_stream("chaos storm"),
+            faults: FaultGenerator::new(case, restarts_wiped_members),
+            clients: ClientActionGenerator::new(case),
+            next_client_action_step: 0,
+            next_fault_step: 0,
+        };
+        nemesis.next_client_action_step = nemesis.random_step_gap(MEAN_STEPS_PER_CLIENT_ACTION);
+        nemesis.next_fault_step = nemesis.random_step_gap(MEAN_STEPS_PER_FAULT);
+        nemesis
+    }
+
+    /// The action to carry out after this step, if any. The world may refuse it.
+    pub fn poll_action(&mut self, step: u64, world: &World) -> Option<Action> {
+        if let Some(action) = self.clients.next_setup_action(world) {
+            return Some(action);
+        }
+        if step >= self.next_fault_step {
+            self.next_fault_step = step + self.random_step_gap(MEAN_STEPS_PER_FAULT);
+            if let Some(action) = self.faults.next_fault(world) {
+                return Some(action);
+            }
+        }
+        if step >= self.next_client_action_step {
+            self.next_client_action_step =
+                step + self.random_step_gap(MEAN_STEPS_PER_CLIENT_ACTION);
+            return Some(self.clients.next_action(world));
+        }
+        None
+    }
+
+    /// The action to carry out when the event queue is empty: otherwise nothing would ever happen again.
+    pub fn restart_when_idle(&self, world: &World) -> Option<Action> {
+        self.faults.restart_down_member(world)
+    }
+
+    fn random_step_gap(&mut self, mean: u64) -> u64 {
+        self.rng.random_range(1..2 * mean)
+    }
+}
