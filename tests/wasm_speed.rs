@@ -3,7 +3,7 @@
 //! Prints one JSON object per line, with `name`, `unit` and `runs`, as `quorum-headless bench --json` does.
 #![cfg(target_arch = "wasm32")]
 
-use quorum::benchmark::{CoreLoad, SessionLoad, WorldLoad, WorldWork, minutes};
+use quorum::benchmark::{CoreLoad, SessionLoad, WorldLoad, WorldWork, simulate_minutes};
 use wasm_bindgen::prelude::wasm_bindgen;
 
 #[wasm_bindgen]

@@ -14,7 +14,7 @@ pub struct CoreLoad {
     nodes: Vec<Node>,
     queue: VecDeque<Envelope>,
     /// The number of writes that are always in flight.
-    under_way: u64,
+    writes_in_flight: u64,
     proposed: u64,
     committed: u64,
     command: Bytes,
@@ -23,35 +23,39 @@ pub struct CoreLoad {
 }
 
 /// The place of the leader in the list of nodes.
-const LEADER: usize = 0;
+const LEADER_INDEX: usize = 0;
 
 impl CoreLoad {
     /// A cluster whose first member leads, and which always has `under_way` writes in flight.
     ///
     /// # Panics
     /// There is no member.
-    pub fn new(members: u64, under_way: u64) -> CoreLoad {
+    pub fn new(members: u64, writes_in_flight: u64) -> CoreLoad {
         let conf = ConfState::from_voters((1..=members).map(NodeId));
         let node = |id| {
-            let (stored, rng) = (
+            let (state, rng) = (
                 PersistentState::new(conf.clone()),
                 rng_stream(1, "load", [id, 0]),
             );
-            Node::new(NodeId(id), Options::default(), stored, rng).expect("an empty disk is valid")
+            Node::new(NodeId(id), Options::default(), state, rng).expect("an empty disk is valid")
         };
         let mut load = CoreLoad {
             nodes: (1..=members).map(node).collect(),
             queue: VecDeque::new(),
-            under_way,
+            writes_in_flight,
             proposed: 0,
             committed: 0,
             command: Bytes::from_static(&[7; 32]),
             ready: Ready::default(),
         };
-        load.nodes[LEADER].campaign();
-        load.drain(LEADER);
-        while load.deliver() {}
-        assert_eq!(load.nodes[LEADER].role(), Role::Leader, "nobody objects");
+        load.nodes[LEADER_INDEX].campaign();
+        load.drain_ready(LEADER_INDEX);
+        while load.deliver_next() {}
+        assert_eq!(
+            load.nodes[LEADER_INDEX].role(),
+            Role::Leader,
+            "nobody objects"
+        );
         load
     }
 
@@ -59,38 +63,38 @@ impl CoreLoad {
     pub fn run(&mut self, deliveries: u64) -> u64 {
         let before = self.committed;
         for _ in 0..deliveries {
-            self.refill();
-            let delivered = self.deliver();
+            self.refill_proposals();
+            let delivered = self.deliver_next();
             assert!(delivered, "a write under way means a message under way");
         }
         self.committed - before
     }
 
-    fn refill(&mut self) {
-        while self.proposed - self.committed < self.under_way {
-            let proposed = self.nodes[LEADER].propose(self.command.clone());
+    fn refill_proposals(&mut self) {
+        while self.proposed - self.committed < self.writes_in_flight {
+            let proposed = self.nodes[LEADER_INDEX].propose(self.command.clone());
             proposed.expect("the leader takes all proposals");
             self.proposed += 1;
             // Each write is sent on its own, as with the crate that this is compared with. Together
             // they would need fewer and larger messages.
-            self.drain(LEADER);
+            self.drain_ready(LEADER_INDEX);
         }
     }
 
-    fn deliver(&mut self) -> bool {
+    fn deliver_next(&mut self) -> bool {
         let Some(envelope) = self.queue.pop_front() else {
             return false;
         };
-        let place = envelope.to.0 as usize - 1;
-        self.nodes[place].step(envelope);
-        self.drain(place);
+        let index = envelope.to.0 as usize - 1;
+        self.nodes[index].step(envelope);
+        self.drain_ready(index);
         true
     }
 
     /// Carries out what a node asks for.
-    fn drain(&mut self, place: usize) {
-        while self.nodes[place].has_ready() {
-            let (node, ready) = (&mut self.nodes[place], &mut self.ready);
+    fn drain_ready(&mut self, index: usize) {
+        while self.nodes[index].has_ready() {
+            let (node, ready) = (&mut self.nodes[index], &mut self.ready);
             node.ready_into(ready);
             self.queue.extend(ready.messages.drain(..));
             if let Some(write) = ready.write.take() {
@@ -100,7 +104,7 @@ impl CoreLoad {
             if let Some(last) = ready.committed.last() {
                 node.report_applied(last.index);
             }
-            if place == LEADER {
+            if index == LEADER_INDEX {
                 let commands = (ready.committed)
                     .iter()
                     .filter(|entry| matches!(entry.payload, Payload::Command(_)));
@@ -115,15 +119,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn writes_are_committed_as_long_as_messages_are_delivered() {
+    fn commits_are_proportional_to_deliveries() {
         // A write takes a message to and from each of four followers, and so does the news that it
         // is committed.
-        for under_way in [1, 64] {
-            let mut load = CoreLoad::new(5, under_way);
+        for writes_in_flight in [1, 64] {
+            let mut load = CoreLoad::new(5, writes_in_flight);
             let committed = load.run(8_000);
             assert!(
                 (480..=512).contains(&committed),
-                "{committed} with {under_way}"
+                "{committed} with {writes_in_flight}"
             );
         }
     }

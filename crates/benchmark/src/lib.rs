@@ -9,9 +9,12 @@
 //! waits for the one before; with 64, entries are sent together.
 
 mod core;
+mod deprecated;
 mod session;
 mod world;
 
 pub use self::core::CoreLoad;
 pub use session::SessionLoad;
-pub use world::{WorldLoad, WorldWork, minutes};
+pub use world::{WorldLoad, WorldWork, simulate_minutes};
+
+pub use deprecated::*;

@@ -9,7 +9,7 @@ use quorum_timeline::Session;
 const SECOND: u64 = 1_000_000;
 
 /// The writes that clients send, per simulated second.
-const WRITES: u64 = 20;
+const WRITES_PER_SECOND: u64 = 20;
 
 /// A session with clients that write to all members, 20 writes per second.
 #[derive(Clone, Debug)]
@@ -44,18 +44,18 @@ impl SessionLoad {
     /// Plays this many simulated seconds. Returns the number of steps that they took.
     pub fn play(&mut self, seconds: u64) -> u64 {
         let before = self.session.steps();
-        for _ in 0..seconds * WRITES {
+        for _ in 0..seconds * WRITES_PER_SECOND {
             self.writes += 1;
             let number = self.writes;
             let key = format!("key/{}", number * 7 % 50);
             let request = Request::put(key, format!("value number {number}"));
-            let asked = self.session.act(Action::Request {
+            let result = self.session.act(Action::Request {
                 client: ClientId((number % 4) as u8),
                 member: NodeId(number % self.members + 1),
                 request,
             });
-            asked.expect("every member can be asked");
-            self.session.advance(SECOND / WRITES);
+            result.expect("every member can be asked");
+            self.session.advance(SECOND / WRITES_PER_SECOND);
         }
         self.session.steps() - before
     }
@@ -75,11 +75,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn it_plays_and_goes_back() {
+    fn seek_rewinds_after_play() {
         let mut load = SessionLoad::new(3);
         assert!(load.play(2) > 40 * 10);
-        let facts = load.session().trace().len();
-        assert!(load.seek(500) < facts);
+        let trace_len = load.session().trace().len();
+        assert!(load.seek(500) < trace_len);
         assert!(!load.session().is_live());
     }
 }

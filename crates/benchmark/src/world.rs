@@ -21,7 +21,7 @@ pub struct WorldLoad {
     world: World,
     checker: Option<Checker>,
     /// The facts of the last step.
-    facts: Vec<TraceEvent>,
+    trace: Vec<TraceEvent>,
     leader: NodeId,
     deliveries: u64,
     writes: u64,
@@ -32,13 +32,13 @@ impl WorldLoad {
     ///
     /// # Panics
     /// No world can have this number of members.
-    pub fn new(members: usize, under_way: u64, checked: bool) -> WorldLoad {
+    pub fn new(members: usize, writes_in_flight: u64, checked: bool) -> WorldLoad {
         let options = WorldOptions::with_members(members);
         let world = World::new(options, 1).expect("the number of members is possible");
         let mut load = WorldLoad {
             world,
             checker: checked.then(Checker::default),
-            facts: Vec::new(),
+            trace: Vec::new(),
             leader: NodeId(1),
             deliveries: 0,
             writes: 0,
@@ -47,8 +47,8 @@ impl WorldLoad {
             load.step();
         }
         load.leader = load.world.leader().map_or(NodeId(1), |leader| leader.id());
-        for _ in 0..under_way {
-            load.write();
+        for _ in 0..writes_in_flight {
+            load.send_write();
         }
         load
     }
@@ -74,20 +74,20 @@ impl WorldLoad {
 
     fn step(&mut self) {
         self.world.step();
-        let returned = self.look();
+        let returned = self.process_trace();
         for _ in 0..returned {
-            self.write();
+            self.send_write();
         }
     }
 
     /// Takes the facts of a step. Returns the number of writes that have ended.
-    fn look(&mut self) -> usize {
-        self.world.swap_trace(&mut self.facts);
+    fn process_trace(&mut self) -> usize {
+        self.world.swap_trace(&mut self.trace);
         if let Some(checker) = &mut self.checker {
-            checker.observe(&self.facts, &self.world);
+            checker.observe(&self.trace, &self.world);
         }
         let mut returned = 0;
-        for event in &self.facts {
+        for event in &self.trace {
             match event.fact {
                 TraceEventKind::Delivered { .. } => self.deliveries += 1,
                 TraceEventKind::Returned { .. } => returned += 1,
@@ -97,35 +97,35 @@ impl WorldLoad {
         returned
     }
 
-    fn write(&mut self) {
+    fn send_write(&mut self) {
         self.writes += 1;
         let request = Request::put(
             Bytes::from_static(b"name"),
             Bytes::copy_from_slice(&self.writes.to_be_bytes()),
         );
-        let asked = self.world.act(Action::Request {
+        let result = self.world.act(Action::Request {
             client: ClientId((self.writes % 8) as u8),
             member: self.leader,
             request,
         });
-        asked.expect("the leader can be asked");
-        self.look();
+        result.expect("the leader can be asked");
+        self.process_trace();
     }
 }
 
 /// Plays this many simulated minutes with five members, 20 writes per second and all checkers.
 /// Returns the number of steps that they took.
-pub fn minutes(minutes: u64) -> u64 {
+pub fn simulate_minutes(minutes: u64) -> u64 {
     let mut load = WorldLoad::new(5, 0, true);
     let mut next = load.world.now();
     let end = next.after(minutes * 60_000_000);
     while next < end {
         while load.world.next_time().is_some_and(|time| time <= next) {
             load.world.step();
-            load.look();
+            load.process_trace();
         }
         load.world.advance_to(next);
-        load.write();
+        load.send_write();
         next = next.after(50_000);
     }
     load.world.steps()
@@ -136,7 +136,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn writes_go_on_under_the_eyes_of_the_checkers() {
+    fn checked_load_completes_writes_without_violation() {
         let mut load = WorldLoad::new(3, 16, true);
         load.run(3_000);
         assert!(load.writes > 100, "{}", load.writes);
@@ -144,7 +144,7 @@ mod tests {
     }
 
     #[test]
-    fn a_minute_has_its_writes() {
-        assert!(minutes(1) > 1_200 * 10);
+    fn simulated_minute_runs_expected_steps() {
+        assert!(simulate_minutes(1) > 1_200 * 10);
     }
 }

@@ -3,7 +3,7 @@
 use super::Status;
 #[cfg(feature = "comparison")]
 use super::comparison::TikvLoad;
-use quorum_benchmark::{CoreLoad, WorldLoad, WorldWork, minutes};
+use quorum_benchmark::{CoreLoad, WorldLoad, WorldWork, simulate_minutes};
 use quorum_chaos::Profile;
 use quorum_cluster::{Action, ClientId, Workload, WorldOptions};
 use quorum_timeline::Session;
@@ -59,7 +59,7 @@ pub(super) fn run(options: &Bench, out: &mut impl Write) -> Status {
     options.measure(out, asked)?;
     let run = |length| {
         let name = format!("run of {length} simulated minutes, 20 writes per second");
-        Load::new(name, move || vec![("events/s", minutes(length))])
+        Load::new(name, move || vec![("events/s", simulate_minutes(length))])
     };
     options.measure(out, [1, 10].map(run).into())?;
     Ok(0)
