@@ -1,4 +1,4 @@
-//! The connections of a program to its endpoints.
+//! The connections of a client program to its endpoints: dialing, redialing and connection loss.
 
 use super::{ClientProgram, ProcessTimer};
 use crate::client::{ClientError, OperationId};
@@ -7,23 +7,23 @@ use crate::retry::DialFailures;
 use crate::trace::Packet;
 use quorum_raft::NodeId;
 
-/// A connection to an endpoint.
+/// A client program's connection to one endpoint.
 #[derive(Clone, Debug)]
 pub(super) struct Connection {
     pub endpoint: String,
     pub member: Option<NodeId>,
     pub state: ConnectionState,
-    /// How many times in a row the endpoint could not be reached.
+    /// The number of consecutive failed attempts to connect, which determines the redial delay.
     dial_failures: DialFailures,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum ConnectionState {
-    /// No question has needed it so far.
+    /// Not connected. The endpoint is dialed when an RPC needs it.
     Idle,
     Dialing,
     Ready,
-    /// No process listens there; the program tries again later.
+    /// No process is listening at the endpoint. The program redials after a delay.
     Down,
 }
 
@@ -38,7 +38,7 @@ impl ClientProgram {
         self.connections.extend(connections);
     }
 
-    /// Returns whether the program has a connection to the member.
+    /// Returns whether the program is connected to `member` or is dialing it.
     pub fn is_connected_to(&self, member: NodeId) -> bool {
         self.connections.iter().any(|c| {
             c.member == Some(member)
@@ -50,7 +50,7 @@ impl ClientProgram {
         let connection = &mut self.connections[index];
         connection.member = (ctx.resolve_endpoint)(&connection.endpoint);
         match connection.member {
-            // The API server is connected to its member already.
+            // Kubernetes clients use the API server's existing connection, so they don't dial.
             Some(_) if self.client.is_kubernetes_client() => {
                 connection.state = ConnectionState::Ready;
                 self.send_queued_rpcs(ctx);
@@ -63,7 +63,7 @@ impl ClientProgram {
                         run: ctx.process_id,
                     },
                 );
-                // An attempt that gets lost is repeated.
+                // Redial in case the packet is lost.
                 self.schedule_redial(ctx, index);
             }
             None => self.mark_connection_down(ctx, index),
@@ -93,7 +93,7 @@ impl ClientProgram {
         self.handle_v2_dial_failure(ctx, index);
     }
 
-    /// Called when a member accepts a connection.
+    /// Marks the connections that were dialing `member` as ready, and sends any queued RPCs.
     pub fn handle_connection_accepted(&mut self, ctx: &mut ProgramContext, member: NodeId) {
         for connection in &mut self.connections {
             if connection.member == Some(member) && connection.state == ConnectionState::Dialing {
@@ -104,7 +104,7 @@ impl ClientProgram {
         self.send_queued_rpcs(ctx);
     }
 
-    /// Called when no process listens at a member, or the one that did is gone.
+    /// Handles a connection to `member` being refused or closed because the member's process isn't serving.
     pub fn handle_connection_closed(&mut self, ctx: &mut ProgramContext, member: NodeId) {
         for index in 0..self.connections.len() {
             let connection = &self.connections[index];
@@ -118,7 +118,7 @@ impl ClientProgram {
         self.send_queued_rpcs(ctx);
     }
 
-    /// Handles the loss of a ready connection, and of everything that was under way on it.
+    /// Handles the loss of an established connection, failing every RPC attempt that was in flight on it.
     pub(super) fn handle_connection_lost(&mut self, ctx: &mut ProgramContext, index: usize) {
         self.connections[index].state = ConnectionState::Idle;
         let affected = self

@@ -1,10 +1,12 @@
-//! Running programs: what etcd's client library does between a command and its answers.
+//! The runtime of client programs: a simulation of `etcdctl` and etcd's client library.
 //!
-//! A [`ClientProgram`] connects to its endpoints, asks over any connection that is ready, asks again where that does no
-//! harm, and gives up when its time is over. Of the world it sees only its [`ProgramContext`]. What a command does with
-//! the answers is in `jobs`, with one file for each kind of command. `kube` has the programs of a shop.
+//! A [`ClientProgram`] connects to its endpoints, sends RPCs over any ready connection, retries them when that is safe,
+//! and gives up at their deadline. It accesses the simulated world only through its [`ProgramContext`]. The
+//! `subcommands` module implements the `etcdctl` subcommands on top of these RPCs, and `kube` implements the components
+//! of the Kubernetes demo.
 //!
-//! Every call is an operation of its own. `Fact::Called` names its question, so a watch that begins again is recognised.
+//! An RPC is one logical call, including its retries. Each attempt is a separate operation in the trace. Its
+//! `TraceEventKind::Called` event carries the RPC's ID, so a resumed watch can be matched to the original.
 
 mod connections;
 mod kube;
@@ -25,13 +27,13 @@ use rpc::{Rpc, RpcTarget};
 use std::sync::Arc;
 use subcommands::{CandidateKey, Lease, Step};
 
-/// What comes of a question.
+/// The final result of an RPC, after any retries.
 type RpcResult = Result<CallResponse, ClientError>;
 
-/// Whether a program goes on. An error ends it.
+/// The result of one step of a subcommand. An error terminates the program.
 type StepResult = Result<(), ProgramError>;
 
-/// A running program.
+/// A running client process: an `etcdctl` command or a component of the Kubernetes demo.
 #[derive(Clone, Debug, Default)]
 pub(super) struct ClientProgram {
     pub client: ClientId,
@@ -39,20 +41,20 @@ pub(super) struct ClientProgram {
     started_at: SimTime,
     connections: Vec<Connection>,
     pending_rpcs: Vec<Rpc>,
-    /// The number of the last question.
+    /// The sequence number of the most recently started RPC.
     last_rpc_number: u64,
-    /// The user in whose name the program asks.
+    /// The authenticated user that the program sends with each request.
     auth_identity: Caller,
-    /// How many watches the program has begun.
+    /// The number of watches that the program has started.
     watch_count: u64,
     /// The lease that the program keeps alive.
     lease: Option<Lease>,
-    /// The key in a lock or an election that the program has to delete before it ends.
+    /// The program's key in a lock or an election, which it must delete before it exits.
     key_to_release: Option<CandidateKey>,
-    /// The program was interrupted, and is cleaning up.
+    /// Whether the program was interrupted and is cleaning up.
     interrupted: bool,
     pub exited: bool,
-    /// If this is a kubelet or the controllers, they take the place of the job.
+    /// The state of the kubelet or controller manager, if the program runs one of them instead of a subcommand.
     pub kube_component: Option<Box<KubeComponent>>,
 }
 
@@ -66,7 +68,7 @@ impl ClientProgram {
         }
     }
 
-    /// Returns whether the program waits for an answer to this operation.
+    /// Returns whether the program is waiting for a response to `operation`.
     pub(super) fn is_awaiting(&self, operation: OperationId) -> bool {
         self.pending_rpcs
             .iter()
@@ -85,7 +87,7 @@ impl ClientProgram {
         }
     }
 
-    /// Ends the program, and cancels the questions that have no answer yet.
+    /// Terminates the program and cancels its pending RPCs.
     fn exit(&mut self, ctx: &mut ProgramContext, mut exit: ProgramExit) {
         if self.exited {
             return;
@@ -104,12 +106,12 @@ impl ClientProgram {
         }
     }
 
-    /// The time limit of the whole command.
+    /// Returns the deadline of the whole command (etcdctl's `--command-timeout`).
     fn command_deadline(&self) -> SimTime {
         self.started_at.after(self.program.command_timeout_us)
     }
 
-    /// Gives the program more input.
+    /// Handles interactive input, such as a line typed into `etcdctl watch -i`.
     pub(super) fn handle_input(&mut self, ctx: &mut ProgramContext, input: Input) {
         match input {
             Input::Watch(request) => self.add_watch(ctx, request),
@@ -118,7 +120,7 @@ impl ClientProgram {
         }
     }
 
-    /// Interrupts the program, as Ctrl-C does.
+    /// Interrupts the program, as Ctrl-C does. The program releases its lock or election key before it exits.
     pub(super) fn interrupt(&mut self, ctx: &mut ProgramContext) {
         self.interrupted = true;
         match self.key_to_release.take() {

@@ -1,5 +1,4 @@
-//! Questions of a program: sent over any connection that is ready, and asked again where that does
-//! no harm.
+//! The RPCs of a client program: choosing a connection, retrying when that is safe, and enforcing deadlines.
 
 use super::{ClientProgram, ConnectionState, ProcessTimer, RpcResult, Step};
 use crate::call::Call;
@@ -12,38 +11,39 @@ use quorum_base::Behaviour;
 use quorum_sim::SimTime;
 use std::sync::Arc;
 
-/// A question of a program, with the state of its latest attempt.
+/// A pending RPC: one logical call of a client program, which may take several attempts. Each attempt is a separate
+/// operation in the trace.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Rpc {
     pub number: u64,
-    /// What happens with the answer.
+    /// The step of the subcommand that handles the RPC's result.
     pub continuation: Step,
     pub call: Call,
     pub target: RpcTarget,
-    /// The operation, while the question is under way.
+    /// The operation ID of the attempt in flight, or `None` while the RPC is waiting to be sent.
     pub in_flight_operation: Option<OperationId>,
-    /// The operation of the latest attempt, also after it has failed.
+    /// The operation ID of the latest attempt, even if that attempt has failed.
     pub latest_attempt: Option<OperationId>,
-    /// The operation of the attempt before the latest.
+    /// The operation ID of the attempt before the latest one.
     pub previous_attempt: Option<OperationId>,
-    /// The connection over which it was sent.
+    /// The index of the connection that the latest attempt was sent on.
     pub connection_index: usize,
     pub attempts: AttemptCounter,
-    /// Whether the question waits before it is sent again.
+    /// Whether the RPC is waiting for a backoff delay or a new login before it is retried.
     pub in_backoff: bool,
-    /// How many messages of the stream have arrived.
+    /// The number of stream messages received during the latest attempt.
     pub messages_received: u64,
-    /// When the member was last heard on this stream.
+    /// The time at which the latest attempt was sent or last received a stream message.
     pub last_heard_at: SimTime,
-    /// For a watch: the first revision that was not received yet.
+    /// The first revision that hasn't been received yet. Only used for watches.
     pub next_revision: i64,
-    /// For a watch: whether it was set up before.
+    /// Whether a member has confirmed creating the watch, in this or an earlier attempt. Only used for watches.
     pub watch_created: bool,
-    /// For a stream: whether a timer checks that the member is still there.
+    /// Whether the keepalive ping timer is set. Only used for streams.
     pub ping_timer_set: bool,
 }
 
-/// The connections over which a question may be sent.
+/// The connections on which an RPC may be sent.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub(super) enum RpcTarget {
     #[default]
@@ -52,12 +52,12 @@ pub(super) enum RpcTarget {
 }
 
 impl ClientProgram {
-    /// Asks any endpoint, for as long as it takes.
+    /// Starts an RPC to any endpoint, without a deadline. `step` handles the result.
     pub(super) fn start_rpc(&mut self, ctx: &mut ProgramContext, step: Step, call: Call) {
         self.start_rpc_until(ctx, step, call, RpcTarget::AnyEndpoint, None);
     }
 
-    /// Asks until the time of the whole command is over.
+    /// Starts an RPC that fails at the command's deadline (`--command-timeout`). `step` handles the result.
     pub(super) fn start_rpc_with_timeout(
         &mut self,
         ctx: &mut ProgramContext,
@@ -91,7 +91,7 @@ impl ClientProgram {
         self.send_queued_rpcs(ctx);
     }
 
-    /// Looks up `operation`, if it is the latest attempt of an open question.
+    /// Returns the retry information for `operation`, if it is the latest attempt of a pending RPC.
     pub(crate) fn find_attempt(&self, operation: OperationId) -> Option<Attempt> {
         let rpc = self
             .pending_rpcs
@@ -107,7 +107,8 @@ impl ClientProgram {
             .position(|rpc| rpc.number == number)
     }
 
-    /// Sends the questions that wait for a connection, if one is ready.
+    /// Sends each RPC that is neither in flight nor backing off. An RPC without a ready connection dials its endpoints
+    /// instead.
     pub(super) fn send_queued_rpcs(&mut self, ctx: &mut ProgramContext) {
         let numbers: Vec<u64> = self.pending_rpcs.iter().map(|rpc| rpc.number).collect();
         for number in numbers {
@@ -125,7 +126,7 @@ impl ClientProgram {
         let candidates: Vec<usize> = match rpc.target {
             RpcTarget::Connection(connection) => vec![connection],
             RpcTarget::AnyEndpoint => {
-                // The next attempt goes to the next endpoint.
+                // Each attempt starts at the next endpoint, in round-robin order.
                 let count = self.program.endpoints.len().min(self.connections.len());
                 round_robin(rpc.attempts.count(), count).collect()
             }
@@ -170,7 +171,7 @@ impl ClientProgram {
         self.start_ping_timer(ctx, index);
     }
 
-    /// Handles the answer to an operation.
+    /// Handles the response to an RPC attempt, by either retrying or completing the RPC.
     pub fn handle_response(
         &mut self,
         ctx: &mut ProgramContext,
@@ -198,12 +199,13 @@ impl ClientProgram {
         }
     }
 
-    /// Returns whether a question is asked again after this error. As clientv3 does, the program
-    /// asks again if the server says that it could not answer, and if that does no harm: the call
-    /// reads, or it was certainly not carried out.
+    /// Returns whether the RPC at `index` should be retried after `error`.
+    ///
+    /// Like etcd's clientv3, the program retries if the server was unavailable and a retry is safe: the call is
+    /// read-only, or it definitely wasn't executed.
     fn can_retry(&self, behaviour: Behaviour, index: usize, error: ClientError) -> bool {
         let rpc = &self.pending_rpcs[index];
-        // The API server passes errors on. The programs of a shop begin anew by themselves.
+        // The API server passes errors on to its clients, and the Kubernetes components have their own retry logic.
         if self.is_v2() || self.client.is_kubernetes_client() || !rpc.attempts.can_retry() {
             return false;
         }
@@ -219,12 +221,12 @@ impl ClientProgram {
             ClientError::ConnectionLost | ClientError::ConnectionRefused => {
                 is_safe_retry(error, repeatable)
             }
-            // `lease keep-alive --once` takes the first answer of a member, whatever it is.
+            // `lease keep-alive --once` accepts the first response from a member, even an error.
             _ if is_single_keep_alive && behaviour.first_keep_alive_has_timeout() => false,
-            // The member waited for a leader until its own time limit: nothing was proposed.
+            // The member timed out while waiting for a leader, so nothing was proposed.
             ClientError::DeadlineExceeded => true,
             ClientError::NoLeader if matches!(rpc.continuation, Step::Watch(_)) => false,
-            // Another endpoint may be no learner.
+            // Another endpoint may be a voting member.
             ClientError::NotSupportedForLearner if behaviour.clients_retry_like_etcd() => {
                 rpc.target == RpcTarget::AnyEndpoint && self.program.endpoints.len() > 1
             }
@@ -234,7 +236,7 @@ impl ClientProgram {
 
     fn retry(&mut self, ctx: &mut ProgramContext, index: usize, error: ClientError) {
         self.set_resume_revision(index);
-        // The client asks for a new token whenever it opens a stream.
+        // etcd's client requests a new auth token whenever it opens a stream.
         let opens_stream = matches!(self.pending_rpcs[index].call, Call::Watch(_))
             && ctx.behaviour.clients_retry_like_etcd();
         if error.is_stale_token() || opens_stream && self.program.user.is_some() {
@@ -254,7 +256,7 @@ impl ClientProgram {
         }
     }
 
-    /// Ends a question that has reached its time limit.
+    /// Fails the RPC with the given sequence number because its deadline has passed.
     pub(super) fn handle_rpc_timeout(&mut self, ctx: &mut ProgramContext, number: u64) {
         let Some(index) = self.rpc_index(number) else {
             return;
@@ -264,7 +266,8 @@ impl ClientProgram {
         self.complete_rpc(ctx, rpc, Err(ClientError::DeadlineExceeded));
     }
 
-    /// Ends an operation whose answer is not needed any more. What the member has not proposed yet, it never will.
+    /// Cancels the RPC's in-flight attempt, if any, and records it as failed with `error`. The member drops the request
+    /// unless it has already proposed it.
     pub(super) fn abort_rpc(&self, ctx: &mut ProgramContext, rpc: &Rpc, error: ClientError) {
         if let Some(operation) = rpc.in_flight_operation {
             self.send_stream_request(ctx, rpc, StreamRequest::Cancel);

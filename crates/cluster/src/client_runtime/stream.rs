@@ -1,4 +1,5 @@
-//! Streams: messages that come until the question is given up. If a member is gone, they go on at another one.
+//! The client side of watch streams: keepalive pings, detecting lost messages, and resuming on another member after a
+//! connection is lost.
 
 use super::{ClientProgram, ProcessTimer, Rpc, Step};
 use crate::call::{Call, CallResponse, CallResponseBody};
@@ -6,16 +7,15 @@ use crate::client::{ClientError, OperationId};
 use crate::environment::ProgramContext;
 use crate::trace::{Packet, StreamRequest};
 
-/// How long a stream may be silent before the program asks whether the member is still there, in
-/// microseconds (etcdctl's `--keepalive-time`).
+/// The idle time after which a client pings the member on a stream, in microseconds (etcdctl's `--keepalive-time`).
 const KEEPALIVE_INTERVAL_US: u64 = 2_000_000;
 
-/// How much longer a stream may be silent before it counts as lost, in microseconds (etcdctl's
-/// `--keepalive-timeout`).
+/// The time that a client waits after its first ping before it considers the connection lost, in microseconds
+/// (etcdctl's `--keepalive-timeout`).
 const KEEPALIVE_TIMEOUT_US: u64 = 6_000_000;
 
 impl ClientProgram {
-    /// Starts a timer for a stream, to check that the member is still there.
+    /// Starts the keepalive ping timer for the RPC at `index`, if the RPC is a stream and has no timer yet.
     pub(super) fn start_ping_timer(&mut self, ctx: &mut ProgramContext, index: usize) {
         let rpc = &mut self.pending_rpcs[index];
         if matches!(rpc.call, Call::Watch(_) | Call::V2Wait(_))
@@ -37,8 +37,8 @@ impl ClientProgram {
         if rpc.in_flight_operation.is_none() {
             rpc.ping_timer_set = false;
         } else if silent_us >= KEEPALIVE_INTERVAL_US + KEEPALIVE_TIMEOUT_US {
-            // The connection counts as lost. (An old timer of an earlier stream does not get here,
-            // since something was heard after that.)
+            // The keepalive has timed out. A timer left over from an earlier attempt can't reach this branch, because
+            // each attempt resets `last_heard_at`.
             rpc.ping_timer_set = false;
             let connection_index = rpc.connection_index;
             self.send_stream_request(ctx, &self.pending_rpcs[index], StreamRequest::Cancel);
@@ -54,7 +54,7 @@ impl ClientProgram {
         }
     }
 
-    /// Sends the member a message about a question that is under way.
+    /// Sends a cancel, ping or progress request for `rpc` to its member. Does nothing if the RPC isn't in flight.
     pub(super) fn send_stream_request(
         &self,
         ctx: &mut ProgramContext,
@@ -74,7 +74,8 @@ impl ClientProgram {
         }
     }
 
-    /// Handles a message of a stream.
+    /// Handles the stream message with the sequence number `number`. Ignores duplicates, and treats a gap in the
+    /// sequence as a lost connection.
     pub fn handle_stream_message(
         &mut self,
         ctx: &mut ProgramContext,
@@ -91,7 +92,7 @@ impl ClientProgram {
         if number > rpc.messages_received + 1
             || (number == rpc.messages_received + 1 && is_pong(&response))
         {
-            // A message got lost, as never happens with TCP: begin again from there.
+            // A message was lost, which TCP never allows. Reopen the stream from the last message received.
             self.send_stream_request(ctx, &self.pending_rpcs[index], StreamRequest::Cancel);
             return self.handle_response(ctx, operation, Err(ClientError::ConnectionLost));
         }
@@ -102,7 +103,7 @@ impl ClientProgram {
         self.dispatch_stream_message(ctx, index, response);
     }
 
-    /// Lets a stream that is opened again go on where it was.
+    /// Updates the start revision of the watch at `index`, so that a retry resumes after the last event received.
     pub(super) fn set_resume_revision(&mut self, index: usize) {
         let rpc = &mut self.pending_rpcs[index];
         if let Call::Watch(watch) = &mut rpc.call
@@ -112,8 +113,8 @@ impl ClientProgram {
         }
     }
 
-    /// Notes what is known after a message of a watch. Returns `false` if the message says nothing
-    /// new.
+    /// Updates the revision from which the watch at `index` would resume after `response`. Returns `false` if the
+    /// response should be ignored: it isn't a watch response, or it confirms the creation of a resumed watch.
     pub(super) fn track_watch_progress(&mut self, index: usize, response: &CallResponse) -> bool {
         let rpc = &mut self.pending_rpcs[index];
         let CallResponseBody::Watch(watch_response) = &response.body else {
@@ -139,7 +140,7 @@ impl ClientProgram {
         true
     }
 
-    /// Ends a stream that is not needed any more. Returns the step that waited for it.
+    /// Cancels the stream RPC at `index`, and returns the step that was waiting for its result.
     pub(super) fn cancel_stream(&mut self, ctx: &mut ProgramContext, index: usize) -> Step {
         let rpc = self.pending_rpcs.remove(index);
         self.abort_rpc(ctx, &rpc, ClientError::Canceled);
@@ -147,8 +148,8 @@ impl ClientProgram {
     }
 }
 
-/// Returns whether this is the answer to [`StreamRequest::Ping`]. It does not count as a message, and
-/// has the number of the last one.
+/// Returns whether `response` is the reply to a [`StreamRequest::Ping`]. Such a reply repeats the sequence number of
+/// the previous stream message.
 fn is_pong(response: &CallResponse) -> bool {
     matches!(response.body, CallResponseBody::Done)
 }

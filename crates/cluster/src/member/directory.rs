@@ -1,4 +1,5 @@
-//! A data directory: the identity of a member, and its log. It can be copied, restored, and started elsewhere.
+//! Data directories. A data directory holds a member's identity and write-ahead log (WAL). It can be copied, restored,
+//! and used to start a member on another machine.
 
 use super::server::restore_state;
 use super::{Member, Server, WalRecord};
@@ -11,21 +12,22 @@ use quorum_raft::{ConfState, Entry, Index, NodeId, Payload, PersistentState};
 use quorum_sim::{SimTime, Wal};
 use std::sync::Arc;
 
-/// The contents of a data directory.
+/// The contents of a member's data directory (etcd's `--data-dir`): the member's identity and its write-ahead log
+/// (WAL).
 #[derive(Clone, Debug)]
 pub struct Directory {
-    /// The member that it belongs to.
+    /// The IDs of the member and the cluster that the directory belongs to.
     pub owner: DataDirOwner,
-    /// The state that an empty log stands for: how the cluster began, or a restored snapshot.
+    /// The Raft state on top of which the WAL is replayed: the initial cluster configuration, or a restored snapshot.
     pub(crate) base_state: PersistentState,
     pub(crate) wal: Wal<WalRecord>,
     pub(crate) db_size: u64,
-    /// The last index that was known to be committed.
+    /// The highest log index that the member knew to be committed.
     pub(crate) commit_index: Index,
 }
 
 impl Directory {
-    /// A directory whose log is empty.
+    /// Creates a data directory with an empty WAL.
     pub(crate) fn new(owner: DataDirOwner, base_state: PersistentState) -> Directory {
         Directory {
             owner,
@@ -36,7 +38,7 @@ impl Directory {
         }
     }
 
-    /// The store in its database, to which everything that is known to be committed is applied.
+    /// Rebuilds the directory's key-value store by applying all entries known to be committed to the latest snapshot.
     pub fn store(&self, options: &WorldOptions) -> Store {
         let state = self.persistent_state();
         let (mut store, _) = restore_state(&state.snapshot, options);
@@ -48,24 +50,24 @@ impl Directory {
                 && let Some(command) = Command::decode(data)
                 && let Some(request) = command.request()
             {
-                // A request that failed when it was first applied fails again.
+                // Ignore errors: a request that failed when it was first applied fails again here.
                 let _ = store.apply_as(&command.caller, request);
             }
         }
         store
     }
 
-    /// The Raft state that the log adds up to, as far as it can be read.
+    /// Returns the Raft state that results from replaying the WAL up to the first corrupt record, if any.
     pub fn persistent_state(&self) -> PersistentState {
         let mut state = self.base_state.clone();
-        // Records after a damaged one do not count.
+        // Replay stops at a corrupt record and keeps the state so far.
         let _ = self.wal.read(|record| record.apply_to(&mut state));
         state
     }
 }
 
-/// The configuration on a disk where the entries up to an index are committed: that of its snapshot, with the changes after
-/// it.
+/// Returns the cluster configuration as of log index `commit`: the snapshot's configuration, plus the configuration
+/// changes in the log up to that index.
 pub(crate) fn conf_state_at(state: &PersistentState, commit: Index) -> ConfState {
     let mut conf = state.snapshot.conf.clone();
     let is_new = |entry: &&Entry| state.snapshot.index < entry.index && entry.index <= commit;
@@ -78,17 +80,17 @@ pub(crate) fn conf_state_at(state: &PersistentState, commit: Index) -> ConfState
 }
 
 impl Member {
-    /// The identity that its data directory gives it.
+    /// Returns the member and cluster IDs that are recorded in the member's data directory.
     pub fn data_dir_owner(&self) -> DataDirOwner {
         self.data_dir_owner
     }
 
-    /// The number of the machine that it runs on: that of the member whose usual addresses it has.
+    /// Returns the number of the machine that the member runs on. Machine `n` has the default addresses of member `n`.
     pub fn machine(&self) -> NodeId {
         self.machine
     }
 
-    /// The name of its data directory.
+    /// Returns the name of the member's data directory (`--data-dir`).
     pub fn data_dir(&self) -> String {
         match &self.launch_config {
             Some(launch) => launch.data_dir.clone(),
@@ -96,17 +98,19 @@ impl Member {
         }
     }
 
-    /// The flags with which it was started; `None` if it was started without any.
+    /// Returns the command-line flags that the member was started with, or `None` if it was started without flags.
     pub fn launch_config(&self) -> Option<&Launch> {
         self.launch_config.as_deref()
     }
 
-    /// Returns whether a process has written to its data directory.
+    /// Returns whether the member's data directory is initialized: the member has been started, and its disk hasn't
+    /// been wiped since.
     pub fn has_data(&self) -> bool {
         !self.disk_wiped && self.starts > 0
     }
 
-    /// Returns the last entry that its process has applied or, while it is down, had applied when it ended.
+    /// Returns the index of the last log entry that the member has applied. If the member is down, returns the applied
+    /// index at the time its process exited.
     pub fn applied_index(&self) -> Index {
         match &self.server {
             Some(server) => server.node().applied_index(),
@@ -114,7 +118,8 @@ impl Member {
         }
     }
 
-    /// The last entry that is known to be committed: to its process or, while it is down, by what its disk says.
+    /// Returns the member's commit index. If the member is down, returns the last known commit index, capped at the end
+    /// of its persisted log.
     pub fn commit_index(&self) -> Index {
         match &self.server {
             Some(server) => server.node().commit_index(),
@@ -127,7 +132,7 @@ impl Member {
         }
     }
 
-    /// A copy of its data directory as it is now.
+    /// Returns a copy of the member's data directory. Writes that aren't durable yet are left out.
     pub fn clone_data_directory(&self) -> Directory {
         let server = self.server.as_ref();
         Directory {
@@ -141,7 +146,7 @@ impl Member {
         }
     }
 
-    /// Replaces the data directory by another one.
+    /// Replaces the member's data directory, and clears any earlier removal or process failure.
     pub(crate) fn replace_data_directory(&mut self, now: SimTime, directory: Directory) {
         self.data_dir_owner = directory.owner;
         self.base_state = directory.base_state;
@@ -154,7 +159,7 @@ impl Member {
         self.failure = None;
     }
 
-    /// Sets the machine and the flags with which it is started from now on.
+    /// Sets the machine and the command-line flags for future starts of the member.
     pub(crate) fn set_launch_config(&mut self, machine: NodeId, launch: Launch) {
         self.machine = machine;
         self.name = launch.name.as_str().into();

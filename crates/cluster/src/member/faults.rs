@@ -1,4 +1,4 @@
-//! What can be done to a member from outside: when it is possible, and what it changes.
+//! Fault injection for a single member: validating, applying and reverting a [`MemberFault`].
 
 use super::{Member, Server};
 use crate::action::MAX_JUMP_US;
@@ -10,18 +10,18 @@ use quorum_raft::Role;
 use quorum_sim::{Change, ClockRate, DiskOptions, FaultId};
 use std::mem::discriminant;
 
-/// The settings of a member that faults and operators can change.
+/// The disk, process and clock settings of a member, which faults and operators can change at run time.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct MemberSettings {
-    /// The speed of its disk.
+    /// The write and fsync latencies of the member's disk.
     pub disk: DiskOptions,
-    /// Whether its disk has stalled.
+    /// Whether the member's disk is stalled, so that no write becomes durable.
     pub stalled: bool,
-    /// Whether its process is paused.
+    /// Whether the member's process is paused.
     pub paused: bool,
-    /// The time that its process needs for each message or other event, in microseconds.
+    /// The time that the member's process takes to handle each message or other event, in microseconds.
     pub delay_us: u64,
-    /// The speed of its clock.
+    /// The rate at which the member's clock runs, relative to simulation time.
     pub clock: ClockRate,
 }
 
@@ -37,7 +37,7 @@ impl Change<MemberSettings> for MemberFault {
             }
             MemberFault::Slow(delay_us) => settings.delay_us = delay_us,
             MemberFault::ClockRate(rate) => settings.clock = rate,
-            // The others change no setting.
+            // The remaining faults don't change a setting.
             _ => {}
         }
     }
@@ -55,7 +55,7 @@ impl Change<MemberSettings> for MemberFault {
 }
 
 impl Member {
-    /// Checks whether this can be done to the member now.
+    /// Checks that `fault` can be applied to the member in its current state.
     pub(crate) fn validate_fault(&self, fault: MemberFault) -> Result<(), ActionError> {
         let id = self.id;
         let (is_running, settings) = (self.server().is_some(), self.settings());
@@ -99,12 +99,12 @@ impl Member {
             MemberFault::Stall => require(!settings.stalled, ActionError::DiskStalled(id)),
             MemberFault::Unstall => require(settings.stalled, ActionError::DiskNotStalled(id)),
             MemberFault::Disk(disk) => check_delays([disk.write_us, disk.sync_us, disk.jitter_us]),
-            // Whatever else is done to a member is always possible.
+            // The remaining faults have no preconditions.
             _ => Ok(()),
         }
     }
 
-    /// The process, which must be running and not paused.
+    /// Returns the member's process, or an error if the member is down or paused.
     fn require_unpaused_server(&self) -> Result<&Server, ActionError> {
         let server = self.server.as_ref();
         let server = server.ok_or(ActionError::NotRunning(self.id))?;
@@ -112,7 +112,8 @@ impl Member {
         Ok(server)
     }
 
-    /// Does something to the member. A setting changes permanently, or until the fault ends.
+    /// Applies a fault to the member. If the fault changes a setting, the change lasts until `fault_id` is reverted, or
+    /// is permanent if `fault_id` is `None`.
     pub(crate) fn apply_fault(
         &mut self,
         fault: MemberFault,
@@ -146,7 +147,7 @@ impl Member {
         self.apply_settings(was_paused, out);
     }
 
-    /// Undoes what a fault changed.
+    /// Reverts the changes that the given fault made to the member's settings.
     pub(crate) fn revert_fault(&mut self, fault: FaultId, out: &mut Effects) {
         let was_paused = self.settings().paused;
         if self.settings.remove_fault(fault) {
@@ -154,12 +155,12 @@ impl Member {
         }
     }
 
-    /// Returns whether a change by this fault is still there.
+    /// Returns whether the given fault still affects the member's settings.
     pub(crate) fn has_fault(&self, fault: FaultId) -> bool {
         self.settings.contains(fault)
     }
 
-    /// Makes the disk, the clock and the process follow the settings.
+    /// Applies the current settings to the disk, the clock and the process.
     fn apply_settings(&mut self, was_paused: bool, out: &mut Effects) {
         let settings = *self.settings();
         self.disk.set_options(settings.disk);
@@ -177,13 +178,14 @@ impl Member {
                 server.inbox.next_dequeue_at = None;
             }
         } else if was_paused {
-            // The process first notices the time that has passed.
+            // A resumed process catches up on its timers before it handles queued events.
             self.advance_timers(out);
             self.schedule_inbox_processing(out);
         }
     }
 
-    /// Sets an alarm for the time at which the process can handle the first item in its inbox.
+    /// Sets a timer for handling the first inbox item, unless the inbox is empty, the process is paused or the timer is
+    /// already set.
     pub(super) fn schedule_inbox_processing(&mut self, out: &mut Effects) {
         let settings = *self.settings();
         if let Some(server) = &mut self.server

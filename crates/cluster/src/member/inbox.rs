@@ -1,4 +1,4 @@
-//! Messages and other events that have reached a process, but are not processed yet.
+//! The inbox of a member: messages and other events that its process has received but not yet handled.
 
 use super::{Member, SyncCompletion};
 use crate::address::Address;
@@ -7,21 +7,22 @@ use crate::trace::{LossReason, SharedPacket, TraceEventKind};
 use quorum_sim::{Flight, FlightId, SimTime};
 use std::collections::VecDeque;
 
-/// A queue of messages and other events. It is used only while a process is paused or slow.
+/// A queue of events that a member's process has yet to handle. Events are only queued while the process is paused or
+/// slow.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Inbox {
     pub(super) items: VecDeque<InboxItem>,
-    /// When the process has time for the first item; `None` while it is paused.
+    /// The time at which the process handles the first item. `None` if the process is paused or the inbox is empty.
     pub(super) next_dequeue_at: Option<SimTime>,
 }
 
-/// A message or another event that a process has to handle.
+/// An event that is queued until a member's process can handle it.
 #[derive(Clone, Debug)]
 pub(super) enum InboxItem {
     Message(FlightId, Flight<Address, SharedPacket>),
-    /// The news that a write is durable.
+    /// A notification that a disk write has become durable.
     SyncCompletion(SyncCompletion),
-    /// An alarm that the member has set has gone off.
+    /// An expired timer that the member set.
     Timer(MemberTimer),
 }
 
@@ -33,7 +34,7 @@ impl Inbox {
         })
     }
 
-    /// The facts about the messages that are lost with the process.
+    /// Converts each queued message to a trace event that reports it as lost in a crash.
     pub(super) fn into_loss_events(self) -> impl Iterator<Item = TraceEventKind> {
         let items = self.items.into_iter();
         items.filter_map(|item| match item {
@@ -48,7 +49,7 @@ impl Inbox {
 }
 
 impl Member {
-    /// Adds an item that waits until the process has time for it.
+    /// Appends an item to the inbox and schedules its processing. Drops the item if the member is down.
     pub(super) fn enqueue(&mut self, item: InboxItem, out: &mut Effects) {
         if let Some(server) = &mut self.server {
             server.inbox.items.push_back(item);
@@ -56,7 +57,7 @@ impl Member {
         }
     }
 
-    /// Handles the first item, if its time has come.
+    /// Handles the first item in the inbox, if it is scheduled for the current time.
     pub(super) fn process_next_inbox_item(&mut self, out: &mut Effects) {
         let Some(server) = &mut self.server else {
             return;

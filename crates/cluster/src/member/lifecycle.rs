@@ -1,4 +1,4 @@
-//! How the process of a member starts from what its disk holds, and how it ends.
+//! The lifecycle of a member's process: starting from the persisted state, crashing and shutting down.
 
 use super::server::{self, Server};
 use super::{Directory, Member, MemberFault, WalRecord, conf_state_at};
@@ -12,17 +12,19 @@ use quorum_raft::{
 use quorum_sim::{Corruption, SimTime, rng_stream};
 use std::sync::Arc;
 
-/// The message of a member that was removed from the cluster.
+/// The error that etcd prints when its member has been removed from the cluster.
 const REMOVED_MESSAGE: &str = "the member has been permanently removed from the cluster";
 
-/// The last bytes of etcd's log say what is committed. Here nobody waits for that write, so it is no record.
+/// The size of the commit index record at the end of a real etcd WAL. The simulated WAL has no such record, so
+/// truncating this many bytes removes nothing.
 const COMMIT_RECORD_BYTES: usize = 32;
 
 /// The exit code of a process that panics.
 const PANIC_EXIT_CODE: u8 = 2;
 
 impl Member {
-    /// Starts the process from what the disk holds, unless that is damaged.
+    /// Starts the member's process from the persisted state. Startup fails if, for example, the WAL is corrupt or the
+    /// member was removed from the cluster.
     pub(crate) fn start(&mut self, options: &WorldOptions, seed: u64, out: &mut Effects) {
         self.starts += 1;
         self.disk_wiped = false;
@@ -53,7 +55,7 @@ impl Member {
         self.process_ready(out);
     }
 
-    /// Ends a process that refuses to start.
+    /// Records that the process failed to start. The exit code is 0 for a removed member and 1 otherwise.
     pub(crate) fn fail_startup(&mut self, reason: String, out: &mut Effects) {
         let member = self.id;
         self.exit_code = u8::from(reason != REMOVED_MESSAGE);
@@ -64,7 +66,7 @@ impl Member {
         });
     }
 
-    /// Ends a running process that reports an error, as a panic does.
+    /// Terminates a running process as a panic does, with `reason` as its error message.
     pub(crate) fn exit_with_panic(&mut self, reason: String, out: &mut Effects) {
         if self.server.is_some() {
             self.crash(false, out);
@@ -73,7 +75,7 @@ impl Member {
         }
     }
 
-    /// Creates the Raft node from what the disk holds.
+    /// Creates the Raft node by replaying the WAL. On failure, returns the message with which the process exits.
     fn load_raft_node(&mut self, options: &WorldOptions, seed: u64) -> Result<Node, String> {
         if self.removed {
             return Err(REMOVED_MESSAGE.to_owned());
@@ -95,7 +97,8 @@ impl Member {
         Ok(node.in_edition(options.edition))
     }
 
-    /// Ends the process at once; if `torn`, in the middle of a write.
+    /// Kills the process, losing its inbox and all unsynced writes. If `torn` is set, the write in progress is left
+    /// partially on disk.
     pub(crate) fn crash(&mut self, torn: bool, out: &mut Effects) {
         let member = self.id;
         let stopped_server = self.server.take();
@@ -122,11 +125,11 @@ impl Member {
             .into_iter()
             .flat_map(|inbox| inbox.into_loss_events());
         lost.for_each(|event| out.emit(|| event));
-        // A new process is not paused.
+        // A pause doesn't carry over to the next process.
         self.settings.set(MemberFault::Resume);
     }
 
-    /// Ends the process for good, because the member was removed from the cluster.
+    /// Terminates the process permanently, because the member was removed from the cluster.
     pub(crate) fn exit_after_removal(&mut self, out: &mut Effects) {
         if self.server.is_some() {
             self.removed = true;
@@ -136,12 +139,13 @@ impl Member {
         }
     }
 
-    /// Asks the process to end. It first completes its writes, and a leader hands over its leadership.
+    /// Starts a graceful shutdown. Before the process exits, it completes its disk writes and, if it is the leader,
+    /// transfers leadership.
     pub(crate) fn stop_gracefully(&mut self, out: &mut Effects) {
         self.with_server(out, |server, out| server.begin_shutdown(out));
     }
 
-    /// Ends a process that was asked to end, once nothing keeps it any more.
+    /// Completes a graceful shutdown once all writes are durable and no leadership transfer is in progress.
     pub(super) fn maybe_finish_shutdown(&self, out: &mut Effects) {
         let server = self.server.as_ref();
         if self.disk.unsynced() == 0 && server.is_some_and(Server::can_stop) {
@@ -149,8 +153,10 @@ impl Member {
         }
     }
 
-    /// Lets the only survivor go on alone (`--force-new-cluster`): drops what is not committed, and removes the other
-    /// members by entries in its own log, where no quorum is needed.
+    /// Turns the member into a single-member cluster (etcd's `--force-new-cluster`).
+    ///
+    /// Overwrites the uncommitted end of the log with entries that remove all other members, and marks these entries as
+    /// committed without a quorum.
     pub(crate) fn force_new_cluster(&mut self) {
         let Ok(mut state) = self.read_disk() else {
             return;
@@ -189,7 +195,7 @@ impl Member {
         self.disk.append(record);
     }
 
-    /// Flips one bit of a durable record. `back` counts from the newest one, which is 0.
+    /// Flips one bit in a durable WAL record. An `offset_from_end` of 0 selects the newest record.
     pub(crate) fn corrupt_wal_record(&mut self, offset_from_end: u64) {
         let log = self.disk.durable();
         let newest = (log.first_number() + log.len()).saturating_sub(1);
@@ -197,14 +203,14 @@ impl Member {
             .corrupt_record(newest.saturating_sub(offset_from_end));
     }
 
-    /// Cuts off the last bytes of the log.
+    /// Simulates truncating the last `bytes` bytes of etcd's WAL file.
     pub(crate) fn truncate_wal(&mut self, bytes: usize) {
         self.disk
             .truncate_tail_bytes(bytes.saturating_sub(COMMIT_RECORD_BYTES));
         self.persistent_state = self.read_disk().unwrap_or_else(|_| self.base_state.clone());
     }
 
-    /// Replaces the disk by an empty one.
+    /// Erases the member's WAL and database, as if its disk had been replaced.
     pub(crate) fn wipe_disk(&mut self, now: SimTime) {
         self.replace_data_directory(
             now,
@@ -213,11 +219,13 @@ impl Member {
         self.disk_wiped = true;
     }
 
-    /// Reads the disk from the beginning, as a start does. The result is that of [`Member::persistent_state`], but takes time in
-    /// proportion to what the disk holds.
+    /// Replays the write-ahead log (WAL) from the beginning, as the member does at startup, and returns the resulting
+    /// Raft state.
+    ///
+    /// Unlike the cached [`Member::persistent_state`], this takes time proportional to the size of the WAL.
     ///
     /// # Errors
-    /// The first damaged record.
+    /// Returns an error that identifies the first corrupt record.
     pub fn read_disk(&self) -> Result<PersistentState, Corruption> {
         let mut state = self.base_state.clone();
         self.disk.read(|record| record.apply_to(&mut state))?;

@@ -1,8 +1,8 @@
-//! A member: a Raft node, a store and a disk behind the requests of clients.
+//! A cluster member: a Raft node, a key-value store and a disk that together serve client requests.
 //!
-//! What survives a crash is in [`Member`]; what a process keeps in memory is in [`Server`], and a
-//! crash drops all of it. A member never touches the world: it learns the time from an [`Effects`], and
-//! hands to it what it wants to happen.
+//! [`Member`] holds the state that survives a crash. [`Server`] holds the in-memory state of the member's process,
+//! which a crash discards. A member never accesses the simulated world directly: it reads the time, sends messages,
+//! sets timers and emits trace events through [`Effects`].
 
 mod directory;
 mod faults;
@@ -30,47 +30,48 @@ use quorum_raft::{Entry, Envelope, Index, Message, NodeId, PersistentState, Read
 use quorum_sim::{Clock, Disk, Flight, FlightId, Layered, SimTime, Wal, rng_stream};
 use std::sync::Arc;
 
-/// A member of the cluster, running or crashed.
+/// A simulated etcd member, running or down. Owns the disk, the clock and, while running, the [`Server`] process.
 #[derive(Clone, Debug)]
 pub struct Member {
     id: NodeId,
-    /// The number of the machine that it runs on: that of the member whose usual addresses it has.
+    /// The machine that the member runs on. Machine `n` has the default addresses of member `n`.
     machine: NodeId,
     data_dir_owner: DataDirOwner,
     launch_config: Option<Arc<Launch>>,
     pub(super) name: Arc<str>,
     client_url: Arc<str>,
-    /// When its process last started.
+    /// The time at which the member's process last started.
     pub(super) started_at: SimTime,
-    /// The member was removed from the cluster, and knows it.
+    /// Whether the member has exited after learning that it was removed from the cluster.
     removed: bool,
     disk: Disk<WalRecord, SyncCompletion>,
     settings: Layered<MemberSettings, MemberFault>,
     clock: Clock,
-    /// The state that an empty disk stands for: the first configuration, and nothing else.
+    /// The Raft state on top of which the WAL is replayed: the initial cluster configuration, or a restored snapshot.
     base_state: PersistentState,
-    /// Whether the disk was replaced by an empty one since the process last ran.
+    /// Whether the disk has been wiped since the process last ran.
     disk_wiped: bool,
-    /// The state that the durable records on the disk add up to.
+    /// The Raft state that results from replaying the durable WAL records.
     persistent_state: PersistentState,
     failure: Option<Arc<str>>,
-    /// The exit code that belongs to `failure`.
+    /// The exit code of the failed process. Only meaningful if `failure` is set.
     exit_code: u8,
     server: Option<Server>,
-    /// The size of the database in bytes when the process ended, with its free space.
+    /// The database size in bytes, including free space, when the process last exited.
     db_size: u64,
-    /// The commit index of the process when it ended. It gets written, but nobody waits for that.
+    /// The commit index when the process last exited. It survives a crash without a WAL record, because etcd writes the
+    /// commit index without waiting for an fsync.
     last_commit_index: Index,
-    /// The applied index of the process when it ended.
+    /// The applied index when the process last exited.
     last_applied_index: Index,
-    /// How many times the process has started.
+    /// The number of times that the process has been started.
     starts: u64,
-    /// Empty between steps; kept to avoid allocations.
+    /// A buffer for the Raft node's output, reused to avoid allocations. Empty between simulation steps.
     ready: Ready,
 }
 
 impl Member {
-    /// A member that was never started, with the usual addresses of the member `like`.
+    /// Creates a member that has never been started, with the default name and client URL of `machine`.
     pub(super) fn new_unstarted(
         id: NodeId,
         machine: NodeId,
@@ -108,85 +109,89 @@ impl Member {
         }
     }
 
-    /// The number of the member in Raft.
+    /// Returns the member's Raft node ID.
     pub fn id(&self) -> NodeId {
         self.id
     }
 
-    /// Its name, as etcd's documentation names members: `infra1`.
+    /// Returns the member's name, such as `infra1`. The default names follow etcd's documentation.
     pub fn name(&self) -> String {
         self.name.as_ref().to_owned()
     }
 
-    /// The URL at which clients reach it.
+    /// Returns the URL at which the member serves clients.
     pub fn client_url(&self) -> &str {
         &self.client_url
     }
 
-    /// When the running process started; `None` if the member is down.
+    /// Returns the start time of the running process, or `None` if the member is down.
     pub(super) fn running_since(&self) -> Option<SimTime> {
         self.server.as_ref().map(|_| self.started_at)
     }
 
-    /// Tells the process which members are connected to it, and since when.
+    /// Sets the peers that are connected to this member, each with the time at which it connected.
     pub(super) fn set_peers(&mut self, peers: Vec<(NodeId, SimTime)>) {
         if let Some(server) = &mut self.server {
             server.connected_peers = peers;
         }
     }
 
-    /// The process; `None` if the member is down.
+    /// Returns the member's running process, or `None` if the member is down.
     pub fn server(&self) -> Option<&Server> {
         self.server.as_ref()
     }
 
-    /// The state that the durable records on its disk add up to, damaged or not.
+    /// Returns the Raft state that the member has persisted to its write-ahead log (WAL).
+    ///
+    /// Unlike [`Member::read_disk`], this returns a cached value and doesn't detect corrupt records.
     pub fn persistent_state(&self) -> &PersistentState {
         &self.persistent_state
     }
 
-    /// Why the last process refused to start or ended by itself, in etcd's words; `None` if it did
-    /// neither.
+    /// Returns etcd's error message if the member's last process failed to start or exited on its own, and `None`
+    /// otherwise.
     pub fn failure(&self) -> Option<&str> {
         self.failure.as_deref()
     }
 
-    /// The exit code that belongs to [`Member::failure`].
+    /// Returns the exit code of the failed process, or `None` if there is no [`Member::failure`].
     pub fn exit_code(&self) -> Option<u8> {
         self.failure.as_ref().map(|_| self.exit_code)
     }
 
-    /// Returns whether the member was removed from the cluster and knows it. Its process has ended,
-    /// and never starts again.
+    /// Returns whether the member has exited after learning that it was removed from the cluster. A removed member
+    /// can't be restarted.
     pub fn was_removed(&self) -> bool {
         self.removed
     }
 
-    /// The disk, with what is durable and what is still being written.
+    /// Returns the member's disk, which holds both durable records and writes that aren't synced yet.
     pub fn disk(&self) -> &Disk<WalRecord, SyncCompletion> {
         &self.disk
     }
 
-    /// The clock of its machine, which may be wrong and run too fast or too slow.
+    /// Returns the clock of the member's machine, which may be subject to skew and drift.
     pub fn clock(&self) -> &Clock {
         &self.clock
     }
 
-    /// The settings that are in force now, including those of faults.
+    /// Returns the member's current settings, including changes made by active faults.
     pub fn settings(&self) -> &MemberSettings {
         self.settings.current()
     }
 
-    /// When the clock of its process reaches a tick, or about when it did. `None` if the member is
-    /// down.
+    /// Converts a Raft tick, counted from the start of the member's process, to simulation time. Returns `None` if the
+    /// member is down.
+    ///
+    /// For a past tick the result is an estimate, because the clock may have jumped or changed its rate since.
     pub fn time_of_tick(&self, tick: u64) -> Option<SimTime> {
         let start_clock_us = self.server.as_ref()?.start_clock_us;
         let clock_us = start_clock_us.saturating_add(tick.saturating_mul(TICK_US));
         Some(self.clock.time_of_reading(clock_us))
     }
 
-    /// Shares memory with another member where both hold the same: the log in memory and on the
-    /// disk, and the store if it is equal.
+    /// Saves memory by sharing data that is identical on another member: the log entries, the WAL records and, if the
+    /// two are equal, the key-value store.
     pub(super) fn share_memory_with(
         &mut self,
         (log, disk): (&PersistentState, &Wal<WalRecord>),
@@ -201,12 +206,13 @@ impl Member {
         }
     }
 
-    /// How many times the process has started. This is also the number of the present process.
+    /// Returns the number of times that the member's process has been started, including failed starts.
     pub fn starts(&self) -> u64 {
         self.starts
     }
 
-    /// When the next timer of the process runs out; `None` if there is none, or while it is paused.
+    /// Returns the time of the next Raft timeout or lease expiry check. Returns `None` if neither is scheduled, or if
+    /// the member is down or paused.
     pub(super) fn next_timer_deadline(&self) -> Option<SimTime> {
         let server = self.server.as_ref()?;
         if self.settings().paused {
@@ -218,12 +224,13 @@ impl Member {
         self.time_of_tick(next?)
     }
 
-    /// Lets the process notice that time has passed: a timer may have run out.
+    /// Advances the process's clock to the current time, firing any Raft timeout or lease expiry check that is due.
     pub(super) fn advance_timers(&mut self, out: &mut Effects) {
         self.with_server(out, |_, _| ());
     }
 
-    /// Why a message that arrives now has to wait; `None` if it is handled at once.
+    /// Returns the reason why an incoming message must wait in the inbox, or `None` if the member can handle it
+    /// immediately.
     pub(super) fn wait_reason(&self) -> Option<WaitReason> {
         let settings = self.settings();
         if settings.paused {
@@ -235,7 +242,7 @@ impl Member {
         }
     }
 
-    /// Handles a message.
+    /// Handles a packet from a peer or a client. Does nothing if the member is down.
     pub(super) fn handle_packet(&mut self, from: Address, packet: &Packet, out: &mut Effects) {
         self.with_server(out, |server, out| match packet {
             Packet::Raft(envelope) if server.membership().was_removed(envelope.from) => {
@@ -256,7 +263,7 @@ impl Member {
                 caller,
             } => server.handle_call(from, *operation, (call, caller), out),
             Packet::Response { operation, result } => {
-                // The leader has answered a call that was passed on to it.
+                // The leader has responded to a call that this member forwarded.
                 let body = result.as_ref().map(|response| response.body.clone());
                 server.respond(*operation, body.map_err(|error| *error), out);
             }
@@ -273,7 +280,7 @@ impl Member {
         });
     }
 
-    /// Puts a message into the inbox, to be handled later.
+    /// Queues a message in the inbox until the paused or slow process can handle it.
     pub(super) fn enqueue_message(
         &mut self,
         id: FlightId,
@@ -283,10 +290,10 @@ impl Member {
         self.enqueue(InboxItem::Message(id, flight), out);
     }
 
-    /// Handles an alarm that this member has set.
+    /// Handles an expired timer that this member set, or queues it if the process is paused or busy.
     pub(super) fn handle_timer(&mut self, timer: MemberTimer, out: &mut Effects) {
         match timer {
-            // The disk goes on while the process is paused or slow.
+            // The disk keeps working while the process is paused or slow.
             MemberTimer::DiskSynced => self.handle_disk_sync(out),
             MemberTimer::ProcessInbox => self.process_next_inbox_item(out),
             _ => {
@@ -314,14 +321,14 @@ impl Member {
         });
     }
 
-    /// Called when nobody waits for an answer any more: what was not proposed yet never will be.
+    /// Cancels a call that its client has abandoned. If the call hasn't been proposed yet, it never will be.
     pub(super) fn cancel_call(&mut self, operation: OperationId) {
         if let Some(server) = &mut self.server {
             server.cancel_call(operation);
         }
     }
 
-    /// Makes the oldest write durable, if its time has come.
+    /// Completes the fsync of the oldest pending write, if it is due, and notifies the process.
     fn handle_disk_sync(&mut self, out: &mut Effects) {
         let Some((record, completion)) = self.disk.sync(out.now) else {
             return;
@@ -343,14 +350,14 @@ impl Member {
         }
     }
 
-    /// Sets an alarm for the time at which the next write is durable.
+    /// Sets a timer for the completion of the disk's next fsync.
     fn schedule_sync_timer(&self, out: &mut Effects) {
         if let Some(at) = self.disk.next_sync() {
             out.set_timer(at, MemberTimer::DiskSynced);
         }
     }
 
-    /// Tells the process that a write is durable.
+    /// Sends the messages that were waiting for a write to become durable, and reports the write to the Raft node.
     fn complete_write(&mut self, completion: SyncCompletion, out: &mut Effects) {
         send_all(completion.after_sync.into_iter(), out);
         self.with_server(out, |server, out| {
@@ -359,8 +366,8 @@ impl Member {
         });
     }
 
-    /// Brings the clock of the process up to date, calls `act`, and carries out what follows from
-    /// it.
+    /// Advances the process's clock, runs `action` on the server, and then processes the Raft node's output. Does
+    /// nothing if the member is down.
     fn with_server(&mut self, out: &mut Effects, action: impl FnOnce(&mut Server, &mut Effects)) {
         let Some(server) = &mut self.server else {
             return;
@@ -371,7 +378,9 @@ impl Member {
         self.maybe_finish_shutdown(out);
     }
 
-    /// Carries out everything that the node asks for. The numbers are those of the duties at [`Ready`].
+    /// Processes the Raft node's pending output: applies committed entries, sends messages and starts disk writes.
+    ///
+    /// The step numbers in the body refer to the list in the documentation of [`Ready`].
     fn process_ready(&mut self, out: &mut Effects) {
         while let Some(server) = &mut self.server
             && server.node.has_ready()
@@ -379,11 +388,11 @@ impl Member {
             let ready = &mut self.ready;
             server.node.ready_into(ready);
             out.emit_raft_events(self.id, &mut ready.events);
-            // 3 to 5: the entries, the snapshot and the reads.
+            // Steps 3 to 5: apply the snapshot and the committed entries, and serve reads.
             server.apply_ready(ready, out);
-            // 1: the messages.
+            // Step 1: send the messages.
             send_all(ready.messages.drain(..), out);
-            // 2: the write. `acknowledge` does the rest when the write is durable.
+            // Step 2: start the disk write. `complete_write` finishes this step once the write is durable.
             if ready.write.is_some() {
                 self.write_to_disk(out);
             }
@@ -393,8 +402,9 @@ impl Member {
         }
     }
 
-    /// Hands the node's write to the disk. (Not inlined into the loop above: most messages need no
-    /// write.)
+    /// Starts writing the Raft node's pending write to disk.
+    ///
+    /// Kept out of line because most messages cause no write.
     #[inline(never)]
     fn write_to_disk(&mut self, out: &mut Effects) {
         let (Some(server), Some(write)) = (&self.server, self.ready.write.take()) else {
@@ -422,7 +432,7 @@ fn send_all(envelopes: impl Iterator<Item = Envelope>, out: &mut Effects) {
     }
 }
 
-/// The first and last index of these entries.
+/// Returns the indexes of the first and last entry, or `None` if `entries` is empty.
 fn index_range(entries: &[Entry]) -> Option<(Index, Index)> {
     Some((entries.first()?.index, entries.last()?.index))
 }

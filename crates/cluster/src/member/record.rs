@@ -1,4 +1,4 @@
-//! The records on a member's disk: one for each write of its node.
+//! Write-ahead log (WAL) records. A member appends one record for each write that its Raft node requests.
 
 use quorum_raft::WriteDone;
 use quorum_raft::{
@@ -7,34 +7,34 @@ use quorum_raft::{
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
-/// A record of a member's write-ahead log: the part of a [`Write`] that is stored.
+/// A record in a member's write-ahead log (WAL): the part of a Raft [`Write`] that is persisted.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct WalRecord {
-    /// Replaces the stored hard state.
+    /// The new hard state (term, vote and commit index), or `None` to keep the persisted one.
     pub hard_state: Option<HardState>,
-    /// Replaces the stored snapshot and the whole log: a snapshot from the leader.
+    /// A snapshot received from the leader. It replaces the persisted snapshot and the entire log.
     pub snapshot: Option<Arc<Snapshot>>,
-    /// Replace the log from the index of the first one on.
+    /// The log entries to append. They replace any existing entries at or after the index of the first new entry.
     pub entries: Arc<[Entry]>,
-    /// Replaces the stored snapshot, and drops the beginning of the log: a snapshot of the member's
-    /// own.
+    /// A log compaction: a snapshot that the member took itself. It replaces the persisted snapshot and discards a
+    /// prefix of the log.
     pub compaction: Option<Box<Compaction>>,
 }
 
-/// What to do when a [`WalRecord`] is durable.
+/// The work that a member defers until a [`WalRecord`] is durable.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct SyncCompletion {
-    /// The messages to send.
+    /// The Raft messages to send once the record is durable.
     pub after_sync: Vec<Envelope>,
-    /// The receipt to return to the node.
+    /// The receipt that reports the write to the Raft node as persisted.
     pub done: WriteDone,
 }
 
 impl WalRecord {
-    /// Splits a write into what is stored and what is done afterwards. `hard_state` is the node's
-    /// present one.
+    /// Splits a Raft write into the record to persist and the work to do after the fsync. `hard_state` is the node's
+    /// current hard state.
     pub(super) fn from_write(write: Write, hard_state: HardState) -> (WalRecord, SyncCompletion) {
-        // A record that makes older ones obsolete must repeat what only they say.
+        // A snapshot lets older records be purged, so its record must repeat their hard state.
         let complete = write.compaction.is_some() || write.snapshot.is_some();
         let record = WalRecord {
             hard_state: write.hard_state.or(complete.then_some(hard_state)),
@@ -49,7 +49,7 @@ impl WalRecord {
         (record, completion)
     }
 
-    /// Applies the record to the state that the records before it add up to.
+    /// Replays this record on `state`, the result of replaying all earlier records.
     pub(super) fn apply_to(&self, state: &mut PersistentState) {
         state.apply_write_parts(
             self.hard_state,
@@ -59,8 +59,8 @@ impl WalRecord {
         );
     }
 
-    /// The index up to which this record makes older ones obsolete; `None` if it replaces nothing
-    /// in the log.
+    /// Returns the log index up to which this record's snapshot makes older records obsolete, or `None` if the record
+    /// has no snapshot or compaction.
     pub(super) fn superseded_index(&self) -> Option<Index> {
         match (&self.snapshot, &self.compaction) {
             (_, Some(compaction)) => Some(compaction.prev_index),
@@ -69,7 +69,7 @@ impl WalRecord {
         }
     }
 
-    /// Returns whether the record holds an entry beyond this index.
+    /// Returns whether the record contains a log entry with an index greater than `index`.
     pub(super) fn has_entries_after(&self, index: Index) -> bool {
         self.entries.last().is_some_and(|entry| entry.index > index)
     }
@@ -133,8 +133,8 @@ mod tests {
         }
     }
 
-    /// A hundred writes with an entry each, some with a hard state, some replacing entries, then
-    /// one that drops the beginning, then more.
+    /// Returns 100 single-entry writes (one with a hard state), a write that overwrites the last two entries, the write
+    /// `last`, and a final append.
     fn sample_writes(last: Write) -> Vec<Write> {
         let mut writes: Vec<Write> = (1..=100).map(|i| write(vec![entry(i, 1)])).collect();
         writes[40].hard_state = Some(hard_state(3));

@@ -1,4 +1,5 @@
-//! The controllers compare what runs with what is written, and make one change after the other.
+//! The controller manager of the Kubernetes demo. It reconciles the actual state with the desired state in etcd, one
+//! write at a time.
 
 use crate::client::ClientId;
 use crate::kubernetes::{Controllers, NodeObject, Objects, PodObject, Timings, keys, pod_name};
@@ -6,31 +7,34 @@ use quorum_kv::{Request, Revision};
 use quorum_sim::SimTime;
 use std::collections::BTreeMap;
 
-/// The controller manager and the scheduler, in one.
+/// The Kubernetes controller manager and scheduler, combined into one component.
 #[derive(Clone, Debug)]
 pub(crate) struct ControllerManager {
-    /// How many workers and pods the shop is opened with, until the deployment is written.
+    /// The numbers of workers and pods that the demo starts with. `None` once the Deployment has been written.
     initial_deployment: Option<(u8, u8)>,
-    /// The highest number that a pod has had. It stands for the random end of a real name, so it is never forgotten.
+    /// The highest number used in a pod name so far. The number stands in for the random suffix of a real pod name, so
+    /// it is kept even when the leader lease is lost.
     last_pod_number: u64,
-    /// What a process has in memory. `None` without the lease.
+    /// The state that the controller manager keeps while it holds its leader election Lease, or `None` without the
+    /// Lease.
     leader_state: Option<LeaderState>,
-    /// Whether etcd has refused the last write of the lease.
+    /// Whether etcd rejected the last renewal of the leader election Lease.
     lease_rejected: bool,
-    /// Whether they have found something to change when they last looked.
+    /// Whether the last reconciliation found something to change.
     has_pending_change: bool,
-    /// Nothing is changed before the objects show this revision.
+    /// The revision of the controller manager's last write. No further change is made until the object cache has caught
+    /// up to this revision.
     last_write_revision: Revision,
 }
 
-/// What is lost when the controllers give up.
+/// The in-memory state that the controller manager discards when it loses its leader election Lease.
 #[derive(Clone, Debug, Default)]
 struct LeaderState {
     started_at: SimTime,
     lease_renewed_at: SimTime,
-    /// For each worker, the last revision of its lease, and when that was first seen.
+    /// The latest heartbeat (renewal of the node Lease) seen from each worker.
     node_heartbeats: BTreeMap<u8, (Revision, SimTime)>,
-    /// Since when workers are known not to be ready.
+    /// The time since which each `NotReady` worker has been seen in that state.
     not_ready_since: BTreeMap<u8, SimTime>,
 }
 
@@ -46,14 +50,17 @@ impl ControllerManager {
         }
     }
 
-    /// Gives up if the lease could not be written for too long. The real process exits then, and a new one counts from its own
-    /// start. Without this, a dead worker would be replaced the moment etcd is back.
+    /// Gives up leadership if the leader election Lease hasn't been renewed in time.
+    ///
+    /// The real controller manager exits at this point, and its successor restarts all timeouts. Without this reset,
+    /// the pods of a dead worker would be replaced as soon as etcd became available again.
     pub(super) fn check_lease_expiry(&mut self, now: SimTime, timings: Timings) {
         self.leader_state
             .take_if(|leader| now.since(leader.lease_renewed_at) >= timings.gives_up_us);
     }
 
-    /// Notes that etcd has answered a write of the lease.
+    /// Handles etcd's response to a renewal of the leader election Lease. A successful renewal acquires or extends
+    /// leadership.
     pub(super) fn handle_lease_renewal(
         &mut self,
         now: SimTime,
@@ -77,7 +84,8 @@ impl ControllerManager {
         self.last_write_revision = revision;
     }
 
-    /// The most urgent change, if any is needed.
+    /// Returns the most urgent write needed to reach the desired state. Returns `None` if nothing needs to change, the
+    /// Lease isn't held, or `objects` is stale.
     pub(super) fn next_change(
         &mut self,
         objects: &Objects,
@@ -87,14 +95,14 @@ impl ControllerManager {
         let is_current = objects.revision >= self.last_write_revision;
         let leader = self.leader_state.as_mut().filter(|_| is_current)?;
         leader.observe_nodes(objects, now);
-        // Somebody may have written a number by hand that has no successor.
+        // Ignore huge pod numbers, which a user may have written manually: the next number might not be valid.
         let numbers = objects.pods.range(..1_000_000).map(|(number, _)| *number);
         self.last_pod_number = numbers.fold(self.last_pod_number, u64::max);
         self.initial_deployment = self.initial_deployment.filter(|_| objects.wanted.is_none());
         let readiness_change = leader.update_node_readiness(objects, now, timings);
         let change = readiness_change.or_else(|| match self.initial_deployment {
             Some((workers, pods)) => {
-                // Otherwise the first worker would get all pods.
+                // Wait for the workers to register. Otherwise all pods would be scheduled on the first worker.
                 let workers_registered = objects.nodes.len() >= workers.into()
                     || now.since(leader.started_at) >= timings.silent_us;
                 workers_registered.then(|| Request::put(keys::DEPLOYMENT, pods.to_string()))
@@ -107,7 +115,7 @@ impl ControllerManager {
         change
     }
 
-    /// What they do. `crashed`: the workers that are down.
+    /// Returns the controller manager's current activity, for display. `crashed` lists the workers that are down.
     pub fn status(
         &self,
         objects: &Objects,
@@ -138,7 +146,7 @@ impl ControllerManager {
 
 impl LeaderState {
     fn observe_nodes(&mut self, objects: &Objects, now: SimTime) {
-        // If all workers look dead, the fault is more likely elsewhere, and no pod is deleted.
+        // If every worker looks dead, the fault is probably elsewhere, so no pod is evicted.
         let has_ready = objects.nodes.values().any(NodeObject::is_ready);
         for (worker, node) in &objects.nodes {
             let heartbeat = self
@@ -155,7 +163,7 @@ impl LeaderState {
         }
     }
 
-    /// Writes that a worker is silent, or that it is there.
+    /// Returns a write that marks a worker `NotReady` if its heartbeats have stopped, or `Ready` if it is sending them.
     fn update_node_readiness(
         &self,
         objects: &Objects,
@@ -173,7 +181,7 @@ impl LeaderState {
         })
     }
 
-    /// Deletes a pod of a worker that has not come back.
+    /// Returns a request that deletes one pod from a worker that has been `NotReady` for too long.
     fn evict_pod(&self, objects: &Objects, now: SimTime, timings: Timings) -> Option<Request> {
         let unready = self.not_ready_since.iter();
         let lost = unready.filter(|(_, since)| now.since(**since) >= timings.replaced_us);
@@ -182,12 +190,13 @@ impl LeaderState {
     }
 }
 
-/// Deletes a pod too many, or gives a pod to the worker with the fewest. A new one gets a number after `last`.
+/// Returns a request that deletes a surplus pod, or schedules a pending or new pod on the ready worker with the fewest
+/// pods. A new pod gets a number above `last_pod_number`.
 fn scale_deployment(objects: &Objects, last_pod_number: u64) -> Option<Request> {
     let (pods, wanted) = (objects.pods.len() as u64, objects.wanted.unwrap_or(0));
     let count = |worker: u8| objects.pods_of(worker).count();
     if pods > wanted {
-        // Those that serve nobody go first, then the newest of the fullest worker.
+        // Delete unavailable pods first, then the newest pod on the worker with the most pods.
         let available = objects.available_pods();
         let rank = |(number, pod): &(&u64, &PodObject)| {
             (!available.contains(number), pod.worker.map(count), **number)
@@ -208,7 +217,7 @@ fn scale_deployment(objects: &Objects, last_pod_number: u64) -> Option<Request> 
     Some(Request::put(pod_key(number), worker))
 }
 
-/// Writes to which pods customers are sent, if that has changed.
+/// Returns a write that sets the Service's endpoints to the available pods, or `None` if the endpoints are up to date.
 fn update_service_endpoints(objects: &Objects) -> Option<Request> {
     let available = objects.available_pods();
     (available != objects.addresses).then(|| {

@@ -1,4 +1,5 @@
-//! A kubelet runs the pods that name its worker. It never stops one because etcd is silent, and keeps nothing on a disk.
+//! The kubelet of the Kubernetes demo, which runs the pods that are scheduled on its worker. It keeps them running
+//! while etcd is unavailable, and persists nothing.
 
 use crate::kubernetes::Objects;
 use quorum_base::CollectByInsert;
@@ -8,13 +9,14 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug)]
 pub(crate) struct Kubelet {
     worker_number: u8,
-    /// The pods that run, and when each was added. Those that it has found at its start have no such time.
+    /// The running pods by number, each with its start time. The time is `None` for pods found in the kubelet's first
+    /// sync.
     pub running_pods: BTreeMap<u64, Option<SimTime>>,
     has_synced: bool,
 }
 
 impl Kubelet {
-    /// The kubelet of a worker that has just been switched on.
+    /// Creates the kubelet of a newly booted worker, with no running pods.
     pub fn new(worker: u8) -> Kubelet {
         Kubelet {
             worker_number: worker,
@@ -23,7 +25,7 @@ impl Kubelet {
         }
     }
 
-    /// Starts and stops pods as the objects say. Returns whether it has started one.
+    /// Starts and stops pods to match those that `objects` assigns to this worker. Returns whether any pod was started.
     pub(super) fn sync_pods(&mut self, objects: &Objects, now: SimTime) -> bool {
         let before = std::mem::take(&mut self.running_pods);
         let added = std::mem::replace(&mut self.has_synced, true).then_some(now);

@@ -1,7 +1,8 @@
-//! The programs that live in a shop: a kubelet on each worker, and the controllers.
+//! The components of the Kubernetes demo: a kubelet on each worker, and the controller manager.
 //!
-//! Both write their lease again and again, read all objects once, and then watch them. If the member fails or does not
-//! answer, they ask the API server anew, and go on with what they know. They draw no random numbers.
+//! Each component periodically renews its Kubernetes Lease, lists all objects once, and then watches them for changes.
+//! If its etcd member fails or stops responding, the component reconnects through the API server and keeps its cached
+//! objects in the meantime. The components use no randomness.
 
 mod controllers;
 mod kubelet;
@@ -17,11 +18,11 @@ use crate::kubernetes::{Objects, Timings, keys, prefix_range};
 use quorum_kv::{EventType, Request, ResponseBody, prefix_end};
 use quorum_sim::SimTime;
 
-/// The state of a kubelet, or of the controllers.
+/// The state of a running kubelet or controller manager.
 #[derive(Clone, Debug)]
 pub(crate) struct KubeComponent {
     pub role: ComponentRole,
-    /// What it has read last.
+    /// The component's cache of Kubernetes objects, filled by a list request and updated by watches.
     pub object_cache: Objects,
     pub timings: Timings,
     lease_renewals: u64,
@@ -33,19 +34,20 @@ pub(crate) enum ComponentRole {
     Controllers(ControllerManager),
 }
 
-/// What a resident waits for.
+/// The pending RPC of a kubelet or controller manager, which determines how its result is handled.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(in crate::client_runtime) enum KubeStep {
     RenewLease,
     ListObjects,
-    /// The end of a watch.
+    /// Watching the objects. The RPC only completes when the watch ends.
     WatchObjects,
-    /// A change that the controllers make.
+    /// Writing a change that the controller manager has decided on.
     WriteChange,
 }
 
 impl ClientProgram {
-    /// Starts as a kubelet, or as the controllers. They write their lease now, then at `first_tick`, and regularly from then on.
+    /// Starts the program as a kubelet or controller manager. The component renews its Kubernetes Lease immediately,
+    /// again at `first_tick`, and periodically after that.
     pub(crate) fn start_kube_component(
         &mut self,
         ctx: &mut ProgramContext,
@@ -92,7 +94,7 @@ impl ClientProgram {
         self.pending_rpcs.iter().any(is_match)
     }
 
-    /// Says "I am alive", unless the last time has no answer yet.
+    /// Renews the component's Kubernetes Lease as a heartbeat, unless the previous renewal is still pending.
     fn renew_kube_lease(&mut self, ctx: &mut ProgramContext) {
         let is_in_flight = self.is_awaiting_kube_step(KubeStep::RenewLease);
         let Some(component) = self.kube_component.as_mut().filter(|_| !is_in_flight) else {
@@ -107,7 +109,7 @@ impl ClientProgram {
         self.start_rpc(ctx, Step::Kube(KubeStep::RenewLease), call);
     }
 
-    /// Gives up all questions. The next one may go to another member.
+    /// Aborts all pending RPCs and resets the connections, so that the next RPC may reach a different member.
     fn reset_connections(&mut self, ctx: &mut ProgramContext, error: ClientError) {
         for rpc in std::mem::take(&mut self.pending_rpcs) {
             let error = if rpc.watch_created {
@@ -122,7 +124,7 @@ impl ClientProgram {
         }
     }
 
-    /// Goes on when a question is answered.
+    /// Handles the result of an RPC that a kubelet or controller manager started.
     pub(in crate::client_runtime) fn handle_kube_step(
         &mut self,
         ctx: &mut ProgramContext,
@@ -153,13 +155,13 @@ impl ClientProgram {
             let call = Call::Store(prefix_range(keys::REGISTRY_PREFIX));
             self.start_rpc(ctx, Step::Kube(KubeStep::ListObjects), call);
         }
-        // What was refused is tried again with the next tick.
+        // A rejected write is retried on the next tick.
         if !is_rejected {
             self.reconcile(ctx);
         }
     }
 
-    /// Takes all objects, and watches them from there on.
+    /// Replaces the object cache with the result of a list request, and starts watching from the next revision.
     fn handle_object_list(&mut self, ctx: &mut ProgramContext, response: &CallResponse) {
         let body = response
             .response()
@@ -191,7 +193,7 @@ impl ClientProgram {
         }
     }
 
-    /// Handles a message of a watch.
+    /// Applies the events in a watch response to the object cache, and then reconciles.
     pub(in crate::client_runtime) fn handle_object_events(
         &mut self,
         ctx: &mut ProgramContext,
@@ -212,7 +214,8 @@ impl ClientProgram {
         self.reconcile(ctx);
     }
 
-    /// Does what follows from the objects, unless they are old.
+    /// Acts on the cached objects: a kubelet syncs its pods, and the controller manager writes its next change. Does
+    /// nothing without an active watch, because the cache may be stale.
     fn reconcile(&mut self, ctx: &mut ProgramContext) {
         let (is_current, is_writing) = (
             self.is_awaiting_kube_step(KubeStep::WatchObjects),

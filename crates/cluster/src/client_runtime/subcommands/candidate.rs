@@ -1,8 +1,8 @@
-//! Candidates for a lock or an election: `lock` and `elect`, built from leases, transactions and watches as in etcd's
-//! `concurrency` package.
+//! The `lock` and `elect` subcommands, built from leases, transactions and watches as in etcd's `concurrency` package.
 //!
-//! Each candidate writes a key below the name of the lock or the election, `name/LEASE`, attached to a lease of its own.
-//! The key with the lowest create revision wins; the others wait until the key before theirs is deleted.
+//! Each candidate creates the key `NAME/LEASE_ID`, attached to its own lease, where `NAME` is the name of the lock or
+//! election. The key with the lowest create revision wins. Every other candidate waits until its predecessor's key is
+//! deleted.
 
 use super::{Step, response_body, watch_events};
 use crate::call::{Call, CallResponse, WatchRequest};
@@ -15,28 +15,28 @@ use quorum_kv::{
     RangeRequest, Request, RequestOp, ResponseBody, SortOrder, SortTarget, TxnRequest,
 };
 
-/// The key of a candidate.
+/// The key that a client creates to compete for a lock or an election.
 #[derive(Clone, Debug)]
 pub(in crate::client_runtime) struct CandidateKey {
     key: Bytes,
-    /// The revision that created the key.
+    /// The revision at which the key was created. The candidate with the lowest create revision wins.
     create_revision: u64,
 }
 
-/// What a candidate waits for.
+/// A step of `etcdctl lock` or `etcdctl elect`.
 #[derive(Clone, Debug)]
 pub(in crate::client_runtime) enum CandidateStep {
-    /// A lease.
+    /// Requesting the session lease to which the candidate's key will be attached.
     GrantLease,
-    /// The end of the transaction that writes this key.
+    /// Running the transaction that creates the candidate's key.
     CreateKey(Bytes),
-    /// The last candidate before this one, if there is any.
+    /// Looking up the predecessor: the newest candidate key created before this one, if any.
     FindPredecessor(CandidateKey),
-    /// The end of that candidate's key.
+    /// Watching the predecessor's key until it is deleted.
     WaitForPredecessor(CandidateKey),
-    /// Its own key, which is the first now. It may have expired with the lease.
+    /// Reading the candidate's own key once no predecessor is left, because the key may have expired with its lease.
     ConfirmOwnership(CandidateKey),
-    /// The end of its own key.
+    /// Deleting the candidate's own key, to release the lock or resign from the election.
     DeleteKey,
 }
 
@@ -92,7 +92,7 @@ impl ClientProgram {
                     );
                 }
             },
-            // The candidate before this one is gone, or the server has ended the watch.
+            // The watch on the predecessor has ended, so look for a predecessor again.
             CandidateStep::WaitForPredecessor(candidate_key) => {
                 self.find_predecessor(ctx, candidate_key)
             }
@@ -121,7 +121,8 @@ impl ClientProgram {
         }
     }
 
-    /// Goes on if the candidate before this one is gone.
+    /// Handles watch events on the key of the preceding candidate. If that key was deleted, looks for another
+    /// predecessor.
     pub(super) fn handle_predecessor_events(
         &mut self,
         ctx: &mut ProgramContext,
@@ -138,7 +139,7 @@ impl ClientProgram {
         }
     }
 
-    /// Writes the key of this candidate, unless it exists.
+    /// Creates this candidate's key, attached to `lease`, unless the key already exists.
     fn create_candidate_key(&mut self, ctx: &mut ProgramContext, lease: LeaseId) {
         let id = format!("{:x}", lease.0);
         let key = Bytes::from([&self.candidate_key_prefix()[..], id.as_bytes()].concat());
@@ -157,7 +158,8 @@ impl ClientProgram {
         self.start_rpc(ctx, Step::Campaign(CandidateStep::CreateKey(key)), call);
     }
 
-    /// Looks for the last candidate before this one.
+    /// Looks up the candidate's predecessor: the newest key of the same lock or election created before
+    /// `candidate_key`.
     fn find_predecessor(&mut self, ctx: &mut ProgramContext, candidate_key: CandidateKey) {
         let max_create_revision = candidate_key.create_revision as i64 - 1;
         let call = self.first_candidate_call(SortOrder::Descend, max_create_revision);
@@ -168,7 +170,7 @@ impl ClientProgram {
         );
     }
 
-    /// Releases the lock, or resigns, by deleting the key. The lease stays.
+    /// Deletes the candidate's key, to release the lock or resign from the election. The lease isn't revoked.
     pub(in crate::client_runtime) fn delete_candidate_key(
         &mut self,
         ctx: &mut ProgramContext,
@@ -194,7 +196,7 @@ impl ClientProgram {
         self.start_rpc(ctx, Step::Campaign(CandidateStep::DeleteKey), call);
     }
 
-    /// The name of the lock or the election, followed by a slash.
+    /// Returns the prefix of all candidate keys: the name of the lock or election, followed by a slash.
     pub(super) fn candidate_key_prefix(&self) -> Bytes {
         let name = match &self.program.job {
             ClientSubcommand::Lock(lock) => &lock.name,
@@ -205,7 +207,8 @@ impl ClientProgram {
         [&name[..], b"/"].concat().into()
     }
 
-    /// Asks for the first candidate in this order, among those that came up to a revision; 0 for all.
+    /// Builds a range request for the oldest (ascending order) or newest (descending order) candidate key. Only keys
+    /// created at or before `max_create_revision` match, and 0 means no limit.
     pub(super) fn first_candidate_call(
         &self,
         sort_order: SortOrder,
@@ -224,7 +227,8 @@ impl ClientProgram {
     }
 }
 
-/// A transaction that succeeds if the key was created at this revision.
+/// Builds a transaction that runs `success` if `key` was created at `revision`, and `failure` otherwise. A `revision`
+/// of 0 matches a key that doesn't exist.
 fn txn_if_created_at(
     revision: u64,
     key: Bytes,

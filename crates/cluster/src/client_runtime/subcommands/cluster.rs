@@ -1,4 +1,4 @@
-//! Commands for the cluster: `move-leader`, `member add` and `alarm disarm`.
+//! The cluster administration subcommands `move-leader`, `member add` and `alarm disarm`.
 
 use super::endpoints::alarm_call;
 use super::{Step, response_body};
@@ -8,17 +8,19 @@ use crate::environment::ProgramContext;
 use crate::program::{ProgramEvent, ProgramExit};
 use quorum_kv::{AlarmAction, ResponseBody};
 
-/// What `move-leader` waits for. It looks for the leader among the endpoints, since only that one can hand over.
+/// A step of `etcdctl move-leader`. The command first finds the leader among its endpoints, because only the leader can
+/// transfer leadership.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::client_runtime) enum MoveLeaderStep {
-    /// The status of the endpoint at this place.
+    /// Requesting the status of the endpoint at `endpoint_index`, to see whether it is the leader.
     FindLeader { to: u64, endpoint_index: usize },
-    /// The end of the transfer.
+    /// Waiting for the leadership transfer to complete.
     Transfer { from: u64, to: u64 },
 }
 
 impl ClientProgram {
-    /// Asks the endpoint at this place whether it leads.
+    /// Requests the status of the endpoint at `endpoint_index` to see whether it is the leader. Exits if no endpoints
+    /// are left.
     pub(super) fn find_leader_endpoint(
         &mut self,
         ctx: &mut ProgramContext,
@@ -80,12 +82,12 @@ impl ClientProgram {
     }
 }
 
-/// What `alarm disarm` waits for.
+/// A step of `etcdctl alarm disarm`.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::client_runtime) enum DisarmStep {
-    /// The alarms. The program lifts all of them at once.
+    /// Listing the active alarms, which are then all deactivated concurrently.
     ListAlarms,
-    /// The end of an alarm.
+    /// Deactivating one alarm.
     DeactivateAlarm,
 }
 

@@ -1,5 +1,5 @@
-//! Commands that ask every endpoint: `endpoint status`, `endpoint hashkv` and `defrag` one after the other, `endpoint
-//! health` all at once.
+//! The subcommands that query every endpoint. `endpoint status`, `endpoint hashkv` and `defrag` query the endpoints one
+//! at a time, and `endpoint health` queries them concurrently.
 
 use super::v2::HEADER_TIMEOUT_US;
 use super::{Step, response_body};
@@ -15,7 +15,8 @@ use quorum_kv::{
 use quorum_sim::SimTime;
 
 impl ClientProgram {
-    /// Goes on with the members that the endpoints know.
+    /// Adds connections to the members listed in `response`, and runs the subcommand against those members
+    /// (`--cluster`).
     pub(super) fn handle_member_list(&mut self, ctx: &mut ProgramContext, response: CallResponse) {
         let first_connection = self.connections.len();
         if let CallResponseBody::Members { members, .. } = response.body {
@@ -32,7 +33,7 @@ impl ClientProgram {
         }
     }
 
-    /// Asks the endpoint at this place, or ends if there is none.
+    /// Sends the subcommand's request to the endpoint at `connection_index`, or exits if no endpoints are left.
     pub(super) fn query_endpoint(&mut self, ctx: &mut ProgramContext, connection_index: usize) {
         if connection_index == self.connections.len() {
             return self.exit(ctx, ProgramExit::Done);
@@ -79,18 +80,18 @@ impl ClientProgram {
     }
 }
 
-/// What `endpoint health` waits for, at one of the endpoints: the answer to a read, which needs a majority, and then the
-/// alarms.
+/// The state of `etcdctl endpoint health` for one endpoint. The check performs a linearizable read, which needs a
+/// quorum, and then lists the alarms.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::client_runtime) struct HealthCheck {
     connection_index: usize,
     started_at: SimTime,
-    /// How long the read took, in microseconds; `None` if the program waits for it.
+    /// The latency of the health check's read in microseconds, or `None` while the read is pending.
     read_latency_us: Option<u64>,
 }
 
 impl ClientProgram {
-    /// Asks all endpoints from this place on.
+    /// Starts concurrent health checks on all connections from the index `first_connection` on.
     pub(super) fn start_health_checks(
         &mut self,
         ctx: &mut ProgramContext,
@@ -150,7 +151,7 @@ impl ClientProgram {
     }
 }
 
-/// The problem that a list of alarms stands for, in the words of etcdctl.
+/// Converts the result of listing the alarms to etcdctl's health error message. Returns `None` if no alarm is active.
 fn format_alarm_error(result: RpcResult) -> Option<String> {
     let Some(ResponseBody::Alarm(alarms)) = result.as_ref().ok().and_then(response_body) else {
         return Some("Unable to fetch the alarm list".to_owned());

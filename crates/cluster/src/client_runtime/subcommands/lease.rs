@@ -1,5 +1,4 @@
-//! Leases that a program keeps alive: the one of `lease keep-alive`, or one of its own ("session") for a lock or an
-//! election.
+//! Client-side lease renewal, for the lease given to `lease keep-alive` or the session lease of a lock or an election.
 
 use super::{Step, response_body};
 use crate::call::{Call, CallResponse, CallResponseBody};
@@ -9,29 +8,30 @@ use crate::program::{ClientSubcommand, ProgramEvent, ProgramExit};
 use quorum_kv::{LeaseGrantRequest, LeaseId, Request, ResponseBody};
 use quorum_sim::SimTime;
 
-/// A lease counts as gone if the first answer takes longer than this, in microseconds (clientv3:
-/// the dial timeout and a second).
+/// The timeout of the first keep-alive request, after which the client considers the lease expired, in microseconds (in
+/// clientv3, the dial timeout plus one second).
 const FIRST_KEEP_ALIVE_TIMEOUT_US: u64 = 3_000_000;
 
-/// A lease that a program keeps alive.
+/// A lease that a client program keeps alive.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::client_runtime) struct Lease {
     id: LeaseId,
-    /// When the lease will have expired if no answer comes; `None` before the first answer.
+    /// The time at which the lease expires unless it is renewed. `None` until the program learns the lease's TTL.
     expires_at: Option<SimTime>,
-    /// Whether the program ends with its lease. It looks at that of a lock only once it holds the lock.
+    /// Whether the program exits when the lease expires. For a lock or an election, this is only set once the program
+    /// has won.
     exit_on_expiry: bool,
     expired: bool,
 }
 
-/// Asks for a lease of the program's own.
+/// Builds a request for a new lease with a TTL of `ttl` seconds and a server-assigned ID.
 pub(super) fn lease_grant_call(ttl: i64) -> Call {
     let id = LeaseId::NONE;
     Call::Store(Request::LeaseGrant(LeaseGrantRequest { ttl, id }))
 }
 
 impl ClientProgram {
-    /// Begins to keep a lease alive that was just granted to the program.
+    /// Starts keeping the lease granted in `response` alive, and returns the lease's ID.
     pub(super) fn start_session(
         &mut self,
         ctx: &mut ProgramContext,
@@ -45,7 +45,8 @@ impl ClientProgram {
         id
     }
 
-    /// Begins to keep a lease alive. If the program doesn't know when it ends, it is that of the user.
+    /// Starts keeping a lease alive. `expires_at` is `None` for a lease that the user passed to `lease keep-alive`. In
+    /// that case the program exits when the lease expires.
     pub(super) fn start_keep_alive(
         &mut self,
         ctx: &mut ProgramContext,
@@ -61,7 +62,7 @@ impl ClientProgram {
         self.send_keep_alive(ctx);
     }
 
-    /// Asks for the lease to be renewed.
+    /// Sends a keep-alive request for the program's lease, if it has one.
     pub(in crate::client_runtime) fn send_keep_alive(&mut self, ctx: &mut ProgramContext) {
         let Some(lease) = self.lease else {
             return;
@@ -81,7 +82,8 @@ impl ClientProgram {
         );
     }
 
-    /// Renews the lease again after a third of its time. Without an answer it is gone, or must have expired.
+    /// Handles the result of a keep-alive request. On success, schedules the next request after a third of the TTL. An
+    /// error or a TTL of 0 marks the lease as expired.
     pub(super) fn handle_keep_alive_result(&mut self, ctx: &mut ProgramContext, result: RpcResult) {
         let Some(lease) = &mut self.lease else {
             return;
@@ -105,7 +107,8 @@ impl ClientProgram {
         ctx.set_timer(ctx.now.after(ttl_us / 3), ProcessTimer::LeaseKeepAlive);
     }
 
-    /// Called when a lock is held or an election won: from now on the lease matters.
+    /// Makes the program exit if its lease has expired or expires later. Called once the program has acquired a lock or
+    /// won an election.
     pub(super) fn require_lease(&mut self, ctx: &mut ProgramContext) {
         if let Some(lease) = &mut self.lease {
             lease.exit_on_expiry = true;
@@ -113,7 +116,7 @@ impl ClientProgram {
         self.exit_if_lease_expired(ctx);
     }
 
-    /// Ends the program if it needs a lease that is gone.
+    /// Exits the program if its lease has expired and `exit_on_expiry` is set.
     fn exit_if_lease_expired(&mut self, ctx: &mut ProgramContext) {
         if let Some(lease) = self.lease
             && lease.exit_on_expiry

@@ -1,10 +1,10 @@
-//! What the commands ask, and what they do with the answers.
+//! The `etcdctl` subcommands, implemented as state machines.
 //!
-//! A job is a row of steps. Each question carries the [`Step`] that waits for its answer, with everything that the job
-//! has to know by then. The step asks the next question, or ends the program.
+//! A subcommand is a sequence of steps. Each RPC carries a [`Step`], a continuation with all the state needed to handle
+//! the RPC's result. The step's handler starts the next RPC or exits the program.
 //!
-//! To read a job, begin with its line in `ClientProgram::start_subcommand`. Its file says what each step waits for, and then what it
-//! does with the answer.
+//! To follow a subcommand, start at its match arm in `ClientProgram::start_subcommand`. The subcommand's module defines
+//! its steps, followed by their handlers.
 
 mod candidate;
 mod cluster;
@@ -32,33 +32,34 @@ use quorum_kv::{AuthRequest, Event, Request, ResponseBody};
 use users::{AuthEnableStep, UserDetailStep};
 use v2::{V2Attempt, V2Step};
 
-/// The time to live of a lease if the user gives none, in seconds (etcd's
-/// `concurrency.NewSession`).
+/// The default TTL of a session lease, in seconds (etcd's `concurrency.NewSession`).
 const DEFAULT_SESSION_TTL_S: i64 = 60;
 
-/// What a program waits for. The steps of a longer job have a type of their own.
+/// The continuation of an RPC: the step of a subcommand that handles the RPC's result. Subcommands with several steps
+/// have their own step type.
 #[derive(Clone, Debug, Default)]
 pub(super) enum Step {
-    /// A token for the user (`--user`). `again` if the last one was refused, or may be too old for a new stream.
+    /// Requesting an auth token (`--user`). `is_reauth` is set if the previous token was rejected, or may be too old
+    /// for a new stream.
     LogIn {
         is_reauth: bool,
     },
-    /// The last answer. The program reports it and ends.
+    /// Waiting for the subcommand's last response, which the program reports before it exits.
     #[default]
     FinalResponse,
-    /// The members, which are then asked instead of the endpoints (`--cluster`).
+    /// Listing the members, whose client URLs are then used instead of the given endpoints (`--cluster`).
     ListMembers,
-    /// The answer of the endpoint at the other end of this connection, before the next one is asked.
+    /// Querying the endpoint with this connection index, before moving on to the next endpoint.
     QueryEndpoint(usize),
     EndpointHealth(HealthCheck),
-    /// The end of the watch with this number.
+    /// Running the watch with this number. The RPC only completes when the watch is canceled.
     Watch(u64),
-    /// The next term of the lease.
+    /// Renewing the program's lease.
     LeaseKeepAlive,
     Campaign(CandidateStep),
     ObserveElection(ObserverStep),
     MoveLeader(MoveLeaderStep),
-    /// The new member. In old recordings, the program then asks for the list of members.
+    /// Adding a member. In runs recorded with older editions, the program then also lists the members.
     MemberAdd,
     AlarmDisarm(DisarmStep),
     UserDetail(UserDetailStep),
@@ -68,7 +69,7 @@ pub(super) enum Step {
 }
 
 impl ClientProgram {
-    /// Asks the first question of a job.
+    /// Starts the first RPC of the program's subcommand.
     pub(super) fn start_subcommand(&mut self, ctx: &mut ProgramContext) {
         let program = self.program.clone();
         match &program.job {
@@ -131,14 +132,14 @@ impl ClientProgram {
         }
     }
 
-    /// Goes on when a question is answered or given up.
+    /// Passes the final result of an RPC to its continuation step, and exits the program if the step fails.
     pub(super) fn complete_rpc(&mut self, ctx: &mut ProgramContext, rpc: Rpc, result: RpcResult) {
         if let Err(error) = self.run_step(ctx, rpc, result) {
             self.exit(ctx, ProgramExit::Failed(error));
         }
     }
 
-    /// Takes the step that waited for the answer. An error ends the program.
+    /// Dispatches the result of an RPC to the handler of its continuation step.
     fn run_step(&mut self, ctx: &mut ProgramContext, rpc: Rpc, result: RpcResult) -> StepResult {
         match rpc.continuation {
             Step::LogIn { is_reauth } => self.handle_login_result(ctx, is_reauth, result)?,
@@ -163,7 +164,7 @@ impl ClientProgram {
         Ok(())
     }
 
-    /// Handles a message of a stream.
+    /// Dispatches a stream message to the subcommand that opened the stream RPC at `index`.
     pub(super) fn dispatch_stream_message(
         &mut self,
         ctx: &mut ProgramContext,
@@ -182,13 +183,13 @@ impl ClientProgram {
         }
     }
 
-    /// Reports the answer, and ends the program.
+    /// Reports `response` as the program's output, and exits successfully.
     fn report_and_exit(&mut self, ctx: &mut ProgramContext, response: CallResponse) {
         ctx.emit_response(response);
         self.exit(ctx, ProgramExit::Done);
     }
 
-    /// Ends the program if the job has no open question.
+    /// Exits the program if it has no pending RPCs other than logins.
     fn exit_if_idle(&mut self, ctx: &mut ProgramContext, exit: ProgramExit) {
         let is_login = |rpc: &Rpc| matches!(rpc.continuation, Step::LogIn { .. });
         if self.pending_rpcs.iter().all(is_login) {
@@ -197,14 +198,14 @@ impl ClientProgram {
     }
 }
 
-/// The content of the store's answer, if it is one.
+/// Returns the body of a key-value store response, or `None` for any other kind of response.
 fn response_body(response: &CallResponse) -> Option<&ResponseBody> {
     response
         .response()
         .map(|store_response| &store_response.body)
 }
 
-/// The changes in a message of a watch.
+/// Returns the events in a watch response, or an empty slice for any other kind of response.
 fn watch_events(response: &CallResponse) -> &[Event] {
     match &response.body {
         CallResponseBody::Watch(watch_response) => &watch_response.events,

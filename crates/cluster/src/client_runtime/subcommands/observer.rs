@@ -1,4 +1,5 @@
-//! `elect --listen`: reports who wins an election.
+//! The `elect --listen` subcommand, which reports each leader of a client-level election. These elections are built on
+//! keys and leases, and are unrelated to Raft elections.
 
 use super::candidate::{first_key_value, single_key_watch};
 use super::{Step, response_body, watch_events};
@@ -8,16 +9,16 @@ use crate::environment::ProgramContext;
 use crate::program::ProgramEvent;
 use quorum_kv::{EventType, KeyValue, ResponseBody, SortOrder};
 
-/// What an observer waits for.
+/// A step of `etcdctl elect --listen`, which observes an election.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::client_runtime) enum ObserverStep {
-    /// A lease. An observer has one too, and does not need it.
+    /// Requesting a session lease. An observer opens a session as a candidate does, although it never uses the lease.
     GrantLease,
-    /// The candidate that has won, if there is any. After the `first` answer the program is ready.
+    /// Reading the key of the election's current leader, if any. After the first such query the program emits `Ready`.
     GetLeader { is_first_query: bool },
-    /// Somebody who enters the election.
+    /// Watching the election's key prefix until a candidate appears.
     WaitForCandidate,
-    /// The end of the winner's key. Until then, the program reports what the winner proclaims.
+    /// Watching the election leader's key until it is deleted, and reporting each value that the leader proclaims.
     WatchLeader,
 }
 
@@ -54,14 +55,15 @@ impl ClientProgram {
                     ctx.emit(ProgramEvent::Ready);
                 }
             }
-            // The server has ended the watch: look again.
+            // The server canceled the watch, so query the leader again.
             ObserverStep::WaitForCandidate | ObserverStep::WatchLeader => {
                 self.query_election_leader(ctx, false)
             }
         }
     }
 
-    /// Handles changes of the keys that the observer watches.
+    /// Handles the watch events of `elect --listen`: a first candidate appears, or the leader's key is updated or
+    /// deleted.
     pub(super) fn handle_observer_events(
         &mut self,
         ctx: &mut ProgramContext,
@@ -97,7 +99,7 @@ impl ClientProgram {
         );
     }
 
-    /// Reports a new winner, and follows its key from this revision on.
+    /// Reports `kv` as the election's new leader, and watches its key from `start_revision` on.
     fn watch_election_leader(
         &mut self,
         ctx: &mut ProgramContext,
@@ -115,7 +117,7 @@ impl ClientProgram {
     }
 }
 
-/// Reports the winner in the form of an answer to a read.
+/// Reports the election leader's key and value as program output, in the form of a range response.
 fn report_election_leader(ctx: &mut ProgramContext, response: &CallResponse, kv: &KeyValue) {
     let body = CallResponseBody::Store(quorum_kv::Response {
         revision: kv.mod_revision,

@@ -1,4 +1,4 @@
-//! Logins, and commands for users: `--user`, `user get --detail` and `auth enable`.
+//! Authentication: logging in with `--user`, and the subcommands `user get --detail` and `auth enable`.
 
 use super::{Step, auth_call, response_body};
 use crate::call::{CallResponse, CallResponseBody};
@@ -9,11 +9,12 @@ use crate::program::{ProgramError, ProgramExit};
 use quorum_kv::{AuthRequest, AuthResponse, Credentials, KvError, ResponseBody, UserRole};
 use std::vec::IntoIter;
 
-/// The time limit of a login, in microseconds (etcdctl's `--dial-timeout`).
+/// The timeout of a login, in microseconds (etcdctl's `--dial-timeout`).
 const LOGIN_TIMEOUT_US: u64 = 2_000_000;
 
 impl ClientProgram {
-    /// Asks for a token, before everything else or `again`.
+    /// Requests an auth token for the program's `--user`. `is_reauth` is `false` for the initial login, and `true` when
+    /// replacing a token.
     pub(in crate::client_runtime) fn log_in(&mut self, ctx: &mut ProgramContext, is_reauth: bool) {
         let Some(login) = &self.program.user else {
             return;
@@ -32,7 +33,7 @@ impl ClientProgram {
         {
             return;
         }
-        // A login for a stream that is opened again has no time limit.
+        // The login that precedes reopening a stream has no deadline.
         let deadline = (!for_stream).then(|| ctx.now.after(LOGIN_TIMEOUT_US));
         self.start_rpc_until(
             ctx,
@@ -66,12 +67,12 @@ impl ClientProgram {
     }
 }
 
-/// What `user get --detail` waits for.
+/// A step of `etcdctl user get --detail`.
 #[derive(Clone, Debug)]
 pub(in crate::client_runtime) enum UserDetailStep {
-    /// The user, with the names of its roles.
+    /// Fetching the user, including the names of the user's roles.
     GetUser,
-    /// A role. These come after it.
+    /// Fetching one role. Holds the names of the roles that remain to be fetched.
     GetRole(IntoIter<String>),
 }
 
@@ -96,14 +97,14 @@ impl ClientProgram {
     }
 }
 
-/// What `auth enable` waits for.
+/// A step of `etcdctl auth enable`.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::client_runtime) enum AuthEnableStep {
-    /// The end of the request. It is refused if the user root does not have the role root.
+    /// Enabling authentication. The request is rejected if the `root` user lacks the `root` role.
     Enable,
-    /// The role root, which was missing.
+    /// Creating the missing `root` role.
     AddRootRole,
-    /// The role's being granted to the user. After that, the program tries again.
+    /// Granting the `root` role to the `root` user, before trying again to enable authentication.
     GrantRootRole,
 }
 

@@ -1,5 +1,5 @@
-//! Programs of version 2: etcd's old `client` package, over HTTP. It asks one endpoint after the
-//! other until one answers. If none does, it reports what happened at each.
+//! The subcommands of the v2 API, modelled on etcd's old HTTP `client` package. The client tries each endpoint in turn
+//! until one responds. If all fail, it reports the failure of each.
 
 use super::Step;
 use crate::call::{Call, CallResponse, CallResponseBody, NewMember, V2Wait};
@@ -11,29 +11,30 @@ use crate::environment::ProgramContext;
 use crate::identity::MemberInfo;
 use crate::program::{ClientSubcommand, ProgramError, ProgramExit, V2ClientSubcommand, V2Failure};
 
-/// The time in which an endpoint must begin its answer, in microseconds (etcdctl's `--timeout`).
+/// The time that an endpoint has to send its response header, in microseconds (etcdctl's `--timeout`).
 pub(super) const HEADER_TIMEOUT_US: u64 = 2_000_000;
 
-/// What a program of version 2 waits for, and the endpoint that should answer.
+/// An attempt to send a v2 API request to one endpoint, with the failures of the earlier attempts.
 #[derive(Clone, Debug)]
 pub(in crate::client_runtime) struct V2Attempt {
     step: V2Step,
-    /// The endpoint that is asked now.
+    /// The connection index of the endpoint being tried.
     connection_index: usize,
-    /// What happened at the endpoints that were asked before.
+    /// The endpoints that have already been tried, each with its failure.
     failures: Vec<(String, V2Failure)>,
 }
 
-/// What a program of version 2 waits for.
+/// A step of a v2 API subcommand.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(in crate::client_runtime) enum V2Step {
-    /// The members. From then on they are asked instead of the endpoints.
+    /// Listing the members, whose client URLs are then used instead of the given endpoints.
     SyncEndpoints,
-    /// The members once more, before one of them is changed. Their connections begin at the place `first`.
+    /// Listing the members again before a membership change. The connections to the members start at the index
+    /// `first_connection`.
     ListMembersBeforeChange { first_connection: usize },
-    /// The answer, or the next change of a key.
+    /// Waiting for the response to a request, or for the next change to a watched key.
     Response,
-    /// The last answer.
+    /// Waiting for the subcommand's last response, which the program reports before it exits.
     FinalResponse,
 }
 
@@ -42,7 +43,7 @@ impl ClientProgram {
         matches!(self.program.job, ClientSubcommand::V2(_))
     }
 
-    /// Asks the endpoints from this place on.
+    /// Starts a v2 API request that tries each endpoint in turn, beginning at `connection_index`.
     pub(super) fn start_v2_rpc(
         &mut self,
         ctx: &mut ProgramContext,
@@ -59,7 +60,7 @@ impl ClientProgram {
         self.send_v2_attempt(ctx, attempt, call);
     }
 
-    /// Asks the endpoint whose turn it is.
+    /// Sends `call` to the attempt's endpoint, or exits with an error if every endpoint has been tried.
     fn send_v2_attempt(&mut self, ctx: &mut ProgramContext, attempt: V2Attempt, call: Call) {
         let connection_index = attempt.connection_index;
         if connection_index == self.connections.len() {
@@ -81,7 +82,7 @@ impl ClientProgram {
         );
     }
 
-    /// Called when an endpoint cannot be reached: a program of version 2 goes on to the next one.
+    /// Makes a v2 subcommand move on to the next endpoint after failing to connect. Does nothing for v3 subcommands.
     pub(in crate::client_runtime) fn handle_v2_dial_failure(
         &mut self,
         ctx: &mut ProgramContext,
@@ -120,7 +121,7 @@ impl ClientProgram {
             let endpoint = self.connections[attempt.connection_index].endpoint.clone();
             attempt.failures.push((endpoint, failure));
             attempt.connection_index += 1;
-            // A command with a time limit for everything ends here.
+            // Skip the remaining endpoints once the command's overall deadline has passed.
             if ctx.now >= self.command_deadline() && !matches!(call, Call::V2Wait(_)) {
                 attempt.connection_index = self.connections.len();
             }
@@ -139,7 +140,7 @@ impl ClientProgram {
         Ok(())
     }
 
-    /// Goes on when the members are known.
+    /// Adds connections to the members listed in `response`, and starts the v2 subcommand's main request.
     fn handle_v2_sync(&mut self, ctx: &mut ProgramContext, response: CallResponse) {
         let first_connection = self.connections.len();
         let urls = response_members(&response)
@@ -170,7 +171,8 @@ impl ClientProgram {
         self.start_v2_rpc(ctx, first_connection, step, call);
     }
 
-    /// Changes a member, if it is among those that are known. The members begin at the place `first`.
+    /// Sends a v2 request to add, remove or update a member, trying the connections from `first_connection` on. Exits
+    /// instead if the member to remove or update isn't listed in `response`.
     fn send_v2_member_change(
         &mut self,
         ctx: &mut ProgramContext,
@@ -204,7 +206,7 @@ impl ClientProgram {
         }
     }
 
-    /// Reports the answer. A watch that goes on for ever waits for the next change, at the same endpoint.
+    /// Reports a v2 response and exits. `watch --forever` instead waits for the next change, at the same endpoint.
     fn handle_v2_response(
         &mut self,
         ctx: &mut ProgramContext,

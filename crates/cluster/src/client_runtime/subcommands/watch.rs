@@ -1,4 +1,4 @@
-//! `watch`: several watches at once. They go on when their member is gone.
+//! The `watch` subcommand. It can run several watches at once, and resumes them if their member fails.
 
 use super::Step;
 use crate::call::{
@@ -28,7 +28,8 @@ impl ClientProgram {
         self.start_watch_rpc(ctx, Step::Watch(self.watch_count - 1), request);
     }
 
-    /// Watches keys. Only the watches of a user end if there is no leader.
+    /// Starts a watch RPC. Only the `watch` subcommand's watches require a leader, and are canceled without one. The
+    /// watches behind locks and elections stay open.
     pub(super) fn start_watch_rpc(
         &mut self,
         ctx: &mut ProgramContext,
@@ -48,7 +49,8 @@ impl ClientProgram {
         }
     }
 
-    /// Reports what a watch has received. When all watches are set up, the program is ready.
+    /// Reports a watch response as program output. A "created" response isn't reported, but once all watches are
+    /// created the program emits `Ready`.
     pub(super) fn handle_watch_response(
         &mut self,
         ctx: &mut ProgramContext,
@@ -71,7 +73,7 @@ impl ClientProgram {
         }
     }
 
-    /// Handles the end of a watch that the server has cancelled.
+    /// Reports that the server has canceled a watch, and exits with an error if no other watch remains.
     pub(super) fn handle_watch_canceled(
         &mut self,
         ctx: &mut ProgramContext,

@@ -1,5 +1,5 @@
-//! The members of the cluster as the log defines them: names, URLs, and who was removed (etcd's
-//! `membership.RaftCluster`). Every member has its own copy, to which it applies the same entries.
+//! The cluster membership as defined by the Raft log: the names and URLs of the members, and the IDs of removed members
+//! (etcd's `membership.RaftCluster`). Each member keeps its own copy and applies the same entries to it.
 
 use crate::client::ClientError;
 use crate::command::Publish;
@@ -9,7 +9,7 @@ use quorum_base::SharedSort;
 use quorum_base::codec::{Codec, Coder};
 use quorum_raft::{ConfChange, ConfChangeStep, NodeId};
 
-/// The members of the cluster, and those that were removed.
+/// The current members of the cluster, with their names and URLs, and the IDs of removed members.
 #[derive(Clone, Debug, Default)]
 pub struct ClusterMembership {
     members: Vec<(NodeId, MemberInfo)>,
@@ -32,8 +32,8 @@ impl Codec for ClusterMembership {
 }
 
 impl ClusterMembership {
-    /// The members that the cluster starts with. `named`: the others know their names; `published`: they know their
-    /// client URLs, too.
+    /// Creates the membership of the initial cluster. If `named` is set, the members' names are already known. If
+    /// `published` is set, their client URLs and the cluster version are known.
     pub(super) fn new(
         ids: impl Iterator<Item = NodeId>,
         named: bool,
@@ -63,7 +63,7 @@ impl ClusterMembership {
         }
     }
 
-    /// The members that found a cluster. Their client URLs are not known yet.
+    /// Creates the membership of a new cluster from its founding members, whose client URLs aren't known yet.
     pub(crate) fn from_initial_members(members: Vec<(NodeId, MemberInfo)>) -> ClusterMembership {
         ClusterMembership {
             members,
@@ -71,12 +71,13 @@ impl ClusterMembership {
         }
     }
 
-    /// All members, sorted by id.
+    /// Returns the current members, sorted by node ID.
     pub fn members(&self) -> impl Iterator<Item = (NodeId, &MemberInfo)> {
         self.members.iter().map(|(id, info)| (*id, info))
     }
 
-    /// How many records etcd's database has for it: each member that is there or was removed, and the version of the cluster.
+    /// Returns the number of records that the membership takes in etcd's database: one for each current or removed
+    /// member, and one for the cluster version.
     pub fn record_count(&self) -> u64 {
         (self.members.len() + self.removed.len()) as u64 + 1
     }
@@ -85,7 +86,7 @@ impl ClusterMembership {
         self.members.iter().map(|(_, info)| info.clone()).collect()
     }
 
-    /// What is known about a member; `None` if it is not in the cluster.
+    /// Returns a member's name, URLs and learner status, or `None` if the member isn't in the cluster.
     pub fn get(&self, id: NodeId) -> Option<&MemberInfo> {
         let (_, info) = self.members.iter().find(|(member, _)| *member == id)?;
         Some(info)
@@ -96,13 +97,13 @@ impl ClusterMembership {
         self.removed.contains(&id)
     }
 
-    /// The member that clients know by this id.
+    /// Returns the Raft node ID of the member with the given client-visible member ID.
     pub(super) fn find_node_id(&self, id: u64) -> Option<NodeId> {
         let (member, _) = self.members.iter().find(|(_, info)| info.id == id)?;
         Some(*member)
     }
 
-    /// An id that no member has ever had.
+    /// Returns a node ID that no current or removed member has used.
     pub(super) fn next_id(&self) -> NodeId {
         let ids = self.members.iter().map(|(id, _)| id).chain(&self.removed);
         NodeId(ids.map(|id| id.0).max().unwrap_or(0) + 1)
@@ -114,7 +115,7 @@ impl ClusterMembership {
         known.any(|url| urls.contains(url))
     }
 
-    // Checks, in etcd's order (`ValidateConfigurationChange`).
+    // Validation, in the same order as etcd's `ValidateConfigurationChange`.
 
     pub(super) fn validate_add(&self, urls: &[String], learner: bool) -> Result<(), ClientError> {
         let mut members = self.members.iter();
@@ -135,7 +136,7 @@ impl ClusterMembership {
         require(is_learner, ClientError::NotLearner).map(|()| member)
     }
 
-    /// The number of voters without this one, and how many of them have started.
+    /// Counts the voters other than `id`, and the voters among them that have started (published a name).
     pub(super) fn count_voters_except(&self, id: Option<NodeId>) -> (usize, usize) {
         let others = self
             .members
@@ -149,12 +150,12 @@ impl ClusterMembership {
         (voters.len(), started)
     }
 
-    // Changes by the log.
+    // Applying committed entries.
 
-    /// Applies a membership change. An impossible one changes nothing.
+    /// Applies a committed membership change. An invalid change leaves the list of current members unchanged.
     ///
     /// # Errors
-    /// Why it is impossible.
+    /// Returns an error if the member to add already exists, or the member to remove doesn't.
     pub(super) fn apply_conf_change(
         &mut self,
         change: &ConfChange,

@@ -1,7 +1,8 @@
-//! Leases. Only the leader knows when they expire (etcd's `lease` package). It revokes the expired
-//! ones through the log, so that all members delete the same keys. A new leader gives all of them
-//! their whole time to live again, and an election timeout more, as soon as it has applied an entry
-//! of its own term: before that, it may not know a lease that was granted.
+//! Lease expiry and renewal (etcd's `lease` package).
+//!
+//! Only the leader tracks when leases expire. It revokes expired leases through the Raft log, so that all members
+//! delete the same keys. A new leader resets every lease to its full TTL plus one election timeout. It does so only
+//! after applying an entry from its own term, because until then it may not know of every granted lease.
 
 use super::requests::FORWARD_RETRY_US;
 use super::{CallStage, PendingCall, Server};
@@ -17,34 +18,34 @@ use quorum_raft::Role;
 use quorum_raft::rules::Rule;
 use quorum_sim::SmallMap;
 
-/// Ticks between two searches for expired leases (etcd: 500 ms).
+/// The interval between checks for expired leases, in ticks (500 ms, as in etcd).
 const EXPIRY_CHECK_TICKS: u64 = 500;
 
-/// Ticks until the leader tries again to revoke an expired lease (etcd: 3 s).
+/// The delay before the leader retries revoking an expired lease, in ticks (3 s, as in etcd).
 const REVOKE_RETRY_TICKS: u64 = 3_000;
 
-/// The most leases that are revoked at once (etcd's `leaseRevokeRate`, in half a second).
+/// The maximum number of leases revoked in one expiry check (etcd's `leaseRevokeRate`, per half second).
 const MAX_REVOKES_PER_CHECK: usize = 500;
 
 const TICKS_PER_SECOND: u64 = 1_000_000 / TICK_US;
 
-/// Keeps track of when leases expire, on the leader.
+/// The leader's tracker of lease expiry times, named after etcd's `Lessor`.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Lessor {
-    /// The expiry of each lease. Empty unless this member leads.
+    /// The expiry of each lease. Empty unless this member is the leader.
     expiries: SmallMap<LeaseId, LeaseExpiry>,
     is_primary: bool,
-    /// The number of lease ids that this process has created.
+    /// The number of lease IDs that this process has generated.
     id_counter: u64,
 }
 
-/// The expiry of a lease, in ticks.
+/// The expiry time and TTL of a lease, in ticks.
 #[derive(Clone, Copy, Debug)]
 struct LeaseExpiry {
     expires_at: u64,
-    /// When the leader revokes it, unless it has been renewed by then.
+    /// The tick at which the leader proposes to revoke the lease, unless the lease is renewed first.
     revoke_at: u64,
-    /// The whole time to live.
+    /// The full TTL that the lease was granted with, in ticks.
     ttl_ticks: u64,
 }
 
@@ -60,15 +61,15 @@ impl LeaseExpiry {
     }
 }
 
-/// The time to live of a lease, in ticks.
+/// Converts a lease TTL from seconds to ticks. A negative TTL becomes 0.
 fn ttl_to_ticks(ttl: i64) -> u64 {
     let seconds = u64::try_from(ttl).unwrap_or(0);
     seconds.saturating_mul(TICKS_PER_SECOND)
 }
 
 impl Server {
-    /// The tick at which a lease expires, as far as this member knows. Only the leader's answer
-    /// counts.
+    /// Returns the tick at which a lease expires. Returns `None` if the lease doesn't exist or this member isn't
+    /// tracking expiry times, which only the leader does.
     pub fn lease_expiry_tick(&self, id: LeaseId) -> Option<u64> {
         self.lessor
             .expiries
@@ -76,13 +77,13 @@ impl Server {
             .map(|expiry| expiry.expires_at)
     }
 
-    /// The shortest time to live, in seconds: one and a half election timeouts, rounded up.
+    /// Returns the minimum lease TTL in seconds: 1.5 election timeouts, rounded up.
     pub(super) fn min_lease_ttl(&self) -> i64 {
         let ticks = self.node.options().election_timeout * 3 / 2;
         ticks.div_ceil(TICKS_PER_SECOND) as i64
     }
 
-    /// Creates an id like those of etcd, from the member's id, the time, and a counter.
+    /// Generates a lease ID in etcd's format, from the member ID, the time and a counter.
     pub(super) fn new_lease_id(&mut self) -> LeaseId {
         self.lessor.id_counter += 1;
         let member = self.data_dir_owner.member & 0x6fff | 0x1000;
@@ -91,12 +92,11 @@ impl Server {
         LeaseId(id as i64)
     }
 
-    /// Starts or stops to keep track of leases, if this member has become or ceased to be the
-    /// leader.
+    /// Starts tracking lease expiry if this member has become the leader, and stops if it has stepped down.
     pub(super) fn update_lessor_role(&mut self) {
         let is_leader = self.node.role() == Role::Leader;
         let must_wait = || {
-            // Without that rule the term may have no entry for a long time.
+            // Without the no-op entry, a new leader might apply no entry of its own term for a long time.
             let has_noop = self.node.options().rules.is_on(Rule::NoopAtStart);
             let is_new = || self.node.term_at(self.node.applied_index()) != Some(self.node.term());
             is_leader
@@ -119,7 +119,7 @@ impl Server {
         self.schedule_expiry_check();
     }
 
-    /// Called when a request was applied: keeps track of leases that were granted or revoked.
+    /// Updates the leader's expiry times after applying a request that granted or revoked a lease.
     pub(super) fn track_lease_change(&mut self, request: &Request, response: &Response) {
         if !self.lessor.is_primary {
             return;
@@ -137,8 +137,7 @@ impl Server {
         self.schedule_expiry_check();
     }
 
-    /// Decides at which tick the leader next looks for expired leases and expired keys of version
-    /// 2.
+    /// Schedules the leader's next check for expired leases and expired v2 keys.
     pub(super) fn schedule_expiry_check(&mut self) {
         self.next_expiry_check_tick = None;
         if !self.lessor.is_primary {
@@ -158,15 +157,14 @@ impl Server {
         });
     }
 
-    /// The tick after which the first key of version 2 expires.
+    /// Returns the tick at which the next key in the v2 store expires, or `None` if no key has a TTL.
     fn next_v2_expiry_tick(&self) -> Option<u64> {
         let expires = self.store.v2().next_expiration()?;
         let left = expires.saturating_sub(self.unix_us()).div_ceil(TICK_US);
         Some(self.tick_count + left)
     }
 
-    /// Revokes expired leases, and removes expired keys of version 2, if it is time to look for
-    /// them.
+    /// Proposes revoking expired leases and deleting expired v2 keys, if an expiry check is due.
     pub(super) fn revoke_expired(&mut self) {
         if self
             .next_expiry_check_tick
@@ -198,9 +196,10 @@ impl Server {
         self.schedule_expiry_check();
     }
 
-    /// Proposes an entry that no client asked for. If it gets lost, it is proposed again later.
+    /// Proposes a command on the server's own behalf rather than a client's, and returns whether Raft accepted it. The
+    /// proposal may still be lost, so callers propose it again later.
     pub(super) fn propose_internal(&mut self, kind: CommandKind) -> bool {
-        // The members' own entries may do everything.
+        // Internal commands run with root permissions.
         let auth = self.store.auth_status();
         let user = if auth.enabled { "root" } else { "" };
         let command = Command {
@@ -214,7 +213,8 @@ impl Server {
         self.node.propose(command.encode()).is_ok()
     }
 
-    /// Answers a question about a lease, or passes it on to the leader, who alone knows the answer.
+    /// Serves a lease keep-alive or time-to-live call on the leader. Other members forward the call, because only the
+    /// leader tracks lease expiry.
     pub(super) fn handle_lease_call(
         &mut self,
         operation: OperationId,
@@ -238,8 +238,9 @@ impl Server {
         self.respond(operation, Ok(body), out);
     }
 
-    /// Returns whether the answer has to wait: a new leader does not know yet when leases expire,
-    /// or the lease has expired here but may live on under the next leader.
+    /// Returns whether the leader must delay its response to a lease call. This is the case if a new leader isn't
+    /// tracking expiry times yet, or if the lease to renew has expired but isn't revoked yet and so may survive under
+    /// the next leader.
     fn must_defer_lease_call(&self, call: &Call) -> bool {
         let is_expired = |id| matches!(self.lessor.expiries.get(id), Some(expiry) if expiry.expires_at <= self.tick_count);
         let is_expired = matches!(call, Call::LeaseKeepAlive(id) if is_expired(id));
@@ -247,7 +248,7 @@ impl Server {
             && (is_expired || !self.lessor.is_primary)
     }
 
-    /// Called when a lease is gone: answers the keep-alives that have waited for that.
+    /// Responds with a TTL of 0 to the keep-alives that were deferred until the lease `id` was revoked.
     pub(super) fn fail_pending_keep_alives(&mut self, id: LeaseId, out: &mut Effects) {
         if !self.lessor.is_primary || !self.options.behaviour().revoking_lease_is_not_renewed() {
             return;
@@ -261,7 +262,7 @@ impl Server {
         }
     }
 
-    /// Forwards a call to the leader, or holds it until there is one.
+    /// Forwards a call to the leader, or holds the call until a leader is known.
     pub(super) fn forward_to_leader(&mut self, operation: OperationId, out: &mut Effects) {
         let leader = self.node.leader();
         let Some(pending) = self.pending_calls.get_mut(&operation) else {
@@ -316,7 +317,7 @@ impl Server {
         }
     }
 
-    /// All leases. On the leader, those that expire first come first.
+    /// Returns the IDs of all leases. The leader sorts them by expiry time, earliest first.
     pub(super) fn lease_list(&self) -> CallResponseBody {
         let mut leases: Vec<LeaseId> = self.store.leases().iter().map(|lease| lease.id).collect();
         leases

@@ -1,4 +1,4 @@
-//! Calls about the member that is asked, and leadership transfer.
+//! etcd's maintenance API (status, hash, defragmentation and leadership transfer) and graceful shutdown.
 
 use super::{CallStage, PendingCall, Server};
 use crate::call::{CallResponseBody, Status};
@@ -9,18 +9,18 @@ use quorum_kv::{AlarmAction, AlarmMember, AlarmRequest, AlarmType, KvError, Requ
 use quorum_raft::Role;
 
 impl Server {
-    /// The size of the database in bytes. Freed space stays part of it until it is defragmented.
+    /// Returns the database size in bytes. Freed space counts until the database is defragmented.
     pub(in crate::member) fn db_size(&self) -> u64 {
         self.peak_db_size.max(self.store.size_in_use())
     }
 
-    /// Releases the space that is not in use any more.
+    /// Defragments the database, shrinking it to the size in use.
     pub(super) fn defragment(&mut self) -> CallResponseBody {
         self.peak_db_size = self.store.size_in_use();
         CallResponseBody::Done
     }
 
-    /// The status of the member (`endpoint status`).
+    /// Returns the member's status, as shown by `etcdctl endpoint status`.
     pub(super) fn status(&self) -> CallResponseBody {
         let leader = self.node.leader();
         let mut errors: Vec<String> = Vec::new();
@@ -44,7 +44,7 @@ impl Server {
         }))
     }
 
-    /// The hash of all keys with their history.
+    /// Returns the hash of all keys and their history up to `revision`, as shown by `etcdctl endpoint hashkv`.
     pub(super) fn hash_kv(&self, revision: i64) -> Result<CallResponseBody, ClientError> {
         let hash = self.store.hash_kv(revision)?;
         Ok(CallResponseBody::HashKv {
@@ -53,7 +53,7 @@ impl Server {
         })
     }
 
-    /// Called when this member is out of space: raises an alarm through the log.
+    /// Proposes a NOSPACE alarm for this member, and returns the error for the write that exceeded the quota.
     pub(super) fn raise_no_space_alarm(&mut self) -> ClientError {
         let alarm = AlarmRequest {
             action: AlarmAction::Activate,
@@ -64,7 +64,7 @@ impl Server {
         ClientError::Refused(KvError::NoSpace)
     }
 
-    /// Starts a transfer of the leadership that a client asked for.
+    /// Handles a client's request to transfer leadership to the member with the ID `target`.
     pub(super) fn move_leader(&mut self, operation: OperationId, target: u64, out: &mut Effects) {
         if self.node.role() != Role::Leader {
             return self.respond(operation, Err(ClientError::NotLeader), out);
@@ -83,8 +83,8 @@ impl Server {
         self.set_call_stage(operation, CallStage::TransferringLeadership(voter));
     }
 
-    /// Called when the process is asked to end. A leader first hands over to the voter to which it
-    /// has been connected for the longest time (`TryLeadershipTransferOnShutdown` in etcd).
+    /// Begins a graceful shutdown. A leader first transfers leadership to the voter that has been connected the longest
+    /// (etcd's `TryLeadershipTransferOnShutdown`).
     pub(in crate::member) fn begin_shutdown(&mut self, out: &mut Effects) {
         self.stopping = true;
         if self.node.role() == Role::Leader {
@@ -100,13 +100,12 @@ impl Server {
         }
     }
 
-    /// Returns whether the process was asked to end, and no leadership transfer is under way any
-    /// more.
+    /// Returns whether a shutdown has been requested and no leadership transfer is in progress.
     pub(in crate::member) fn can_stop(&self) -> bool {
         self.stopping && self.node.transfer_target().is_none()
     }
 
-    /// Called when the leader has changed: answers those who asked for it.
+    /// Responds to the `move-leader` calls whose target has become the leader.
     pub(super) fn complete_leader_transfers(&mut self, out: &mut Effects) {
         let leader = self.node.leader();
         let is_transfer_to_leader = |pending: &PendingCall| matches!(pending.stage, CallStage::TransferringLeadership(target) if Some(target) == leader);
@@ -116,7 +115,7 @@ impl Server {
     }
 }
 
-/// An alarm as etcd prints it.
+/// Formats an alarm as etcd prints it.
 fn format_alarm(alarm: &AlarmMember) -> String {
     let name = match alarm.alarm {
         AlarmType::NoSpace => "NOSPACE",

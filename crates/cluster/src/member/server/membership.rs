@@ -1,4 +1,5 @@
-//! Membership changes: etcd's checks, and the way through the log.
+//! Membership changes on a server: etcd's safety checks, proposing and applying a change, and the shutdown of removed
+//! members. Also covers the startup steps in which a member joins its peers and publishes its name.
 
 use super::{CallStage, Server};
 use crate::address::Address;
@@ -14,19 +15,22 @@ use quorum_raft::{ConfChange, ConfChangeStep, Entry, Envelope, Message, NodeId, 
 use quorum_sim::SimTime;
 use std::sync::Arc;
 
-/// The number of election timeouts for which members must have been connected before the membership can change (etcd's
-/// `HealthInterval` is 5 s, with election timeouts of 1 s).
+/// The number of election timeouts for which a peer must have been connected to count as healthy in a membership change
+/// (etcd's `HealthInterval` is 5 s, with an election timeout of 1 s).
 const HEALTH_INTERVAL_ELECTION_TIMEOUTS: u64 = 5;
 
-/// The percentage of the leader's log that a learner must have to be promoted (etcd's `readyPercent`).
+/// The percentage of the leader's log that a learner must have replicated before it can be promoted (etcd's
+/// `readyPercent`).
 const LEARNER_READY_PERCENT: u64 = 90;
 
-/// The microseconds between two checks of a new process whether others are there. It makes up to [`MAX_PEER_CHECKS`] checks.
+/// The interval at which a newly started process checks for connected peers, in microseconds.
 pub(in crate::member) const PEER_CHECK_INTERVAL_US: u64 = 50_000;
+/// The maximum number of times that a newly started process repeats its check for connected peers.
 pub(in crate::member) const MAX_PEER_CHECKS: u8 = 100;
 
 impl Server {
-    /// The number of voters, and of those that have been connected for long enough.
+    /// Counts the voters, and the healthy voters among them: this member and the peers that have been connected for the
+    /// whole health interval.
     fn count_healthy_voters(&self, now: SimTime) -> (usize, usize) {
         let needed_us = HEALTH_INTERVAL_ELECTION_TIMEOUTS * self.election_timeout_us();
         let is_healthy = |id: NodeId| {
@@ -43,7 +47,7 @@ impl Server {
         })
     }
 
-    /// Handles a call that changes the membership.
+    /// Handles a call that adds, removes, promotes or updates a member.
     pub(super) fn handle_membership_call(
         &mut self,
         operation: OperationId,
@@ -66,13 +70,14 @@ impl Server {
             .and_then(|()| self.propose_membership_change(out.now, operation, call, caller))
         {
             Ok(true) => self.set_call_stage(operation, CallStage::Proposed),
-            // There is no leader, or another change is under way.
+            // There is no leader, or another membership change is in progress.
             Ok(false) => self.hold_until_leader(operation, out),
             Err(error) => self.respond(operation, Err(error), out),
         }
     }
 
-    /// Proposes the change that a call asks for. Returns whether that was possible now.
+    /// Validates and proposes the membership change that `call` requests. Returns `Ok(false)` if Raft can't accept the
+    /// proposal right now.
     fn propose_membership_change(
         &mut self,
         now: SimTime,
@@ -86,7 +91,7 @@ impl Server {
             Call::MemberAdd(new) => {
                 self.check_add_member(now, new.learner)?;
                 self.membership.validate_add(&new.peer_urls, new.learner)?;
-                // Trimmed and sorted, as by etcd's `types.NewURLs`.
+                // Trim and sort the URLs, as etcd's `types.NewURLs` does.
                 peer_urls.extend(new.peer_urls.iter().map(|url| url.trim().to_owned()));
                 peer_urls.shared_sort();
                 let id = self.membership.next_id();
@@ -130,10 +135,12 @@ impl Server {
         Ok(self.node.propose_conf_change(change).is_ok())
     }
 
-    /// Checks the membership changes that another member forwards to the leader. A member that is behind may give a new
-    /// member an id that is taken by now. The leader has applied every earlier change when it takes a new one, so it
-    /// assigns a free id. It drops a change that it would not accept from a client either. (etcd's ids are hashes, and
-    /// it checks when it applies.)
+    /// Validates the membership changes in a proposal that a follower forwarded to the leader, and drops those that the
+    /// leader would reject from a client.
+    ///
+    /// A lagging follower may have chosen an ID for a new member that is already taken. The leader only accepts a
+    /// change after applying all earlier ones, so it can assign a free ID. (etcd instead derives IDs by hashing, and
+    /// validates a change when applying it.)
     pub(in crate::member) fn filter_forwarded_proposals(&self, mut envelope: Envelope) -> Envelope {
         let Message::Propose { entries } = &mut envelope.message else {
             return envelope;
@@ -150,7 +157,8 @@ impl Server {
         envelope
     }
 
-    /// Returns whether a forwarded change is possible. One that adds a member gets its id here.
+    /// Returns whether a forwarded membership change is valid. If the change adds a member, also assigns the member's
+    /// ID.
     fn admit_forwarded_conf_change(&self, change: &mut ConfChange) -> bool {
         let context = ConfChangeContext::decode(&change.context).unwrap_or_default();
         let learner = matches!(change.changes[..], [ConfChangeStep::AddLearner(_)]);
@@ -165,8 +173,10 @@ impl Server {
         }
     }
 
-    /// `--strict-reconfig-check`: no member is added while a voter is away, and no voter that could cost the quorum. A
-    /// single member can always be joined by a second one.
+    /// Checks that a member can be added safely (etcd's `--strict-reconfig-check`).
+    ///
+    /// All voters must be healthy. If the new member is a voter, the voters that have already started must form a
+    /// quorum of the enlarged cluster, except when a single-member cluster grows to two.
     fn check_add_member(&self, now: SimTime, learner: bool) -> Result<(), ClientError> {
         let (voters, started) = self.membership.count_voters_except(None);
         let alone = (voters, started) == (1, 1);
@@ -176,7 +186,8 @@ impl Server {
         require(healthy == all, ClientError::UnhealthyCluster)
     }
 
-    /// `--strict-reconfig-check`: a member is removed only if the others still have a quorum.
+    /// Checks that the remaining voters still have a quorum after `member` is removed (etcd's
+    /// `--strict-reconfig-check`).
     fn check_remove_member(&self, now: SimTime, member: NodeId) -> Result<(), ClientError> {
         if self
             .membership
@@ -190,7 +201,7 @@ impl Server {
         let connected =
             member == self.id || self.connected_peers.iter().any(|(id, _)| *id == member);
         if !connected {
-            // The member is not part of the active quorum.
+            // A disconnected member isn't part of the active quorum, so removing it is safe.
             return Ok(());
         }
         let (all, healthy) = self.count_healthy_voters(now);
@@ -206,7 +217,7 @@ impl Server {
         matched(learner) * 100 >= matched(self.id) * LEARNER_READY_PERCENT
     }
 
-    /// Called when a membership change is applied.
+    /// Applies a committed membership change, and responds to the call that requested it.
     pub(super) fn apply_conf_change(&mut self, change: &ConfChange, out: &mut Effects) {
         let Some(context) = ConfChangeContext::decode(&change.context) else {
             return;
@@ -214,7 +225,7 @@ impl Server {
         let result =
             Arc::make_mut(&mut self.membership).apply_conf_change(change, context.peer_urls);
         if result.is_ok() {
-            // etcd removes a member from its old store and remembers that it was there.
+            // In etcd's v2 store, a removal takes two writes: one deletes the member and one records it as removed.
             let removes = matches!(change.changes[..], [ConfChangeStep::Remove(_)]);
             self.store.advance_v2_index(if removes { 2 } else { 1 });
         }
@@ -235,15 +246,17 @@ impl Server {
     }
 
     fn schedule_removal_exit(&self, out: &mut Effects) {
-        // etcd waits ten times 100 ms, with election timeouts of 1 s.
+        // etcd waits 10 × 100 ms, which equals its election timeout of 1 s.
         let exit_at = out.now.after(self.election_timeout_us());
         out.set_timer(exit_at, MemberTimer::ExitAfterRemoval);
     }
 
-    /// Ends the process of a member that was removed a while ago. This member may be the only one that knows, and the
-    /// others may still need its vote. So it keeps sending heartbeat responses, until another member answers that it
-    /// was removed. etcd's process ends by itself (`WorldOptions::as_etcd`). If nobody else has heard of the removal then,
-    /// the cluster never has a leader again.
+    /// Exits the process of a removed member, or waits until a peer confirms the removal.
+    ///
+    /// This member may be the only one that knows of its removal, and its peers may still need its vote. It therefore
+    /// keeps sending heartbeat responses until a peer replies that it was removed. With `WorldOptions::as_etcd`, the
+    /// process exits unconditionally, as etcd's does. If no peer has learned of the removal by then, the cluster may
+    /// never elect a leader again.
     pub(in crate::member) fn try_exit_after_removal(&mut self, out: &mut Effects) {
         let behaviour = self.options.behaviour();
         let ends_by_itself = self.options.as_etcd && behaviour.removed_member_exits_like_etcd();
@@ -265,9 +278,11 @@ impl Server {
         self.schedule_removal_exit(out);
     }
 
-    /// Called for a message from a removed member: tells it that it was removed, so that it ends. That must wait until
-    /// the removal is on this member's disk, or a crash could leave nobody who knows of it. And only a voter may say
-    /// it: the others never ask a learner for its vote, so they would not hear of the removal from one.
+    /// Responds to a message from a removed member with a removal notice, which makes that member exit.
+    ///
+    /// The notice is delayed until the removal is durable on this member. Otherwise a crash could leave no running
+    /// member that knows of the removal. Only voters send the notice: candidates never request a learner's vote, so
+    /// they wouldn't learn of the removal from a learner.
     pub(in crate::member) fn notify_removed_member(&mut self, from: Address, out: &mut Effects) {
         let removed_leader_stays = self.options.behaviour().removed_leader_keeps_leading();
         let is_voter = self
@@ -284,14 +299,14 @@ impl Server {
         }
     }
 
-    /// Called when a write is durable: tells the removed members that had to wait for it.
+    /// Sends the removal notices that were waiting for a disk write to become durable.
     pub(in crate::member) fn flush_removal_notices(&mut self, out: &mut Effects) {
         for from in std::mem::take(&mut self.pending_removal_notices) {
             out.send(from, Packet::Removed);
         }
     }
 
-    /// Applies an entry of the cluster's own.
+    /// Applies a committed command that changes cluster metadata: a member's name and URLs, or the cluster version.
     pub(super) fn apply_internal_command(
         &mut self,
         operation: OperationId,
@@ -322,8 +337,8 @@ impl Server {
         self.store.advance_v2_index(1);
     }
 
-    /// Shortens the first election timeout of a process that has just started, if the others are there or if there are
-    /// none.
+    /// Shortens the first election timeout of a newly started process, if it is the only member or at least two peers
+    /// are connected. Otherwise checks again later, up to `checks_left` more times.
     pub(in crate::member) fn maybe_advance_election_ticks(
         &mut self,
         checks_left: u8,
@@ -344,8 +359,8 @@ impl Server {
         }
     }
 
-    /// Announces the name of this member through the log, if that is still needed, and on the leader the cluster's
-    /// version.
+    /// Proposes this member's name and client URLs, unless they are already published. On the leader, also proposes the
+    /// cluster version if it isn't set.
     pub(in crate::member) fn maybe_publish_attributes(&mut self, out: &mut Effects) {
         let (now, leader) = (out.now, self.node.leader());
         if leader.is_none() {

@@ -1,7 +1,8 @@
-//! The process of a member: everything that a crash destroys.
+//! The etcd server process of a member: all the in-memory state that a crash discards.
 //!
-//! A call is accepted and checked. Then it is answered at once, or after a question to the leader (a linearizable
-//! read), or when its entry is applied (a write). If a call needs a leader, the member holds it until there is one.
+//! The server validates each client call and then responds in one of three ways: immediately from local state, after a
+//! ReadIndex request to the leader (a linearizable read), or once the call's log entry is applied (a write). A call
+//! that needs a leader is held until a leader is known.
 
 mod cluster_membership;
 mod leases;
@@ -33,62 +34,66 @@ use quorum_sim::{SimTime, SmallMap};
 use std::sync::Arc;
 use watches::Watcher;
 
-/// The process of a running member: everything that a crash destroys.
+/// The etcd server process of a running member. Holds all the in-memory state that a crash discards, including the Raft
+/// node and the key-value store.
 #[derive(Clone, Debug)]
 pub struct Server {
     id: NodeId,
-    /// The ids of the member and its cluster that clients see.
+    /// The member ID and cluster ID that are reported to clients.
     data_dir_owner: DataDirOwner,
     name: Arc<str>,
     client_urls: Vec<String>,
     pub(super) node: Node,
     store: Store,
     membership: Arc<ClusterMembership>,
-    /// The number of the process, counted from 1 over all starts of the member.
+    /// The sequence number of this process: 1 for the member's first start, 2 after a restart, and so on.
     incarnation: u64,
-    /// What the machine's clock showed when the process started, in microseconds.
+    /// The reading of the machine's clock when the process started, in microseconds.
     pub(super) start_clock_us: u64,
-    /// What the machine's clock showed last, in microseconds.
+    /// The highest reading of the machine's clock that the process has seen, in microseconds.
     clock_us: u64,
-    /// The number of ticks that the node has been given.
+    /// The number of ticks delivered to the Raft node since the process started.
     tick_count: u64,
-    /// Items that have arrived while the process is paused or slow, and are not processed yet.
+    /// The events that arrived while the process was paused or slow and haven't been handled yet.
     pub(super) inbox: Inbox,
-    /// Calls that wait for an answer of this member. Boxed, since the removal of one moves those behind it.
+    /// The calls that this member has yet to respond to. Boxed because removing an entry shifts all later entries.
     pending_calls: SmallMap<OperationId, Box<PendingCall>>,
-    /// The pending calls that wait for a leader.
+    /// The pending calls that are held until a leader is known.
     awaiting_leader: Vec<OperationId>,
-    /// Reads that may be answered once this index is applied.
+    /// The linearizable reads that can be served once their read index is applied.
     reads_awaiting_apply: Vec<(Index, OperationId)>,
-    /// The reads that the node was asked for, by their numbers. Each attempt has its own number.
+    /// The outstanding ReadIndex requests, by read ID. Each retry of a read gets a new ID.
     read_index_requests: SmallMap<u64, OperationId>,
     last_read_id: u64,
-    /// The options of the world, with the settings of this process.
+    /// The simulation's options, with this member's command-line flags applied.
     options: Arc<WorldOptions>,
     lessor: Lessor,
-    /// The largest size of the store in bytes since it was last defragmented.
+    /// The peak size of the store since the last defragmentation, in bytes.
     peak_db_size: u64,
-    /// The tick at which the leader next looks for expired leases.
+    /// The tick at which the leader next checks for expired leases.
     pub(super) next_expiry_check_tick: Option<u64>,
     watchers: Vec<Watcher>,
-    /// The last leader that was known, and since when there has been none.
+    /// The leader as of the last check, used to detect leader changes.
     last_known_leader: Option<NodeId>,
+    /// The time since which the member has had no leader, or `None` if it has one.
     leaderless_since: Option<SimTime>,
-    /// Whether clients are served.
+    /// Whether the server accepts client requests.
     pub(super) serving: bool,
-    /// Whether the process has announced its name, and when it last tried.
+    /// Whether the member's name and client URLs have been published through the Raft log.
     attributes_published: bool,
+    /// The time at which the member last proposed to publish its name and client URLs.
     publish_proposed_at: Option<SimTime>,
+    /// The time at which the member last proposed the cluster version.
     version_proposed_at: Option<SimTime>,
-    /// The members that are connected to this one, and since when.
+    /// The peers that are connected to this member, each with the time at which it connected.
     pub(super) connected_peers: Vec<(NodeId, SimTime)>,
-    /// Removed members that are told so once the removal is on the disk.
+    /// The removed members to notify of their removal once it is durable on this member's disk.
     pending_removal_notices: Vec<Address>,
-    /// Whether the process was asked to end.
+    /// Whether a graceful shutdown has been requested.
     stopping: bool,
 }
 
-/// A call that waits for an answer of this member.
+/// A call that the member has accepted but not yet responded to.
 #[derive(Clone, Debug)]
 struct PendingCall {
     from: Address,
@@ -97,24 +102,24 @@ struct PendingCall {
     stage: CallStage,
 }
 
-/// Where a call stands at the member that took it.
+/// The progress of a pending call on the member that accepted it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum CallStage {
-    /// The call waits for a leader.
+    /// The call is held until a leader is known.
     AwaitingLeader,
-    /// A write was proposed, or a read index was asked for.
+    /// The call was submitted to Raft, as a proposal (a write) or a ReadIndex request (a read).
     Proposed,
-    /// The call was forwarded to the leader as it is.
+    /// The call was forwarded unchanged to the leader. The leader also uses this stage for lease calls that it defers.
     Forwarded,
-    /// A read may be answered once an index is applied. Also the stage of a login, which begins as a read, once it is
-    /// proposed.
+    /// The read index is known, and the read can be served once that index is applied. A login, which begins with a
+    /// ReadIndex request, stays in this stage after it is proposed.
     ReadIndexConfirmed,
-    /// The leadership is being transferred to this member.
+    /// The call is waiting for a leadership transfer to the given member.
     TransferringLeadership(NodeId),
 }
 
 impl Server {
-    /// The process of a member that starts with this node, store and roster.
+    /// Creates the process of `member` from its recovered Raft node, key-value store and membership.
     pub(super) fn new(
         node: Node,
         (store, membership): (Store, Arc<ClusterMembership>),
@@ -127,8 +132,8 @@ impl Server {
             Some(launch) => launch.client_urls.clone(),
             None => vec![member.client_url.as_ref().to_owned()],
         };
-        // The members of a restored cluster have to announce themselves, and so has one that was started with another
-        // name.
+        // A member must publish its attributes if its cluster was restored from a backup, or if it was started with a
+        // different name.
         let is_known =
             |info: &MemberInfo| *info.name == *member.name && info.client_urls == client_urls;
         let published = !options.behaviour().new_names_are_announced()
@@ -154,7 +159,7 @@ impl Server {
             awaiting_leader: Vec::new(),
             reads_awaiting_apply: Vec::new(),
             read_index_requests: SmallMap::default(),
-            // A node must not see the number of a read twice, not even after a restart.
+            // Read IDs must never repeat, even across restarts.
             last_read_id: member.starts << 32,
             lessor: Lessor::default(),
             peak_db_size: member.db_size,
@@ -173,39 +178,41 @@ impl Server {
         }
     }
 
-    /// The Raft node of the process.
+    /// Returns the server's Raft node.
     pub fn node(&self) -> &Node {
         &self.node
     }
 
-    /// The key-value store, as far as this member has applied the log.
+    /// Returns the key-value store as of this member's applied index.
     pub fn store(&self) -> &Store {
         &self.store
     }
 
-    /// The members of the cluster, as far as this member has applied the log.
+    /// Returns the cluster membership as of this member's applied index.
     pub fn membership(&self) -> &ClusterMembership {
         &self.membership
     }
 
-    /// Returns whether it serves clients. As in etcd, that can begin later than the process.
+    /// Returns whether the server accepts client requests. As in etcd, a newly started server may first have to publish
+    /// its name and client URLs through the Raft log.
     pub fn is_serving(&self) -> bool {
         self.serving
     }
 
-    /// Shares memory with another store, if both are equal.
+    /// Saves memory by sharing the data of `other`, if that store is equal to this server's store.
     pub(in crate::member) fn share_store_memory(&mut self, other: Option<&Store>) {
         if let Some(other) = other.filter(|other| **other == self.store) {
             self.store = other.clone();
         }
     }
 
-    /// The number of messages and other events that have arrived and are not processed yet.
+    /// Returns the number of messages and other events that are queued because the process is paused or slow.
     pub fn inbox_len(&self) -> usize {
         self.inbox.items.len()
     }
 
-    /// Returns whether the process has a write that it has neither put into its log nor passed on.
+    /// Returns whether the server has received the given write but has neither appended it to its log nor forwarded it
+    /// to the leader.
     pub(crate) fn has_unsent_write(&self, write: OperationId) -> bool {
         let mut unsent = self.node.unsent().iter();
         self.call_stage(write) == Some(CallStage::AwaitingLeader)
@@ -216,17 +223,17 @@ impl Server {
             || unsent.any(|envelope| write.is_proposed_in(envelope))
     }
 
-    /// The ticks that the node has been given so far.
+    /// Returns the number of ticks delivered to the Raft node since the process started.
     pub fn tick_count(&self) -> u64 {
         self.tick_count
     }
 
-    /// The time of day, in microseconds since 1970.
+    /// Returns the member's wall-clock time, in microseconds since the Unix epoch.
     fn unix_us(&self) -> u64 {
         (quorum_base::calendar::SIMULATION_START as u64).saturating_add(self.clock_us)
     }
 
-    /// Gives the node the ticks that have passed until the machine's clock shows `reading`.
+    /// Ticks the Raft node up to the clock reading `clock_us`, and revokes expired leases.
     pub(super) fn advance_clock(&mut self, clock_us: u64) {
         self.clock_us = self.clock_us.max(clock_us);
         let ticks = clock_us.saturating_sub(self.start_clock_us) / TICK_US - self.tick_count;
@@ -241,7 +248,7 @@ impl Server {
         self.options.raft.election_timeout * TICK_US
     }
 
-    // Answers.
+    // Responses.
 
     fn build_response(&self, body: CallResponseBody, revision: u64) -> CallResponse {
         let header = Header {
@@ -253,15 +260,15 @@ impl Server {
         CallResponse { header, body }
     }
 
-    /// The term that clients are told: that of the last applied entry. They are not told of terms in which nobody was
-    /// elected.
+    /// Returns the Raft term to report to clients: the term of the last applied entry, which hides terms in which no
+    /// leader was elected. Runs recorded with older editions report the current term.
     fn reported_term(&self) -> u64 {
         let applied = self.node.term_at(self.node.applied_index());
         let applied = applied.filter(|_| self.options.behaviour().responses_report_applied_term());
         applied.unwrap_or(self.node.term()).0
     }
 
-    /// Answers a call, if it still waits for an answer of this member.
+    /// Sends the response to a pending call. Does nothing if the call isn't pending on this member.
     pub(super) fn respond(
         &mut self,
         operation: OperationId,
@@ -291,7 +298,7 @@ impl Server {
         Some(self.pending_calls.get(&operation)?.stage)
     }
 
-    /// The calls that wait like this, oldest first.
+    /// Returns the IDs of the pending calls that match `predicate`, oldest first.
     fn find_pending_calls(&self, predicate: impl Fn(&PendingCall) -> bool) -> Vec<OperationId> {
         let waiting = self
             .pending_calls
@@ -306,7 +313,7 @@ impl Server {
         }
     }
 
-    /// Holds a call until there is a leader.
+    /// Holds a call until a leader is known.
     fn hold_until_leader(&mut self, operation: OperationId, out: &mut Effects) {
         self.set_call_stage(operation, CallStage::AwaitingLeader);
         self.awaiting_leader.push(operation);
@@ -314,7 +321,7 @@ impl Server {
         out.emit(|| TraceEventKind::Held { member, operation });
     }
 
-    /// Checks whether there is another leader, or none, and does what that means for the calls that are under way.
+    /// Checks whether the leader has changed or been lost, and updates leases, watches and pending calls accordingly.
     pub(super) fn check_leader_change(&mut self, out: &mut Effects) {
         self.update_lessor_role();
         let leader = self.node.leader();

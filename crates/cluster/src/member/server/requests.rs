@@ -1,4 +1,5 @@
-//! Calls: how they are accepted, checked, handed to Raft and answered.
+//! The request path of a server: validating client calls, submitting them to Raft, applying committed entries and
+//! responding.
 
 use super::{CallStage, Command, CommandKind, PendingCall, Server};
 use crate::address::Address;
@@ -13,15 +14,15 @@ use quorum_kv::{
 use quorum_raft::{DropReason, Entry, Payload, Ready};
 use std::sync::Arc;
 
-/// The most committed entries that a member may still have to apply when it accepts a write (etcd's
+/// The maximum number of committed but unapplied entries. A member that is further behind rejects writes (etcd's
 /// `maxGapBetweenApplyAndCommitIndex`).
 const MAX_COMMIT_APPLY_GAP: u64 = 5_000;
 
-/// The microseconds until a call for the leader is forwarded again (etcd: 50 ms).
+/// The delay before a call is forwarded to the leader again, in microseconds (50 ms, as in etcd).
 pub(super) const FORWARD_RETRY_US: u64 = 50_000;
 
 impl Server {
-    /// Accepts a call, or refuses it.
+    /// Handles an incoming call: rejects it, serves it from local state, or dispatches it to Raft.
     pub(in crate::member) fn handle_call(
         &mut self,
         from: Address,
@@ -31,7 +32,7 @@ impl Server {
     ) {
         if !self.serving {
             if self.options.behaviour().port_closed_until_serving() {
-                // The port of the process is not open yet.
+                // The process hasn't opened its client port yet.
                 let result = Err(ClientError::ConnectionRefused);
                 out.send(from, Packet::response(operation, result));
             }
@@ -62,8 +63,8 @@ impl Server {
         self.dispatch_call(operation, out);
     }
 
-    /// Checks what the caller may do. Maintenance needs the administrator (etcd's
-    /// `authMaintenanceServer`); the keys of a lease are shown to users who may read them.
+    /// Checks that the caller is authorized to make the call. Maintenance calls require admin rights (etcd's
+    /// `authMaintenanceServer`), and listing a lease's keys requires permission to read them.
     fn check_permission(&self, call: &Call, caller: &Caller) -> Result<(), ClientError> {
         match call {
             Call::HashKv(_) | Call::Defragment | Call::Snapshot => {
@@ -78,8 +79,8 @@ impl Server {
         }
     }
 
-    /// Checks that this member can answer the call. A learner answers only serializable reads and
-    /// questions about itself, and can be copied.
+    /// Rejects the call if this member is a learner and learners don't support the call. A learner only serves local
+    /// reads, status requests and snapshot downloads.
     fn check_learner_support(&self, call: &Call) -> Result<(), ClientError> {
         let local_member = self.membership.get(self.id);
         if !local_member.is_some_and(|info| info.is_learner) {
@@ -93,7 +94,8 @@ impl Server {
         require(possible, ClientError::NotSupportedForLearner)
     }
 
-    /// Answers a call that needs no other member; `None` if it needs one.
+    /// Returns the result of a call that can be served or rejected from local state, or `None` if the call needs other
+    /// members.
     fn try_serve_locally(
         &mut self,
         operation: OperationId,
@@ -137,7 +139,8 @@ impl Server {
         })
     }
 
-    /// Returns why a write is refused before it is proposed, if it is.
+    /// Returns an error if a write must be rejected before it is proposed, because too many committed entries are
+    /// unapplied or the storage quota is exceeded. Exceeding the quota also raises the NOSPACE alarm.
     fn maybe_reject_write(&mut self, operation: OperationId) -> Option<ClientError> {
         let Call::Store(request) = &*self.pending_calls.get(&operation)?.call else {
             return None;
@@ -163,14 +166,14 @@ impl Server {
         }
     }
 
-    /// Hands a call to Raft, or holds it until there is a leader.
+    /// Submits a pending call to Raft or forwards it to the leader. If no leader is known, the call is held.
     fn dispatch_call(&mut self, operation: OperationId, out: &mut Effects) {
         let Some(pending) = self.pending_calls.get(&operation) else {
             return;
         };
         let call = pending.call.clone();
         match &*call {
-            // A member that is behind may not know the present users and passwords.
+            // A lagging member may have stale users and passwords, so a login starts with a ReadIndex request.
             Call::Store(Request::Auth(AuthRequest::Authenticate(_))) => {
                 self.request_read_index(operation, out);
             }
@@ -186,7 +189,7 @@ impl Server {
         }
     }
 
-    /// Proposes a write. This must happen only once, since the first copy may still commit.
+    /// Proposes a write to Raft. A write must never be proposed twice, because the first proposal may still commit.
     fn propose(&mut self, operation: OperationId, request: &Request, out: &mut Effects) {
         let Some(pending) = self.pending_calls.get(&operation) else {
             return;
@@ -202,7 +205,8 @@ impl Server {
         self.handle_proposal_result(operation, result, out);
     }
 
-    /// Fills in what only the member that accepts a request knows.
+    /// Fills in the fields that the accepting member chooses before proposing a request: a new lease's ID and minimum
+    /// TTL, and a v2 request's timestamps.
     fn prepare_request(&mut self, mut request: Request) -> Request {
         match &mut request {
             Request::LeaseGrant(grant) => {
@@ -222,8 +226,8 @@ impl Server {
         request
     }
 
-    /// Goes on with a login when this member knows the present passwords: proposes it, unless the
-    /// password is wrong.
+    /// Continues a login once the member has caught up to the read index: checks the password and, if it is correct,
+    /// proposes the login.
     fn authenticate(&mut self, operation: OperationId, login: &Credentials, out: &mut Effects) {
         if let Err(error) = self.store.auth().check_password(login) {
             return self.respond(operation, Err(error.into()), out);
@@ -231,7 +235,7 @@ impl Server {
         let login = Request::Auth(AuthRequest::Authenticate(login.clone()));
         self.propose(operation, &login, out);
         if self.call_stage(operation) == Some(CallStage::Proposed) {
-            // This stage keeps it from being asked for again.
+            // This stage stops `retry_read` from dispatching the login again.
             self.set_call_stage(operation, CallStage::ReadIndexConfirmed);
         }
     }
@@ -244,8 +248,8 @@ impl Server {
     ) {
         match result {
             Ok(()) => self.set_call_stage(operation, CallStage::Proposed),
-            // A leader of etcd drops the call with an error while it hands over. But the call can
-            // as well wait for the next leader.
+            // During a leadership transfer, etcd's leader fails the call. Here the call waits for the next leader
+            // instead.
             Err(DropReason::NoLeader | DropReason::Transferring | DropReason::NotAVoter) => {
                 self.hold_until_leader(operation, out);
             }
@@ -258,7 +262,8 @@ impl Server {
         }
     }
 
-    /// Asks the leader from which index on a read may be answered.
+    /// Sends a ReadIndex request, which asks the leader for the log index that must be applied before a linearizable
+    /// read can be served.
     fn request_read_index(&mut self, operation: OperationId, out: &mut Effects) {
         self.last_read_id += 1;
         self.read_index_requests
@@ -275,7 +280,7 @@ impl Server {
         out.set_timer(retry, MemberTimer::RetryReadIndex(operation));
     }
 
-    /// Hands the calls that were held to the leader that is known now.
+    /// Dispatches the calls that were held while no leader was available.
     pub(super) fn dispatch_held_calls(&mut self, out: &mut Effects) {
         if self.awaiting_leader.is_empty() {
             return;
@@ -287,8 +292,8 @@ impl Server {
         }
     }
 
-    /// Asks again for a read index, which may have been lost with a message or a leader. etcd does
-    /// so from time to time, too. A write is never proposed twice.
+    /// Retries a ReadIndex request or a forwarded call, which may have been lost with a message or in a leader change.
+    /// etcd also retries periodically. Writes are never retried.
     pub(in crate::member) fn retry_read(&mut self, operation: OperationId, out: &mut Effects) {
         if matches!(
             self.call_stage(operation),
@@ -298,11 +303,12 @@ impl Server {
         }
     }
 
-    /// Called when there is another leader: calls that were forwarded to the last one are forwarded
-    /// again. etcd fails the reads that are under way, and its client asks again at once. Where
-    /// `as_etcd` is off, such a read is asked for again when its time has come.
+    /// Updates pending calls after a leader change.
+    ///
+    /// Calls that were forwarded to the old leader are forwarded again. With `WorldOptions::as_etcd`, pending reads
+    /// fail as they do in etcd, and the client retries immediately. Otherwise they wait for their retry timer.
     pub(super) fn handle_leader_change(&mut self, out: &mut Effects) {
-        // The new leader has to hear from the others first.
+        // Wait briefly, because the new leader must first hear from its followers.
         let retry_at = out.now.after(FORWARD_RETRY_US);
         for operation in self.find_pending_calls(|pending| pending.stage == CallStage::Forwarded) {
             out.set_timer(retry_at, MemberTimer::RetryReadIndex(operation));
@@ -326,14 +332,14 @@ impl Server {
         }
     }
 
-    /// Drops a call that the client has given up, if it still waits for a leader.
+    /// Drops a call that the client has abandoned, if the call is still waiting for a leader.
     pub(in crate::member) fn cancel_call(&mut self, operation: OperationId) {
         if self.call_stage(operation) == Some(CallStage::AwaitingLeader) {
             self.pending_calls.remove(&operation);
         }
     }
 
-    /// Ends a call that has reached its time limit.
+    /// Fails a pending call whose server-side request timeout has expired.
     pub(in crate::member) fn handle_call_timeout(
         &mut self,
         operation: OperationId,
@@ -345,7 +351,7 @@ impl Server {
         let result = match (&*pending.call, &pending.stage) {
             (Call::V2Health, _) => Ok(CallResponseBody::Health(false)),
             (_, CallStage::TransferringLeadership(_)) => Err(ClientError::TimeoutLeaderTransfer),
-            // etcd's server has not even proposed the write, and reports its own time limit.
+            // The write was never proposed, so etcd's server reports that its own deadline was exceeded.
             (call, CallStage::AwaitingLeader) if call.is_write() && self.options.as_etcd => {
                 Err(ClientError::DeadlineExceeded)
             }
@@ -360,15 +366,17 @@ impl Server {
         self.respond(operation, result, out);
     }
 
-    /// Applies what is committed, and answers the calls that this completes. Nothing of that stays
-    /// in `ready`. The numbers are those of the duties at [`Ready`].
+    /// Applies the snapshot and the committed entries in `ready`, and responds to the writes and reads that they
+    /// complete. Removes the snapshot, entries and reads from `ready`.
+    ///
+    /// The step numbers in the body refer to the list in the documentation of [`Ready`].
     pub(in crate::member) fn apply_ready(&mut self, ready: &mut Ready, out: &mut Effects) {
-        // 4: the snapshot comes before the entries.
+        // Step 4: apply the snapshot before any entries.
         if let Some(snapshot) = ready.snapshot.take() {
             self.apply_snapshot(&snapshot);
             self.notify_watchers(out);
         }
-        // 3: the entries.
+        // Step 3: apply the committed entries.
         for entry in &ready.committed {
             self.apply_entry(entry, out);
         }
@@ -377,7 +385,7 @@ impl Server {
             self.maybe_trigger_snapshot();
         }
         ready.committed.clear();
-        // 5: the reads.
+        // Step 5: serve the reads whose read index has been applied.
         for read in ready.reads.drain(..) {
             let operation = self.read_index_requests.remove(&read.read.id);
             if let Some(operation) = operation
@@ -390,8 +398,9 @@ impl Server {
         self.serve_confirmed_reads(out);
     }
 
-    /// Applies an entry. (Not inlined into the loop around it: most messages bring nothing to
-    /// apply.)
+    /// Applies a committed entry to the state machine.
+    ///
+    /// Kept out of line because most messages commit nothing.
     #[inline(never)]
     fn apply_entry(&mut self, entry: &Entry, out: &mut Effects) {
         let command = match &entry.payload {
@@ -447,7 +456,7 @@ impl Server {
             }
         }
         let body = match (request, result) {
-            // The password may have been changed since it was checked.
+            // The password may have changed since it was checked before the proposal.
             (Request::Auth(AuthRequest::Authenticate(login)), Ok(_)) => {
                 let checked = self.store.auth().check_password(login);
                 checked

@@ -1,5 +1,4 @@
-//! The state that the log determines, which is the store and the roster, and its copy in a
-//! snapshot.
+//! The replicated state machine, which consists of the key-value store and the cluster membership, and its snapshots.
 
 use super::Server;
 use super::cluster_membership::ClusterMembership;
@@ -11,7 +10,7 @@ use quorum_raft::rules::Rules;
 use quorum_raft::{Envelope, Message, Snapshot, SnapshotData, SnapshotSource};
 use std::sync::Arc;
 
-/// A copy of a member's store and roster, as it is put into a snapshot.
+/// The data in a Raft snapshot: a copy of a member's key-value store and cluster membership.
 #[derive(Clone)]
 pub struct StateSnapshot {
     store: Store,
@@ -19,28 +18,28 @@ pub struct StateSnapshot {
 }
 
 impl StateSnapshot {
-    /// Puts a store and a roster together.
+    /// Creates a snapshot from a key-value store and a cluster membership.
     pub fn new(store: Store, membership: Arc<ClusterMembership>) -> StateSnapshot {
         StateSnapshot { store, membership }
     }
 
-    /// The copy in an image; `None` if no member made it.
+    /// Decodes the data of a Raft snapshot. Returns `None` if the data is empty or isn't a valid `StateSnapshot`.
     pub fn from_snapshot_data(data: &SnapshotData) -> Option<StateSnapshot> {
         if let Some(state) = data.downcast_ref::<StateSnapshot>() {
             return Some(state.clone());
         }
-        // Records of a disk that was damaged are kept as bytes.
+        // After a disk is corrupted its records are kept in serialized form, so the data must be decoded.
         let serialized: SerializedState = decode(&data.bytes()).ok()?;
         let store = Store::restore(&serialized.store).ok()?;
         Some(StateSnapshot::new(store, serialized.membership.into()))
     }
 
-    /// The key-value store.
+    /// Returns the snapshot's key-value store.
     pub fn store(&self) -> &Store {
         &self.store
     }
 
-    /// The same copy, without any key in the store.
+    /// Returns a copy of the snapshot with all keys removed from the store.
     pub fn without_keys(&self) -> StateSnapshot {
         StateSnapshot::new(self.store.without_keys(), self.membership.clone())
     }
@@ -56,7 +55,7 @@ impl SnapshotSource for StateSnapshot {
     }
 }
 
-/// The same in its serialized form.
+/// The serialized form of a [`StateSnapshot`].
 #[derive(Clone, Debug, Default)]
 struct SerializedState {
     store: Bytes,
@@ -65,11 +64,12 @@ struct SerializedState {
 
 impl_struct_codec! { SerializedState { store, membership } }
 
-/// The store and the roster of a snapshot, or those of a new cluster if the snapshot is empty.
+/// Restores the key-value store and the membership from a snapshot. An empty snapshot yields the state of a new
+/// cluster.
 ///
 /// # Panics
-/// For bytes that no member wrote. Members get only each other's snapshots, and their disks have
-/// checksums.
+/// Panics if the snapshot data is invalid. This can't happen in a simulation, because all snapshots are written by
+/// members and the WAL has checksums.
 pub(in crate::member) fn restore_state(
     snapshot: &Snapshot,
     options: &WorldOptions,
@@ -79,8 +79,8 @@ pub(in crate::member) fn restore_state(
     }
     let mut store = Store::default();
     let members = options.members as u64;
-    // etcd's own records: one for each member; and its name and the version, unless they are
-    // announced later.
+    // etcd's v2 store starts with one record per member. Each member's name and the cluster version add one more,
+    // unless they are published through the log later.
     let records = if options.as_etcd {
         members
     } else {
@@ -96,7 +96,7 @@ pub(in crate::member) fn restore_state(
     (store, Arc::new(membership))
 }
 
-/// The store and the roster of a snapshot; `None` if it is empty.
+/// Decodes the key-value store and the membership in a snapshot. Returns `None` if the snapshot is empty.
 fn decode_snapshot(snapshot: &Snapshot) -> Option<(Store, Arc<ClusterMembership>)> {
     let state = StateSnapshot::from_snapshot_data(&snapshot.data);
     let is_valid = state.is_some() || snapshot.data.bytes().is_empty();
@@ -105,14 +105,14 @@ fn decode_snapshot(snapshot: &Snapshot) -> Option<(Store, Arc<ClusterMembership>
 }
 
 impl Server {
-    /// The message with which etcd ends when a leader has committed more than this log holds: the
-    /// log was lost, or an old one was put back. `None` if all is well.
+    /// Returns etcd's panic message if `envelope` is a heartbeat whose commit index is beyond the end of this member's
+    /// log. That means the log was lost or replaced by an older copy.
     pub(crate) fn detect_lost_log(&self, envelope: &Envelope) -> Option<String> {
         let Message::Heartbeat { commit, .. } = envelope.message else {
             return None;
         };
         let (node, last) = (&self.node, self.node.last_index());
-        // A leader without all of the rules may say anything.
+        // With a Raft rule disabled, even a member with an intact log can receive such a commit index.
         let is_trusted = envelope.term >= Some(node.term()) && node.options().rules == Rules::all();
         (self.options.behaviour().lost_log_ends_process() && is_trusted && commit > last).then(|| {
             format!(
@@ -121,21 +121,21 @@ impl Server {
         })
     }
 
-    /// Replaces the state by a snapshot from the leader.
+    /// Replaces the key-value store and the membership with the contents of a snapshot from the leader.
     pub(super) fn apply_snapshot(&mut self, snapshot: &Snapshot) {
         let state = decode_snapshot(snapshot).expect("a leader's own snapshot holds something");
         (self.store, self.membership) = state;
     }
 
-    /// Takes a snapshot of this member's state, if enough entries were applied since the last one
-    /// (`--snapshot-count`).
+    /// Takes a snapshot and compacts the log, if enough entries have been applied since the last snapshot (etcd's
+    /// `--snapshot-count`).
     pub(super) fn maybe_trigger_snapshot(&mut self) {
         let applied = self.node.applied_index();
         let is_sending = self.options.behaviour().snapshot_send_defers_compaction()
             && self.node.sends_snapshot();
         if self.node.snapshot_due() && applied <= self.node.persisted_index() && !is_sending {
             let state = StateSnapshot::new(self.store.clone(), self.membership.clone());
-            // If the log cannot be compacted now, it can be after the next entry.
+            // If compaction fails, it is retried after the next entry is applied.
             let _ = self.node.compact(applied, SnapshotData::new(state));
         }
     }

@@ -1,4 +1,4 @@
-//! Watches: streams of the changes of keys.
+//! The server side of watches, which stream key changes to clients.
 
 use super::Server;
 use crate::address::Address;
@@ -9,16 +9,16 @@ use crate::trace::{Packet, StreamRequest};
 use quorum_kv::{Caller, KeyRange, KvError, V2Response, WatchFilter};
 use quorum_sim::SimTime;
 
-/// The error for a range that ends before it begins.
+/// The error that etcd returns for a watch whose key range is empty.
 const EMPTY_RANGE_MESSAGE: &str = "mvcc: watcher range is empty";
 
-/// A watch that is under way.
+/// The server-side state of an active watch.
 #[derive(Clone, Debug)]
 pub(super) struct Watcher {
     operation: OperationId,
     client_address: Address,
     target: WatchTarget,
-    /// The number of messages that were sent.
+    /// The number of messages sent on the stream, which is also the sequence number of the latest message.
     messages_sent: u64,
 }
 
@@ -27,11 +27,11 @@ enum WatchTarget {
     Keys {
         filter: WatchFilter,
         require_leader: bool,
-        /// The first revision that was not sent yet.
+        /// The first revision that hasn't been sent to the client yet.
         next_revision: i64,
     },
-    /// Waits for one change of the version 2 store after the index `seen`. `index` was that of the
-    /// store when the wait began.
+    /// A v2 watch, which waits for a single change after the v2 store index `after_index`. `start_etcd_index` is the
+    /// store's index when the watch began.
     V2 {
         request: V2Wait,
         after_index: u64,
@@ -40,7 +40,8 @@ enum WatchTarget {
 }
 
 impl Server {
-    /// Begins a watch.
+    /// Starts a v3 watch and sends any past events that it requests. Rejects the watch if its range is empty, the
+    /// caller lacks permission, or a required leader is missing.
     pub(super) fn start_watch(
         &mut self,
         to: Address,
@@ -82,7 +83,7 @@ impl Server {
         }
     }
 
-    /// Tells a client that its watch is set up.
+    /// Creates a watcher and sends the client the "created" response.
     fn create_watcher(
         &self,
         operation: OperationId,
@@ -125,8 +126,8 @@ impl Server {
         self.build_response(CallResponseBody::Watch(watch_response.into()), 0)
     }
 
-    /// Sends a watcher the events that it has not got yet. Returns `false` if they are compacted,
-    /// because a snapshot has overtaken the watcher.
+    /// Sends a watcher the events that it hasn't received yet. If those revisions have been compacted, for example
+    /// after the member installed a snapshot, cancels the watch and returns `false`.
     fn sync_watcher(&self, watcher: &mut Watcher, out: &mut Effects) -> bool {
         let WatchTarget::Keys {
             filter,
@@ -166,12 +167,12 @@ impl Server {
         true
     }
 
-    /// Called when entries were applied: sends the watchers what is new, revision by revision.
+    /// Sends newly applied events to all v3 watchers, in revision order.
     pub(super) fn notify_watchers(&mut self, out: &mut Effects) {
         self.retain_watchers(Server::sync_watcher, out);
     }
 
-    /// Called when the store of version 2 has changed.
+    /// Completes the v2 watches whose awaited change has happened.
     pub(super) fn notify_v2_watchers(&mut self, out: &mut Effects) {
         self.retain_watchers(
             |server, watcher, out| !server.notify_v2_watcher(watcher, out),
@@ -179,7 +180,7 @@ impl Server {
         );
     }
 
-    /// Keeps the watchers for which `tell` returns `true`.
+    /// Calls `keep` on each watcher, and removes the watchers for which it returns `false`.
     fn retain_watchers(
         &mut self,
         keep: fn(&Server, &mut Watcher, &mut Effects) -> bool,
@@ -190,7 +191,7 @@ impl Server {
         self.watchers = watchers;
     }
 
-    /// Handles a message of a client about its stream.
+    /// Handles a client's cancel, ping or progress request on an open stream.
     pub(in crate::member) fn handle_stream_request(
         &mut self,
         from: Address,
@@ -214,14 +215,15 @@ impl Server {
                 self.watchers[index].send(response, out);
             }
             (StreamRequest::Ping | StreamRequest::Progress, None) => {
-                // An earlier process began the stream.
+                // The stream was opened before the member restarted.
                 let result = Err(ClientError::ConnectionLost);
                 out.send(from, Packet::response(operation, result));
             }
         }
     }
 
-    /// Notes when the member loses its leader, and when it has one again.
+    /// Records when the member loses or regains a leader. On a loss, sets a timer to cancel the watches that require a
+    /// leader.
     pub(super) fn update_leaderless_since(&mut self, out: &mut Effects) {
         let leaderless = self.node.leader().is_none();
         if leaderless == self.leaderless_since.is_some() {
@@ -229,14 +231,13 @@ impl Server {
         }
         self.leaderless_since = leaderless.then_some(out.now);
         if leaderless && self.watchers.iter().any(Watcher::needs_leader) {
-            // etcd checks once per election timeout whether there is a leader, and gives up at the
-            // third check without one.
+            // etcd checks for a leader once per election timeout, and cancels the watches after three failed checks.
             let deadline = out.now.after(3 * self.election_timeout_us());
             out.set_timer(deadline, MemberTimer::NoLeaderTimeout(out.now));
         }
     }
 
-    /// Ends the streams that need a leader, if there has been none since `since`.
+    /// Cancels the watches that require a leader, if the member has had no leader since the time `since`.
     pub(in crate::member) fn cancel_leaderless_watches(
         &mut self,
         since: SimTime,
@@ -258,10 +259,10 @@ impl Server {
     }
 }
 
-// Version 2.
+// Watches of the v2 API.
 
 impl Server {
-    /// Begins to wait for the next change of a key.
+    /// Starts a v2 watch, which waits for the next change to a key.
     pub(super) fn start_v2_watch(
         &mut self,
         to: Address,
@@ -275,7 +276,7 @@ impl Server {
             after_index: index.max(since.saturating_sub(1)),
             start_etcd_index: index,
         };
-        // The header of the answer is sent at once, to say that the watch is set up.
+        // The response header is sent immediately, to confirm that the watch is established.
         let watcher = self.create_watcher(operation, to, target, out);
         let found = self.store.v2().watch(&wait.key, wait.recursive, since);
         match found.transpose() {
@@ -284,7 +285,8 @@ impl Server {
         }
     }
 
-    /// Sends the change that a client waits for. Returns whether it has happened.
+    /// Sends a v2 watcher the change that it is waiting for, if the change has happened. Returns whether the watch is
+    /// complete.
     fn notify_v2_watcher(&self, watcher: &Watcher, out: &mut Effects) -> bool {
         let WatchTarget::V2 {
             request: wait,
@@ -321,13 +323,13 @@ impl Watcher {
         matches!(self.target, WatchTarget::Keys { require_leader, .. } if require_leader)
     }
 
-    /// Sends the next message of the stream.
+    /// Sends `response` on the watch stream with the next sequence number.
     fn send(&mut self, response: CallResponse, out: &mut Effects) {
         self.messages_sent += 1;
         out.send(self.client_address, self.stream_packet(response));
     }
 
-    /// A message with the number of the last one.
+    /// Wraps `response` in a stream packet with the current sequence number, without incrementing the number.
     fn stream_packet(&self, response: CallResponse) -> Packet {
         Packet::Streamed {
             operation: self.operation,
