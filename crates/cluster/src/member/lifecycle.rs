@@ -81,13 +81,10 @@ impl Member {
             return Err(REMOVED_MESSAGE.to_owned());
         }
         self.persistent_state = self.read_disk().map_err(|corruption| {
-            match options.behaviour().corrupt_wal_uses_etcd_error() {
-                false => {
-                    format!(
-                        "failed to read WAL, cannot be repaired: walpb: crc mismatch: {corruption}"
-                    )
-                }
-                true => "discovery failed: walpb: crc mismatch".to_owned(),
+            if options.behaviour().corrupt_wal_uses_etcd_error() {
+                "discovery failed: walpb: crc mismatch".to_owned()
+            } else {
+                format!("failed to read WAL, cannot be repaired: walpb: crc mismatch: {corruption}")
             }
         })?;
         let state = self.persistent_state.clone();
@@ -110,9 +107,10 @@ impl Member {
             self.last_applied_index = server.node.applied_index();
         }
         let waiting = stopped_server.map(|server| server.inbox);
-        let lost_writes = match torn {
-            true => self.disk.crash_with_torn_write(out.now),
-            false => self.disk.crash(out.now),
+        let lost_writes = if torn {
+            self.disk.crash_with_torn_write(out.now)
+        } else {
+            self.disk.crash(out.now)
         };
         out.defer(Effect::Emit(TraceEventKind::Crashed {
             member,

@@ -261,7 +261,7 @@ impl Member {
                 operation,
                 call,
                 caller,
-            } => server.handle_call(from, *operation, (call, caller), out),
+            } => server.handle_call(from, *operation, call, caller, out),
             Packet::Response { operation, result } => {
                 // The leader has responded to a call that this member forwarded.
                 let body = result.as_ref().map(|response| response.body.clone());

@@ -11,7 +11,7 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug)]
 pub(crate) struct ControllerManager {
     /// The numbers of workers and pods that the demo starts with. `None` once the Deployment has been written.
-    initial_deployment: Option<(u8, u8)>,
+    initial_deployment: Option<InitialDeployment>,
     /// The highest number used in a pod name so far. The number stands in for the random suffix of a real pod name, so
     /// it is kept even when the leader lease is lost.
     last_pod_number: u64,
@@ -33,15 +33,31 @@ struct LeaderState {
     started_at: SimTime,
     lease_renewed_at: SimTime,
     /// The latest heartbeat (renewal of the node Lease) seen from each worker.
-    node_heartbeats: BTreeMap<u8, (Revision, SimTime)>,
+    node_heartbeats: BTreeMap<u8, NodeHeartbeat>,
     /// The time since which each `NotReady` worker has been seen in that state.
     not_ready_since: BTreeMap<u8, SimTime>,
+}
+
+/// The numbers of workers and pods that the Kubernetes demo starts with.
+#[derive(Clone, Copy, Debug)]
+struct InitialDeployment {
+    workers: u8,
+    pods: u8,
+}
+
+/// A renewal of a worker's node Lease, as observed by the controller manager.
+#[derive(Clone, Copy, Debug)]
+struct NodeHeartbeat {
+    /// The etcd revision at which the worker renewed its node Lease.
+    lease_revision: Revision,
+    /// The time at which the controller manager first saw the renewal.
+    observed_at: SimTime,
 }
 
 impl ControllerManager {
     pub fn new(workers: u8, pods: u8) -> ControllerManager {
         ControllerManager {
-            initial_deployment: Some((workers, pods)),
+            initial_deployment: Some(InitialDeployment { workers, pods }),
             last_pod_number: 0,
             leader_state: None,
             lease_rejected: false,
@@ -101,7 +117,7 @@ impl ControllerManager {
         self.initial_deployment = self.initial_deployment.filter(|_| objects.wanted.is_none());
         let readiness_change = leader.update_node_readiness(objects, now, timings);
         let change = readiness_change.or_else(|| match self.initial_deployment {
-            Some((workers, pods)) => {
+            Some(InitialDeployment { workers, pods }) => {
                 // Wait for the workers to register. Otherwise all pods would be scheduled on the first worker.
                 let workers_registered = objects.nodes.len() >= workers.into()
                     || now.since(leader.started_at) >= timings.silent_us;
@@ -131,12 +147,13 @@ impl ControllerManager {
         };
         let wait = |worker: u8| {
             objects.pods_of(worker).next()?;
-            match objects.nodes.get(&worker)?.is_ready() {
-                true => Some(timings.silent_us),
-                false => leader
+            if objects.nodes.get(&worker)?.is_ready() {
+                Some(timings.silent_us)
+            } else {
+                leader
                     .not_ready_since
                     .get(&worker)
-                    .map(|_| timings.replaced_us),
+                    .map(|_| timings.replaced_us)
             }
         };
         let shortest = crashed.filter_map(wait).min();
@@ -149,16 +166,18 @@ impl LeaderState {
         // If every worker looks dead, the fault is probably elsewhere, so no pod is evicted.
         let has_ready = objects.nodes.values().any(NodeObject::is_ready);
         for (worker, node) in &objects.nodes {
-            let heartbeat = self
-                .node_heartbeats
-                .entry(*worker)
-                .or_insert((node.lease_revision, now));
-            if heartbeat.0 != node.lease_revision {
-                *heartbeat = (node.lease_revision, now);
+            let latest = NodeHeartbeat {
+                lease_revision: node.lease_revision,
+                observed_at: now,
+            };
+            let heartbeat = self.node_heartbeats.entry(*worker).or_insert(latest);
+            if heartbeat.lease_revision != latest.lease_revision {
+                *heartbeat = latest;
             }
-            match node.ready == Some(false) && has_ready {
-                true => _ = self.not_ready_since.entry(*worker).or_insert(now),
-                false => _ = self.not_ready_since.remove(worker),
+            if node.ready == Some(false) && has_ready {
+                self.not_ready_since.entry(*worker).or_insert(now);
+            } else {
+                self.not_ready_since.remove(worker);
             }
         }
     }
@@ -173,7 +192,7 @@ impl LeaderState {
         objects.nodes.iter().find_map(|(worker, node)| {
             let is_ready = match node.ready {
                 Some(false) => node.lease_revision > node.status_revision,
-                _ => now.since(self.node_heartbeats.get(worker)?.1) < timings.silent_us,
+                _ => now.since(self.node_heartbeats.get(worker)?.observed_at) < timings.silent_us,
             };
             let key = || format!("{}{}", keys::NODES, ClientId::worker(*worker));
             let value = if is_ready { "Ready" } else { "NotReady" };

@@ -106,9 +106,10 @@ impl ClientProgram {
                         answer: response,
                         key,
                     });
-                    match hold {
-                        true => self.require_lease(ctx),
-                        false => self.delete_candidate_key(ctx, candidate_key),
+                    if hold {
+                        self.require_lease(ctx);
+                    } else {
+                        self.delete_candidate_key(ctx, candidate_key);
                     }
                 }
                 // As in etcd, a candidate in an election does not check whether its lease has expired.

@@ -17,6 +17,13 @@ pub struct ClusterMembership {
     pub(super) has_cluster_version: bool,
 }
 
+/// The number of voters in the cluster, and how many of them have started.
+pub(super) struct VoterCount {
+    pub(super) total: usize,
+    /// The number of voters that have started at least once, and so have a name.
+    pub(super) started: usize,
+}
+
 impl Codec for ClusterMembership {
     fn code(&mut self, coder: &mut Coder<'_>) {
         let (mut ids, mut infos): (Vec<NodeId>, Vec<MemberInfo>) =
@@ -48,9 +55,10 @@ impl ClusterMembership {
                     String::new()
                 },
                 peer_urls: vec![default_peer_url(id)],
-                client_urls: match published {
-                    true => vec![default_client_url(id)],
-                    false => Vec::new(),
+                client_urls: if published {
+                    vec![default_client_url(id)]
+                } else {
+                    Vec::new()
                 },
                 is_learner: false,
             };
@@ -137,7 +145,7 @@ impl ClusterMembership {
     }
 
     /// Counts the voters other than `id`, and the voters among them that have started (published a name).
-    pub(super) fn count_voters_except(&self, id: Option<NodeId>) -> (usize, usize) {
+    pub(super) fn count_voters_except(&self, id: Option<NodeId>) -> VoterCount {
         let others = self
             .members
             .iter()
@@ -147,7 +155,10 @@ impl ClusterMembership {
             .filter(|info| !info.is_learner)
             .collect();
         let started = voters.iter().filter(|info| !info.name.is_empty()).count();
-        (voters.len(), started)
+        VoterCount {
+            total: voters.len(),
+            started,
+        }
     }
 
     // Applying committed entries.

@@ -310,9 +310,10 @@ impl Server {
             id,
             ttl: (expiry.expires_at.saturating_sub(self.tick_count) / TICKS_PER_SECOND) as i64,
             granted_ttl: lease.ttl,
-            keys: match request.keys {
-                true => self.store.lease_keys(id),
-                false => Vec::new(),
+            keys: if request.keys {
+                self.store.lease_keys(id)
+            } else {
+                Vec::new()
             },
         }
     }

@@ -1,6 +1,7 @@
 //! Membership changes on a server: etcd's safety checks, proposing and applying a change, and the shutdown of removed
 //! members. Also covers the startup steps in which a member joins its peers and publishes its name.
 
+use super::cluster_membership::VoterCount;
 use super::{CallStage, Server};
 use crate::address::Address;
 use crate::call::{Call, CallResponseBody};
@@ -28,10 +29,17 @@ pub(in crate::member) const PEER_CHECK_INTERVAL_US: u64 = 50_000;
 /// The maximum number of times that a newly started process repeats its check for connected peers.
 pub(in crate::member) const MAX_PEER_CHECKS: u8 = 100;
 
+/// The number of voters in the cluster, and how many of them are healthy.
+struct VoterHealth {
+    total: usize,
+    /// The number of voters that have been connected for the whole health interval, counting the local member.
+    healthy: usize,
+}
+
 impl Server {
     /// Counts the voters, and the healthy voters among them: this member and the peers that have been connected for the
     /// whole health interval.
-    fn count_healthy_voters(&self, now: SimTime) -> (usize, usize) {
+    fn count_healthy_voters(&self, now: SimTime) -> VoterHealth {
         let needed_us = HEALTH_INTERVAL_ELECTION_TIMEOUTS * self.election_timeout_us();
         let is_healthy = |id: NodeId| {
             let mut peers = self.connected_peers.iter();
@@ -42,9 +50,12 @@ impl Server {
             .membership
             .members()
             .filter(|(_, info)| !info.is_learner);
-        voters.fold((0, 0), |(all, healthy), (id, _)| {
-            (all + 1, healthy + usize::from(is_healthy(id)))
-        })
+        let (mut total, mut healthy) = (0, 0);
+        for (id, _) in voters {
+            total += 1;
+            healthy += usize::from(is_healthy(id));
+        }
+        VoterHealth { total, healthy }
     }
 
     /// Handles a call that adds, removes, promotes or updates a member.
@@ -95,9 +106,10 @@ impl Server {
                 peer_urls.extend(new.peer_urls.iter().map(|url| url.trim().to_owned()));
                 peer_urls.shared_sort();
                 let id = self.membership.next_id();
-                match new.learner {
-                    true => ConfChangeStep::AddLearner(id),
-                    false => ConfChangeStep::AddVoter(id),
+                if new.learner {
+                    ConfChangeStep::AddLearner(id)
+                } else {
+                    ConfChangeStep::AddVoter(id)
                 }
             }
             Call::MemberRemove(id) => {
@@ -178,12 +190,12 @@ impl Server {
     /// All voters must be healthy. If the new member is a voter, the voters that have already started must form a
     /// quorum of the enlarged cluster, except when a single-member cluster grows to two.
     fn check_add_member(&self, now: SimTime, learner: bool) -> Result<(), ClientError> {
-        let (voters, started) = self.membership.count_voters_except(None);
-        let alone = (voters, started) == (1, 1);
-        let enough = learner || alone || started > voters.div_ceil(2);
+        let VoterCount { total, started } = self.membership.count_voters_except(None);
+        let alone = total == 1 && started == 1;
+        let enough = learner || alone || started > total.div_ceil(2);
         require(enough, ClientError::NotEnoughStarted)?;
-        let (all, healthy) = self.count_healthy_voters(now);
-        require(healthy == all, ClientError::UnhealthyCluster)
+        let VoterHealth { total, healthy } = self.count_healthy_voters(now);
+        require(healthy == total, ClientError::UnhealthyCluster)
     }
 
     /// Checks that the remaining voters still have a quorum after `member` is removed (etcd's
@@ -196,16 +208,16 @@ impl Server {
         {
             return Ok(());
         }
-        let (voters, started) = self.membership.count_voters_except(Some(member));
-        require(started > voters / 2, ClientError::NotEnoughStarted)?;
+        let VoterCount { total, started } = self.membership.count_voters_except(Some(member));
+        require(started > total / 2, ClientError::NotEnoughStarted)?;
         let connected =
             member == self.id || self.connected_peers.iter().any(|(id, _)| *id == member);
         if !connected {
             // A disconnected member isn't part of the active quorum, so removing it is safe.
             return Ok(());
         }
-        let (all, healthy) = self.count_healthy_voters(now);
-        require(healthy > 1 + (all - 1) / 2, ClientError::UnhealthyCluster)
+        let VoterHealth { total, healthy } = self.count_healthy_voters(now);
+        require(healthy > 1 + (total - 1) / 2, ClientError::UnhealthyCluster)
     }
 
     fn is_learner_ready(&self, learner: NodeId) -> bool {

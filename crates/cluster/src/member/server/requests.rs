@@ -27,7 +27,8 @@ impl Server {
         &mut self,
         from: Address,
         operation: OperationId,
-        (call, caller): (&Arc<Call>, &Caller),
+        call: &Arc<Call>,
+        caller: &Caller,
         out: &mut Effects,
     ) {
         if !self.serving {
@@ -44,7 +45,7 @@ impl Server {
             return out.send(from, Packet::response(operation, result));
         }
         match &**call {
-            Call::Watch(watch) => return self.start_watch(from, operation, (watch, caller), out),
+            Call::Watch(watch) => return self.start_watch(from, operation, watch, caller, out),
             Call::V2Wait(wait) => return self.start_v2_watch(from, operation, wait, out),
             _ => {}
         }
@@ -418,7 +419,7 @@ impl Server {
         if let CommandKind::Request(request) = &command.order {
             let result = self.store.apply_as(&command.caller, request);
             self.emit_applied_event(entry, Some(operation), out);
-            return self.handle_request_applied(operation, (request, result), out);
+            return self.handle_request_applied(operation, request, result, out);
         }
         self.emit_applied_event(entry, None, out);
         self.apply_internal_command(operation, command.order.clone(), out);
@@ -441,7 +442,8 @@ impl Server {
     fn handle_request_applied(
         &mut self,
         operation: OperationId,
-        (request, result): (&Request, Result<Response, KvError>),
+        request: &Request,
+        result: Result<Response, KvError>,
         out: &mut Effects,
     ) {
         self.peak_db_size = self.peak_db_size.max(self.store.size_in_use());

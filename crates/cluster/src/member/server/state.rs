@@ -100,7 +100,7 @@ pub(in crate::member) fn restore_state(
 fn decode_snapshot(snapshot: &Snapshot) -> Option<(Store, Arc<ClusterMembership>)> {
     let state = StateSnapshot::from_snapshot_data(&snapshot.data);
     let is_valid = state.is_some() || snapshot.data.bytes().is_empty();
-    assert!(is_valid, "a snapshot holds what a member saved");
+    assert!(is_valid, "invalid snapshot data");
     state.map(|state| (state.store, state.membership))
 }
 
@@ -123,7 +123,7 @@ impl Server {
 
     /// Replaces the key-value store and the membership with the contents of a snapshot from the leader.
     pub(super) fn apply_snapshot(&mut self, snapshot: &Snapshot) {
-        let state = decode_snapshot(snapshot).expect("a leader's own snapshot holds something");
+        let state = decode_snapshot(snapshot).expect("snapshot from the leader is empty");
         (self.store, self.membership) = state;
     }
 

@@ -46,7 +46,8 @@ impl Server {
         &mut self,
         to: Address,
         operation: OperationId,
-        (call, caller): (&WatchCall, &Caller),
+        call: &WatchCall,
+        caller: &Caller,
         out: &mut Effects,
     ) {
         let request = &call.request;
