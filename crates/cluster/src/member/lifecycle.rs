@@ -106,7 +106,7 @@ impl Member {
             self.last_commit_index = self.last_commit_index.max(server.node.commit_index());
             self.last_applied_index = server.node.applied_index();
         }
-        let waiting = stopped_server.map(|server| server.inbox);
+        let inbox = stopped_server.map(|server| server.inbox);
         let lost_writes = if torn {
             self.disk.crash_with_torn_write(out.now)
         } else {
@@ -119,9 +119,7 @@ impl Member {
         if torn {
             out.emit(|| TraceEventKind::Torn { member });
         }
-        let lost = waiting
-            .into_iter()
-            .flat_map(|inbox| inbox.into_loss_events());
+        let lost = inbox.into_iter().flat_map(|inbox| inbox.into_loss_events());
         lost.for_each(|event| out.emit(|| event));
         // A pause doesn't carry over to the next process.
         self.settings.set(MemberFault::Resume);

@@ -35,9 +35,9 @@ impl WalRecord {
     /// current hard state.
     pub(super) fn from_write(write: Write, hard_state: HardState) -> (WalRecord, SyncCompletion) {
         // A snapshot lets older records be purged, so its record must repeat their hard state.
-        let complete = write.compaction.is_some() || write.snapshot.is_some();
+        let has_snapshot = write.compaction.is_some() || write.snapshot.is_some();
         let record = WalRecord {
-            hard_state: write.hard_state.or(complete.then_some(hard_state)),
+            hard_state: write.hard_state.or(has_snapshot.then_some(hard_state)),
             snapshot: write.snapshot,
             entries: write.entries,
             compaction: write.compaction.map(Box::new),
@@ -150,14 +150,14 @@ mod tests {
             snapshot: Some(snapshot(101)),
             ..write(Vec::new())
         };
-        for (last, kept) in [(compaction_write(90, 5), 3..40), (restored, 1..35)] {
+        for (last, expected_len) in [(compaction_write(90, 5), 3..40), (restored, 1..35)] {
             let empty = PersistentState::new(ConfState::from_voters([NodeId(1)]));
-            let (mut expected, mut node) = (empty.clone(), HardState::default());
+            let (mut expected, mut node_hard_state) = (empty.clone(), HardState::default());
             let mut disk = Disk::new(DiskOptions::default(), rng_stream(1, "disk", [1, 0]));
             for write in sample_writes(last) {
-                node = write.hard_state.unwrap_or(node);
+                node_hard_state = write.hard_state.unwrap_or(node_hard_state);
                 expected.apply_write(&write);
-                let (record, completion) = WalRecord::from_write(write, node);
+                let (record, completion) = WalRecord::from_write(write, node_hard_state);
                 disk.write(SimTime(0), record, completion);
                 let superseded = disk.sync(SimTime(0)).unwrap().0.superseded_index();
                 if let Some(index) = superseded {
@@ -168,7 +168,7 @@ mod tests {
             disk.read(|record| record.apply_to(&mut found)).unwrap();
             assert_eq!(found, expected);
             assert!(
-                kept.contains(&disk.durable().len()),
+                expected_len.contains(&disk.durable().len()),
                 "{} records are kept",
                 disk.durable().len()
             );

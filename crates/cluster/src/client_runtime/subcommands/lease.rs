@@ -67,8 +67,8 @@ impl ClientProgram {
         let Some(lease) = self.lease else {
             return;
         };
-        let gives_up = ctx.behaviour.first_keep_alive_has_timeout();
-        let first_deadline = gives_up.then(|| ctx.now.after(FIRST_KEEP_ALIVE_TIMEOUT_US));
+        let has_timeout = ctx.behaviour.first_keep_alive_has_timeout();
+        let first_deadline = has_timeout.then(|| ctx.now.after(FIRST_KEEP_ALIVE_TIMEOUT_US));
         let (call, deadline) = (
             Call::LeaseKeepAlive(lease.id),
             lease.expires_at.or(first_deadline),

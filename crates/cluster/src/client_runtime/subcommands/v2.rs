@@ -94,8 +94,8 @@ impl ClientProgram {
         let is_blocked = |rpc: &Rpc| {
             rpc.target == RpcTarget::Connection(connection) && rpc.in_flight_operation.is_none()
         };
-        if let Some(connection_index) = self.pending_rpcs.iter().position(is_blocked) {
-            let rpc = self.pending_rpcs.remove(connection_index);
+        if let Some(rpc_index) = self.pending_rpcs.iter().position(is_blocked) {
+            let rpc = self.pending_rpcs.remove(rpc_index);
             self.complete_rpc(ctx, rpc, Err(ClientError::ConnectionLost));
         }
     }

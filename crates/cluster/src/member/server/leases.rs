@@ -98,11 +98,12 @@ impl Server {
         let must_wait = || {
             // Without the no-op entry, a new leader might apply no entry of its own term for a long time.
             let has_noop = self.node.options().rules.is_on(Rule::NoopAtStart);
-            let is_new = || self.node.term_at(self.node.applied_index()) != Some(self.node.term());
+            let term_not_applied =
+                || self.node.term_at(self.node.applied_index()) != Some(self.node.term());
             is_leader
                 && has_noop
                 && self.options.behaviour().revoking_lease_is_not_renewed()
-                && is_new()
+                && term_not_applied()
         };
         if is_leader == self.lessor.is_primary || must_wait() {
             return;
@@ -110,9 +111,9 @@ impl Server {
         self.lessor.is_primary = is_leader;
         self.lessor.expiries = SmallMap::default();
         if is_leader {
-            let extend = self.tick_count + self.node.options().election_timeout;
+            let ttl_start = self.tick_count + self.node.options().election_timeout;
             for lease in self.store.leases() {
-                let expiry = LeaseExpiry::new(extend, ttl_to_ticks(lease.ttl));
+                let expiry = LeaseExpiry::new(ttl_start, ttl_to_ticks(lease.ttl));
                 self.lessor.expiries.insert(lease.id, expiry);
             }
         }

@@ -87,12 +87,12 @@ impl Server {
         if !local_member.is_some_and(|info| info.is_learner) {
             return Ok(());
         }
-        let possible = match call {
+        let is_supported = match call {
             Call::Store(request @ Request::Range(_)) => request.is_serializable(),
             Call::Status | Call::Snapshot | Call::V2Get(_) | Call::V2Leader => true,
             _ => false,
         };
-        require(possible, ClientError::NotSupportedForLearner)
+        require(is_supported, ClientError::NotSupportedForLearner)
     }
 
     /// Returns the result of a call that can be served or rejected from local state, or `None` if the call needs other
@@ -146,8 +146,8 @@ impl Server {
         let Call::Store(request) = &*self.pending_calls.get(&operation)?.call else {
             return None;
         };
-        let behind = self.node.commit_index().0 - self.node.applied_index().0;
-        if behind > MAX_COMMIT_APPLY_GAP && request.is_write() {
+        let apply_lag = self.node.commit_index().0 - self.node.applied_index().0;
+        if apply_lag > MAX_COMMIT_APPLY_GAP && request.is_write() {
             return Some(ClientError::TooManyRequests);
         }
         let cost = request.quota_cost();

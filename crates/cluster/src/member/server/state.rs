@@ -168,10 +168,14 @@ mod tests {
         let snapshot = snapshot(&store, Arc::new(membership));
         let bytes = postcard::to_stdvec(&snapshot).unwrap();
         let from_disk: Snapshot = postcard::from_bytes(&bytes).unwrap();
-        let (held, members) = decode_snapshot(&snapshot).unwrap();
-        let (found, known) = decode_snapshot(&from_disk).unwrap();
-        assert!(held == store && found == store);
-        assert!(known.members().eq(members.members()));
+        let (original_store, original_membership) = decode_snapshot(&snapshot).unwrap();
+        let (decoded_store, decoded_membership) = decode_snapshot(&from_disk).unwrap();
+        assert!(original_store == store && decoded_store == store);
+        assert!(
+            decoded_membership
+                .members()
+                .eq(original_membership.members())
+        );
         assert_eq!(from_disk, snapshot);
     }
 
