@@ -38,7 +38,7 @@ impl Directory {
         }
     }
 
-    /// Rebuilds the directory's key-value store by applying all entries known to be committed to the latest snapshot.
+    /// Rebuilds the directory's key-value store from its latest snapshot and the committed log entries after it.
     pub fn store(&self, options: &WorldOptions) -> Store {
         let state = self.persistent_state();
         let (mut store, _) = restore_state(&state.snapshot, options);
