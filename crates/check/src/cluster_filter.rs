@@ -1,22 +1,24 @@
-//! Which cluster a member belongs to. Two clusters know nothing of each other, so what their members say and store is
-//! not compared.
+//! Assigns members to clusters when a run has more than one.
+//!
+//! Independent clusters have unrelated terms and logs, so each needs its own checker.
 
 use quorum_cluster::{CLUSTER_ID, Member, World};
 use quorum_raft::{Index, NodeId};
 
-/// The clusters of a run, as the checker of one of them knows them.
+/// Selects the members that belong to one checker's cluster. The default selects the run's original cluster.
 #[derive(Clone, Debug, Default)]
 pub(super) struct ClusterFilter {
-    /// The cluster that is checked; `None` for the first one of the run, and all that took its place.
+    /// The ID of the selected cluster, or `None` for the run's original cluster and any clusters that replaced it.
     checked_cluster_id: Option<u64>,
-    /// Those that took the place of the first one: restored from a snapshot, or founded when its data were gone.
+    /// The IDs of clusters that replaced the original cluster: restored from a snapshot, or bootstrapped after all its
+    /// data was gone.
     successor_ids: Vec<u64>,
-    /// Those that were founded beside it. Each has a checker of its own.
+    /// The IDs of clusters bootstrapped alongside the original cluster. Each has its own checker.
     coexisting_ids: Vec<u64>,
 }
 
 impl ClusterFilter {
-    /// Only this cluster.
+    /// Creates a filter that selects only the cluster with this ID.
     pub fn for_cluster(cluster: u64) -> ClusterFilter {
         ClusterFilter {
             checked_cluster_id: Some(cluster),
@@ -24,12 +26,13 @@ impl ClusterFilter {
         }
     }
 
-    /// Returns whether this is the first cluster of the run.
+    /// Returns whether this filter selects the run's original cluster.
     pub fn is_original_cluster(&self) -> bool {
         self.checked_cluster_id.is_none()
     }
 
-    /// Called when a process has started. Returns its cluster if that has just been founded beside the first one.
+    /// Classifies the cluster of a member that has just started. Returns the cluster's ID if it is new and coexists
+    /// with the original cluster, in which case it needs its own checker.
     pub fn detect_new_cluster(&mut self, id: NodeId, world: &World) -> Option<u64> {
         let member = world.member(id)?;
         let cluster = member.data_dir_owner().cluster;
@@ -39,7 +42,7 @@ impl ClusterFilter {
         if !self.is_original_cluster() || is_known || !checks_separately {
             return None;
         }
-        // A restored cluster begins with a snapshot.
+        // A restored cluster starts with a snapshot.
         let is_restored = member.persistent_state().snapshot.index > Index(0);
         let mut data = world.data_dirs().into_iter();
         let coexists = !is_restored && data.any(|(_, _, data)| is_original(data.owner.cluster));
@@ -50,7 +53,7 @@ impl ClusterFilter {
         coexists.then_some(cluster)
     }
 
-    /// Returns whether a member belongs to the cluster that is checked, or does not exist.
+    /// Returns whether member `id` belongs to the selected cluster or doesn't exist.
     #[inline]
     pub fn contains_or_unknown(&self, id: NodeId, world: &World) -> bool {
         // Nearly all runs have one cluster.
@@ -61,7 +64,7 @@ impl ClusterFilter {
                 .is_none_or(|member| self.contains_member(member))
     }
 
-    /// Returns whether a member belongs to the cluster that is checked.
+    /// Returns whether `member` belongs to the selected cluster.
     #[inline]
     pub fn contains_member(&self, member: &Member) -> bool {
         match self.checked_cluster_id {

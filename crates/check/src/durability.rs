@@ -1,21 +1,23 @@
-//! Committed entries are on the disks of a quorum, and match indexes are true. Both are judged by
-//! what is on the disks, not by what members say.
+//! Committed Is Durable and Match Index Accuracy: entries that members count as committed or replicated really are
+//! persisted.
+//!
+//! Both checks inspect the simulated disks instead of trusting the members' messages.
 
 use super::quorum::is_quorum;
 use super::report::Report;
 use quorum_cluster::{Evidence, Observation, Property};
 use quorum_raft::{ConfState, Entry, Index, NodeId, PersistentState, Term};
 
-/// The entry that a disk holds at the index.
+/// Returns the persisted log entry at `index`, if any.
 pub(super) fn persisted_entry(disk: &PersistentState, index: Index) -> Option<&Entry> {
-    // Counted from the end, which is usually near.
+    // Count from the end of the log, because most lookups are for recent entries.
     let behind = disk.entries.last()?.index.0.checked_sub(index.0)?;
     let position = (disk.entries.len() - 1).checked_sub(usize::try_from(behind).ok()?)?;
     disk.entries.get(position)
 }
 
-/// The term of the entry that a disk holds at the index. It is also known for the entry before the
-/// first one.
+/// Returns the term of the persisted entry at `index`, if known. The term of the entry just before the first one is
+/// also known.
 pub(super) fn persisted_term(disk: &PersistentState, index: Index) -> Option<Term> {
     if let Some(entry) = persisted_entry(disk, index) {
         return Some(entry.term);
@@ -26,14 +28,15 @@ pub(super) fn persisted_term(disk: &PersistentState, index: Index) -> Option<Ter
     }
 }
 
-/// Returns whether a disk has the entry of this term, in its log or covered by its snapshot.
+/// Returns whether `disk` has the entry with this index and term in its log, or a snapshot that covers the index.
 pub(super) fn is_persisted(disk: &PersistentState, index: Index, term: Term) -> bool {
     disk.snapshot.index >= index || persisted_term(disk, index) == Some(term)
 }
 
-/// Checks an entry that is considered committed for the first time, as `claim` says. The
-/// configuration may have changed in the same step, so the entry must be on the disks of a quorum
-/// of the one before or the one after.
+/// Checks that a newly committed entry is persisted on a quorum.
+///
+/// The configuration may have changed in the same step, so a quorum of either the configuration `before` the step or
+/// the one `after` it is enough.
 pub(super) fn check_persisted_on_quorum(
     report: &mut Report,
     evidence: Evidence,
@@ -47,8 +50,10 @@ pub(super) fn check_persisted_on_quorum(
     });
 }
 
-/// Checks that a member has an entry on its disk, as `claim` says: that it has applied the entry, or a leader believes
-/// that it has stored it. If it had only applied it, its state machine would be ahead of its log after a crash.
+/// Checks that `member` has persisted an entry, as implied by `observation`: either the member applied the entry, or a
+/// leader counts it as replicated there.
+///
+/// A member that applied an entry without persisting it would have its state machine ahead of its log after a crash.
 pub(super) fn check_persisted_on_member(
     report: &mut Report,
     property: Property,
@@ -68,9 +73,10 @@ pub(super) fn check_persisted_on_member(
     });
 }
 
-/// Checks a committed entry after a part of a log on a disk was replaced, or a disk was damaged.
-/// The newest configuration may have come later, and so may have voters without the entry, but
-/// never so many that they are a quorum.
+/// Checks that a committed entry has survived an overwritten log suffix or a damaged disk.
+///
+/// `conf` may be newer than the entry, so some of its voters may lack the entry, but those voters must not form a
+/// quorum.
 pub(super) fn check_entry_not_lost(
     report: &mut Report,
     evidence: Evidence,
@@ -100,9 +106,9 @@ fn durable_on_observation(
     }
 }
 
-/// Checks a leader's belief that a member has stored everything up to `index`, where the leader has
-/// an entry of the term `entry_term`. A member in a later term may have replaced the entry since,
-/// so its disk proves nothing.
+/// Checks Match Index Accuracy: `member` must have persisted the leader's entry at its match index.
+///
+/// Skips the check if the member has moved on to a later term, because a newer leader may have overwritten the entry.
 pub(super) fn check_match_index_persisted(
     report: &mut Report,
     (leader, term): (NodeId, Term),

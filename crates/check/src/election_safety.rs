@@ -1,18 +1,19 @@
-//! Election Safety: at most one leader in a term, over the whole history.
+//! Election Safety: at most one leader can be elected in a given term (Raft paper, §5.2).
 
 use super::report::{Report, StepTime};
 use quorum_cluster::{Observation, Property};
 use quorum_raft::{NodeId, Term};
 use quorum_sim::SmallMap;
 
-/// The leader of each term, and when it was first seen to lead.
+/// Checks Election Safety by remembering the first leader observed in each term.
 #[derive(Clone, Debug, Default)]
 pub(super) struct ElectionSafetyChecker {
     leaders: SmallMap<Term, (NodeId, StepTime)>,
 }
 
 impl ElectionSafetyChecker {
-    /// Called when a member leads a term: it says so itself, or it sends messages as a leader.
+    /// Records that `member` acts as the leader of `term`, and reports a violation if the term already had a different
+    /// leader.
     pub fn check_leader(&mut self, report: &mut Report, member: NodeId, term: Term) {
         let now = report.now();
         let (first, observed_at) = *self.leaders.get_or_insert(term, (member, now));

@@ -1,22 +1,22 @@
-//! A growing list by log index that is cheap to clone.
+//! A growable vector that is indexed by log index and cheap to clone.
 
 use quorum_base::SharedVec;
 use quorum_raft::Index;
 
-/// One place for each log index from 0 on, all empty at first. Clones share memory, since a
-/// checkpoint of a session clones its checker.
+/// A vector with one slot per log index, starting at 0. Clones share memory, because every simulation checkpoint clones
+/// the checker.
 #[derive(Clone, Debug, Default)]
 pub(super) struct LogIndexVec<T> {
     slots: SharedVec<T>,
 }
 
 impl<T: Clone + Default> LogIndexVec<T> {
-    /// The place of the index; `None` beyond the highest one that was ever changed.
+    /// Returns the slot for `index`, or `None` if the vector hasn't grown that far.
     pub fn get(&self, index: Index) -> Option<&T> {
         self.slots.get(slot_of(index))
     }
 
-    /// The place of the index, to be changed. It is created if necessary.
+    /// Returns the slot for `index` mutably, growing the vector with default values if needed.
     pub fn get_or_default_mut(&mut self, index: Index) -> &mut T {
         let slot = slot_of(index);
         while self.slots.len() <= slot {

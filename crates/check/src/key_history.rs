@@ -1,9 +1,9 @@
-//! What every revision has changed: the specification carries out the committed log again.
+//! Records the key changes of every revision by replaying the committed log against the sequential specification.
 //!
-//! Watches, and reads that may be stale, are compared with this. An entry counts when the first
-//! member applies it. Whether it was refused (a missing lease, a missing permission) is not
-//! computed again: an entry that leaves the revision as it was has changed nothing. But a lease
-//! must not end without its keys, unless somebody may lack the permission to end it.
+//! Watches and possibly stale reads are checked against this record. An entry is replayed when the first member applies
+//! it. The replay doesn't recompute whether a request was rejected (for a missing lease or permission, say): an entry
+//! that leaves the revision unchanged is taken to have changed nothing. The exception is a lease revocation, which must
+//! delete the lease's keys unless authentication could have rejected it.
 
 use super::index_vec::LogIndexVec;
 use super::linear::LogOutcome;
@@ -18,45 +18,46 @@ use quorum_sim::SmallMap;
 use std::sync::Arc;
 use xxhash_rust::xxh3::xxh3_64;
 
-/// The history of all keys. Clones share most of its memory.
+/// The changes to all keys, revision by revision. Clones share most of their memory.
 #[derive(Clone, Debug)]
 pub(super) struct KeyHistory {
-    /// The present contents of the store.
+    /// The contents of the store at the current revision.
     current_state: Arc<State>,
-    /// The last revision that changed each key that ever existed.
+    /// The revision of the latest change to each key that has ever existed.
     last_change_by_key: Arc<SmallMap<Bytes, u64>>,
     changes_by_revision: LogIndexVec<Option<Arc<RevisionChanges>>>,
     applied_index: Index,
-    /// The newest revision.
+    /// The revision of the store after the last replayed entry.
     pub current_revision: u64,
-    /// The compacted revision: members may have dropped what was before it.
+    /// The highest compacted revision, or 0. Members may have discarded the history before it.
     pub compact_revision: u64,
-    /// Whether a key was ever put with a lease, and may have expired with it.
+    /// Whether any key has ever been attached to a lease, and so may have expired.
     pub has_leased_keys: bool,
     /// Whether authentication was ever enabled.
     auth_ever_enabled: bool,
-    /// Whether an entry was missed, or had an effect that it does not explain, so that nothing can be checked any more.
+    /// Whether the replay missed an entry or couldn't reproduce its effect. If so, reads and watches can no longer be
+    /// checked against this history.
     pub is_incomplete: bool,
 }
 
-/// The changes of one revision, in order.
+/// The key changes that one revision made, in order.
 #[derive(Clone, Debug, Default)]
 pub(super) struct RevisionChanges {
     pub observed_at: StepTime,
     pub key_changes: Box<[KeyChange]>,
 }
 
-/// A change of a key.
+/// A put or a deletion of one key.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct KeyChange {
     pub key: Bytes,
-    /// The key afterwards; `None` if it was deleted.
+    /// The key's record after the change, or `None` if the key was deleted.
     pub new_record: Option<RecordDigest>,
-    /// The revision before this one that changed the key; 0 if there is none.
+    /// The previous revision that changed the key, or 0 if there is none.
     pub prev_revision: u64,
 }
 
-/// A record in a form that is small enough to be kept for the whole run.
+/// A key's metadata and a hash of its value, small enough to keep for the whole run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) struct RecordDigest {
     pub value_hash: u64,
@@ -84,18 +85,19 @@ impl Default for KeyHistory {
 }
 
 impl KeyHistory {
-    /// The changes of a revision; `None` if they were not seen.
+    /// Returns the changes made by `revision`, or `None` if they weren't recorded.
     pub fn changes_at(&self, revision: u64) -> Option<&RevisionChanges> {
         self.changes_by_revision.get(Index(revision))?.as_deref()
     }
 
-    /// Returns whether no member has applied the entry before.
+    /// Returns whether the entry at `index` has yet to be replayed into this history.
     pub fn is_unapplied(&self, index: Index) -> bool {
         index > self.applied_index
     }
 
-    /// Called when an entry is applied for the first time. `entry` is `None` if it is compacted
-    /// already.
+    /// Replays an entry that a member has applied for the first time, and returns its outcome.
+    ///
+    /// `entry` is `None` if the member has already compacted it. `revision` is the store's revision after the entry.
     pub fn apply_entry(
         &mut self,
         now: StepTime,
@@ -105,7 +107,6 @@ impl KeyHistory {
     ) -> LogOutcome {
         self.is_incomplete |= entry.is_none();
         let command = match entry.map(|entry| &entry.payload) {
-            // An entry that leaves the revision as it was changed no key.
             Some(Payload::Command(data)) => Command::decode(data),
             _ => None,
         };
@@ -124,6 +125,7 @@ impl KeyHistory {
             self.is_incomplete |= !self.auth_ever_enabled && has_keys_left;
         }
         let input = match request {
+            // An entry that leaves the revision unchanged didn't modify any key.
             _ if revision.0 == self.current_revision => None,
             Some(Request::LeaseRevoke(lease)) => Some(Input::Revoke { lease: lease.0 }),
             other => other.and_then(request_to_input),
@@ -136,9 +138,10 @@ impl KeyHistory {
         }
     }
 
-    /// Carries out an entry that was applied for the first time, and after which the store has this
-    /// revision. `input` is its request about keys, `compact` the revision at which it compacts.
-    /// For a transaction that has changed something, returns whether its comparisons held.
+    /// Replays the decoded entry at `index`, after which the store is at `revision`.
+    ///
+    /// `input` is the entry's key-value request and `compact_revision` its compaction target, if any. For a transaction
+    /// that changed a key, returns whether its comparisons succeeded.
     fn apply_input(
         &mut self,
         now: StepTime,
@@ -173,6 +176,7 @@ impl KeyHistory {
         succeeded
     }
 
+    /// Applies `input` to the current state as `revision`, and returns the resulting key changes.
     fn execute(&mut self, input: &Input, revision: u64) -> Vec<KeyChange> {
         // Most revisions change one key.
         let mut key_changes: Vec<KeyChange> = Vec::with_capacity(1);
@@ -190,7 +194,7 @@ impl KeyHistory {
             let earlier = key_changes.iter().rfind(|change| change.key == *key);
             let before = known.map_or(0, |(_, last)| *last);
             key_changes.push(KeyChange {
-                // The key of this request may be a part of a long one, which would stay in memory.
+                // Reuse the known key: the request's key may be a slice of a large buffer, which it would keep alive.
                 key: known.map_or(key, |(known, _)| known).clone(),
                 new_record: record.map(|record| RecordDigest::from_record(record, revision)),
                 prev_revision: earlier.map_or(before, |earlier| earlier.prev_revision),
@@ -202,7 +206,7 @@ impl KeyHistory {
         key_changes
     }
 
-    /// All keys of a span, as they were after a revision.
+    /// Returns the keys in `span` and their records as of `revision`, sorted by key.
     pub fn range_at_revision(&self, span: &Span, revision: u64) -> Vec<(Bytes, RecordDigest)> {
         let keys = self.last_change_by_key.iter_from(&span.start);
         let keys = keys.take_while(|(key, _)| span.contains(key));
@@ -217,7 +221,8 @@ impl KeyHistory {
         found.collect()
     }
 
-    /// The last change of a key by a revision: a transaction may put the key and delete it.
+    /// Returns the last change that `revision` made to `key`. There can be several, because a transaction may put a key
+    /// and then delete it.
     pub fn key_change_at(&self, key: &[u8], revision: u64) -> Option<&KeyChange> {
         let changes = self.changes_at(revision)?;
         changes.key_changes.iter().rfind(|change| change.key == key)
@@ -235,7 +240,7 @@ impl RecordDigest {
         }
     }
 
-    /// The key as a member has shown it.
+    /// Creates the digest of a key-value pair that a member returned.
     pub fn from_key_value(kv: &quorum_kv::KeyValue) -> RecordDigest {
         RecordDigest {
             value_hash: xxh3_64(&kv.value),
@@ -249,12 +254,12 @@ impl RecordDigest {
 
 #[cfg(test)]
 impl KeyHistory {
-    /// For tests: everything before a revision is compacted.
+    /// Sets the compacted revision to `before`.
     pub fn compact(&mut self, before: u64) {
         self.compact_revision = before;
     }
-    /// For tests: carries out these requests, each of them as one entry and one revision, from
-    /// entry 1 and revision 2 on.
+    /// Builds a history in which each request is one log entry and creates one revision, starting at index 1 and
+    /// revision 2.
     pub fn from_requests(requests: impl IntoIterator<Item = Request>) -> KeyHistory {
         let mut history = KeyHistory::default();
         for (index, request) in (1..).zip(requests) {

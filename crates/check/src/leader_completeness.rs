@@ -1,9 +1,8 @@
-//! Leader Completeness, and the part of State Machine Safety that concerns committing.
+//! Leader Completeness (Raft paper, §5.4), and State Machine Safety for committed entries.
 //!
-//! This file keeps a table of all entries that were ever considered committed, by which member and
-//! in which term. A member that commits an index again must have the same entry there. A new leader
-//! must have all entries that were committed in earlier terms. Since logs that agree on an entry
-//! agree on everything before it, it is enough to check the last one.
+//! The checker records every entry that a member has marked as committed, along with that member and its term. Any
+//! other member that commits the same index must have the same entry there. A new leader must have every entry
+//! committed in an earlier term. By Log Matching, it is enough to check the last such entry.
 
 use super::index_vec::LogIndexVec;
 use super::log_matching::LogEnd;
@@ -12,7 +11,8 @@ use quorum_cluster::{Evidence, Observation, Property};
 use quorum_raft::{Index, NodeId, Term};
 use quorum_sim::SmallMap;
 
-/// All entries that were ever considered committed, and all leaders that were ever elected.
+/// Checks Leader Completeness and conflicting commits, using a record of every committed entry and every elected
+/// leader.
 #[derive(Clone, Debug, Default)]
 pub(super) struct CommitChecker {
     committed_entries: LogIndexVec<Option<CommittedEntry>>,
@@ -20,7 +20,7 @@ pub(super) struct CommitChecker {
     leaders_by_term: SmallMap<Term, ElectedLeader>,
 }
 
-/// A committed entry, with the member that was the first to consider it committed.
+/// A committed entry, with the first member that marked it as committed.
 #[derive(Clone, Copy, Debug)]
 struct CommittedEntry {
     entry_term: Term,
@@ -29,7 +29,7 @@ struct CommittedEntry {
     observed_at: StepTime,
 }
 
-/// A leader and the end of its log when it was elected.
+/// A leader, and the end of its log at the time of its election.
 #[derive(Clone, Copy, Debug)]
 struct ElectedLeader {
     member: NodeId,
@@ -38,24 +38,25 @@ struct ElectedLeader {
 }
 
 impl CommitChecker {
-    /// The last index that any member has considered committed.
+    /// Returns the highest index that any member has marked as committed.
     pub fn last_committed_index(&self) -> Index {
         self.last_committed_index
     }
 
-    /// The term of the entry that was committed at the index, if that is known.
+    /// Returns the term of the committed entry at `index`, if known.
     pub fn term_at(&self, index: Index) -> Option<Term> {
         let commit = self.committed_entries.get(index)?.as_ref()?;
         Some(commit.entry_term)
     }
 
-    /// The claim of the member that was the first to consider the index committed.
+    /// Returns evidence of the first commit of `index`, or `None` if no commit of it was observed.
     pub fn commit_evidence(&self, index: Index) -> Option<Evidence> {
         let commit = self.committed_entries.get(index)?.as_ref()?;
         Some(commit.observed_at.to_evidence(commit.observation(index)))
     }
 
-    /// Checks an entry that a member considers committed. `in_term` is the member's term.
+    /// Checks an entry that `member` has marked as committed against earlier commits and known leaders.
+    /// `committed_in_term` is the member's current term.
     pub fn check_commit(
         &mut self,
         report: &mut Report,
@@ -84,8 +85,8 @@ impl CommitChecker {
         });
     }
 
-    /// Checks the leaders of later terms: they may have been elected before this commit was
-    /// noticed.
+    /// Checks that the leaders of later terms had logs long enough to contain a newly committed entry. They may have
+    /// been elected before the commit was observed.
     fn check_later_leaders(&self, report: &mut Report, index: Index, commit: CommittedEntry) {
         for (&term, leader) in self
             .leaders_by_term
@@ -107,9 +108,10 @@ impl CommitChecker {
         }
     }
 
-    /// Checks the log of a new leader. Before the leader added anything, the log ended at `end`.
-    /// `covered` is the last index that its snapshot replaces, and `term_at` returns the terms
-    /// after that.
+    /// Checks that a new leader has every entry committed in an earlier term.
+    ///
+    /// `log_end` is the end of the leader's log before it appended entries of its own. `term_at` looks up the terms of
+    /// its entries after `snapshot_index`.
     pub fn check_new_leader(
         &mut self,
         report: &mut Report,
@@ -147,7 +149,7 @@ impl CommitChecker {
         });
     }
 
-    /// The last entry that was committed in a term before this one.
+    /// Returns the highest entry that was committed in a term earlier than `term`.
     fn last_commit_before_term(&self, term: Term) -> Option<(Index, CommittedEntry)> {
         let mut index = self.last_committed_index;
         while index > Index(0) {
@@ -177,8 +179,8 @@ impl CommittedEntry {
 mod tests {
     use super::*;
 
-    /// Commits entries (member, its term, index, term of the entry), then elects a member whose log
-    /// has these terms from index 1 on.
+    /// Commits entries given as `(member, member's term, index, entry's term)`, then optionally elects a leader given
+    /// as `(term, terms of its log entries)`. Returns the violated properties.
     fn violations(
         commits: &[(u64, u64, u64, u64)],
         elected: Option<(u64, &[u64])>,

@@ -1,38 +1,76 @@
-//! The checkers: properties that must hold in every run, checked after every step.
+//! Checks Raft's safety properties and etcd's API guarantees during a simulation run.
 //!
-//! A [`Checker`] observes from outside. After each step it gets the new facts of the trace and the
-//! world, and compares them with everything that it has seen before: who led which term, which
-//! entries were ever in a log, which were ever considered committed, what is on the disks. It
-//! shares no logic with what it checks: majorities, overlaps and prefixes are computed again here,
-//! from their definitions (`quorum`).
+//! A [`Checker`] observes a simulated cluster (a [`World`](quorum_cluster::World)) from outside. After each simulation
+//! step it takes the step's trace events and the new state of the world, and compares them with everything it has seen
+//! so far: the leader of each term, the entries in each log, the committed entries, the disks and the responses to
+//! clients. It returns a [`Violation`](quorum_cluster::Violation) for each contradiction. The checker shares no logic
+//! with the code under test: it computes quorums, their overlap and log prefixes from their definitions.
 //!
-//! There is one file for each group of properties, with its own small state and its own tests:
+//! # Example
 //!
-//! | file | properties |
+//! Check the first ten simulated seconds of a three-member cluster:
+//!
+//! ```
+//! use quorum_check::Checker;
+//! use quorum_cluster::{Property, World, WorldOptions};
+//! use quorum_sim::SimTime;
+//!
+//! let mut world = World::new(WorldOptions::with_members(3), 1).unwrap();
+//! let mut checker = Checker::default();
+//! loop {
+//!     // The first iteration checks the events from starting the members.
+//!     let events = world.take_trace();
+//!     let violations = checker.observe(&events, &world);
+//!     assert!(violations.is_empty());
+//!     if world.now() >= SimTime(10_000_000) || !world.step() {
+//!         break;
+//!     }
+//! }
+//!
+//! let election_safety = checker.count(Property::ElectionSafety);
+//! assert!(election_safety.checked > 0);
+//! assert_eq!(election_safety.violated, 0);
+//! ```
+//!
+//! # Structure
+//!
+//! Start with [`Checker`], which dispatches trace events to one private module per group of
+//! [properties](quorum_cluster::Property). Each of these modules has its own state and tests:
+//!
+//! | module | properties |
 //! |---|---|
-//! | `elections` | Election Safety |
-//! | `votes` | One Vote per Term |
-//! | `logs` | Log Matching, Leader Append-Only |
-//! | `commits` | Leader Completeness; no two commits of different entries at one index |
-//! | `applied` | State Machine Safety |
+//! | `election_safety` | Election Safety |
+//! | `single_vote` | One Vote per Term |
+//! | `log_matching` | Log Matching, Leader Append-Only |
+//! | `leader_completeness` | Leader Completeness; State Machine Safety of committed entries |
+//! | `state_machine_safety` | State Machine Safety of applied entries and snapshots |
 //! | `durability` | Committed Is Durable, Match Index Accuracy |
-//! | `backwards` | Monotonicity |
-//! | `configurations` | Quorums Overlap |
-//! | `messages` | Message Integrity |
-//! | `answers` | Fresh Answers |
-//! | `histories` | Linearizability, by `linear` and `spec` |
-//! | `past` | what each revision changed, by `spec`: what the next two compare with |
-//! | `one_revision` | Reads Show One Revision |
-//! | `watches` | Watch Completeness |
+//! | `monotonicity` | Monotonicity |
+//! | `quorum_overlap` | Quorums Overlap |
+//! | `message_integrity` | Message Integrity |
+//! | `read_freshness` | Fresh Answers |
+//! | `linearizability` | Linearizability |
+//! | `read_atomicity` | Reads Show One Revision |
+//! | `watch_completeness` | Watch Completeness |
 //!
-//! `checker` reads the facts and the members, and calls these files; a cluster that is founded
-//! beside the first one has a checker of its own (`clusters`). The work of a step depends on what
-//! the step changed, never on the length of the run. The memory grows by about a hundred bytes for
-//! each entry of the log, and clones share it.
+//! The last two compare responses with `key_history`, which replays the committed log to record the changes of each
+//! revision. If a run has several independent clusters, each gets its own checker (see `cluster_filter`).
 //!
-//! Two caveats. What a member does within one step is seen only by its facts and its messages,
-//! not by its memory in between. And an entry that is replaced in the middle of a log in memory,
-//! under an unchanged end, is noticed only when it reaches the disk.
+//! Then read the two public modules, which also work without a simulation: [`spec`] is the sequential specification of
+//! the key-value store, and [`linear`] checks a history for linearizability against it.
+//!
+//! # Cost and limits
+//!
+//! - The work per step depends on what the step changed, not on the length of the run. Memory grows by about 100 bytes
+//!   per log entry, and clones of a checker share it.
+//! - A member's in-memory state is inspected only at the end of a step. Intermediate states are visible only through
+//!   its trace events and messages.
+//! - If an entry in the middle of an in-memory log is replaced while the end of the log stays the same, the change is
+//!   detected only when the entry is persisted.
+//! - The linearizability search has a step budget, and gives up on a group of keys that exceeds it (see
+//!   [`Checker::undecided_count`]).
+
+#![warn(missing_docs)]
 
 mod checker;
 mod cluster_filter;

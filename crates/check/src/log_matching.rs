@@ -1,10 +1,9 @@
-//! Log Matching and Leader Append-Only.
+//! Log Matching and Leader Append-Only (Raft paper, §5.3).
 //!
-//! Two logs that have an entry with the same index and term are the same up to there. By induction
-//! this follows from two things that can be checked one entry at a time: index and term identify
-//! the content of the entry, and the term of the entry before it. So a table of all entries that
-//! were ever seen is enough, and an entry is checked only where it is new: in the memory of a
-//! member, and again when it reaches its disk.
+//! Log Matching says that if two logs contain an entry with the same index and term, they are identical up to that
+//! index. By induction, it is enough to check one entry at a time that its index and term determine both its payload
+//! and the term of the preceding entry. The checker therefore keeps a table of every entry it has seen. It checks an
+//! entry when it first appears in a member's memory, and again when the member persists it.
 
 use super::index_vec::LogIndexVec;
 use super::report::{Report, StepTime};
@@ -13,16 +12,16 @@ use quorum_raft::{Entry, Index, NodeId, Payload, Term};
 use quorum_sim::SmallMap;
 use xxhash_rust::xxh3::{xxh3_64, xxh3_64_with_seed};
 
-/// Every entry that was ever seen in any log.
+/// Checks Log Matching against a table of every entry seen in any member's log.
 #[derive(Clone, Debug, Default)]
 pub(super) struct LogMatchingChecker {
-    /// The first entry that was seen at each index. There is almost never another one.
+    /// The first entry seen at each index. Most indexes never have another.
     first_entry_by_index: LogIndexVec<Option<ObservedEntry>>,
-    /// Entries of other terms at the same index.
+    /// Entries whose term differs from that of the first entry seen at their index.
     conflicting_entries: SmallMap<(Index, Term), ObservedEntry>,
 }
 
-/// An entry, and the member that was first seen to have it.
+/// A summary of a log entry, with the member and step where it was first seen.
 #[derive(Clone, Copy, Debug)]
 struct ObservedEntry {
     term: Term,
@@ -32,7 +31,7 @@ struct ObservedEntry {
     observed_at: StepTime,
 }
 
-/// Where a log ends.
+/// The index and term of a log's last entry.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub(super) struct LogEnd {
     pub index: Index,
@@ -40,7 +39,7 @@ pub(super) struct LogEnd {
 }
 
 impl LogMatchingChecker {
-    /// Checks an entry in a member's log, where it follows one of `prev_term`.
+    /// Checks Log Matching for `entry` in `member`'s log, where the preceding entry has term `prev_term`.
     pub fn check_entry(
         &mut self,
         report: &mut Report,
@@ -56,8 +55,8 @@ impl LogMatchingChecker {
             observed_at: report.now(),
         };
         let index = entry.index;
-        // Most entries are known. Then nothing is written, which is cheaper, also for the copies of
-        // a checker.
+        // Most entries are already known. Look them up without writing, which is cheaper and keeps memory shared with
+        // clones of the checker.
         let first = match self.first_entry_by_index.get(index) {
             Some(Some(known)) if known.term == entry.term => *known,
             Some(Some(_)) => *self
@@ -90,8 +89,9 @@ impl ObservedEntry {
     }
 }
 
-/// Checks that a leader has kept its log. In an earlier step of the same leadership it ended at
-/// `before`, and the entry there now has the term `there`.
+/// Checks Leader Append-Only: a leader must still have the entry that ended its log earlier in the same term.
+///
+/// `old_end` identifies that entry, and `term_at_old_end` is the term now found at its index.
 pub(super) fn check_leader_append_only(
     report: &mut Report,
     leader: NodeId,
@@ -115,7 +115,7 @@ pub(super) fn check_leader_append_only(
     });
 }
 
-/// The fingerprint of an entry's content.
+/// Returns a hash of an entry's payload.
 pub(super) fn payload_digest(payload: &Payload) -> u64 {
     match payload {
         Payload::Noop => 0,

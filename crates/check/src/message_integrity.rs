@@ -1,4 +1,4 @@
-//! No message arrives that was not sent.
+//! Message Integrity: every message that arrives was sent, and arrives unchanged.
 
 use super::report::Report;
 use quorum_cluster::{Address, Observation, Packet, Property};
@@ -6,13 +6,13 @@ use quorum_sim::FlightId;
 use rustc_hash::FxHashMap;
 use std::sync::Arc;
 
-/// The messages on their way.
+/// Checks Message Integrity by keeping a copy of every message in flight.
 #[derive(Clone, Debug, Default)]
 pub(super) struct MessageIntegrityChecker {
     in_flight: FxHashMap<FlightId, SentMessage>,
 }
 
-/// A message as it was sent.
+/// A message's sender, receiver and contents at the time it was sent.
 #[derive(Clone, Debug)]
 pub(super) struct SentMessage {
     pub from: Address,
@@ -21,12 +21,12 @@ pub(super) struct SentMessage {
 }
 
 impl MessageIntegrityChecker {
-    /// Called when a message is sent.
+    /// Records a message as in flight.
     pub fn on_sent(&mut self, id: FlightId, message: SentMessage) {
         self.in_flight.insert(id, message);
     }
 
-    /// Checks a message that has ended, delivered or lost.
+    /// Checks that a delivered or lost message was in flight and is unchanged, then stops tracking it.
     pub fn on_delivered_or_lost(
         &mut self,
         report: &mut Report,

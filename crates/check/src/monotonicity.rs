@@ -1,18 +1,16 @@
-//! Numbers that must never decrease.
+//! Monotonicity: terms and indexes never decrease.
 //!
-//! What holds exactly:
-//! - the term of a running process never falls, and it starts with the term on its disk at least;
-//! - the term and the snapshot on a disk never fall, across restarts too (a disk that is wiped
-//!   from outside is a new disk);
-//! - commit index and applied index never fall while a process runs. After a restart they may be
-//!   lower: neither is worth a sync, and both are learned again;
-//! - the index up to which a leader knows a log to agree never falls while it leads.
+//! - A running member's term never decreases, and starts no lower than its persisted term.
+//! - The persisted term and snapshot index never decrease, even across restarts.
+//! - The commit index and the applied index never decrease while a member is running. They may be lower after a
+//!   restart, because neither is worth a disk sync and both can be recovered.
+//! - A leader's match index for a member never decreases during its term.
 
 use super::report::{Report, StepTime};
 use quorum_cluster::{Counter, Observation, Property};
 use quorum_raft::NodeId;
 
-/// The last value of a number that must never decrease.
+/// The last observed value of a term or index that must never decrease.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct MonotonicCounter {
     value: u64,
@@ -20,7 +18,7 @@ pub(super) struct MonotonicCounter {
 }
 
 impl MonotonicCounter {
-    /// Begins again with this value.
+    /// Sets the value without checking it, for example after a restart.
     pub fn reset(&mut self, value: u64, observed_at: StepTime) {
         *self = MonotonicCounter { value, observed_at };
     }
@@ -29,7 +27,7 @@ impl MonotonicCounter {
         self.value
     }
 
-    /// Checks the present value of the number.
+    /// Stores `value`, and reports a Monotonicity violation if it is lower than the previous value.
     #[inline]
     pub fn check_and_update(
         &mut self,
@@ -38,7 +36,7 @@ impl MonotonicCounter {
         counter: Counter,
         value: u64,
     ) {
-        // Most numbers do not change in most steps.
+        // Fast path: most steps leave most counters unchanged.
         if value == self.value {
             return report.record_check(Property::NothingGoesBack);
         }

@@ -1,9 +1,9 @@
-//! Quorums, computed again from their definition, and not by the protocol's own arithmetic.
+//! Quorum arithmetic, implemented from the definition so that it is independent of the Raft code under test.
 
 use quorum_raft::{ConfState, NodeId};
 
-/// Returns whether the members for which `has` is true are a quorum: more than half of the voters
-/// and, while the configuration is joint, also more than half of the old ones.
+/// Returns whether the members selected by `in_set` form a quorum: a majority of the voters and, in a joint
+/// configuration, also a majority of the outgoing voters.
 pub(super) fn is_quorum(conf: &ConfState, in_set: impl Fn(NodeId) -> bool) -> bool {
     let has_majority =
         |voters: &[NodeId]| voters.iter().filter(|id| in_set(**id)).count() * 2 > voters.len();
@@ -11,8 +11,9 @@ pub(super) fn is_quorum(conf: &ConfState, in_set: impl Fn(NodeId) -> bool) -> bo
         && (conf.voters_outgoing.is_empty() || has_majority(&conf.voters_outgoing))
 }
 
-/// Returns whether every quorum of one configuration shares a member with every quorum of the
-/// other. It tries all groups: configurations are small and seldom change.
+/// Returns whether every quorum of `one` intersects every quorum of `other`.
+///
+/// Enumerates all subsets of the voters, which is affordable because configurations are small and rarely change.
 pub(super) fn quorums_overlap(one: &ConfState, other: &ConfState) -> bool {
     let lists = [
         &one.voters,

@@ -1,22 +1,24 @@
-//! The quorums of different configurations overlap.
+//! Quorums Overlap: members that use different configurations can't make conflicting decisions.
 //!
-//! Configurations come into force when they are applied, so members can have different ones at the
-//! same time. That is safe as long as two things hold, which are checked here. The quorums of each
-//! new configuration overlap with those of the newest before it. And when a member decides
-//! something (wins an election, or is the first to commit an entry), the quorums of its
-//! configuration overlap with those of the newest one that is in force anywhere. The log says which
-//! one is the newest: a member that is behind does not make an old one new.
+//! A configuration takes effect when it is applied, so members can use different ones at the same time. This is safe
+//! under two conditions, both checked here:
+//!
+//! 1. The quorums of each new configuration overlap those of the previously newest one.
+//! 2. When a member makes a decision (wins an election, or is the first to commit an entry), the quorums of its
+//!    configuration overlap those of the newest configuration applied by any member.
+//!
+//! "Newest" refers to log order, so an old configuration doesn't become the newest when a lagging member applies it.
 
 use super::quorum::quorums_overlap;
 use super::report::{Report, StepTime};
 use quorum_cluster::{Observation, Property};
 use quorum_raft::{ConfState, Index, NodeId};
 
-/// The configurations that have been in force so far.
+/// Checks Quorums Overlap by tracking every configuration that a member has applied.
 #[derive(Clone, Debug, Default)]
 pub(super) struct QuorumOverlapChecker {
     observed_configs: Vec<ObservedConfig>,
-    /// The place of the newest one, and the applied index of the member where it was last seen.
+    /// The newest configuration's position in `observed_configs`, and the highest applied index at which it was seen.
     newest_config: (usize, Index),
 }
 
@@ -28,8 +30,8 @@ struct ObservedConfig {
 }
 
 impl QuorumOverlapChecker {
-    /// Called when a configuration is in force at a member that has applied the log up to
-    /// `applied`.
+    /// Records that `member` uses `conf` after applying the log up to `applied`. A configuration seen for the first
+    /// time must overlap the newest one.
     pub fn on_config_applied(
         &mut self,
         report: &mut Report,
@@ -58,14 +60,15 @@ impl QuorumOverlapChecker {
         }
     }
 
-    /// The newest configuration that is in force anywhere.
+    /// Returns the newest configuration, in log order, that any member has applied.
     pub fn newest_config(&self) -> Option<&ConfState> {
         self.observed_configs
             .get(self.newest_config.0)
             .map(|known| &known.conf)
     }
 
-    /// Checks the configuration by which a member decides something.
+    /// Checks that `conf`, under which `member` won an election or committed an entry, overlaps the newest
+    /// configuration.
     pub fn on_quorum_decision(&self, report: &mut Report, member: NodeId, conf: &ConfState) {
         self.check_overlap(report, member, conf);
     }
@@ -142,7 +145,7 @@ mod tests {
             (conf(&[1, 2, 3]), 1),
             (conf(&[1, 2, 3, 4]), 5),
             (conf(&[1, 2, 3]), 9),
-            // A member that is behind, and one that has gone on.
+            // A lagging member applies the older configuration, then another member applies a new one.
             (conf(&[1, 2, 3, 4]), 7),
             (conf(&[1, 2]), 12),
         ];

@@ -1,17 +1,17 @@
-//! Reads show one revision. Every read promises this, even one that may be stale, or one of the
-//! past.
+//! Reads Show One Revision: every read, even a serializable or historical one, returns the keys as of one committed
+//! revision.
 //!
-//! etcd says of serializable reads that they are answered by the member alone and may be stale
-//! "with respect to the quorum" (API guarantees). What is left is this: the answer is a state that
-//! the cluster was in, with all keys as one committed revision left them, which is the one in the
-//! header or the one that was asked for. And since a store never goes back while its process runs,
-//! a client that asks the same process again sees no older state. (A process that has restarted may
-//! be behind its predecessor.)
+//! According to etcd's API guarantees, a serializable read is served by one member alone and may be stale "with respect
+//! to the quorum". Two guarantees remain:
 //!
-//! How recent the state must be that a linearizable read shows is checked by the histories. That it
-//! is a state of the cluster is checked here where the histories cannot: they know only what
-//! clients were told, not when a key with a lease has expired, nor what a sorted or filtered answer
-//! leaves out.
+//! 1. The response matches the store at one committed revision: the requested one, or else the one in the response
+//!    header.
+//! 2. A member's store never goes back while it is running, so successive reads from that member never see an older
+//!    state. After a restart, the member may be further behind.
+//!
+//! The `linearizability` module checks that linearizable reads are recent enough. It sees only client responses, so it
+//! can't tell when a leased key expired or which keys a sorted or filtered read should omit. In those cases, this
+//! module checks the contents of linearizable reads too.
 
 use super::key_history::{KeyHistory, RecordDigest};
 use super::linearizability::{is_sorted_by_key, is_unfiltered_range};
@@ -24,33 +24,35 @@ use quorum_kv::{KeyValue, RangeRequest, RangeResponse, Revision};
 use quorum_raft::NodeId;
 use quorum_sim::SmallMap;
 
-/// The reads that are under way, and the newest state that each process has shown.
+/// Checks that each read returns the keys of one revision, and that a running member's serializable reads never go
+/// back.
 #[derive(Clone, Debug, Default)]
 pub(super) struct ReadAtomicityChecker {
     member_processes: SmallMap<NodeId, MemberProcess>,
     pending_reads: Vec<PendingRead>,
 }
 
-/// The present process of a member.
+/// The read-related state of a member's current process (its run since the last restart).
 #[derive(Clone, Copy, Debug, Default)]
 struct MemberProcess {
+    /// The number of times the member has started, which identifies the current process.
     starts: u64,
-    /// The newest state that it has shown in an answer that may be stale.
+    /// The highest revision that this process has returned for a serializable read.
     highest_served_revision: Option<ObservedRevision>,
 }
 
-/// A read that waits for its answer.
+/// A read that is waiting for its response.
 #[derive(Clone, Debug)]
 struct PendingRead {
     operation: OperationId,
     request: RangeRequest,
-    /// For a read that may be stale: the member, the number of its start, and what it had shown by
-    /// then.
+    /// For a serializable read: the member, its start count, and the highest revision it had served when the read was
+    /// invoked.
     monotonic_read_bound: Option<(NodeId, u64, Option<ObservedRevision>)>,
 }
 
 impl ReadAtomicityChecker {
-    /// Called when a process starts.
+    /// Records that `member` has started, which allows its serializable reads to return older revisions than before.
     pub fn on_member_started(&mut self, member: NodeId) {
         let process = self
             .member_processes
@@ -59,7 +61,7 @@ impl ReadAtomicityChecker {
         process.highest_served_revision = None;
     }
 
-    /// Called when a client reads keys.
+    /// Starts tracking a read, unless the linearizability search already checks it fully.
     pub fn on_invoke(
         &mut self,
         history: &KeyHistory,
@@ -85,7 +87,8 @@ impl ReadAtomicityChecker {
         });
     }
 
-    /// Checks the answer to a read.
+    /// Checks the response to a tracked read. `result` holds the header revision and the response, or `None` if the
+    /// read failed.
     pub fn on_return(
         &mut self,
         report: &mut Report,
@@ -125,7 +128,8 @@ impl ReadAtomicityChecker {
     }
 }
 
-/// Checks that the answer is the state after one revision.
+/// Checks that a read's response matches `history` at the requested revision, or at `header_revision` if none was
+/// requested.
 fn check_against_history(
     report: &mut Report,
     history: &KeyHistory,
@@ -141,7 +145,7 @@ fn check_against_history(
     let span = Span::range(&range.key, &range.range_end);
     let expected = history.range_at_revision(&span, read_revision);
     let mismatch = match () {
-        // This revision does not exist yet.
+        // The response claims a revision that doesn't exist yet.
         () if header_revision.0 > history.current_revision => Some(Bytes::new()),
         () => first_mismatched_key(range, &expected, response),
     };
@@ -172,7 +176,8 @@ fn check_against_history(
     });
 }
 
-/// The first key for which the answer differs from the state.
+/// Compares a range response with the `expected` records, honouring the request's filters and limit. Returns `None` if
+/// the response is correct, or else a key to show in the violation.
 fn first_mismatched_key(
     range: &RangeRequest,
     expected: &[(Bytes, RecordDigest)],

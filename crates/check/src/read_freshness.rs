@@ -1,25 +1,25 @@
-//! Fresh answers: no client sees a state older than one that any client saw before it asked.
+//! Fresh Answers: no response shows a state older than one that any client saw before the request was sent.
 //!
-//! Every answer carries the revision of the store that it shows, and revisions are in the order
-//! of the log. So linearizability in real time needs one number: the highest revision that any
-//! client had seen when the question was asked. Serializable reads promise nothing and are left
-//! out. (That answers hold the right values for their revision follows from State Machine Safety.)
+//! Every response carries the store's revision, and revisions follow log order. The real-time constraint of
+//! linearizability therefore reduces to one comparison: a response's revision must be at least the highest revision
+//! that any client had seen when the request was sent. Serializable reads may be stale and are exempt. (State Machine
+//! Safety ensures that a response has the right values for its revision.)
 
 use super::report::{Report, StepTime};
 use quorum_cluster::{Observation, OperationId, Property};
 use quorum_kv::Revision;
 use quorum_sim::SmallMap;
 
-/// The revisions that clients have seen.
+/// Detects stale responses by tracking the highest revision that clients have seen.
 #[derive(Clone, Debug, Default)]
 pub(super) struct FreshnessChecker {
-    /// The answer with the highest revision so far.
+    /// The highest revision in any response so far.
     highest_observed: Option<ObservedRevision>,
-    /// For each waiting operation, what had been seen when it was called.
+    /// For each pending operation, the highest revision that any client had seen when it was invoked.
     pending_min_revisions: SmallMap<OperationId, Option<ObservedRevision>>,
 }
 
-/// A revision that the answer to an operation has shown.
+/// The revision in the response to an operation, and the step in which the response arrived.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct ObservedRevision {
     pub operation: OperationId,
@@ -28,7 +28,8 @@ pub(super) struct ObservedRevision {
 }
 
 impl ObservedRevision {
-    /// Checks that this answer is not older than one that was seen before, and keeps the newer one in `newest`.
+    /// Reports a violation of `property` if this revision is lower than `before`. Also raises `newest` to this revision
+    /// if it is higher.
     pub fn check_not_stale(
         self,
         report: &mut Report,
@@ -58,18 +59,18 @@ impl ObservedRevision {
 }
 
 impl FreshnessChecker {
-    /// Called when a client sends a request that must see the newest state.
+    /// Records the lowest revision that the response to a newly invoked operation may have.
     pub fn on_invoke(&mut self, operation: OperationId) {
         self.pending_min_revisions
             .get_or_insert(operation, self.highest_observed);
     }
 
-    /// Called when an operation has ended without an answer.
+    /// Stops tracking an operation that failed without a response.
     pub fn on_failure(&mut self, operation: OperationId) {
         self.pending_min_revisions.remove(&operation);
     }
 
-    /// Checks the answer to an operation.
+    /// Checks that a response's revision is at least the highest one seen before its operation was invoked.
     pub fn on_response(&mut self, report: &mut Report, operation: OperationId, revision: Revision) {
         let Some(min_revision) = self.pending_min_revisions.remove(&operation) else {
             return;
@@ -92,7 +93,8 @@ impl FreshnessChecker {
 mod tests {
     use super::*;
 
-    /// Checks calls (`None`) and answers with a revision, each with the number of its operation.
+    /// Checks `(operation, revision)` events, where `None` is an invocation and `Some` is a response. Returns the
+    /// violated properties.
     fn violations(events: &[(u64, Option<u64>)]) -> Vec<Property> {
         let mut checker = FreshnessChecker::default();
         let mut report = Report::default();

@@ -1,23 +1,23 @@
-//! What the checks have found so far, and how often each of them was made.
+//! Collects violations, and counts the checks of each property.
 
 use quorum_cluster::{Evidence, Observation, Property, RecoveryMethod, Violation};
 use quorum_sim::SimTime;
 
-/// The number of violations of each property that are reported in full; the rest is only counted. A
-/// property that is violated once is often violated again and again.
+/// The maximum number of violations reported per property. Further violations are only counted, because a property that
+/// fails once tends to keep failing.
 const MAX_REPORTS_PER_PROPERTY: u64 = 20;
 
-/// How often a property was checked.
+/// The number of times a property was checked and violated.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Count {
     /// The number of checks.
     pub checked: u64,
-    /// The number of checks in which it did not hold.
+    /// The number of checks that failed.
     pub violated: u64,
 }
 
 impl Count {
-    /// The sum of both.
+    /// Adds two counts field by field.
     pub(super) fn sum(self, other: Count) -> Count {
         Count {
             checked: self.checked + other.checked,
@@ -26,7 +26,7 @@ impl Count {
     }
 }
 
-/// The step and the time at which something was seen.
+/// A point in a simulation run: a step number and its simulated time.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub(super) struct StepTime {
     pub step: u64,
@@ -34,7 +34,7 @@ pub(super) struct StepTime {
 }
 
 impl StepTime {
-    /// A claim that was seen then.
+    /// Wraps `observation` in evidence dated at this step and time.
     pub fn to_evidence(self, observation: Observation) -> Evidence {
         Evidence {
             step: self.step,
@@ -44,39 +44,44 @@ impl StepTime {
     }
 }
 
-/// Collects the violations of one step, and the counts of the whole run.
+/// The violations found in the current step, and the per-property counts for the whole run.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Report {
+    /// The step being checked.
     now: StepTime,
     counts: [Count; Property::ALL.len()],
     violations: Vec<Violation>,
-    /// Whether an operator has started the cluster anew. Then what the old one had agreed on does
-    /// not count any more, except for what clients were told.
+    /// Whether an operator has performed disaster recovery, which may discard committed entries. From then on, only
+    /// violations of client-visible properties count.
     after_disaster_recovery: bool,
-    /// How that was done, which is the cause of what clients miss.
+    /// The disaster recovery method that later violations name as the cause of the data loss, if any.
     recovery_method: Option<RecoveryMethod>,
 }
 
 impl Report {
-    /// Begins the checks of another step.
+    /// Sets the step and time that subsequent checks are attributed to.
     pub fn begin_step(&mut self, now: StepTime) {
         self.now = now;
     }
 
-    /// The step that is being checked.
+    /// Returns the step being checked, and its time.
     pub fn now(&self) -> StepTime {
         self.now
     }
 
-    /// Called when a cluster is started anew, by `--force-new-cluster` or from a snapshot. Violations name the loss,
-    /// except in runs that were recorded before they did.
+    /// Records a disaster recovery (`--force-new-cluster` or a snapshot restore).
+    ///
+    /// Later violations name `recovery` as their cause. It is `None` when replaying runs recorded by versions that
+    /// didn't name a cause.
     pub fn on_disaster_recovery(&mut self, recovery: Option<RecoveryMethod>) {
         self.after_disaster_recovery = true;
         self.recovery_method = recovery;
     }
 
-    /// Notes the result of a check. `contradiction` returns the earlier claim, with when it was
-    /// seen, and the claim of this step that contradicts it.
+    /// Records one check of `property`, and a violation unless `holds` is true.
+    ///
+    /// `contradiction` is called only to report a violation. It returns the earlier evidence and the observation from
+    /// this step that contradicts it.
     #[inline]
     pub fn check(
         &mut self,
@@ -101,13 +106,13 @@ impl Report {
         }
     }
 
-    /// Notes a check in which the property holds.
+    /// Counts one check of `property`, without recording a violation.
     #[inline]
     pub fn record_check(&mut self, property: Property) {
         self.counts[property as usize].checked += 1;
     }
 
-    /// Notes a violation. Returns whether to report it.
+    /// Counts a violation, unless disaster recovery excuses it. Returns whether to report it in full.
     #[cold]
     fn record_violation(&mut self, property: Property) -> bool {
         if self.after_disaster_recovery && !is_client_visible(property) {
@@ -122,13 +127,13 @@ impl Report {
         self.counts[property as usize]
     }
 
-    /// The violations since the last call.
+    /// Removes and returns the violations recorded since the last call.
     pub fn take_violations(&mut self) -> Vec<Violation> {
         std::mem::take(&mut self.violations)
     }
 }
 
-/// Returns whether a property is about answers, and not about the agreement between the members.
+/// Returns whether `property` constrains responses to clients, rather than agreement among members.
 fn is_client_visible(property: Property) -> bool {
     matches!(
         property,
@@ -141,7 +146,7 @@ fn is_client_visible(property: Property) -> bool {
 
 #[cfg(test)]
 impl Report {
-    /// For tests: begins this step.
+    /// Begins step number `step`, at a simulated time of `step` milliseconds.
     pub fn at_step(&mut self, step: u64) -> &mut Report {
         self.begin_step(StepTime {
             step,
@@ -150,7 +155,7 @@ impl Report {
         self
     }
 
-    /// For tests: the properties that were found violated since the last call.
+    /// Removes the recorded violations and returns the property of each.
     pub fn take_violated_properties(&mut self) -> Vec<Property> {
         self.take_violations()
             .into_iter()

@@ -1,19 +1,21 @@
-//! A member votes once in a term, even across restarts.
+//! One Vote per Term: a member votes for at most one candidate in a term, even across restarts.
 
 use super::report::{Report, StepTime};
 use quorum_cluster::{Observation, Property};
 use quorum_raft::{NodeId, Term};
 use quorum_sim::SmallMap;
 
-/// The candidate that got the vote of each member in each term, as told by the messages that grant
-/// it. A vote that a process loses in a crash before anybody has heard of it does not count.
+/// Checks One Vote per Term by remembering the candidate that each member voted for in each term.
+///
+/// A vote counts once it is sent or persisted. A vote that is lost in a crash before then is ignored.
 #[derive(Clone, Debug, Default)]
 pub(super) struct SingleVoteChecker {
     granted_votes: SmallMap<(Term, NodeId), (NodeId, StepTime)>,
 }
 
 impl SingleVoteChecker {
-    /// Checks a vote that a member has told a candidate, or that is on its disk.
+    /// Records that `member` voted for `candidate` in `term`, and reports a violation if it already voted for another
+    /// candidate.
     pub fn check_vote(
         &mut self,
         report: &mut Report,

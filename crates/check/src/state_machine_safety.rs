@@ -1,8 +1,8 @@
-//! State Machine Safety: all members apply the same entries in the same order.
+//! State Machine Safety: all members apply the same entries in the same order (Raft paper, §5.4.3).
 //!
-//! Each applied entry is mixed into the fingerprint of all entries before it. So two members have the same fingerprint
-//! at an index if and only if they agree on everything up to there. The store's revision is compared, too, and
-//! snapshots of the same index must have the same contents.
+//! Each applied entry is chained into a *prefix hash* that covers all entries up to its index. Barring collisions, two
+//! members have the same prefix hash at an index exactly if they applied the same entries up to it. Members must also
+//! reach the same store revision at each index, and snapshots at the same index must have the same contents.
 
 use super::index_vec::LogIndexVec;
 use super::report::{Report, StepTime};
@@ -12,17 +12,17 @@ use quorum_raft::{Index, NodeId, Snapshot, SnapshotData, SnapshotSource, Term};
 use quorum_sim::SmallMap;
 use xxhash_rust::xxh3::{xxh3_64, xxh3_64_with_seed};
 
-/// What was applied at each index, and the snapshots that were seen.
+/// Checks State Machine Safety by comparing each applied entry and snapshot with the first one seen at its index.
 #[derive(Clone, Debug, Default)]
 pub(super) struct ApplyChecker {
     first_applied: LogIndexVec<Option<AppliedEntry>>,
     snapshots: SmallMap<Index, (SnapshotDigest, NodeId, StepTime)>,
-    /// The keys in the last snapshot of each member, with their fingerprint: most of them are in its next snapshot,
-    /// too.
+    /// The store in each member's last snapshot, and the hash of its keys. The member's next snapshot shares most keys,
+    /// so it is hashed incrementally.
     last_snapshot_keys: SmallMap<NodeId, (Store, u64)>,
 }
 
-/// The member that applied an index first, and the result.
+/// The result of applying the log up to some index, and the member that produced it.
 #[derive(Clone, Copy, Debug)]
 struct AppliedEntry {
     prefix_hash: u64,
@@ -37,7 +37,7 @@ struct SnapshotDigest {
     digest: u64,
 }
 
-/// The fingerprint of everything up to an entry. `prefix` is that of everything before it.
+/// Extends `prefix_hash`, the hash of all preceding entries, with the next entry's term and payload digest.
 pub(super) fn extend_prefix_hash(prefix_hash: u64, term: Term, digest: u64) -> u64 {
     let mut bytes = [0; 16];
     bytes[..8].copy_from_slice(&term.0.to_le_bytes());
@@ -46,13 +46,14 @@ pub(super) fn extend_prefix_hash(prefix_hash: u64, term: Term, digest: u64) -> u
 }
 
 impl ApplyChecker {
-    /// The fingerprint of everything up to the index; 0 if no member has applied it.
+    /// Returns the hash of all applied entries up to `index`, or 0 if no member has applied that index.
     pub fn prefix_hash_at(&self, index: Index) -> u64 {
         let first = self.first_applied.get(index).and_then(Option::as_ref);
         first.map_or(0, |first| first.prefix_hash)
     }
 
-    /// Checks an entry that a member has applied, and returns that claim.
+    /// Checks that `member` has the same prefix hash and revision at `index` as the first member to apply that index.
+    /// Returns the observation, for use in further checks.
     pub fn check_applied_entry(
         &mut self,
         report: &mut Report,
@@ -80,7 +81,7 @@ impl ApplyChecker {
         current.observation(index)
     }
 
-    /// Checks a snapshot that a member has.
+    /// Checks that `member`'s snapshot equals the first snapshot seen at the same index.
     pub fn check_snapshot(&mut self, report: &mut Report, member: NodeId, snapshot: &Snapshot) {
         let conf = postcard::to_stdvec(&snapshot.conf).expect("a configuration is plain data");
         let current = SnapshotDigest {
@@ -97,15 +98,15 @@ impl ApplyChecker {
         });
     }
 
-    /// The fingerprint of a member's snapshot. Only the keys that are new since its last snapshot are read: to read all
-    /// of them each time would make long runs slow.
+    /// Returns a hash of a member's snapshot data. Reads only the key versions added since the member's previous
+    /// snapshot, because rehashing every key would slow down long runs.
     fn hash_snapshot(&mut self, member: NodeId, data: &SnapshotData, seed: u64) -> u64 {
         let Some(state) = StateSnapshot::from_snapshot_data(data) else {
             return xxh3_64_with_seed(&data.bytes(), seed);
         };
         let store = state.store();
         let latest = self.last_snapshot_keys.remove(&member);
-        // If versions of the last snapshot are gone, all keys are read.
+        // If versions in the previous snapshot have since been removed, start from an empty store and hash every key.
         let mut known = latest.into_iter().chain([Default::default()]);
         let keys_hash = known.find_map(|(earlier, keys_hash)| {
             let new_versions = store.changes_since(&earlier)?;
@@ -118,7 +119,7 @@ impl ApplyChecker {
     }
 }
 
-/// Adds a version to the fingerprint of those before it.
+/// Extends `before`, the hash of all earlier key versions, with one more version.
 fn hash_key_version(before: u64, version: &KeyValue) -> u64 {
     let KeyValue {
         key,
@@ -163,7 +164,7 @@ mod tests {
     use quorum_raft::ConfState;
     use std::sync::Arc;
 
-    /// Lets each member apply entries of these terms, without content, one after the other.
+    /// Has each member apply empty entries with the given terms, and returns the violated properties.
     fn violations(members: &[&[u64]]) -> Vec<Property> {
         let mut checker = ApplyChecker::default();
         let mut report = Report::default();
@@ -216,7 +217,7 @@ mod tests {
         assert_eq!(violations_for(5), []);
     }
 
-    /// Checks snapshots of these members, at these indexes.
+    /// Checks snapshots given as `(member, index, data)`, and returns the violated properties.
     fn snapshot_violations(
         snapshots: impl IntoIterator<Item = (u64, u64, SnapshotData)>,
     ) -> Vec<Property> {
@@ -269,17 +270,18 @@ mod tests {
                 (member, 8, data.clone()),
             ]
         };
-        // Read from a disk, so that no memory is shared.
+        // Round-trip through bytes, as when reading from disk, so that no memory is shared.
         assert_eq!(snapshot_violations(after(2, &late.bytes().into())), []);
         assert_eq!(
             snapshot_violations(after(2, &other_late)),
             [Property::StateMachineSafety]
         );
-        // A member whose own past has changed.
+        // A member whose new snapshot contradicts its own earlier one.
         let before = [(2, 4, early.clone())];
         let changed = before.into_iter().chain(after(2, &other_late));
         assert_eq!(snapshot_violations(changed), [Property::StateMachineSafety]);
-        // Two members that diverged separately are found at their first snapshots, and what these share stays wrong.
+        // A member that diverged early is reported at its first snapshot, and again at the next one that shares those
+        // keys.
         let diverged = after(2, &late)
             .into_iter()
             .chain([(2, 4, other_early), (2, 8, other_late)]);
@@ -287,7 +289,7 @@ mod tests {
             snapshot_violations(diverged),
             [Property::StateMachineSafety; 2]
         );
-        // The keys are the same, but something else in the store is not.
+        // The keys are equal, but other store state differs.
         let mut counted = right;
         counted.advance_v2_index(1);
         assert_eq!(

@@ -1,9 +1,9 @@
-//! Whole watches: a watch reports every change of its keys once, in order, with all changes of a
-//! revision together, even if it has to begin again at another member.
+//! Watch Completeness: a watch delivers every change to its keys exactly once and in order, and never splits a
+//! revision, even if it resumes on another member.
 //!
-//! Two things are compared with the past of the keys ([`KeyHistory`]): the messages of each stream as the
-//! client accepts them, and what the client's program reports of them. A program that opens a
-//! stream again asks the same question, so the state of a watch goes on from stream to stream.
+//! The responses that a client accepts on a watch stream are compared with the [`KeyHistory`], and the client's printed
+//! output is compared with those responses. A client that reconnects opens a new stream for the same RPC, so a watch's
+//! state carries over from one stream to the next.
 
 use super::key_history::{KeyChange, KeyHistory, RecordDigest};
 use super::report::{Report, StepTime};
@@ -16,31 +16,32 @@ use quorum_cluster::{
 use quorum_kv::{Event, EventType};
 use std::sync::Arc;
 
-/// All watches that are under way.
+/// Checks Watch Completeness for all active watches.
 #[derive(Clone, Debug, Default)]
 pub(super) struct WatchChecker {
     active_watches: Vec<TrackedWatch>,
-    /// The messages that programs have accepted in this step, and still have to report.
+    /// The watch responses that client processes accepted in this step but haven't printed yet.
     unprinted_responses: Vec<(ProcessId, Arc<CallResponse>)>,
 }
 
+/// The request and progress of one watch, which may span several streams.
 #[derive(Clone, Debug)]
 struct TrackedWatch {
     rpc_id: RpcId,
     request: Arc<WatchRequest>,
     key_range: Span,
-    /// Whether its program reports what it receives.
+    /// Whether the client process prints the watch responses that it receives.
     prints_events: bool,
-    /// The first revision that was not received yet; `None` before the watch is set up.
+    /// The next revision that the watch expects, or `None` until a member confirms the watch's creation.
     next_revision: Option<u64>,
-    /// When that was last found out.
+    /// The step in which `next_revision` was last updated or confirmed.
     last_progress_at: StepTime,
-    /// Its present stream, and the number of messages that have come on it.
+    /// The operation of the watch's open stream, if any, and the number of messages accepted on it.
     current_stream: Option<(OperationId, u64)>,
 }
 
 impl WatchChecker {
-    /// Called when a stream begins.
+    /// Starts tracking a new watch, or attaches a new stream to the existing watch with this `rpc_id`.
     pub fn on_stream_opened(
         &mut self,
         report: &Report,
@@ -66,7 +67,8 @@ impl WatchChecker {
         });
     }
 
-    /// Called when a stream ends. Its watch may go on with another one.
+    /// Detaches a closed stream from its watch, which may resume on another stream. If the final `response` reports a
+    /// compaction, checks that too.
     pub fn on_stream_closed(
         &mut self,
         report: &mut Report,
@@ -90,14 +92,14 @@ impl WatchChecker {
         self.active_watches[position].current_stream = None;
     }
 
-    /// Called when a program ends, and its watches with it.
+    /// Stops tracking the watches of a client process that has exited.
     pub fn on_process_exit(&mut self, process: ProcessId) {
         self.active_watches
             .retain(|watch| watch.rpc_id.run != process);
     }
 
-    /// Called when a message of a stream reaches its client, which accepts it if it is the next
-    /// one.
+    /// Checks a stream message delivered to a client. Like the client, ignores the message unless it is the next in
+    /// sequence.
     pub fn on_stream_message(
         &mut self,
         report: &mut Report,
@@ -142,7 +144,7 @@ impl WatchChecker {
         }
     }
 
-    /// Checks what a program reports to its user.
+    /// Checks that a watch response printed by a client process is the next one that the process received.
     pub fn check_printed_response(
         &mut self,
         report: &mut Report,
@@ -152,7 +154,7 @@ impl WatchChecker {
         let CallResponseBody::Watch(watch_response) = &response.body else {
             return;
         };
-        // The watch may be one of another cluster.
+        // The watch may belong to another cluster.
         let is_known = self
             .active_watches
             .iter()
@@ -167,13 +169,13 @@ impl WatchChecker {
         self.report_output_check(report, process, same, &watch_response.events);
     }
 
-    /// Called at the end of a step: programs must have reported everything that they have accepted.
+    /// Reports a violation for each watch response that a client process accepted in this step but didn't print.
     pub fn end_step(&mut self, report: &mut Report) {
         if self.unprinted_responses.is_empty() {
             return;
         }
         for (process, response) in std::mem::take(&mut self.unprinted_responses) {
-            // The program may have ended in the same step.
+            // The process may have exited in the same step.
             if let CallResponseBody::Watch(watch_response) = &response.body
                 && self
                     .active_watches
@@ -185,8 +187,7 @@ impl WatchChecker {
         }
     }
 
-    /// The number of watches that are set up and have not received everything yet, of programs that
-    /// still run.
+    /// Returns the number of established watches that have yet to receive a change to their keys.
     pub fn lagging_count(&self, history: &KeyHistory) -> usize {
         let behind = self.active_watches.iter().filter(|watch| {
             let next = watch.next_revision.unwrap_or(u64::MAX);
@@ -205,6 +206,7 @@ impl WatchChecker {
         self.active_watches.iter().position(is_on_stream)
     }
 
+    /// Records a check of a client process's watch output. `same` is whether the output matched the received response.
     fn report_output_check(
         &self,
         report: &mut Report,
@@ -240,7 +242,7 @@ impl WatchChecker {
 }
 
 impl TrackedWatch {
-    /// The changes of a revision that the watch asks for.
+    /// Returns the changes in `revision` that match this watch's key range and filters.
     fn matching_changes<'a>(
         &'a self,
         history: &'a KeyHistory,
@@ -258,8 +260,10 @@ impl TrackedWatch {
         })
     }
 
-    /// Checks a message: events, or none, which says that there are none up to the store's
-    /// revision.
+    /// Checks that a watch response contains exactly the next expected events, and advances the watch.
+    ///
+    /// A response without events is a progress notification: it claims that no matching change remains up to
+    /// `revision`.
     fn check_response(
         &mut self,
         report: &mut Report,
@@ -278,8 +282,8 @@ impl TrackedWatch {
         let up_to = last.unwrap_or(revision);
         let mut events = watch_response.events.iter().peekable();
         let mut mismatch = None;
-        // Events from before, or of a revision that does not exist yet, match none of these
-        // changes.
+        // An event from an earlier revision, or from one that doesn't exist yet, matches none of these changes and is
+        // left over.
         for revision in next..=up_to.min(history.current_revision) {
             for change in self.matching_changes(history, revision) {
                 if events
@@ -337,7 +341,8 @@ impl TrackedWatch {
         self.last_progress_at = report.now();
     }
 
-    /// Returns whether an event describes a change correctly.
+    /// Returns whether a watch event correctly describes `change`, including the previous key-value pair if the watch
+    /// requested it.
     fn event_matches_change(
         &self,
         history: &KeyHistory,
@@ -362,8 +367,7 @@ impl TrackedWatch {
         }
     }
 
-    /// Checks the end of a stream. If the member says that what the watch asks for is compacted, it
-    /// must be.
+    /// Checks that a watch cancelled because of compaction really needed a compacted revision.
     fn check_compaction_cancel(
         &mut self,
         report: &mut Report,

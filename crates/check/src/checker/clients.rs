@@ -1,4 +1,4 @@
-//! The requests of clients, and the answers that they get.
+//! Passes client requests and responses to the checkers of client-visible properties.
 
 use super::Checker;
 use quorum_cluster::{
@@ -9,7 +9,7 @@ use quorum_raft::NodeId;
 use std::sync::Arc;
 
 impl Checker {
-    /// Called when a client sends a request.
+    /// Registers a client's request with the checkers that will verify its response.
     #[inline(never)]
     pub(super) fn on_invoke(
         &mut self,
@@ -49,7 +49,7 @@ impl Checker {
         }
     }
 
-    /// Called when an operation has ended, with an answer or an error.
+    /// Checks the outcome of a client operation, which is either a response or an error.
     #[inline(never)]
     pub(super) fn on_return(&mut self, operation: OperationId, outcome: &Outcome) {
         let report = &mut self.report;
@@ -85,7 +85,7 @@ impl Checker {
         }
     }
 
-    /// Called when a message reaches a client.
+    /// Passes a packet delivered to a client to the watch checker, if it is a stream message.
     pub(super) fn on_stream_message(&mut self, packet: &Packet) {
         if let Packet::Streamed {
             operation,
@@ -103,7 +103,7 @@ impl Checker {
         }
     }
 
-    /// Called when a program reports an event.
+    /// Tells the watch checker when a client process prints a watch response or exits.
     pub(super) fn on_program_event(&mut self, process: ProcessId, event: &ProgramEvent) {
         match event {
             ProgramEvent::Watched {

@@ -1,4 +1,4 @@
-//! Checks what is on the disks of the members.
+//! Checks the members' persistent state.
 
 use super::super::cluster_filter::ClusterFilter;
 use super::super::durability::{
@@ -10,7 +10,7 @@ use quorum_cluster::{CLUSTER_ID, Counter, Member, World};
 use quorum_raft::{Index, NodeId, PersistentState, Term};
 
 impl Checker {
-    /// Called when a process has started from what its disk holds.
+    /// Resets the observed state of a member that has just started to the contents of its disk.
     #[inline(never)]
     pub(super) fn on_member_started(&mut self, slot: usize, world: &World) {
         let now = self.report.now();
@@ -30,14 +30,15 @@ impl Checker {
         observed.checked_commit_index = disk.snapshot.index;
         let applied = disk.applied.max(disk.snapshot.index);
         observed.applied_prefix_hash = (applied, self.applied_entries.prefix_hash_at(applied));
-        // The disk may have been wiped, or replaced by an older one.
+        // The disk may have been wiped or replaced with an older copy.
         let is_first = member.data_dir_owner().cluster == CLUSTER_ID;
         if is_first && world.options().behaviour().checks_durability_on_start() {
             self.check_commit_not_lost(world);
         }
     }
 
-    /// Called when a write has become durable.
+    /// Checks a member's persistent state after a disk sync. `entries` holds the first and last index of the synced
+    /// entries, if any.
     #[inline(never)]
     pub(super) fn on_disk_synced(
         &mut self,
@@ -83,11 +84,12 @@ impl Checker {
         }
     }
 
-    /// Checks that the last committed entry is still on so many disks that no quorum can decide
-    /// without it. Members that use an older configuration cannot, either. The quorums of the last
-    /// but one overlap with those of the newest. An even older one is known only to members that
-    /// lack the entry of the last but one, or do not know that it is committed, and they need the
-    /// vote of a member that has it.
+    /// Checks that every quorum of the newest configuration includes a member that has persisted the last committed
+    /// entry.
+    ///
+    /// Older configurations need no check. Quorums of the previous configuration overlap those of the newest. A member
+    /// uses an even older one only if it lacks the previous configuration's entry or doesn't know that the entry is
+    /// committed, and then it needs the vote of a member that has that entry.
     fn check_commit_not_lost(&mut self, world: &World) {
         let index = self.commits.last_committed_index();
         let evidence = self.commits.commit_evidence(index);
@@ -101,7 +103,8 @@ impl Checker {
     }
 }
 
-/// Returns whether the disk of a member holds an entry.
+/// Returns whether member `id` has persisted the entry with this index and term. A member that was wiped or has joined
+/// another cluster counts as having it (see [`is_wiped_or_foreign`]).
 pub(super) fn is_persisted_on(
     clusters: &ClusterFilter,
     world: &World,
@@ -115,14 +118,15 @@ pub(super) fn is_persisted_on(
     })
 }
 
-/// Returns whether a member has lost all its data and does not run, or has gone to another cluster.
-/// It did hold what it has confirmed, and no quorum can use it against that: it comes back as
-/// another member, or not at all.
+/// Returns whether a member is stopped with its data wiped, or has joined another cluster.
+///
+/// Durability checks exempt such a member. It did persist the entries that it acknowledged, and it can't help form a
+/// quorum without them, because it can only return as a new member.
 pub(super) fn is_wiped_or_foreign(clusters: &ClusterFilter, member: &Member) -> bool {
     (member.server().is_none() && !member.has_data()) || !clusters.contains_member(member)
 }
 
-/// The index of the last entry on a disk, or that of the snapshot if there is none.
+/// Returns the index of the last persisted entry, or the snapshot index if the persisted log is empty.
 pub(super) fn last_persisted_index(disk: &PersistentState) -> Index {
     let last = disk.entries.last().map(|entry| entry.index);
     last.unwrap_or(disk.snapshot.index)

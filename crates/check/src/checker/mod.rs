@@ -1,8 +1,13 @@
-//! The checker: reads facts and members, and calls the files of the properties.
+//! The top-level [`Checker`], which feeds trace events and member state to the per-property checkers.
 //!
-//! This file handles the facts. The modules check what members say and learn (`protocol`), what is
-//! durable (`disks`), what a member has in its memory after a step (`memory`), and what clients ask
-//! and are told (`clients`).
+//! This file dispatches the trace events. The submodules check:
+//!
+//! | module | subject |
+//! |---|---|
+//! | `protocol` | Raft messages and Raft events |
+//! | `disks` | each member's persistent state |
+//! | `volatile_state` | each member's in-memory state after a step |
+//! | `clients` | client requests and responses |
 
 mod clients;
 mod disks;
@@ -33,7 +38,10 @@ use quorum_raft::{ConfState, Index, NodeId, Term};
 use quorum_sim::{FlightId, SmallMap};
 use std::sync::Arc;
 
-/// Watches a run and reports every violation of the properties that must always hold.
+/// Observes a simulation run and reports violations of the safety properties.
+///
+/// Create a checker with [`Checker::default`] and call [`Checker::observe`] after every step. See the [crate
+/// documentation](crate) for an example.
 #[derive(Clone, Debug, Default)]
 pub struct Checker {
     report: Report,
@@ -49,13 +57,14 @@ pub struct Checker {
     key_history: KeyHistory,
     read_atomicity: ReadAtomicityChecker,
     watches: WatchChecker,
+    /// The members seen so far, in order of first appearance. A member's index in this list is its *slot*.
     members: Vec<ObservedMember>,
     cluster_filter: ClusterFilter,
-    /// The checkers of the clusters that were founded beside the first one.
+    /// One checker for each independent cluster that was bootstrapped alongside the original cluster.
     other_cluster_checkers: Vec<Checker>,
 }
 
-/// What was seen of a member so far.
+/// The state that the checker remembers about one member between steps.
 #[derive(Clone, Debug, Default)]
 struct ObservedMember {
     id: NodeId,
@@ -64,37 +73,37 @@ struct ObservedMember {
     applied_index: MonotonicCounter,
     persisted_term: MonotonicCounter,
     persisted_snapshot_index: MonotonicCounter,
-    /// The last vote that was checked.
+    /// The term and candidate of the member's most recently checked vote.
     last_checked_vote: Option<(Term, NodeId)>,
-    /// The last term in which it sent messages as a leader.
+    /// The most recent term in which the member sent a message that only a leader sends.
     last_sent_as_leader: Option<Term>,
-    /// The term that it leads, and the last match index that it had for each member.
+    /// The member's term and last observed match index for each member, if it is the leader.
     leadership: Option<(Term, SmallMap<NodeId, MonotonicCounter>)>,
-    /// The end of its log, and when that was seen.
+    /// The last entry of the member's log, and the step in which that entry was observed.
     log_end: (LogEnd, StepTime),
-    /// The last index on its disk.
+    /// The last log index on the member's disk.
     last_persisted_index: Index,
-    /// Up to here, its committed entries were compared with those of the others.
+    /// The index up to which the member's committed entries have been compared with those of other members.
     checked_commit_index: Index,
     conf: Arc<ConfState>,
-    /// The last entry that it applied, and the fingerprint of everything up to there.
+    /// The member's last applied index, and the hash of all entries up to that index.
     applied_prefix_hash: (Index, u64),
 }
 
-/// The members that a step was about.
+/// A summary of the current step, used to decide which members to check at its end.
 #[derive(Default)]
 struct StepActivity {
-    /// One bit for each of the members, by its place in the list.
+    /// A bit mask of the members involved in the step, indexed by position in `Checker::members`.
     touched_members: u64,
-    /// The last of them that was looked up, and its place.
+    /// A cache of the most recent member lookup: the ID and its position in `Checker::members`.
     last_member_lookup: Option<(NodeId, usize)>,
-    /// The receiver and the sender of a Raft message that arrived.
+    /// The receiver and the sender of the Raft message delivered in this step, if any.
     delivered_message: Option<(NodeId, NodeId)>,
     disk_synced: bool,
 }
 
 impl Checker {
-    /// How often a property was checked, and how often it was violated.
+    /// Returns how often `property` has been checked and violated, summed over all clusters in the run.
     pub fn count(&self, property: Property) -> Count {
         let others = self
             .other_cluster_checkers
@@ -103,16 +112,18 @@ impl Checker {
         others.fold(self.report.count(property), Count::sum)
     }
 
-    /// Returns whether any property was ever violated.
+    /// Returns whether any property has been violated so far in the run.
     pub fn is_violated(&self) -> bool {
         Property::ALL
             .into_iter()
             .any(|property| self.count(property).violated > 0)
     }
 
-    /// The number of groups of keys for which it takes too long to decide whether their history is
-    /// linearizable. (One more is counted if an entry was applied that nobody saw, so that watches
-    /// and past states cannot be checked any more.)
+    /// Returns the number of checks that were abandoned without a result.
+    ///
+    /// Each group of keys whose linearizability search exceeded its budget counts as one. A cluster also counts as one
+    /// if the checker missed an applied entry or couldn't reproduce its effect, because that cluster's watches and
+    /// reads of past revisions can no longer be checked.
     pub fn undecided_count(&self) -> u64 {
         let others = self
             .other_cluster_checkers
@@ -123,7 +134,7 @@ impl Checker {
             + others.sum::<u64>()
     }
 
-    /// The number of watches that were not told yet of a change of their keys.
+    /// Returns the number of active watches that have yet to receive a change to their keys.
     pub fn watches_behind(&self) -> usize {
         let others = self
             .other_cluster_checkers
@@ -132,9 +143,11 @@ impl Checker {
         self.watches.lagging_count(&self.key_history) + others.sum::<usize>()
     }
 
-    /// Checks a step, and returns the violations that it has revealed. This must be called after
-    /// every single step. `facts` are all facts of the step (those of the start, before the first
-    /// step, count as one), and `world` is the world after it.
+    /// Checks one simulation step and returns the violations that it revealed.
+    ///
+    /// Call this after every step, with all of the step's trace `events` and the `world` after the step. The events
+    /// emitted while creating the world count as one step. At most 20 violations are returned per property and cluster
+    /// over the whole run; [`Checker::count`] includes the rest.
     pub fn observe(&mut self, events: &[TraceEvent], world: &World) -> Vec<Violation> {
         let Some(first) = events.first() else {
             return Vec::new();
@@ -161,7 +174,7 @@ impl Checker {
         violations
     }
 
-    /// Handles one fact. The frequent ones come first.
+    /// Dispatches one trace event to the checks it affects. The most frequent kinds are matched first.
     fn handle_event(&mut self, kind: &TraceEventKind, world: &World, step: &mut StepActivity) {
         match kind {
             TraceEventKind::Sent {
@@ -282,13 +295,14 @@ impl Checker {
                         .on_disaster_recovery(is_named.then_some(recovery));
                 }
             }
-            // Messages that wait concern no member yet; the remaining facts say what is done to the
-            // world.
+            // Held messages don't affect a member yet, and the remaining events only describe changes to the
+            // environment.
             _ => {}
         }
     }
 
-    /// Called when a message is sent. The network belongs to no cluster, so one checker watches it.
+    /// Records a sent message for the Message Integrity check. All clusters share one network, so only the original
+    /// cluster's checker does this.
     fn on_message_sent(
         &mut self,
         id: FlightId,
@@ -302,7 +316,7 @@ impl Checker {
         }
     }
 
-    /// Called when a message is delivered or lost.
+    /// Checks Message Integrity for a message that was delivered or lost.
     fn on_delivered_or_lost(
         &mut self,
         id: FlightId,
@@ -315,8 +329,8 @@ impl Checker {
         }
     }
 
-    /// The place of a member in the list; `None` if it belongs to another cluster. Notes that the step is about this
-    /// member.
+    /// Marks member `id` as involved in this step and returns its index in `self.members`, or `None` if it belongs to
+    /// another cluster.
     #[inline(always)]
     fn touch_member(
         &mut self,
@@ -324,7 +338,7 @@ impl Checker {
         world: &World,
         step: &mut StepActivity,
     ) -> Option<usize> {
-        // Most facts of a step are about one member.
+        // Most events in a step concern the same member.
         match step.last_member_lookup {
             Some((last, slot)) if last == id => Some(slot),
             _ => self.touch_member_uncached(id, world, step),
@@ -341,7 +355,7 @@ impl Checker {
         if !self.cluster_filter.contains_or_unknown(id, world) {
             return None;
         }
-        // Fast path: ids usually count from 1.
+        // Fast path: member IDs are usually consecutive, starting at 1.
         let guess = id.0.wrapping_sub(1) as usize;
         let slot = match self.members.get(guess) {
             Some(observed) if observed.id == id => guess,
@@ -352,6 +366,7 @@ impl Checker {
         Some(slot)
     }
 
+    /// Returns the index of member `id` in `self.members`, adding the member if it is new.
     fn member_slot(&mut self, id: NodeId, world: &World) -> usize {
         let known = self.members.iter().position(|observed| observed.id == id);
         known.unwrap_or_else(|| {
@@ -366,7 +381,7 @@ impl Checker {
     }
 }
 
-/// Whether and how an operator gives up what the members had agreed on.
+/// Returns the disaster recovery method that `action` performs, if any.
 fn recovery_method(action: &Action) -> Option<RecoveryMethod> {
     match action {
         Action::Launch { launch, .. } => launch.force_new_cluster.then_some(RecoveryMethod::Forced),
@@ -416,7 +431,7 @@ mod tests {
                 };
                 checker.report.check(PROPERTY, holds, found);
             }
-            // Nobody has seen this entry, so what follows it cannot be decided.
+            // A missed entry makes the key history incomplete, which counts as undecided.
             let now = StepTime::default();
             checker
                 .key_history

@@ -1,10 +1,11 @@
-//! Checks the messages between members, and the events that their nodes report.
+//! Checks the Raft messages that members send and the events that their Raft nodes emit.
 
 use super::Checker;
 use quorum_raft::{Envelope, Event, Message, NodeId, Role, Term, VoteVerdict};
 
 impl Checker {
-    /// Called when a member sends a message of Raft. It may send it as a leader, or grant its vote.
+    /// Checks an outgoing Raft message: Election Safety if only a leader may send it, or One Vote per Term if it
+    /// requests or grants a vote.
     pub(super) fn on_raft_message_sent(&mut self, slot: usize, envelope: &Envelope) {
         let observed = &mut self.members[slot];
         let Some(term) = envelope.term else {
@@ -31,6 +32,7 @@ impl Checker {
         self.check_vote(slot, term, vote);
     }
 
+    /// Checks One Vote per Term for a member's vote, unless it repeats the member's last checked vote.
     pub(super) fn check_vote(&mut self, slot: usize, term: Term, candidate: NodeId) {
         let observed = &mut self.members[slot];
         if observed.last_checked_vote != Some((term, candidate)) {
@@ -40,6 +42,8 @@ impl Checker {
         }
     }
 
+    /// Checks Election Safety when a member becomes leader, and resets its hash of applied entries when it restores a
+    /// snapshot.
     pub(super) fn on_raft_event(&mut self, slot: usize, event: &Event) {
         let observed = &mut self.members[slot];
         match event {

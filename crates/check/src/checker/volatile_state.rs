@@ -1,4 +1,4 @@
-//! Checks what is in a member's memory.
+//! Checks a member's in-memory Raft state.
 
 use super::super::durability::{
     check_match_index_persisted, check_persisted_on_member, check_persisted_on_quorum,
@@ -16,7 +16,7 @@ use quorum_sim::SmallMap;
 use std::sync::Arc;
 
 impl Checker {
-    /// Compares a member after a step with what was seen of it before.
+    /// Checks a running member's state at the end of a step against earlier observations.
     pub(super) fn check_member(&mut self, slot: usize, world: &World, step: &StepActivity) {
         let id = self.members[slot].id;
         let Some(server) = world.member(id).and_then(|member| member.server()) else {
@@ -53,7 +53,7 @@ impl Checker {
         }
     }
 
-    /// Checks the new part of the log.
+    /// Checks Log Matching for a member's new entries and, if the member is still leader, Leader Append-Only.
     fn check_log(&mut self, slot: usize, node: &Node) {
         let (observed, report) = (&mut self.members[slot], &mut self.report);
         let (old_end, observed_at) = observed.log_end;
@@ -77,7 +77,7 @@ impl Checker {
         let from = if kept {
             old_end.index.next()
         } else {
-            // The end of the log was truncated. What is committed stays, the rest is checked again.
+            // The log was truncated. Committed entries can't have changed, so recheck only the entries after them.
             Index(observed.commit_index.value().min(old_end.index.0)).next()
         };
         let mut prev_term = node.term_at(from.prev());
@@ -92,7 +92,7 @@ impl Checker {
         observed.log_end = (LogEnd { index: last, term }, report.now());
     }
 
-    /// Checks a member that has just become leader.
+    /// Checks Election Safety, Quorums Overlap and Leader Completeness if the member has just become leader.
     fn check_new_leader(&mut self, slot: usize, node: &Node) {
         let (observed, report) = (&mut self.members[slot], &mut self.report);
         if node.role() != Role::Leader {
@@ -127,7 +127,7 @@ impl Checker {
             .check_new_leader(report, id, term, end, snapshot_index, term_at);
     }
 
-    /// Checks the entries that the member newly considers committed.
+    /// Checks the entries that a member has marked as committed since the previous check.
     fn check_commits(&mut self, slot: usize, node: &Node, world: &World) {
         let (observed, report) = (&mut self.members[slot], &mut self.report);
         let commit = node.commit_index();
@@ -155,7 +155,8 @@ impl Checker {
         }
     }
 
-    /// Checks what a leader believes about the log of the member that it has just heard from.
+    /// Checks the match indexes that a leader may have updated in this step: the sender's after a message was
+    /// delivered, and its own after a disk sync.
     fn check_match_indexes(
         &mut self,
         slot: usize,
@@ -174,6 +175,7 @@ impl Checker {
         }
     }
 
+    /// Checks that the leader's match index for `member` hasn't decreased, and that `member` has persisted that entry.
     fn check_match_index(&mut self, slot: usize, node: &Node, member: NodeId, world: &World) {
         let (observed, report) = (&mut self.members[slot], &mut self.report);
         let Some((term, matches)) = &mut observed.leadership else {
@@ -197,7 +199,8 @@ impl Checker {
         }
     }
 
-    /// Called when a member has applied an entry.
+    /// Checks that an applied entry matches what other members applied and is on this member's disk. The first member
+    /// to apply an entry also adds it to the key history.
     #[inline(never)]
     pub(super) fn on_entry_applied(
         &mut self,
@@ -222,7 +225,7 @@ impl Checker {
             }
         }
         let Some(entry) = entry else {
-            // The entry is compacted already: take the fingerprint from the other members.
+            // The entry is already compacted, so reuse the hash recorded for another member.
             observed.applied_prefix_hash = (index, self.applied_entries.prefix_hash_at(index));
             return;
         };

@@ -17,7 +17,7 @@ fn delete(key: &'static str, end: &'static str) -> Input {
     Input::Delete { span }
 }
 
-/// Carries out entries, each with the revision that it leads to.
+/// Builds a history from log entries given as `(resulting revision, request)`.
 fn history_of(entries: &[(u64, Input)]) -> KeyHistory {
     let mut history = KeyHistory::default();
     for (index, (revision, input)) in (1..).zip(entries) {

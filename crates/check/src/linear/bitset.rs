@@ -1,9 +1,11 @@
-//! Sets of small numbers.
+//! A compact set of operation indexes.
 
 const BITS_PER_WORD: usize = 64;
 
-/// A set of numbers. Most sets here have nearly all numbers up to some point and few beyond it, so
-/// full words at the beginning are only counted. Equal sets have equal representations.
+/// A set of small integers, optimized for sets that contain nearly every integer up to some point and few beyond it.
+///
+/// Leading all-ones words are counted instead of stored. Equal sets have equal representations, so the derived `Eq` and
+/// `Hash` are correct.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub(super) struct BitSet {
     leading_full_words: usize,
@@ -47,14 +49,14 @@ impl BitSet {
         }
     }
 
-    /// Returns whether the other set contains all numbers of this one.
+    /// Returns whether `other` contains every element of this set.
     pub fn is_subset(&self, other: &BitSet) -> bool {
         let end = self.leading_full_words + self.words.len();
         let from = self.leading_full_words.min(other.leading_full_words);
         (from..end).all(|word| self.word_at(word) & !other.word_at(word) == 0)
     }
 
-    /// The union with another set, to whose numbers `offset` is added.
+    /// Returns the union of this set and `other`, with `offset` added to each element of `other`.
     pub fn union_with_offset(&self, other: &BitSet, offset: usize) -> BitSet {
         let mut joined = self.clone();
         let end = (other.leading_full_words + other.words.len()) * BITS_PER_WORD;
@@ -89,7 +91,7 @@ mod tests {
         let mut random = 7usize;
         for round in 0..20_000 {
             random = (random * 1103 + 12345) % 65_521;
-            // First mostly full, later mostly empty.
+            // Early rounds mostly insert, and later rounds mostly remove.
             let number = random % 400;
             if (random / 400) % 4 > round / 6_000 {
                 bits.insert(number);

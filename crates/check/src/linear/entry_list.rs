@@ -1,12 +1,12 @@
-//! A list from which operations are taken out, and into which they are put back in the reverse
-//! order.
+//! The linked list of calls and returns that the search lifts operations out of, as in Porcupine.
 
-/// Stands for no place.
+/// The position used for a call or return that isn't in the list.
 pub(super) const NO_ENTRY: u32 = u32::MAX;
 
-/// The calls and returns that are still to come, as a doubly linked list.
+/// A doubly linked list of the calls and returns that aren't linearized yet, identified by their positions in the
+/// history.
 pub(super) struct EntryList {
-    /// For each place, the one before and the one after it. The last pair has the two ends of the
+    /// The previous and next position of each entry. The last element is a sentinel that links to both ends of the
     /// list.
     links: Vec<(u32, u32)>,
 }
@@ -29,14 +29,14 @@ impl EntryList {
         self.links[at as usize].1
     }
 
-    /// Takes out a call and its return. Returns the number of returns that are gone now.
+    /// Removes an operation's call and return from the list. Returns the number of return entries removed (0 or 1).
     pub fn lift(&mut self, (call, ret): (u32, u32)) -> usize {
         self.unlink(call);
         self.unlink(ret);
         usize::from(ret != NO_ENTRY)
     }
 
-    /// Puts back what was taken out last. Returns the number of returns that are there again.
+    /// Undoes the most recent [`EntryList::lift`]. Returns the number of return entries restored (0 or 1).
     pub fn unlift(&mut self, (call, ret): (u32, u32)) -> usize {
         self.link(ret);
         self.link(call);

@@ -1,14 +1,16 @@
-//! Histories whose answers show the order of the operations.
+//! A fast path for histories whose responses determine the order of the operations.
 //!
-//! An answer shows the revision of the store, and each write creates a new one. So operations that all show different
-//! revisions have taken place in the order of these, or in none, and there is nothing to search. Most of a run is like
-//! that: clients write and write.
+//! A response carries the store's revision, and each write creates a new one. If all operations have distinct
+//! revisions, revision order is the only possible linearization, so no search is needed. This is the common case,
+//! because most of a run consists of writes.
 
 use super::problem::SearchProblem;
 use super::search_state::SearchState;
 
-/// The configuration at the end of the only possible order, if there is only one and every answer is right in it.
-/// `None` proves nothing: then a search must decide.
+/// Tries to linearize the operations in revision order, and returns the end state if that is the only possible order
+/// and it is valid.
+///
+/// `None` is inconclusive: the caller must fall back to the full search.
 pub(super) fn linearize_by_revision(
     problem: SearchProblem<'_>,
     start_states: &[SearchState],
@@ -31,7 +33,7 @@ pub(super) fn linearize_by_revision(
         return None;
     }
     let returned = |index: usize| problem.completed_ops[index].returned.unwrap_or(u64::MAX);
-    // Operations after the last one that has returned can wait.
+    // Operations ordered after the last one that returned before the cutoff needn't be linearized yet.
     let is_due = |(_, index): &(u64, usize)| returned(*index) < problem.cutoff_time;
     let due = order.iter().rposition(is_due).map_or(0, |last| last + 1);
     let mut end = start.clone();
@@ -56,7 +58,7 @@ mod tests {
     use super::*;
     use crate::spec::State;
 
-    /// A write of `x` whose answer shows a revision.
+    /// Returns a write of `x` whose response has the given revision.
     fn write_at_revision(revision: u64, called: u64, returned: Option<u64>) -> Operation {
         let mut operation = write(revision, "a", (called, 0));
         operation.returned = returned;
@@ -68,7 +70,7 @@ mod tests {
         compare_with_search(&SearchState::new(State::default()), completed, until).is_some()
     }
 
-    /// Checks that the result is that of a search, and returns it.
+    /// Runs the fast path, asserts that any result matches the full search, and returns the result.
     fn compare_with_search(
         from: &SearchState,
         completed: &[Operation],
@@ -88,7 +90,7 @@ mod tests {
 
     #[test]
     fn fast_path_agrees_with_full_search() {
-        // Three writes that overlap in any way, and show revisions in any order.
+        // Three writes with random overlaps and random revisions.
         let mut found = 0;
         for seed in 0..20_000_u64 {
             let random = |bound: u64, salt: u64| {
@@ -97,14 +99,14 @@ mod tests {
             let operation = |number: u64| {
                 let called = number * 4 + random(4, number);
                 let returned = called + 1 + 4 * random(4, number + 10);
-                // No two have the same time.
+                // Call and return times must be distinct.
                 let returned = (random(8, number + 20) > 0).then_some(returned * 4 + number);
                 write_at_revision(2 + random(4, number + 30), called * 4 + 3, returned)
             };
             let completed: Vec<Operation> = (0..3).map(operation).collect();
             let initial = SearchState::new(State::default());
             if let Some(end) = compare_with_search(&initial, &completed, 20 + random(64, 40)) {
-                // From there on, operations that have taken place already must not do so again.
+                // Resuming from the end state must not linearize an operation twice.
                 compare_with_search(&end, &completed, u64::MAX);
                 found += 1;
             }

@@ -1,4 +1,4 @@
-//! The history of some keys while a run goes on.
+//! Incremental linearizability checking for one group of keys during a run.
 
 use super::super::spec::{Input, Output, Reply};
 use super::Operation;
@@ -10,67 +10,70 @@ use super::shrink::minimal_counterexample;
 use super::verdict::{BUDGET, Contradiction};
 use quorum_base::SharedSort;
 
-/// Up to this many unsettled answers, the history is checked at every answer.
+/// The number of retained completed operations up to which the history is checked after every response. Beyond it,
+/// checks are batched.
 const EAGER_CHECK_LIMIT: usize = 4;
 
-/// Why the history of some keys is not checked any more.
+/// The reason that linearizability checking stopped for a group of keys.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(in super::super) enum CheckError {
     /// The history is not linearizable.
     Contradiction(Contradiction),
-    /// It takes too many steps to decide that.
+    /// The search exceeded its budget without reaching a result.
     Undecided,
 }
 
-/// The operations on keys that must be judged together, and every way to put them in order so far.
+/// The history of a group of keys, checked for linearizability as it grows.
 ///
-/// Operations that were answered before the earliest open call are settled: whatever the open ones
-/// turn out to be, they come later. The settled ones are forgotten, and only the configurations are
-/// kept that may be their result.
+/// Operations that returned before the oldest pending call form the *stable prefix*: every pending operation must be
+/// linearized after them. The prefix is discarded once it is checked, and only its possible end states are kept.
 #[derive(Clone, Debug, Default)]
 pub(in super::super) struct KeyGroupHistory {
+    /// The possible end states of the discarded prefix of the history.
     prefix_states: Vec<SearchState>,
-    /// Answered but not settled, in the order of their calls.
+    /// The operations known to have taken effect and not yet discarded, sorted by call time.
     completed_ops: Vec<Operation>,
-    /// Ended without an answer; they may have taken place, or may do so yet.
+    /// The operations that ended without a response. Each may have taken effect, may do so later, or never will.
     indeterminate_ops: Vec<Operation>,
-    /// Waiting for an answer, in the order of their calls.
+    /// The operations waiting for a response, sorted by call time.
     #[expect(clippy::vec_box, reason = "those behind one that is answered move up")]
     pending_ops: Vec<Box<PendingOperation>>,
-    /// The number of unsettled answers at the last check.
+    /// The length of `completed_ops` when [`KeyGroupHistory::check_suffix`] last checked it.
     completed_at_last_check: usize,
-    /// Whether the history is not checked any more.
+    /// Whether checking has stopped, after a violation or an exhausted budget.
     checking_abandoned: bool,
-    /// Whether the log is trusted to say which of the operations without an answer have taken place
-    /// (see [`KeyGroupHistory::on_log_outcome`]). If no order fits what it says, all possibilities are tried from
-    /// then on.
+    /// Whether to use the Raft log to decide which operations without a response took effect (see
+    /// [`KeyGroupHistory::on_log_outcome`]). If no linearization fits the log, this is cleared and the search tries all
+    /// possibilities.
     use_log_hints: bool,
 }
 
+/// An operation that is waiting for its response.
 #[derive(Clone, Debug)]
 struct PendingOperation {
-    /// Without an answer.
+    /// The operation, with an empty reply and no return time.
     operation: Operation,
+    /// The outcome according to the Raft log, once a member has applied the operation's entry.
     log_outcome: Option<LogOutcome>,
 }
 
-/// The outcome of an operation, according to the log.
+/// The outcome of a client operation according to the committed Raft log.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(in super::super) enum LogOutcome {
-    /// The operation was refused, or had nothing to change.
+    /// The operation was rejected or changed nothing.
     NoEffect,
-    /// The operation has created this revision. For a transaction, also whether its comparisons
-    /// held.
+    /// The operation created the given revision. For a transaction, the flag is whether its comparisons succeeded.
     CreatedRevision(u64, Option<bool>),
 }
 
 impl PendingOperation {
-    /// The operation as one that has taken place, if the log says so.
+    /// Returns the operation with a reply derived from the Raft log, if the log shows that it created a revision.
     fn to_applied_operation(&self) -> Option<Operation> {
         with_log_outcome(self.operation.clone(), self.log_outcome?)
     }
 }
 
+/// Returns `operation` with a reply derived from `outcome`, or `None` if it had no effect.
 fn with_log_outcome(operation: Operation, outcome: LogOutcome) -> Option<Operation> {
     let LogOutcome::CreatedRevision(revision, succeeded) = outcome else {
         return None;
@@ -84,7 +87,8 @@ fn with_log_outcome(operation: Operation, outcome: LogOutcome) -> Option<Operati
 }
 
 impl KeyGroupHistory {
-    /// An empty history. `by_log` says that the log will tell what has taken place.
+    /// Creates an empty history. Set `use_log_hints` if [`KeyGroupHistory::on_log_outcome`] will be called for every
+    /// applied operation.
     pub fn new(use_log_hints: bool) -> KeyGroupHistory {
         KeyGroupHistory {
             prefix_states: vec![SearchState::default()],
@@ -93,10 +97,11 @@ impl KeyGroupHistory {
         }
     }
 
-    /// Notes the outcome of an operation according to the log. Operations without an answer make
-    /// the search long, and the log knows which of them have taken place, and when: an order that
-    /// fits it is as good as any other. The log only suggests an order. Whether that fits the
-    /// answers is checked here.
+    /// Records the outcome of operation `id` according to the Raft log.
+    ///
+    /// Operations without a response make the search expensive, and the log shows which of them took effect and when.
+    /// Any valid linearization will do, so the search tries the log's first. The log is only a hint: its order is still
+    /// checked against the responses.
     pub fn on_log_outcome(&mut self, id: u64, outcome: LogOutcome) {
         if let Some(pending) = self
             .pending_ops
@@ -120,7 +125,7 @@ impl KeyGroupHistory {
         }
     }
 
-    /// Returns whether the outcome of the operation is unknown.
+    /// Returns whether operation `id` ended without a response and its outcome is still unknown.
     pub fn is_indeterminate(&self, id: u64) -> bool {
         self.indeterminate_ops
             .iter()
@@ -135,7 +140,7 @@ impl KeyGroupHistory {
         self.reindex_after_insert(index);
     }
 
-    /// Called when a client sends a request. `called` is later than every time before.
+    /// Records the invocation of an operation. `called` must be later than all earlier call and return times.
     pub fn on_invoke(&mut self, id: u64, input: Input, called: u64) {
         let operation = Operation {
             id,
@@ -151,7 +156,7 @@ impl KeyGroupHistory {
         }));
     }
 
-    /// Called when a client gets an answer. Checks the history.
+    /// Records the response to operation `id`, and checks the history.
     pub fn on_response(&mut self, id: u64, reply: Reply, returned: u64) -> Result<(), CheckError> {
         let Some(pending) = self.remove_pending(id).filter(|_| !self.checking_abandoned) else {
             return Ok(());
@@ -164,8 +169,10 @@ impl KeyGroupHistory {
         self.check()
     }
 
-    /// Called when an operation has ended without an answer. `never` says that it certainly did
-    /// nothing, and never will.
+    /// Records that operation `id` ended without a response, and checks the history.
+    ///
+    /// `definite_failure` means that the operation didn't take effect and never will (Jepsen's `:fail`, as opposed to
+    /// `:info`).
     pub fn on_failure(&mut self, id: u64, definite_failure: bool) -> Result<(), CheckError> {
         let Some(pending) = self.remove_pending(id).filter(|_| !self.checking_abandoned) else {
             return Ok(());
@@ -188,7 +195,7 @@ impl KeyGroupHistory {
         self.check()
     }
 
-    /// Merges another group into this one: from now on, the keys of both are judged together.
+    /// Merges another group's history into this one, so that the keys of both are checked together.
     pub fn merge(&mut self, other: &KeyGroupHistory) -> Result<(), CheckError> {
         self.pending_ops.extend_from_slice(&other.pending_ops);
         self.pending_ops
@@ -239,8 +246,7 @@ impl KeyGroupHistory {
         Some(closed)
     }
 
-    /// Adapts the configurations when an operation was put into the list of answered ones, before
-    /// others.
+    /// Renumbers the operations in `prefix_states` after an insertion into `completed_ops` at `index`.
     fn reindex_after_insert(&mut self, index: usize) {
         let is_last = index + 1 == self.completed_ops.len();
         if is_last
@@ -262,7 +268,7 @@ impl KeyGroupHistory {
         }
     }
 
-    /// While there are unknown writes, nobody can count versions.
+    /// Tells the model states whether there are indeterminate writes, which make key versions impossible to count.
     fn update_hidden_writes(&mut self) {
         let hidden_writes = !self.use_log_hints && !self.indeterminate_ops.is_empty();
         for state in &mut self.prefix_states {
@@ -277,7 +283,7 @@ impl KeyGroupHistory {
         self.indeterminate_ops.clear();
     }
 
-    /// Settles what can be settled, and checks that the rest is possible so far.
+    /// Checks and discards the stable prefix, then checks the rest of the history. Any error stops further checking.
     fn check(&mut self) -> Result<(), CheckError> {
         let result = self.fold_stable_prefix().and_then(|()| self.check_suffix());
         if result.is_err() {
@@ -286,6 +292,8 @@ impl KeyGroupHistory {
         result
     }
 
+    /// Linearizes the operations that returned before the oldest pending call, and replaces them with their possible
+    /// end states.
     fn fold_stable_prefix(&mut self) -> Result<(), CheckError> {
         let oldest = self.pending_ops.first();
         let until = oldest.map_or(u64::MAX, |pending| pending.operation.called);
@@ -294,8 +302,8 @@ impl KeyGroupHistory {
             self.completed_ops.iter().filter(|o| is_due(o)).count(),
             self.completed_ops.len(),
         );
-        // While much is open, at least half of the answers must be due: so the work for each stays
-        // the same.
+        // With a large backlog, wait until at least half of it can be discarded. This keeps the amortized cost per
+        // response constant.
         if due == 0 || (completed > EAGER_CHECK_LIMIT && due * 2 < completed) {
             return Ok(());
         }
@@ -352,8 +360,7 @@ impl KeyGroupHistory {
             .collect();
         retain_indexes(&mut self.completed_ops, kept_completed);
         if self.completed_ops.is_empty() {
-            // Copies of the run hold a group for each key, and most have nothing under way. So the
-            // memory is released.
+            // Release the allocation: every checkpoint holds a group per key, and most groups are idle.
             self.completed_ops = Vec::new();
         }
         retain_indexes(&mut self.indeterminate_ops, kept_indeterminate);
@@ -361,9 +368,10 @@ impl KeyGroupHistory {
         Ok(())
     }
 
-    /// Checks that there is an order of everything that was answered, whatever the open operations
-    /// turn out to be. While much is open, this is done only when there is twice as much as last
-    /// time: then a contradiction is found later, but the work for each answer stays the same.
+    /// Checks that the retained completed operations are linearizable for some outcome of the pending ones.
+    ///
+    /// With a large backlog, the check runs only when the backlog has doubled. That delays the detection of a
+    /// violation, but keeps the amortized cost per response constant.
     fn check_suffix(&mut self) -> Result<(), CheckError> {
         let completed = self.completed_ops.len();
         self.completed_at_last_check = self.completed_at_last_check.min(completed);
@@ -375,7 +383,7 @@ impl KeyGroupHistory {
         }
         self.completed_at_last_check = completed;
         if self.use_log_hints {
-            // What the log does not know has not taken place yet.
+            // Assume that a pending operation has taken effect only if the log says so.
             let mut speculative = KeyGroupHistory {
                 prefix_states: self.prefix_states.clone(),
                 completed_ops: self.completed_ops.clone(),
@@ -425,14 +433,14 @@ impl KeyGroupHistory {
         }
     }
 
-    /// No order fits what the log says: from now on, all others are tried.
+    /// Stops using the Raft log as a hint, so that the search tries every outcome of the indeterminate operations.
     fn disable_log_hints(&mut self) {
         self.use_log_hints = false;
         self.update_hidden_writes();
     }
 }
 
-/// Keeps only the operations at these places, which must be in ascending order.
+/// Keeps only the operations at `indexes`, which must be in ascending order.
 fn retain_indexes(list: &mut Vec<Operation>, indexes: Vec<Option<usize>>) {
     let mut indexes = indexes.into_iter().flatten().peekable();
     let mut index = 0..;

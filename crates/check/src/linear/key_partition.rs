@@ -1,24 +1,26 @@
-//! The groups of keys that must be judged together.
+//! Partitions the key space into groups whose histories can be checked independently.
 
 use crate::spec::Span;
 
-/// Intervals of keys that do not overlap, each with the number of the group that it belongs to.
+/// A map from disjoint key ranges to group numbers. Keys that one request accesses together share a group.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct KeyPartition {
     spans: Vec<(Span, usize)>,
 }
 
 impl KeyPartition {
-    /// The group of a key, if it has one.
+    /// Returns the group that contains `key`, if any.
     pub fn group_of(&self, key: &[u8]) -> Option<usize> {
         let after = self.spans.partition_point(|(span, _)| span.start <= key);
         let (span, group) = self.spans.get(after.checked_sub(1)?)?;
         span.contains(key).then_some(*group)
     }
 
-    /// The group of these keys. If they are in several groups, these become one, and `merged` is
-    /// called with the group that stays and the one that is gone. `fresh` is the number of a new
-    /// group, if none of the keys is in one.
+    /// Puts all keys in `spans` into one group and returns its number, which is `new_group` if none of the keys had a
+    /// group.
+    ///
+    /// If the keys belong to several groups, merges those groups and calls `on_merge(surviving, absorbed)` for each
+    /// absorbed one.
     pub fn assign_group(
         &mut self,
         spans: &[Span],
@@ -37,7 +39,7 @@ impl KeyPartition {
             let indexes = self.overlapping_spans(span);
             let mut joined = span.clone();
             match &self.spans[indexes.clone()] {
-                // Most keys are known.
+                // Fast path: a single key that is already covered.
                 [(known, _)] if known.contains(&span.start) && span.is_key() => continue,
                 known => known
                     .iter()
@@ -56,7 +58,7 @@ impl KeyPartition {
         group
     }
 
-    /// The places of the intervals that overlap with this one.
+    /// Returns the indexes of the entries in `self.spans` that overlap `span`.
     fn overlapping_spans(&self, span: &Span) -> std::ops::Range<usize> {
         let beyond = |end: &Option<_>, start: &_| end.as_ref().is_none_or(|end| end > start);
         let before = |(known, _): &(Span, usize)| !beyond(&known.end, &span.start);

@@ -1,20 +1,64 @@
-//! Linearizability: whether operations can be put in an order, each between its call and its
-//! return, in which every reply is right.
+//! A linearizability checker for key-value histories.
 //!
-//! The search is that of Wing and Gong ("Testing and Verifying Concurrent Objects", 1993) with
-//! Lowe's memoization ("Testing for linearizability", 2017), as in porcupine: a linked list of
-//! calls and returns, from which operations are taken out when they get their place in the order,
-//! and a table of the states that were reached before (`search`, `list`). Three things are
-//! different here:
+//! A history is linearizable if its operations can be ordered so that each takes effect between its call and its
+//! return, and every response is legal according to the [sequential specification](crate::spec). [`check_linearizable`]
+//! checks a complete history, and returns a minimal counterexample if there is no such order.
 //!
-//! - An operation whose outcome is unknown may take place at any time after its call, or never. It
-//!   is not put at the end of the history, but left out until it explains something. If a state was
-//!   reached with fewer of them, there is no point in reaching it with more.
-//! - A search can ask for all end states instead of one. Then it can go on from there later, and
-//!   forget what was before, while a run goes on (`key_group`).
-//! - Writes that show their revisions give the order themselves, and need no search (`in_order`).
+//! # Example
 //!
-//! [`judge`](judge()) judges whole histories, and also finds the shortest contradiction (`core`).
+//! A read that misses a completed write is linearizable only if the two operations overlap:
+//!
+//! ```
+//! use quorum_check::linear::{BUDGET, Operation, Verdict, check_linearizable};
+//! use quorum_check::spec::{Input, Output, Reply, Span};
+//!
+//! let write = Operation {
+//!     id: 1,
+//!     input: Input::Put { key: "x".into(), value: Some("1".into()), lease: Some(0) },
+//!     reply: Reply { revision: None, output: Some(Output::Put { before: None }) },
+//!     called: 0,
+//!     returned: Some(10),
+//! };
+//! let empty_read = |called| Operation {
+//!     id: 2,
+//!     input: Input::Get { span: Span::key(&"x".into()), limit: 0, filtered: false },
+//!     reply: Reply { revision: None, output: Some(Output::Got { records: vec![], count: None }) },
+//!     called,
+//!     returned: Some(20),
+//! };
+//!
+//! let concurrent = [write.clone(), empty_read(5)];
+//! assert_eq!(check_linearizable(&concurrent, BUDGET), Verdict::Linearizable);
+//!
+//! let stale = [write, empty_read(15)];
+//! assert!(matches!(check_linearizable(&stale, BUDGET), Verdict::NotLinearizable(_)));
+//! ```
+//!
+//! # Algorithm
+//!
+//! Like Porcupine, the checker uses the search of Wing and Gong ("Testing and Verifying Concurrent Objects", 1993) with
+//! Lowe's memoization ("Testing for linearizability", 2017). It keeps the calls and returns in a linked list, lifts an
+//! operation out of the list when it linearizes it, and caches the states it has visited. It differs from Porcupine in
+//! three ways:
+//!
+//! - An *indeterminate* operation (one without a response, Jepsen's `:info`) may take effect at any time after its
+//!   call, or never. Instead of giving it a return at the end of the history, the search leaves it out until it is
+//!   needed to explain a response. A state that was already reached with a subset of the indeterminate operations is
+//!   pruned.
+//! - The search can return all end states instead of stopping at the first. This allows checking a history
+//!   incrementally during a run, and discarding the checked prefix.
+//! - If all responses carry distinct revisions, the revisions determine the order and no search is needed.
+//!
+//! | private module | purpose |
+//! |---|---|
+//! | `verdict` | checks a complete history |
+//! | `key_group` | checks a growing history incrementally |
+//! | `key_partition` | partitions the keys into groups that can be checked independently |
+//! | `fast_path` | orders operations by revision, without a search |
+//! | `search` | the backtracking search |
+//! | `search_state`, `entry_list`, `visited`, `bitset` | the search's data structures |
+//! | `pruning` | skips indeterminate writes that no operation reads |
+//! | `shrink` | minimizes a counterexample |
 
 mod bitset;
 mod entry_list;
@@ -35,22 +79,28 @@ pub use verdict::{BUDGET, Contradiction, Verdict, check_linearizable};
 
 use super::spec::{Input, Output, Reply};
 
-/// A request of a client, and what the client knows of it.
+/// One operation in a history: a client's request, its response, and the times of its call and return.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Operation {
-    /// The id by which results refer to the operation.
+    /// A caller-chosen ID that identifies the operation in a [`Contradiction`].
     pub id: u64,
+    /// The request that the client sent.
     pub input: Input,
+    /// The response that the client received, with `None` for any unknown part.
     pub reply: Reply,
-    /// When it was called. No two calls or returns have the same time.
+    /// The time of the call (Jepsen's invocation), in any unit. All call and return times in a history must be
+    /// distinct.
+    #[doc(alias = "invoked")]
     pub called: u64,
-    /// When the answer came; `None` if none did: the operation may have taken place, may do so yet,
-    /// or never does.
+    /// The time of the return (Jepsen's completion). `None` marks an indeterminate operation, which may take effect at
+    /// any time after its call, or never.
+    #[doc(alias = "completed")]
     pub returned: Option<u64>,
 }
 
 impl Operation {
-    /// Returns whether the operation has changed nothing, whatever the state was.
+    /// Returns whether the operation can't have modified the store. For a transaction with a known result, only the
+    /// executed branch counts.
     fn is_read_only(&self) -> bool {
         match (&self.input, &self.reply.output) {
             (
@@ -66,8 +116,10 @@ impl Operation {
         }
     }
 
-    /// The operations that stand for one whose outcome is unknown: none for a read; for a
-    /// transaction one for each branch that writes.
+    /// Returns the operations that represent a request with an indeterminate outcome, such as a timeout.
+    ///
+    /// A read yields none, because it has no effect. A plain write yields one, and a transaction yields one for each
+    /// branch that writes.
     pub fn indeterminate(id: u64, input: Input, called: u64) -> Vec<Operation> {
         let operation_with = |input: Input, output| Operation {
             id,

@@ -1,15 +1,16 @@
-//! The task of a search.
+//! The input of a linearizability search.
 
 use super::Operation;
 
-/// The operations that a search must put in order.
+/// The input of a linearizability search: the operations to linearize, and a cutoff time.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct SearchProblem<'a> {
-    /// Operations with an answer, in the order of their calls. Each must take place between call and
+    /// The operations known to have taken effect, sorted by call time. Each must be linearized between its call and its
     /// return.
     pub completed_ops: &'a [Operation],
-    /// Operations whose outcome is unknown, in any order.
+    /// The operations that may or may not have taken effect, in any order.
     pub indeterminate_ops: &'a [Operation],
-    /// Only returns before this time count: an operation that returns later may wait.
+    /// The exclusive end of the history to check. An operation that returns at or after this time needn't be linearized
+    /// yet.
     pub cutoff_time: u64,
 }

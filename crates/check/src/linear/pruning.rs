@@ -1,9 +1,8 @@
-//! Decides which unknown operations are worth a try.
+//! Prunes indeterminate writes that no operation could read.
 //!
-//! An unknown operation is needed only directly before one that sees its effect: if the next
-//! operation does not see it, the unknown one may as well come later, or never. So where there is
-//! only one key, an unknown write is worth a try only if some other operation needs to see exactly
-//! its value.
+//! An indeterminate operation only needs to be linearized immediately before an operation that observes its effect.
+//! Otherwise it could just as well take effect later, or never. In a single-key history, an indeterminate write is
+//! therefore worth trying only if another operation may need to read its value.
 
 use super::Operation;
 use super::problem::SearchProblem;
@@ -11,27 +10,28 @@ use crate::spec::{Input, ObservedRecord, Output, Relation, Span, Target};
 use bytes::Bytes;
 use quorum_base::SharedSort;
 
-/// What an operation must find in the store.
+/// The value that an operation must read from the store for its response to be legal.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) enum ReadRequirement {
-    /// The operation does not look at the store.
+    /// The operation is a blind write and reads nothing.
     NoRead,
-    /// This value, given by its number.
+    /// The operation must read one specific value, identified by its index among the history's distinct values.
     ExactValue(u32),
-    /// Something that is not a single value.
+    /// The requirement can't be expressed as a single value, so any write may be relevant.
     Unspecified,
 }
 
-/// What operations need to find, and what unknown ones can write.
+/// Rules out indeterminate writes whose value no operation needs to read. Has no effect unless the history has a single
+/// key.
 #[derive(Debug, Default)]
 pub(super) struct WritePruner {
-    /// What each operation with an answer must find.
+    /// The read requirement of each completed operation.
     pub completed_reads: Vec<ReadRequirement>,
-    /// What the operations that can come next must find.
+    /// The read requirements of the completed operations that could be linearized next.
     pub candidate_reads: Vec<ReadRequirement>,
-    /// For each unknown operation, the only value that it can write.
+    /// For each indeterminate operation, the ID of the value that it writes, if it writes exactly one known value.
     written_values: Vec<Option<u32>>,
-    /// What unknown operations must find, sorted and without duplicates.
+    /// The read requirements of all indeterminate operations, sorted and deduplicated.
     indeterminate_reads: Vec<ReadRequirement>,
 }
 
@@ -83,12 +83,12 @@ impl WritePruner {
         }
     }
 
-    /// Returns whether this can rule out any unknown operation.
+    /// Returns whether any indeterminate operation is eligible for pruning.
     pub fn can_prune(&self) -> bool {
         self.written_values.iter().any(Option::is_some)
     }
 
-    /// Returns whether an unknown operation may write what another one must find.
+    /// Returns whether another operation may need to read the value written by the indeterminate operation at `index`.
     pub fn may_be_read(&self, index: u32) -> bool {
         let Some(value) = self.written_values.get(index as usize).copied().flatten() else {
             return true;
@@ -105,10 +105,10 @@ impl WritePruner {
     }
 }
 
-/// The operation must find something that is not a single value.
+/// The error for an operation whose read requirement can't be expressed as a single value.
 struct NotSingleValue;
 
-/// The value that an operation must find; `None` if it does not look.
+/// Returns the value that `operation` must read for its response to be legal, or `Ok(None)` for a blind write.
 fn required_value(operation: &Operation) -> Result<Option<&Bytes>, NotSingleValue> {
     match (&operation.input, &operation.reply.output) {
         (Input::Get { .. }, Some(Output::Got { records, .. })) => match &records[..] {
@@ -141,7 +141,7 @@ fn required_value(operation: &Operation) -> Result<Option<&Bytes>, NotSingleValu
     }
 }
 
-/// The only value that an operation can write.
+/// Returns the value that `operation` writes, if it writes exactly one known value.
 fn written_value(operation: &Operation) -> Option<&Bytes> {
     match &operation.input {
         Input::Put { value, .. } => value.as_ref(),

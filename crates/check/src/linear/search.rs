@@ -1,4 +1,4 @@
-//! The search for an order of operations.
+//! The backtracking search for a linearization (Wing and Gong's algorithm with Lowe's memoization).
 
 use super::super::spec::State;
 use super::Operation;
@@ -10,30 +10,32 @@ use super::search_state::SearchState;
 use super::visited::VisitedStates;
 use rustc_hash::FxHashMap;
 
-/// A search, with what it has found out so far. Its results are `None` if it needs more steps than it may take.
+/// A backtracking search for a linearization of a history. Its search methods return `None` if they exhaust the step
+/// budget.
 pub(super) struct Search<'a> {
     problem: SearchProblem<'a>,
+    /// The calls and returns before the cutoff time, sorted by time.
     entries: Vec<HistoryEntry>,
-    /// For each operation with an answer, the places of its call and its return.
+    /// For each completed operation, the positions of its call and its return in `entries`.
     call_return_positions: Vec<(u32, u32)>,
-    /// For each unknown operation, an earlier one that is just the same.
+    /// For each indeterminate operation, the index of the latest identical one called before it, if any.
     earlier_duplicates: Vec<Option<u32>>,
     pruner: WritePruner,
-    /// The operations whose answers show a revision, sorted by it.
+    /// The revision and index of each completed operation whose response has a revision, sorted by revision.
     ops_by_revision: Vec<(u64, u32)>,
-    /// Whether all answers show a revision. Then the revisions say what can come next, and the list
-    /// has only the returns.
+    /// Whether every completed operation has a revision. If so, candidates come from `ops_by_revision`, and `entries`
+    /// holds only returns.
     all_have_revisions: bool,
     visited: VisitedStates,
-    /// The number of steps that are left.
+    /// The unused part of the step budget.
     pub remaining_steps: u64,
     longest_linearization: Vec<OpIndex>,
-    /// The time of the last return that any order has reached. If there is no order, this return makes it impossible.
-    /// Everything before it can be put in order, since the best attempt has come that far.
+    /// The time of the latest return that has blocked a partial linearization. If the search fails, the history is
+    /// linearizable up to this return, but not including it.
     pub blocking_return_time: u64,
 }
 
-/// A call or a return.
+/// A call or return event in the history.
 #[derive(Clone, Copy)]
 struct HistoryEntry {
     time: u64,
@@ -41,7 +43,7 @@ struct HistoryEntry {
     is_return: bool,
 }
 
-/// An operation, by its place among those with an answer or among the unknown ones.
+/// An index into either the completed or the indeterminate operations of a [`SearchProblem`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum OpIndex {
     Completed(u32),
@@ -49,7 +51,7 @@ enum OpIndex {
 }
 
 impl OpIndex {
-    /// Notes that the operation has not taken place after all.
+    /// Removes this operation from the linearized set in `state`, when backtracking.
     fn unmark_linearized(self, state: &mut SearchState) {
         match self {
             OpIndex::Completed(index) => state.linearized.remove(index as usize),
@@ -58,21 +60,23 @@ impl OpIndex {
     }
 }
 
-/// How far the search for the next operation has come.
+/// The position of the search among the candidates for the next operation to linearize. The phases run in the order of
+/// the variants.
 #[derive(Clone, Copy)]
 enum CandidateCursor {
-    /// At this place of the list, among those that only read: one that fits the present state may as well come first, and nothing
-    /// else need be tried then. And whether one of them fits, but teaches something.
+    /// Scanning the entry list, from the given position, for a read that is legal and leaves the model unchanged. Such
+    /// a read can go first, so no alternative needs trying. The flag is whether a legal read was skipped because it
+    /// refines the model.
     ReadOnly(u32, bool),
-    /// At this place of the list, and whether it is worth while to try again what only reads.
+    /// Scanning the completed operations from the given position. The flag is whether to include read-only operations.
     Completed(u32, bool),
-    /// At this unknown operation. It must have been called before the given time.
+    /// Scanning the indeterminate operations from the given index, for those called before the given time.
     Indeterminate(u32, u64),
-    /// No other operation needs to be tried.
+    /// No candidates remain.
     Exhausted,
 }
 
-/// A decision that can be undone.
+/// An entry on the backtracking stack: a linearized operation, and the state needed to undo it.
 struct BacktrackFrame {
     op: OpIndex,
     previous_model: State,
@@ -80,18 +84,18 @@ struct BacktrackFrame {
     resume_cursor: CandidateCursor,
 }
 
-/// The present state of the search.
+/// A read-only view of the current partial linearization, used to choose the next candidate.
 struct SearchPosition<'s> {
     remaining_entries: &'s EntryList,
     state: &'s SearchState,
-    /// The place in `by_revision` of the first operation that has not taken place.
+    /// The position in `Search::ops_by_revision` of the first operation that isn't linearized yet.
     min_revision_index: usize,
-    /// The operation that came last.
+    /// The most recently linearized operation, if any.
     last_linearized: Option<OpIndex>,
 }
 
 impl<'a> Search<'a> {
-    /// A search that may take `budget` steps of the specification.
+    /// Creates a search that may make at most `budget` attempts to linearize an operation.
     pub fn new(problem: SearchProblem<'a>, budget: u64) -> Search<'a> {
         let all_have_revisions = problem
             .completed_ops
@@ -143,7 +147,7 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Returns whether there is an order that begins at one of these configurations.
+    /// Returns whether the history can be linearized from any of `start_states`, or `None` if the budget runs out.
     pub fn is_linearizable(&mut self, start_states: &[SearchState]) -> Option<bool> {
         let mut found = false;
         for state in start_states {
@@ -158,7 +162,7 @@ impl<'a> Search<'a> {
         Some(found)
     }
 
-    /// The configurations at the ends of all orders that begin at any of these.
+    /// Returns the end states of all linearizations from any of `start_states`, or `None` if the budget runs out.
     pub fn all_end_states(&mut self, start_states: &[SearchState]) -> Option<Vec<SearchState>> {
         let mut ends: Vec<SearchState> = Vec::new();
         for state in start_states {
@@ -167,7 +171,7 @@ impl<'a> Search<'a> {
                 true
             })?;
         }
-        // A later end may have used fewer unknown operations than an earlier one.
+        // Drop each end state that was also reached with a strict subset of its indeterminate operations.
         let all = ends.clone();
         ends.retain(|end| {
             let dominates = |other: &SearchState| {
@@ -183,7 +187,7 @@ impl<'a> Search<'a> {
         Some(ends)
     }
 
-    /// The longest order that was given up, as ids of operations.
+    /// Returns the longest partial linearization that the search backtracked from, as operation IDs.
     pub fn longest_linearization(&self) -> Vec<u64> {
         let id = |op: &OpIndex| self.operation(*op).id;
         self.longest_linearization.iter().map(id).collect()
@@ -196,8 +200,9 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Searches for orders. `ended` is called at the end of each, and returns whether to search for
-    /// another one.
+    /// Searches depth-first for linearizations from `start`. Returns `None` if the budget runs out.
+    ///
+    /// Calls `on_end_state` for each complete linearization, and stops if it returns `false`.
     fn run(
         &mut self,
         start: &SearchState,
@@ -229,7 +234,7 @@ impl<'a> Search<'a> {
                 }
             };
             let Some(op) = next else {
-                // No operation can come next, or none needs to.
+                // No candidate remains, or the linearization is complete: backtrack.
                 if stack.len() > self.longest_linearization.len() {
                     self.longest_linearization = stack.iter().map(|frame| frame.op).collect();
                 }
@@ -252,7 +257,7 @@ impl<'a> Search<'a> {
             };
             self.remaining_steps = self.remaining_steps.checked_sub(1)?;
             let operation = self.operation(op);
-            // Revisions never go back: an operation that shows a lower one cannot wait.
+            // Revisions never decrease, so operations with a lower revision must be linearized first.
             let min_revision = self
                 .ops_by_revision
                 .get(min_revision_index)
@@ -263,8 +268,8 @@ impl<'a> Search<'a> {
             let Some(after) = state.model.step(&operation.input, &operation.reply) else {
                 continue;
             };
-            // An operation that only reads, and reveals nothing new, may as well come first:
-            // whatever could come before it can come after it.
+            // A read that leaves the model unchanged can safely go first: any operation that could precede it can also
+            // follow it.
             let is_noop_read =
                 operation.returned.is_some() && operation.is_read_only() && after == state.model;
             if let CandidateCursor::ReadOnly(_, refines_model) = &mut cursor
@@ -285,7 +290,7 @@ impl<'a> Search<'a> {
             {
                 op.unmark_linearized(&mut state);
                 if is_noop_read {
-                    // Whatever could come of this was tried from there.
+                    // Every continuation was already explored from the visited state.
                     cursor = CandidateCursor::Exhausted;
                 }
                 continue;
@@ -309,8 +314,7 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// The place in `by_revision`, from this one on, of the first operation that has not taken
-    /// place.
+    /// Returns the first position in `ops_by_revision`, at or after `from`, whose operation isn't linearized yet.
     fn next_min_revision_index(&self, from: usize, linearized: &BitSet) -> usize {
         let rest = self.ops_by_revision[from..].iter();
         from + rest
@@ -318,7 +322,7 @@ impl<'a> Search<'a> {
             .count()
     }
 
-    /// Where the search for the next operation begins.
+    /// Returns a cursor at the first candidate for the next operation to linearize.
     fn initial_cursor(&self, list: &EntryList, min_revision_index: usize) -> CandidateCursor {
         match self.all_have_revisions {
             true => CandidateCursor::Completed(min_revision_index as u32, true),
@@ -326,7 +330,8 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// The next operation to try: first those that must take place, then those that may.
+    /// Advances `cursor` and returns the next operation to try to linearize. Completed operations come before
+    /// indeterminate ones.
     fn next_candidate(
         &mut self,
         position: &SearchPosition<'_>,
@@ -377,14 +382,16 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// The operation that is called at a place of the list.
+    /// Returns the operation index of the history entry at position `at`, if that entry is a call.
     fn call_at(&self, at: u32) -> Option<u32> {
         let entry = self.entries.get(at as usize)?;
         (!entry.is_return).then_some(entry.op_index)
     }
 
-    /// The next operation with an answer that can take place, and where to go on. `None` if no
-    /// operation must take place any more.
+    /// Returns the advanced cursor and the next completed operation to try, scanning from position `at`.
+    ///
+    /// If no completed candidate remains, the operation is `None` and the cursor moves on to the indeterminate
+    /// operations. Returns `None` if no operation still has to be linearized.
     fn next_completed_candidate(
         &mut self,
         position: &SearchPosition<'_>,
@@ -431,8 +438,10 @@ impl<'a> Search<'a> {
         Some((CandidateCursor::Indeterminate(0, returned), None))
     }
 
-    /// Of the operations that have not taken place, those that show the lowest revision, if they
-    /// were called before the first return. Begins at a place of `by_revision`.
+    /// Returns the unlinearized operations that have the lowest remaining revision and were called before the time
+    /// `returned`.
+    ///
+    /// Scans `ops_by_revision` from position `from`, and yields each position with its operation index.
     fn min_revision_candidates<'s>(
         &'s self,
         linearized: &'s BitSet,
@@ -453,7 +462,7 @@ impl<'a> Search<'a> {
         })
     }
 
-    /// Collects what the operations that can come next must find.
+    /// Tells the pruner which values the completed operations that could be linearized next need to read.
     fn collect_candidate_reads(
         &mut self,
         list: &EntryList,
@@ -485,7 +494,7 @@ impl<'a> Search<'a> {
         self.pruner.candidate_reads = reads;
     }
 
-    /// Returns whether an unknown operation can explain anything that others cannot.
+    /// Returns whether linearizing this indeterminate operation next could explain a response that other choices can't.
     fn is_worth_trying(
         &self,
         position: &SearchPosition<'_>,
@@ -496,13 +505,13 @@ impl<'a> Search<'a> {
         if used.contains(index as usize) || !self.pruner.may_be_read(index) {
             return false;
         }
-        // Of identical ones, the one that was called first is used first.
+        // Identical operations are interchangeable, so use them only in call order.
         let duplicate = self.earlier_duplicates[index as usize];
         if duplicate.is_some_and(|duplicate| !used.contains(duplicate as usize)) {
             return false;
         }
-        // Nobody has seen the effect of an unknown write if the next unknown write overwrites the
-        // same key.
+        // Skip a blind write directly after an indeterminate blind write to the same key: no operation would have read
+        // the first write.
         let unread_key = match position.last_linearized {
             Some(OpIndex::Indeterminate(last)) => self.problem.indeterminate_ops[last as usize]
                 .input
@@ -513,7 +522,7 @@ impl<'a> Search<'a> {
     }
 }
 
-/// For each operation, the last identical one that was called before it.
+/// Returns, for each operation, the index of the latest identical operation called before it.
 fn find_earlier_duplicates(operations: &[Operation]) -> Vec<Option<u32>> {
     let mut duplicates = vec![None; operations.len()];
     let mut order: Vec<u32> = (0..).take(operations.len()).collect();

@@ -1,21 +1,21 @@
-//! Configurations: how far an order of operations has come.
+//! The state of a partial linearization, which Knossos and Lowe call a *configuration*.
 
 use super::super::spec::State;
 use super::bitset::BitSet;
 
-/// The state of a search between two operations of an order.
+/// The state of a partial linearization: the set of linearized operations and the resulting model state.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub(super) struct SearchState {
-    /// The contents of the store.
+    /// The state of the model store after the linearized operations.
     pub model: State,
-    /// The operations that have taken place, of those that got an answer.
+    /// The indexes of the completed operations that have been linearized.
     pub linearized: BitSet,
-    /// The operations that have taken place, of those whose outcome is unknown.
+    /// The indexes of the indeterminate operations that have been linearized.
     pub linearized_indeterminate: BitSet,
 }
 
 impl SearchState {
-    /// The configuration in which nothing has taken place yet.
+    /// Creates a search state in which no operation has been linearized.
     pub fn new(model: State) -> SearchState {
         SearchState {
             model,
@@ -25,15 +25,17 @@ impl SearchState {
 }
 
 impl SearchState {
-    /// The same configuration, except that unknown writes may have taken place.
+    /// Returns a copy whose model allows for unobserved writes (see [`State::set_hidden_writes`]).
     pub fn with_hidden_writes(&self) -> SearchState {
         let mut search_state = self.clone();
         search_state.model.set_hidden_writes(true);
         search_state
     }
 
-    /// The configuration for the keys of both. The lists of the other one's operations follow those
-    /// of this one, which have the lengths `done` and `used`.
+    /// Combines the search states of two disjoint groups of keys.
+    ///
+    /// The operation lists of `other` are taken to be appended to those of `self`, whose lengths are `completed_len`
+    /// and `indeterminate_len`.
     pub fn merge(
         &self,
         other: &SearchState,
@@ -51,8 +53,8 @@ impl SearchState {
         }
     }
 
-    /// The same configuration for another list of answered operations. `places` tells where each of
-    /// them was in the old list.
+    /// Renumbers the linearized completed operations after their list has changed. `old_indexes[i]` is the previous
+    /// index of operation `i`, or `None` if it is new.
     pub fn reindex_completed(self, old_indexes: &[Option<usize>]) -> SearchState {
         SearchState {
             linearized: reindex(&self.linearized, old_indexes),
@@ -60,7 +62,7 @@ impl SearchState {
         }
     }
 
-    /// The same for the list of operations whose outcome is unknown.
+    /// Like [`SearchState::reindex_completed`], but for the list of indeterminate operations.
     pub fn reindex_indeterminate(self, old_indexes: &[Option<usize>]) -> SearchState {
         SearchState {
             linearized_indeterminate: reindex(&self.linearized_indeterminate, old_indexes),

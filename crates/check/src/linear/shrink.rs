@@ -1,4 +1,4 @@
-//! Finds the shortest contradiction in a history.
+//! Shrinks a non-linearizable history to a minimal counterexample.
 
 use super::Operation;
 use super::problem::SearchProblem;
@@ -6,12 +6,13 @@ use super::search::Search;
 use super::search_state::SearchState;
 use quorum_base::SharedSort;
 
-/// One attempt may use this fraction of the budget: 1 divided by the number.
+/// The remaining shrink budget is divided by this number to get the budget for one attempt.
 const ATTEMPT_BUDGET_DIVISOR: u64 = 10;
 
-/// Takes operations that cannot be put in order, and returns the ids of the fewest that still contradict each
-/// other, as far as the budget allows: none of them can be left out. An operation that is left out
-/// counts as one whose outcome is unknown, which explains whatever it can.
+/// Shrinks a non-linearizable history, and returns the IDs of the remaining operations, sorted by return time.
+///
+/// Removes ever smaller chunks of operations while the rest stays non-linearizable, as far as `budget` allows. A
+/// removed operation becomes indeterminate, so that its effect can still explain other responses.
 pub(super) fn minimal_counterexample(
     problem: SearchProblem<'_>,
     start_states: &[SearchState],
@@ -46,7 +47,7 @@ pub(super) fn minimal_counterexample(
     kept.iter().map(|operation| operation.id).collect()
 }
 
-/// Tries whether fewer operations still contradict each other.
+/// Tests whether subsets of a history are still non-linearizable, within a shared step budget.
 struct Shrinker<'a> {
     problem: SearchProblem<'a>,
     start_states: &'a [SearchState],
@@ -54,7 +55,7 @@ struct Shrinker<'a> {
 }
 
 impl Shrinker<'_> {
-    /// The fewest of the last operations that contradict each other: one, two, four, …
+    /// Returns the shortest non-linearizable suffix of `all` among the lengths 1, 2, 4, …, or else all operations.
     fn shortest_failing_suffix<'o>(&mut self, all: &[&'o Operation]) -> Vec<&'o Operation> {
         let mut count = 1;
         while count < all.len() {
@@ -67,6 +68,8 @@ impl Shrinker<'_> {
         all.to_vec()
     }
 
+    /// Returns whether the history is provably non-linearizable when every operation outside `kept` is made
+    /// indeterminate.
     fn is_counterexample(&mut self, kept: &[&Operation]) -> bool {
         let is_kept = |id: u64| kept.iter().any(|operation| operation.id == id);
         let mut completed: Vec<Operation> = kept.iter().copied().cloned().collect();
@@ -76,7 +79,7 @@ impl Shrinker<'_> {
         indeterminate.extend(
             removed.flat_map(|o| Operation::indeterminate(o.id, o.input.clone(), o.called)),
         );
-        // Configurations refer to operations by their places in the whole list.
+        // Search states refer to operations by index in the full list, so renumber them.
         let index_of = |operation: &Operation| {
             let mut all = self.problem.completed_ops.iter();
             all.position(|other| other.id == operation.id)
@@ -131,7 +134,7 @@ mod tests {
         history.push(write(101, "new", (302, 303)));
         history.push(read(102, Some("new"), (304, 305)));
         history.push(read(103, Some("old"), (306, 307)));
-        // The old value was written before the new one was read, and cannot come back.
+        // "old" was written before "new" was read, so it can't be read afterwards.
         assert_eq!(shrink(&history), [100, 102, 103]);
     }
 

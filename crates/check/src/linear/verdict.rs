@@ -1,4 +1,4 @@
-//! The verdict on a whole history.
+//! Checks a complete history for linearizability.
 
 use super::super::spec::{Span, State};
 use super::Operation;
@@ -8,32 +8,40 @@ use super::search::Search;
 use super::search_state::SearchState;
 use super::shrink::minimal_counterexample;
 
-/// The default budget: the number of steps of the specification that a search may take.
+/// The default budget of a linearizability search, in steps. Each attempt to linearize an operation is one step.
 pub const BUDGET: u64 = 2_000_000;
 
-/// The search for the shortest contradiction gets this fraction of the budget: 1 divided by the number.
+/// The search budget is divided by this number to get the budget for shrinking a counterexample.
 const SHRINK_BUDGET_DIVISOR: u64 = 4;
 
-/// Whether a history is linearizable.
+/// The result of a linearizability check.
+#[doc(alias = "CheckResult")]
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Verdict {
+    /// The history has a valid linearization.
     Linearizable,
+    /// The history has no valid linearization, as the counterexample shows.
     NotLinearizable(Contradiction),
-    /// The budget was too small to find out.
+    /// The search exhausted its step budget without reaching a result.
     Unknown,
 }
 
-/// Operations that cannot be put in order.
+/// A counterexample to linearizability: a set of operations that have no valid order.
+#[doc(alias = "Counterexample")]
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Contradiction {
-    /// The ids of the fewest that contradict each other, in the order of their returns.
+    /// The IDs of the conflicting operations, sorted by return time. The set is shrunk as far as the budget allows.
     pub operations: Vec<u64>,
-    /// The ids of the longest order that the search found before it met the contradiction.
+    /// The longest partial linearization that the search found, as operation IDs in order.
+    #[doc(alias = "longest_linearization")]
     pub longest: Vec<u64>,
 }
 
-/// Judges a history without revisions. The operations must be in the order of their calls. `budget` is the number of
-/// steps that a search may take for each group of keys that belong together.
+/// Checks whether a history is linearizable, starting from an empty store.
+///
+/// `operations` must be sorted by call time. The check is meant for histories without revisions (see
+/// [`State::values_only`]). The history is partitioned into independent groups of keys, and the search may take
+/// `budget` steps for each group; [`BUDGET`] is the default.
 pub fn check_linearizable(operations: &[Operation], budget: u64) -> Verdict {
     let mut verdict = Verdict::Linearizable;
     for group in partition_by_key(operations) {
@@ -61,7 +69,7 @@ fn initial_states() -> [SearchState; 1] {
     [SearchState::new(State::values_only())]
 }
 
-/// Groups the operations by keys that belong together.
+/// Splits a history into sub-histories that share no keys, and so can be checked independently.
 fn partition_by_key(operations: &[Operation]) -> Vec<Vec<Operation>> {
     let mut partition = KeyPartition::default();
     let spans: Vec<Vec<Span>> = operations.iter().map(|o| o.input.spans()).collect();
@@ -77,7 +85,7 @@ fn partition_by_key(operations: &[Operation]) -> Vec<Vec<Operation>> {
     groups
 }
 
-/// Finds the contradiction in operations that a search could not put in order.
+/// Builds a counterexample after `search` has failed, from the history up to the return that blocked it.
 fn find_contradiction(
     problem: SearchProblem<'_>,
     search: &Search<'_>,

@@ -1,18 +1,21 @@
-//! The configurations that a search has reached before.
+//! The memoization cache of the linearizability search.
 
 use super::super::spec::State;
 use super::bitset::BitSet;
 use rustc_hash::FxHashMap;
 
-/// For each state with the answered operations that were done then, the unknown operations that were used to reach it.
-/// Nobody iterates over it, so its order does not matter.
+/// The search states visited so far. Maps a model state and a set of linearized completed operations to the sets of
+/// indeterminate operations used to reach them.
+///
+/// The hash map is never iterated, so its order can't affect determinism.
 #[derive(Debug, Default)]
 pub(super) struct VisitedStates(FxHashMap<(State, BitSet), Vec<BitSet>>);
 
 impl VisitedStates {
-    /// Adds a configuration. Returns `false` if an earlier one makes it pointless: one with the
-    /// same state and the same answered operations done, which has used no unknown operation that
-    /// this one has not used.
+    /// Records a search state, and returns whether it still needs exploring.
+    ///
+    /// Returns `false` if the same model state and completed operations were already reached with a subset of these
+    /// indeterminate operations.
     pub fn insert(&mut self, state: &State, linearized: &BitSet, indeterminate: &BitSet) -> bool {
         let before = self
             .0

@@ -1,11 +1,10 @@
-//! Linearizability of what clients ask and are told, checked while the run goes on.
+//! Linearizability of client operations, checked incrementally during a run.
 //!
-//! Every operation of a client enters a history: its call, and then its answer, or that its outcome
-//! is unknown. Operations on keys that must be judged together are one [`KeyGroupHistory`]; a transaction or a
-//! range joins the groups of its keys for good. Each answer is checked when it comes: is there still
-//! an order of the operations in which all answers are right?
+//! Each operation adds its call to a history, followed by its response or its failure. The history is partitioned into
+//! groups of keys, each with its own [`KeyGroupHistory`]. A transaction or range request permanently merges the groups
+//! of its keys. As responses arrive, the group checks that its history still has a valid linearization.
 //!
-//! Serializable reads, reads of the past and requests that are not about keys are left out.
+//! Serializable reads, reads of past revisions and requests that don't access keys are excluded.
 
 mod to_spec;
 
@@ -21,32 +20,33 @@ pub(super) use to_spec::{
     is_sorted_by_key, is_unfiltered_range, request_to_input, response_to_reply,
 };
 
-/// The number of answers whose times are kept, as evidence.
+/// The number of recent responses whose arrival times are kept to date the evidence in a violation.
 const MAX_RECENT_RESPONSES: usize = 64;
 
-/// The most operations of an order that are shown.
+/// The maximum number of operations that a violation shows from the end of the longest partial linearization.
 const MAX_REPORTED_OPERATIONS: usize = 6;
 
-/// The histories of all keys.
+/// Checks the linearizability of client operations, keeping one history per independent group of keys.
 #[derive(Clone, Debug, Default)]
 pub(super) struct LinearizabilityChecker {
     key_partition: KeyPartition,
     key_groups: Vec<Arc<KeyGroupHistory>>,
-    /// The group that each group was merged into; its own index if it was not.
+    /// For each key group, the index of the group it was merged into, or its own index if it wasn't merged.
     merged_into: Vec<usize>,
-    /// For each operation that waits for an answer: its group, and what was asked.
+    /// The key group and the request of each operation that is waiting for a response.
     pending_calls: SmallMap<OperationId, (usize, Arc<Call>)>,
-    /// The number of calls and returns so far, which serves as a clock.
+    /// The number of calls and returns so far, used to timestamp them.
     logical_clock: u64,
     recent_responses: VecDeque<(u64, StepTime)>,
-    /// The number of groups of keys for which it takes too long to decide whether their history is linearizable.
+    /// The number of key groups whose check was abandoned because it exceeded the search budget.
     pub undecided_groups: u64,
-    /// Whether the log says which operations have taken place. Then [`LinearizabilityChecker::on_log_outcome`] is called for all of them.
+    /// Whether new key groups use the Raft log as a hint. If set, [`LinearizabilityChecker::on_log_outcome`] must be
+    /// called for every applied operation.
     pub use_log_hints: bool,
 }
 
 impl LinearizabilityChecker {
-    /// Called when the log shows the outcome of an operation.
+    /// Passes an operation's outcome according to the Raft log to the operation's key group.
     pub fn on_log_outcome(&mut self, operation: OperationId, outcome: LogOutcome) {
         let is_indeterminate = |group: &Arc<KeyGroupHistory>| group.is_indeterminate(operation.0);
         let group = match self.pending_calls.get(&operation) {
@@ -59,7 +59,8 @@ impl LinearizabilityChecker {
         }
     }
 
-    /// Called when a client sends a request that has a place in the order of all operations.
+    /// Adds a client's call to the history of its key group. Ignores requests that aren't subject to linearizability
+    /// checking.
     pub fn on_invoke(&mut self, report: &mut Report, operation: OperationId, call: &Arc<Call>) {
         let Call::Store(request) = &**call else {
             return;
@@ -67,7 +68,7 @@ impl LinearizabilityChecker {
         let Some(input) = request_to_input(request) else {
             return;
         };
-        // Most writes are to keys that are known.
+        // Fast path: most puts are to a key that already has a group.
         let known = match &input {
             Input::Put { key, .. } => self.key_partition.group_of(key),
             _ => None,
@@ -83,7 +84,7 @@ impl LinearizabilityChecker {
             .get_or_insert(operation, (group, call.clone()));
     }
 
-    /// Called when a client gets an answer.
+    /// Adds a response to the history of its key group, and checks that history.
     pub fn on_response(
         &mut self,
         report: &mut Report,
@@ -109,8 +110,8 @@ impl LinearizabilityChecker {
         self.recent_responses.push_back((operation.0, report.now()));
     }
 
-    /// Called when an operation has ended without an answer. `never` says that it certainly does
-    /// nothing.
+    /// Records that an operation ended without a response, and checks its key group. `definite_failure` means that the
+    /// operation didn't take effect and never will.
     pub fn on_failure(
         &mut self,
         report: &mut Report,
@@ -125,6 +126,7 @@ impl LinearizabilityChecker {
         }
     }
 
+    /// Returns the history of key group `group`, following any merges.
     fn resolve_group_mut(&mut self, mut group: usize) -> &mut KeyGroupHistory {
         while self.merged_into[group] != group {
             group = self.merged_into[group];
@@ -132,7 +134,7 @@ impl LinearizabilityChecker {
         Arc::make_mut(&mut self.key_groups[group])
     }
 
-    /// The group that these keys belong to. If there were several, they are merged.
+    /// Returns the index of the key group that covers `spans`, creating a group or merging several as needed.
     fn find_or_merge_group(&mut self, report: &mut Report, spans: &[super::spec::Span]) -> usize {
         let new_group = self.key_groups.len();
         let mut merged = Vec::new();
@@ -146,7 +148,7 @@ impl LinearizabilityChecker {
         }
         for absorbed in merged {
             let other = std::mem::take(&mut self.key_groups[absorbed]);
-            // (What is left in its place is empty, and not used any more.)
+            // The absorbed group's slot keeps an empty history that is never used.
             self.merged_into[absorbed] = group;
             let result = self.resolve_group_mut(group).merge(&other);
             self.report_result(report, OperationId(0), result);
@@ -154,7 +156,7 @@ impl LinearizabilityChecker {
         group
     }
 
-    /// Reports the result of a check after an operation has ended.
+    /// Records the result of checking a key group as a passed check, a violation or an undecided group.
     fn report_result(
         &mut self,
         report: &mut Report,
@@ -182,8 +184,8 @@ impl LinearizabilityChecker {
                     let contradict = Observation::Contradict {
                         operations: ids(operations),
                     };
-                    // Settled operations are in no order any more. But the last answer of all was
-                    // in it.
+                    // If none of these operations has a recorded time (the checked prefix is discarded), use the latest
+                    // response, which was still linearizable.
                     let last = last.or_else(|| {
                         self.recent_responses
                             .back()

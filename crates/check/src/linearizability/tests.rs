@@ -1,4 +1,4 @@
-//! Small histories of clients.
+//! Tests of the linearizability checker on small client histories.
 
 use super::*;
 use quorum_kv::{
@@ -6,7 +6,7 @@ use quorum_kv::{
     Request, RequestOp, ResponseBody, Revision, TxnRequest, TxnResponse,
 };
 
-/// Histories, and what was reported about them.
+/// A linearizability checker and the report that it writes to.
 #[derive(Default)]
 struct Fixture {
     checker: LinearizabilityChecker,
@@ -30,7 +30,7 @@ fn list(key: &'static str, range_end: &'static str) -> Request {
     })
 }
 
-/// A key with its value and three numbers: created, modified, version.
+/// Returns a key-value pair. `numbers` is `(create_revision, mod_revision, version)`.
 fn kv(key: &'static str, value: &'static str, numbers: (u64, u64, u64)) -> KeyValue {
     KeyValue {
         key: key.into(),
@@ -78,7 +78,7 @@ impl Fixture {
         self
     }
 
-    /// Runs an operation that overlaps with no other.
+    /// Invokes an operation and completes it immediately.
     fn invoke_and_respond(
         &mut self,
         id: u64,
@@ -236,7 +236,7 @@ fn txn_is_atomic_across_key_groups() {
         fixture.invoke_and_respond(1, put("a", "1"), 2, PUT_RESPONSE);
         fixture.invoke(9, put("c", "x"));
         fixture.invoke_and_respond(2, put("b", "1"), 3, PUT_RESPONSE);
-        // No read sees half of the transaction.
+        // A read must not see half of the transaction.
         fixture.invoke(3, cas_request());
         let both = [kv("a", "2", (2, 4, 2)), kv("b", second, (3, 4, 2))];
         fixture.invoke_and_respond(4, list("a", "c"), 4, range_response(&both));

@@ -1,4 +1,4 @@
-//! Translates the requests and answers of the store into those of the specification.
+//! Converts the key-value store's requests and responses to the types of the sequential specification.
 
 use super::super::spec::{Compare, Input, ObservedRecord, Output, Reply, Span, Target};
 use bytes::Bytes;
@@ -7,7 +7,8 @@ use quorum_kv::{
     SortOrder, SortTarget,
 };
 
-/// A request about keys, as if it was in a transaction.
+/// Converts a request to the equivalent transaction operation, or returns `None` if it isn't a range, put, delete or
+/// transaction.
 fn to_request_op(request: &Request) -> Option<RequestOp> {
     Some(match request {
         Request::Range(op) => RequestOp::Range(op.clone()),
@@ -18,7 +19,8 @@ fn to_request_op(request: &Request) -> Option<RequestOp> {
     })
 }
 
-/// Translates a request; `None` if it has no place in the order of all operations.
+/// Converts a request to a specification input. Returns `None` for serializable reads, reads of past revisions and
+/// requests that don't access keys.
 pub(in super::super) fn request_to_input(request: &Request) -> Option<Input> {
     match to_request_op(request)? {
         RequestOp::Range(range) if range.serializable || range.revision > 0 => None,
@@ -26,7 +28,7 @@ pub(in super::super) fn request_to_input(request: &Request) -> Option<Input> {
     }
 }
 
-/// Translates an answer.
+/// Converts the response to `request` to a specification reply.
 pub(in super::super) fn response_to_reply(request: &Request, response: &Response) -> Reply {
     Reply {
         revision: Some(response.revision.0),
@@ -59,12 +61,12 @@ fn op_to_input(request: &RequestOp) -> Input {
     }
 }
 
-/// Returns whether an answer has the keys in their order.
+/// Returns whether a range request returns its keys in ascending key order.
 pub(in super::super) fn is_sorted_by_key(range: &RangeRequest) -> bool {
     range.sort_target == SortTarget::Key && range.sort_order != SortOrder::Descend
 }
 
-/// Returns whether an answer has the first keys, in their order, and leaves out none for other reasons.
+/// Returns whether a range request returns its keys in ascending key order and omits none, except beyond its limit.
 pub(in super::super) fn is_unfiltered_range(range: &RangeRequest) -> bool {
     let bounds = [
         range.min_mod_revision,
@@ -76,7 +78,7 @@ pub(in super::super) fn is_unfiltered_range(range: &RangeRequest) -> bool {
 }
 
 fn to_spec_compare(compare: &kv::Compare) -> Compare {
-    // A negative number compares like 0: it is less than the number of any key that exists.
+    // Clamp negative operands to 0. Both are less than the version and revisions of any existing key.
     let number = |number: i64| u64::try_from(number).unwrap_or(0);
     Compare {
         span: Span::range(&compare.key, &compare.range_end),
@@ -93,7 +95,7 @@ fn to_spec_compare(compare: &kv::Compare) -> Compare {
 
 fn response_to_output(request: &RequestOp, body: &ResponseBody) -> Option<Output> {
     Some(match (request, body) {
-        // A read of the past says nothing about the present.
+        // A read of a past revision doesn't constrain the current state.
         (RequestOp::Range(range), _) if range.revision > 0 => Output::Got {
             records: Vec::new(),
             count: None,

@@ -1,7 +1,8 @@
 use super::*;
 use quorum_kv::{DeleteRangeRequest, LeaseId, PutRequest, Request, SortOrder, SortTarget};
 
-/// Puts `a` at revision 2, `b` at 3 and `a` again at 4, deletes `b` at 5, and puts `c` with a lease at 6.
+/// Returns a history that puts `a` at revision 2, `b` at 3 and `a` again at 4, deletes `b` at 5, and puts `c` with a
+/// lease at 6.
 fn sample_history() -> KeyHistory {
     let put = |key: &'static str, value: &'static str, lease: i64| {
         Request::Put(PutRequest {
@@ -52,7 +53,7 @@ fn range_response(kvs: Vec<KeyValue>) -> RangeResponse {
     }
 }
 
-/// Checks one read, answered at a revision of the store. Returns the number of violations.
+/// Checks one read whose response has the header revision `revision`. Returns the number of violations.
 fn read_violations(range: &RangeRequest, revision: u64, response: RangeResponse) -> usize {
     let mut reads = ReadAtomicityChecker::default();
     let mut report = Report::default();
@@ -184,10 +185,13 @@ fn range_options_are_respected() {
     assert_eq!(read_violations(&descending, 4, range_response(reversed)), 0);
 }
 
-/// Reads of one key at members, one after the other or at the same time.
+/// An event in a test of sequential or concurrent reads of one key.
+/// An invocation, as `(operation, member)`.
 #[derive(Clone, Copy)]
 enum ReadEvent {
+    /// A response, as `(operation, revision)`.
     Invoke(u64, u64),
+    /// A restart of the given member.
     Respond(u64, u64),
     Restart(u64),
 }

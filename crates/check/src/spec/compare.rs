@@ -1,33 +1,36 @@
-//! Comparisons of transactions.
+//! The comparisons that select a transaction's branch.
 
 use super::{Record, RevisionBound, Span};
 use bytes::Bytes;
-/// How the record must compare with the given value.
+/// The operator of a [`Compare`]: equal, not equal, greater or less.
 pub use quorum_kv::CompareResult as Relation;
 use std::cmp::Ordering;
 
-/// Compares all records of a span with a number or a value.
+/// A transaction condition that compares one field of every key in a range with an operand.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Compare {
-    /// The keys to compare. If none of them exists, this counts as one record whose numbers are 0,
-    /// and which has no value to compare.
+    /// The keys to compare. If none of them exists, numeric fields compare as 0 and a value comparison fails.
     pub span: Span,
+    /// The comparison operator, with the key's field on the left and the operand on the right (etcd's `result`).
     pub relation: Relation,
-    /// What is compared, and the value to compare it with.
+    /// The field to compare, and the operand.
     pub target: Target,
 }
 
-/// What is compared, and the value to compare it with.
+/// The field of a key that a [`Compare`] tests, and the operand to compare it with.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Target {
+    /// A bytewise comparison of the key's value.
     Value(Bytes),
-    /// The number of puts since the key was created.
+    /// A comparison of the key's version: the number of puts since its creation.
     Version(u64),
-    /// The revision that created the key.
+    /// A comparison of the revision that created the key (etcd's `create_revision`).
+    #[doc(alias = "create_revision")]
     Created(u64),
-    /// The revision of the last change.
+    /// A comparison of the revision that last modified the key (etcd's `mod_revision`).
+    #[doc(alias = "mod_revision")]
     Modified(u64),
-    /// The id of the lease.
+    /// A comparison of the key's lease ID, which is 0 if it has no lease.
     Lease(i64),
 }
 
@@ -40,7 +43,7 @@ fn satisfies(relation: Relation, ordering: Ordering) -> bool {
     }
 }
 
-/// Returns whether all of these hold; `None` if that depends on unknown numbers.
+/// Returns the three-valued AND of `results`, where `None` means unknown.
 pub(super) fn all_hold(results: impl Iterator<Item = Option<bool>>) -> Option<bool> {
     let mut all = Some(true);
     for holds in results {
@@ -54,8 +57,8 @@ pub(super) fn all_hold(results: impl Iterator<Item = Option<bool>>) -> Option<bo
 }
 
 impl Compare {
-    /// Returns whether the comparison holds for these records; `None` if that depends on unknown
-    /// numbers.
+    /// Returns whether the comparison holds for all of `records`, which are the existing keys in its range. Returns
+    /// `None` if that depends on an unknown version or revision.
     pub fn holds(&self, records: &[(Bytes, Record)]) -> Option<bool> {
         if records.is_empty() {
             return Some(self.holds_without_record());
@@ -67,7 +70,7 @@ impl Compare {
         )
     }
 
-    /// Returns whether the comparison holds if there is no record.
+    /// Returns whether the comparison holds when no key in its range exists.
     pub fn holds_without_record(&self) -> bool {
         let ordering = match &self.target {
             Target::Value(_) => return false,
@@ -83,7 +86,7 @@ impl Compare {
         match &self.target {
             Target::Value(value) => Some(satisfies(self.relation, record.value.cmp(value))),
             Target::Lease(lease) => Some(satisfies(self.relation, record.lease.cmp(lease))),
-            // A key that exists was put at least once, and never before revision 1.
+            // An existing key has a version and revisions of at least 1.
             Target::Version(number) => self.holds_for_number(record.version, 1, *number),
             Target::Created(number) => self.holds_for_number(record.created, 1, *number),
             Target::Modified(number) => match record.modified {
@@ -93,7 +96,8 @@ impl Compare {
         }
     }
 
-    /// Compares a number. One that is unknown is at least `least`.
+    /// Compares a version or revision with the operand `number`. If `known` is `None`, only `lower_bound` (inclusive)
+    /// is known, which may leave the result undecided.
     fn holds_for_number(&self, known: Option<u64>, lower_bound: u64, number: u64) -> Option<bool> {
         match known {
             Some(known) => Some(satisfies(self.relation, known.cmp(&number))),
@@ -146,7 +150,7 @@ mod tests {
             compare(Relation::Greater, Target::Version(0)).holds(&[]),
             Some(false)
         );
-        // Whatever the unknown revision is, it is not 0.
+        // The create revision is unknown, but can't be 0 because the key exists.
         assert_eq!(
             never.holds(&record(None, RevisionBound::After(0))),
             Some(false)

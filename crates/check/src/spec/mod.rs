@@ -1,14 +1,13 @@
-//! The sequential specification: the behaviour of a key-value store that handles one request at a
-//! time.
+//! The sequential specification (Porcupine's *model*) of etcd's key-value store.
 //!
-//! [`State::step`] says whether a reply is possible for a request in some state, and what the state
-//! is after it. It is a pure function, written from etcd's documentation, and shares no logic with
-//! the store that the members run.
+//! [`State::step`] takes a request ([`Input`]) and its response ([`Reply`]), and returns the next state if the response
+//! is legal. It is a pure function, written from etcd's documentation, and shares no logic with the store that the
+//! members run.
 //!
-//! A client often sees less than there is, and a state must not pretend to know more: a number that
-//! nobody has seen is `None`, or known to be above another one ([`RevisionBound`]). It becomes known with
-//! the first reply that shows it, and no later reply may contradict that. A plain register is a
-//! store with one key, whose numbers nobody ever sees.
+//! Responses often reveal only part of a key's metadata, so a [`State`] can be partially known. A version or revision
+//! that no client has seen is `None` or a lower bound ([`RevisionBound`]). The first response that reveals the number
+//! fixes it, and later responses must agree. A plain register is modelled as a store with one key whose metadata is
+//! never revealed.
 
 mod compare;
 mod span;
@@ -20,43 +19,57 @@ pub use state::{Record, RevisionBound, State};
 
 use bytes::Bytes;
 
-/// A request of a client.
+/// A client's request to the key-value store: the input of an operation.
+#[doc(alias = "Request")]
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Input {
+    /// A read of a key range (etcd's `Range`).
+    #[doc(alias = "Range")]
     Get {
+        /// The keys to read.
         span: Span,
-        /// The most records in the answer, which has the first ones; 0 for all.
+        /// The maximum number of records to return, counted from the first key; 0 for no limit.
         limit: u64,
-        /// Whether the answer may leave out records for other reasons, or has another order.
+        /// Whether the response may omit any record, because the request uses a filter or a sort order other than
+        /// ascending by key.
         filtered: bool,
     },
+    /// A write of one key.
     Put {
+        /// The key to write.
         key: Bytes,
-        /// `None` keeps the current value.
+        /// The new value, or `None` to keep the current one (etcd's `ignore_value`).
         value: Option<Bytes>,
-        /// 0 for no lease; `None` keeps the current one.
+        /// The ID of the lease to attach the key to. `Some(0)` means no lease, and `None` keeps the current one (etcd's
+        /// `ignore_lease`).
         lease: Option<i64>,
     },
+    /// A deletion of a key range (etcd's `DeleteRange`).
+    #[doc(alias = "DeleteRange")]
     Delete {
+        /// The keys to delete.
         span: Span,
     },
-    /// Delete all keys of a lease.
+    /// A lease revocation, which deletes all keys attached to the lease.
     Revoke {
+        /// The ID of the lease. 0 matches no key.
         lease: i64,
     },
-    /// Compare keys, then carry out one of two lists, all at once.
+    /// A transaction, which atomically evaluates comparisons and executes one of two branches.
     Txn {
-        /// All of these must hold.
+        /// The comparisons that must all hold for the transaction to take the `then` branch.
         compare: Vec<Compare>,
-        /// Carried out if all comparisons hold.
+        /// The requests to execute if all comparisons hold (etcd's `success`).
+        #[doc(alias = "success")]
         then: Vec<Input>,
-        /// Carried out if one does not.
+        /// The requests to execute if any comparison fails (etcd's `failure`).
+        #[doc(alias = "failure")]
         otherwise: Vec<Input>,
     },
 }
 
 impl Input {
-    /// Returns whether the request can change anything.
+    /// Returns whether the request can modify the store.
     pub fn is_write(&self) -> bool {
         match self {
             Input::Get { .. } => false,
@@ -67,7 +80,8 @@ impl Input {
         }
     }
 
-    /// The key that the request overwrites without looking at anything; `None` for other requests.
+    /// Returns the key if the request is a blind write: a put that keeps neither the current value nor the current
+    /// lease.
     pub fn blind_write_key(&self) -> Option<&Bytes> {
         match self {
             Input::Put {
@@ -79,7 +93,8 @@ impl Input {
         }
     }
 
-    /// The keys that the request reads or changes. (Those of a lease are not known.)
+    /// Returns the key ranges that the request may read or write. The list is empty for a lease revocation, whose keys
+    /// depend on the state.
     pub fn spans(&self) -> Vec<Span> {
         let mut spans = Vec::new();
         self.collect_spans(&mut spans);
@@ -105,52 +120,65 @@ impl Input {
     }
 }
 
-/// The content of an answer. What the client was not told is `None`.
+/// The body of a response: the output of an operation. Parts that the client didn't receive are `None`.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Output {
+    /// The result of an [`Input::Get`] (etcd's `RangeResponse`).
+    #[doc(alias = "RangeResponse")]
     Got {
-        /// The records, in the order of the answer.
+        /// The returned keys and their records, in response order.
         records: Vec<(Bytes, ObservedRecord)>,
-        /// The number of records that exist.
+        /// The total number of keys in the range, regardless of the limit, or `None` if not reported.
         count: Option<u64>,
     },
+    /// The result of an [`Input::Put`].
     Put {
-        /// The previous record; `Some(None)` if there was none.
+        /// The key's previous record (etcd's `prev_kv`). `Some(None)` means that the key didn't exist, and `None` that
+        /// the response doesn't say.
+        #[doc(alias = "prev_kv")]
         before: Option<Option<ObservedRecord>>,
     },
+    /// The result of an [`Input::Delete`] (etcd's `DeleteRangeResponse`).
     Deleted {
-        /// The number of keys.
+        /// The number of deleted keys, or `None` if not reported.
         count: Option<u64>,
-        /// The previous records.
+        /// The deleted keys and their records (etcd's `prev_kvs`), or `None` if not reported.
+        #[doc(alias = "prev_kvs")]
         before: Option<Vec<(Bytes, ObservedRecord)>>,
     },
+    /// The result of an [`Input::Txn`].
     Txn {
-        /// Whether all comparisons held.
+        /// Whether all of the transaction's comparisons held.
         succeeded: bool,
-        /// The answers to the operations of the branch that was taken.
+        /// One output per request in the executed branch, or `None` if not reported.
         outputs: Option<Vec<Output>>,
     },
 }
 
-/// The parts of a record that an answer shows.
+/// A key's value and metadata as seen in a response. Fields that the response doesn't reveal are `None`.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct ObservedRecord {
+    /// The key's value, or `None` if it wasn't returned, as in a keys-only read.
     pub value: Option<Bytes>,
-    /// The revision that created the key.
+    /// The revision that created the key (etcd's `create_revision`).
+    #[doc(alias = "create_revision")]
     pub created: Option<u64>,
-    /// The revision of the last change.
+    /// The revision that last modified the key (etcd's `mod_revision`).
+    #[doc(alias = "mod_revision")]
     pub modified: Option<u64>,
-    /// The number of puts since the key was created.
+    /// The number of puts to the key since its creation, starting at 1.
     pub version: Option<u64>,
-    /// 0 for no lease.
+    /// The ID of the key's lease; `Some(0)` if it has none.
     pub lease: Option<i64>,
 }
 
-/// What a client was told.
+/// The response to a request, as far as the client knows it. The default represents no response.
+#[doc(alias = "Response")]
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Reply {
+    /// The store's revision after the request, from the response header, or `None` if unknown.
     pub revision: Option<u64>,
-    /// `None` if nobody knows what the answer would have been.
+    /// The response body, or `None` if unknown, for example because the request timed out.
     pub output: Option<Output>,
 }
 

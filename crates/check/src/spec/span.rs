@@ -1,17 +1,19 @@
-//! Intervals of keys.
+//! Key ranges.
 
 use bytes::Bytes;
 
-/// All keys from one on, up to but not including another.
+/// A half-open range of keys, `[start, end)`, in byte order.
+#[doc(alias = "KeyRange")]
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Span {
+    /// The inclusive start of the range.
     pub start: Bytes,
-    /// The first key after the interval; `None` if it has no end.
+    /// The exclusive end of the range, or `None` if it is unbounded.
     pub end: Option<Bytes>,
 }
 
 impl Span {
-    /// A single key.
+    /// Creates a range that contains only `key`.
     pub fn key(key: &Bytes) -> Span {
         let mut next = Vec::with_capacity(key.len() + 1);
         next.extend_from_slice(key);
@@ -22,8 +24,8 @@ impl Span {
         }
     }
 
-    /// A range in etcd's form: an empty end stands for a single key, and an end of one zero byte
-    /// for no end.
+    /// Creates a range from etcd's `key` and `range_end`. An empty `end` selects only `start`, and a single zero byte
+    /// selects all keys from `start` on.
     pub fn range(start: &Bytes, end: &Bytes) -> Span {
         if end.is_empty() {
             return Span::key(start);
@@ -34,27 +36,28 @@ impl Span {
         }
     }
 
-    /// Returns whether the interval is a single key.
+    /// Returns whether the range contains exactly one key.
     pub fn is_key(&self) -> bool {
         let end = self.end.as_ref();
         end.is_some_and(|end| end.strip_prefix(&self.start[..]) == Some(&[0]))
     }
 
+    /// Returns whether `key` lies within the range.
     pub fn contains(&self, key: &[u8]) -> bool {
         self.start <= key && !self.ends_before(key)
     }
 
-    /// Returns whether the key lies after the interval.
+    /// Returns whether `key` is at or beyond the exclusive end of the range.
     fn ends_before(&self, key: &[u8]) -> bool {
         self.end.as_ref().is_some_and(|end| end <= key)
     }
 
-    /// Returns whether the intervals can have a key in common.
+    /// Returns whether the two ranges overlap. Adjacent ranges don't.
     pub fn overlaps(&self, other: &Span) -> bool {
         !self.ends_before(&other.start) && !other.ends_before(&self.start)
     }
 
-    /// The smallest interval that contains both.
+    /// Returns the smallest range that contains both ranges.
     pub fn join(&self, other: &Span) -> Span {
         let end = match (&self.end, &other.end) {
             (Some(one), Some(other)) => Some(one.max(other).clone()),

@@ -1,59 +1,66 @@
-//! The contents of the store, as far as the replies to clients show them.
+//! The state of the sequential specification, and its transition function.
 
 use super::compare::all_hold;
 use super::{Compare, Input, ObservedRecord, Output, Reply, Span};
 use bytes::Bytes;
 use quorum_base::SharedSort;
 
-/// A revision that is known exactly, or only to be above another one.
+/// A revision that is known either exactly or only by a lower bound.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum RevisionBound {
-    /// Exactly this revision.
+    /// Exactly the given revision.
     Is(u64),
-    /// A revision above this one.
+    /// An unknown revision strictly greater than the given one.
     After(u64),
 }
 
-/// What is stored under a key.
+/// The value and metadata of one key in the model [`State`].
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Record {
+    /// The value written by the last put.
     pub value: Bytes,
-    /// The revision that created the key; `None` if it is unknown.
+    /// The revision that created the key (etcd's `create_revision`), or `None` if unknown.
+    #[doc(alias = "create_revision")]
     pub created: Option<u64>,
-    /// The revision of the last put.
+    /// The revision of the last put to the key (etcd's `mod_revision`), or a lower bound on it.
+    #[doc(alias = "mod_revision")]
     pub modified: RevisionBound,
-    /// The number of puts since the key was created; `None` if it is unknown.
+    /// The number of puts to the key since its creation, or `None` if unknown.
     pub version: Option<u64>,
-    /// 0 for no lease. A record with a lease may be gone without any request.
+    /// The ID of the key's lease, or 0 for none. A leased key may expire at any time, without a request.
     pub lease: i64,
 }
 
-/// The state of a store, or of some of its keys.
+/// The state of the model key-value store, or of a subset of its keys. The default is an empty store.
+#[doc(alias = "Model")]
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct State {
-    /// The highest revision that the store is known to have had.
+    /// The highest revision that the store is known to have reached.
     min_revision: u64,
-    /// Whether there may be writes that nobody knows of. Then versions cannot be counted.
+    /// Whether the store may have executed writes that this state doesn't reflect. If so, a put leaves the key's
+    /// version and create revision unknown.
     hidden_writes_possible: bool,
+    /// The records, sorted by key.
     records: Vec<(Bytes, Record)>,
 }
 
-/// The reply is impossible.
+/// The error for a response that the specification doesn't allow in the current state.
 struct ImpossibleReply;
 
-/// Carries out a request.
+/// Executes one request against a [`State`] and validates its response.
 struct RequestExecutor<'a> {
     state: &'a mut State,
-    /// The revision of the store afterwards, if it is known.
+    /// The store's revision after the request, if known.
     revision: Option<u64>,
     has_written: bool,
-    /// Whether keys with a lease end only by a request.
+    /// Whether leased keys are deleted only by an explicit revocation, as in the log, rather than expiring unobserved.
     explicit_lease_expiry: bool,
     on_key_changed: &'a mut dyn FnMut(&Bytes, Option<&Record>),
 }
 
 impl State {
-    /// An empty store of which clients only ever see values.
+    /// Creates an empty store that doesn't count versions or create revisions, for histories in which clients see only
+    /// values.
     pub fn values_only() -> State {
         State {
             hidden_writes_possible: true,
@@ -61,24 +68,26 @@ impl State {
         }
     }
 
-    /// Sets whether there may be writes from now on that nobody knows of.
+    /// Sets whether the store may execute writes that this state doesn't reflect. While this is set, a put leaves the
+    /// key's version and create revision unknown.
     pub fn set_hidden_writes(&mut self, hidden_writes: bool) {
         self.hidden_writes_possible = hidden_writes;
     }
 
-    /// All records, in the order of their keys.
+    /// Returns all keys and their records, sorted by key.
     pub fn records(&self) -> &[(Bytes, Record)] {
         &self.records
     }
 
-    /// The state after the request; `None` if the reply is impossible.
+    /// Returns the state after executing `input`, or `None` if `reply` isn't a legal response to it in this state.
     pub fn step(&self, input: &Input, reply: &Reply) -> Option<State> {
         let mut next = self.clone();
         next.step_in_place(input, reply).then_some(next)
     }
 
-    /// Carries out the request in place. Returns `false` if the reply is impossible; then the state
-    /// must not be used any more.
+    /// Like [`State::step`], but modifies the state in place.
+    ///
+    /// Returns `false` if `reply` isn't legal. The state may then be partially updated, and must be discarded.
     pub fn step_in_place(&mut self, input: &Input, reply: &Reply) -> bool {
         let min_revision = self.min_revision;
         let mut executor = RequestExecutor {
@@ -103,8 +112,10 @@ impl State {
         }
     }
 
-    /// Carries out a request of the log, which has created this revision. `changed` is called for each change of a key,
-    /// with its record afterwards. Returns `false` if the request is impossible.
+    /// Executes a request from the committed log that created `revision`. Returns `false` if the request can't be
+    /// executed in this state.
+    ///
+    /// Calls `on_key_changed` for each changed key with its new record, or with `None` for a deletion.
     pub(crate) fn apply_committed(
         &mut self,
         input: &Input,
@@ -121,7 +132,7 @@ impl State {
         executor.execute(input, None).is_ok()
     }
 
-    /// Returns whether all comparisons hold; `None` if that depends on unknown numbers.
+    /// Returns whether all comparisons hold, or `None` if that depends on an unknown version or revision.
     pub(crate) fn evaluate_compares(&self, compare: &[Compare]) -> Option<bool> {
         let records = |compare: &Compare| &self.records[self.index_range(&compare.span)];
         all_hold(
@@ -131,7 +142,7 @@ impl State {
         )
     }
 
-    /// The state of the keys of both.
+    /// Returns the union of two states, which must cover disjoint sets of keys.
     pub fn join(&self, other: &State) -> State {
         let both = self.records.iter().chain(&other.records);
         let mut records: Vec<(Bytes, Record)> = both.cloned().collect();
@@ -192,7 +203,8 @@ impl RequestExecutor<'_> {
         }
     }
 
-    /// Checks a read: every record must be in the answer, and be as the answer says.
+    /// Checks the result of a read against the records in `span`. Each record must be returned correctly, unless the
+    /// limit, a filter or a lease expiry explains its absence.
     fn get(
         &mut self,
         span: &Span,
@@ -201,7 +213,7 @@ impl RequestExecutor<'_> {
         count: Option<u64>,
     ) -> Result<(), ImpossibleReply> {
         let indexes = self.state.index_range(span);
-        // Sorted by key, since a request may ask for another order.
+        // Sort by key, because the request may have specified another order.
         let mut observed: Vec<&(Bytes, ObservedRecord)> = observed.iter().collect();
         observed.shared_sort_by(|one, other| one.0.cmp(&other.0));
         let is_truncated = limit > 0 && observed.len() as u64 == limit;
@@ -214,7 +226,7 @@ impl RequestExecutor<'_> {
             if let Some((_, observed_record)) = observed.next_if(|(other, _)| other == key) {
                 refine_record(record, observed_record, self.revision)?;
             } else if filtered || (is_truncated && last.as_ref().is_some_and(|last| last < key)) {
-                // The answer may leave it out.
+                // A filter or the limit explains why the response omits this record.
             } else if record.lease != 0 {
                 self.state.records.remove(index);
                 continue;
@@ -224,13 +236,13 @@ impl RequestExecutor<'_> {
             index += 1;
             found += 1;
         }
-        // Every record in the answer must exist.
+        // Every record in the response must exist in the store.
         ensure(observed.next().is_none())?;
         self.check_count(span, found, count)
     }
 
-    /// Compares the number of records with the one in the answer. Records with a lease may have
-    /// expired.
+    /// Checks a response's key `count` against the `found` records in `span`. The count may be lower by the number of
+    /// leased records, which may have expired.
     fn check_count(
         &self,
         span: &Span,
@@ -269,7 +281,7 @@ impl RequestExecutor<'_> {
         ensure(old.is_some() || before.is_none_or(Option::is_none))?;
         let revision = self.revision;
         let if_exact = |number: Option<u64>| number.filter(|_| !hidden_writes);
-        // The key may have expired in between.
+        // A leased key may have expired unobserved, in which case this put creates it again.
         let may_be_new = |old: &Record| old.lease != 0 && !self.explicit_lease_expiry;
         let record = Record {
             value: match (value, old) {
@@ -333,8 +345,7 @@ impl RequestExecutor<'_> {
         }
     }
 
-    /// Carries out a transaction. All comparisons, including those of nested transactions, are made
-    /// before anything is written.
+    /// Executes a transaction. All comparisons, including those of nested transactions, are evaluated before any write.
     fn txn(&mut self, input: &Input, output: Option<&Output>) -> Result<(), ImpossibleReply> {
         let mut operations = Vec::new();
         self.resolve_txn_branches(input, output, &mut operations)?;
@@ -342,8 +353,8 @@ impl RequestExecutor<'_> {
         operations.try_for_each(|(input, output)| self.execute(input, output))
     }
 
-    /// Decides for a transaction, and for those in it, whether all comparisons hold. Collects the operations that are
-    /// to be carried out then, each with its answer if that is known.
+    /// Selects the branch of a transaction and of each nested transaction. Appends the requests to execute to
+    /// `operations`, each with its output if known.
     fn resolve_txn_branches<'a>(
         &mut self,
         input: &'a Input,
@@ -373,8 +384,8 @@ impl RequestExecutor<'_> {
                 reported
             }
             (None, Some(holds)) => holds,
-            // The client was not told, and the state does not decide it. To try both, a caller puts
-            // the result into `output`.
+            // Neither the response nor the state determines the branch. To try both, the caller must pass each result
+            // in `output`.
             (None, None) => return Err(ImpossibleReply),
         };
         let branch = if succeeded { then } else { otherwise };
@@ -386,7 +397,7 @@ impl RequestExecutor<'_> {
         Ok(())
     }
 
-    /// Removes records with a lease if only their expiry explains the result of a transaction.
+    /// Removes leased records whose expiry is the only explanation for a transaction's reported result.
     fn infer_lease_expiry(&mut self, compare: &[Compare], succeeded: bool) {
         for compare in compare {
             let indexes = self.state.index_range(&compare.span);
@@ -404,7 +415,7 @@ fn ensure(holds: bool) -> Result<(), ImpossibleReply> {
     if holds { Ok(()) } else { Err(ImpossibleReply) }
 }
 
-/// Takes over what a reply shows of a record, unless that contradicts what is known.
+/// Fills in the unknown metadata of `record` from a response. Fails if the response contradicts a known field.
 fn refine_record(
     record: &mut Record,
     observed: &ObservedRecord,

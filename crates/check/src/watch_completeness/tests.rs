@@ -4,7 +4,7 @@ use quorum_kv::{
     DeleteRangeRequest, KeyValue, PutRequest, Request, RequestOp, Revision, TxnRequest,
 };
 
-/// Puts `a` at revision 2, `b` at 3 and both at 4, deletes `a` at 5, and puts `b` again at 6.
+/// Returns a history that puts `a` at revision 2, `b` at 3 and both at 4, deletes `a` at 5, and puts `b` again at 6.
 fn sample_history() -> KeyHistory {
     let put = |key: &'static str, value: &'static str| PutRequest {
         key: key.into(),
@@ -59,7 +59,7 @@ fn delete_event(key: &'static str, revision: u64) -> Event {
     }
 }
 
-/// All events, revision by revision.
+/// Returns the watch events of [`sample_history`], grouped by revision.
 fn events_by_revision() -> Vec<Vec<Event>> {
     vec![
         vec![put_event("a", (2, 2, 1))],
@@ -79,7 +79,7 @@ fn watch_all_keys(start_revision: i64) -> WatchRequest {
     }
 }
 
-/// A watch under test.
+/// A watch checker that tracks a single watch on [`sample_history`].
 struct Fixture {
     watches: WatchChecker,
     report: Report,
@@ -103,7 +103,7 @@ impl Fixture {
         fixture
     }
 
-    /// Begins a stream, which need not be the first.
+    /// Opens a new stream for the watch, and delivers its creation response at revision 3.
     fn open_stream(&mut self, request: &WatchRequest) {
         self.operation += 1;
         self.message_count = 0;
@@ -147,7 +147,7 @@ impl Fixture {
         self.watches.end_step(report);
     }
 
-    /// Events arrive, and the program reports them.
+    /// Delivers `events` in one response, which the client prints.
     fn deliver_events(&mut self, events: Vec<Event>) {
         let watch_response = WatchResponse {
             events,
@@ -163,7 +163,7 @@ impl Fixture {
     }
 }
 
-/// Sends these messages to a watch that begins at a revision. Returns the number of violations.
+/// Delivers each batch as one response to a watch that starts at revision `start`. Returns the number of violations.
 fn count_violations(start: i64, batches: Vec<Vec<Event>>) -> usize {
     let mut fixture = Fixture::new(watch_all_keys(start));
     for events in batches {
