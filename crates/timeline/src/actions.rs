@@ -1,7 +1,7 @@
-//! How a branch stores its actions.
+//! Compact storage for the actions of a branch.
 //!
-//! Most of them are requests of clients. The run already stores everything about these as its operations, except the
-//! step. So requests are not stored a second time.
+//! Most actions are client requests. The run's operation list already holds everything about a request except its step,
+//! so a request is stored as an index into that list.
 
 use super::position::Position;
 use super::recording::RecordedAction;
@@ -9,22 +9,23 @@ use super::run_state::Operations;
 use quorum_cluster::Action;
 use std::sync::Arc;
 
-/// An action that was done, and the position after it.
+/// An executed action and the position just after it.
 #[derive(Clone, Debug)]
 pub(super) struct ActionRecord {
     pub position: Position,
     pub action: StoredAction,
 }
 
+/// An action in compact form.
 #[derive(Clone, Debug)]
 pub(super) enum StoredAction {
-    /// A client's request: the operation at this index of the list.
+    /// A client request, stored as an index into the run's operation list.
     Request(usize),
     Other(Arc<Action>),
 }
 
 impl ActionRecord {
-    /// The whole action. `operations` are those at the end of the branch.
+    /// Reconstructs the full action. `operations` must be the operation list at the end of the branch.
     pub fn to_recorded(&self, operations: &Operations) -> RecordedAction {
         let action = match &self.action {
             StoredAction::Other(action) => (**action).clone(),

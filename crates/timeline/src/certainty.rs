@@ -1,59 +1,66 @@
-//! Finds out when an entry is certain: from then on nothing can undo it, whichever members fail, as
-//! long as a majority of the disks is left. No member can know this at that moment.
+//! Detects when a log entry becomes *certain*: no member failure can undo it, as long as a majority of the disks
+//! survives. The Raft paper calls such an entry committed. No member can know this at the instant it happens.
 //!
-//! This is Raft's own rule for commits, applied by somebody who sees all disks: an entry is certain
-//! if voters have stored it, or a later one, in the term of the leader that made it, and those who
-//! have not are too few to elect anybody.
+//! The test is Raft's commit rule, applied with a global view of all disks. An entry is certain once enough voters have
+//! persisted it (or a later entry) during the term of the leader that created it, so that the remaining voters are too
+//! few to elect a leader.
 
 use quorum_cluster::{Member, TraceEvent, TraceEventKind, World};
 use quorum_raft::quorum::majority;
 use quorum_raft::{ConfState, Event, Index, NodeId, Payload, Role, Term};
 use std::ops::RangeInclusive;
 
-/// Finds out which entries are certain. It remembers what of the past matters; the rest is on the
-/// disks.
+/// A tracker that detects when log entries become *certain*, that is, impossible to lose while a majority of the disks
+/// survives.
+///
+/// The Raft paper calls such entries committed. The tracker sees every member's disk, so it knows before the leader
+/// does. It keeps only the history that cannot be read from the disks.
 #[derive(Clone, Debug, Default)]
 pub struct Certainty {
-    /// The cluster that counts, if several run side by side.
+    /// The ID of the cluster being tracked, in case several clusters run side by side.
     main_cluster_id: Option<u64>,
     conf_state: ConfState,
-    /// Whether no change of the configuration is under way.
+    /// Whether no configuration change is in progress.
     is_conf_stable: bool,
-    /// What members took over from leaders, in the leaders' own terms. Terms before that of the
-    /// last certain entry are left out.
+    /// The replication progress per term and member. Terms before that of the last certain entry are dropped.
     replicas: Vec<ReplicaProgress>,
-    /// The last certain entry.
+    /// The term and index of the last entry that can no longer be lost.
     last_certain: (Term, Index),
 }
 
-/// The entries that a member took over from the leader of a term, while it was in that term itself.
+/// A member's progress in replicating the entries of one term, counting only entries that it received during that term.
 #[derive(Clone, Debug)]
 struct ReplicaProgress {
     term: Term,
     member: NodeId,
-    /// The last one in memory.
+    /// The index of the last entry appended in memory.
     appended_index: Index,
-    /// The last one on disk.
+    /// The index of the last entry persisted to disk.
     persisted_index: Index,
 }
 
-/// An entry that has become certain, with all that are before it in this member's log.
+/// A log entry that has just become certain (impossible to lose). All earlier entries in the same log are certain too.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct CertainEntry {
+    /// The log index of the entry.
     pub index: Index,
+    /// A member that has persisted the entry.
     pub member: NodeId,
-    /// Whether it is the first one in a log that has nothing to do with the one before.
+    /// Whether the entry starts a log that is unrelated to any earlier certain entries, as in a new or restored
+    /// cluster.
     pub is_new_log: bool,
 }
 
 impl Certainty {
-    /// The last certain entry: its index, and the term of the leader that made it.
+    /// Returns the term and index of the last entry that can no longer be lost. Both are 0 if there is no such entry
+    /// yet.
     pub fn last_certain(&self) -> (Term, Index) {
         self.last_certain
     }
 
-    /// Has to see the facts of every step, and those of the start. `world` is the world after it.
-    /// Returns the last entry that has become certain in it.
+    /// Processes the trace events of one step and returns the highest entry that became certain in that step, if any.
+    ///
+    /// Call this for the startup events and for every step, passing the state after the step as `world`.
     pub fn observe(&mut self, events: &[TraceEvent], world: &World) -> Option<CertainEntry> {
         let mut certain = None;
         for event in events {
@@ -64,7 +71,7 @@ impl Certainty {
                         self.record_appended(*member, world);
                         self.is_conf_stable &= !has_conf_change(*member, *first..=*last, world);
                     }
-                    // A new leader may have applied more, or less, than the one before.
+                    // The new leader may have applied more or fewer configuration changes than the previous one.
                     Event::RoleChanged {
                         role: Role::Leader, ..
                     }
@@ -87,7 +94,7 @@ impl Certainty {
         certain
     }
 
-    /// Notes what a member has in memory.
+    /// Records the last entry in a member's in-memory log, if that entry is from the member's current term.
     fn record_appended(&mut self, id: NodeId, world: &World) {
         let member = world
             .member(id)
@@ -112,7 +119,8 @@ impl Certainty {
         }
     }
 
-    /// Notes what has become durable. That may happen when the member has moved on to a later term.
+    /// Records the entries that a member has persisted, and returns the entry that became certain as a result, if any.
+    /// The disk write may complete after the member has moved to a later term.
     fn record_persisted(&mut self, id: NodeId, world: &World) -> Option<CertainEntry> {
         let persisted = world.member(id)?.persistent_state();
         let last = persisted.entries.last()?.index;
@@ -142,7 +150,7 @@ impl Certainty {
         certain
     }
 
-    /// Looks whether more entries of this term have become certain.
+    /// Advances `last_certain` if more entries of `term` have become certain, and returns the new last entry.
     fn maybe_advance(&mut self, term: Term) -> Option<CertainEntry> {
         let index = self.certain_index(term);
         if (term, index) <= self.last_certain || index == Index(0) {
@@ -160,7 +168,8 @@ impl Certainty {
         })
     }
 
-    /// The last entry of a term without which nobody can be elected.
+    /// Returns the highest index of `term` that so many voters have persisted that no candidate without it can be
+    /// elected.
     fn certain_index(&self, term: Term) -> Index {
         let halves = [&self.conf_state.voters, &self.conf_state.voters_outgoing];
         let per_config = halves.into_iter().filter(|half| !half.is_empty());
@@ -170,8 +179,9 @@ impl Certainty {
             let mut persisted: Vec<Index> =
                 replicas.map(|replica| replica.persisted_index).collect();
             persisted.sort_unstable_by(|a, b| b.cmp(a));
-            // Of four members two are enough, since the other two can elect nobody. While the configuration changes, this
-            // does not hold for both, but their majorities still have a member in common.
+            // Two of four voters are enough, because the other two cannot elect a leader. During a configuration change
+            // this need not hold for both the old and the new configuration, so require a majority: their majorities
+            // still overlap.
             let needed = match self.is_conf_stable {
                 true => voters.len() + 1 - majority(voters.len()),
                 false => majority(voters.len()),
@@ -181,7 +191,8 @@ impl Certainty {
         per_config.min().unwrap_or_default()
     }
 
-    /// Notes the configurations. When the last member has applied a change, more entries can be certain.
+    /// Refreshes the tracked configuration. More entries can become certain once the last member has applied a
+    /// configuration change.
     fn handle_conf_change(&mut self, world: &World) -> Option<CertainEntry> {
         (self.conf_state, self.is_conf_stable) = (world.conf_state(), world.is_membership_stable());
         let latest = self.replicas.iter().map(|replica| replica.term).max();
@@ -198,7 +209,8 @@ impl Certainty {
         }
     }
 
-    /// Somebody may have replaced the data directory of a member that starts, or founded another cluster.
+    /// Reconciles the tracked progress with the disks when a member starts. An operator may have replaced the member's
+    /// data directory or bootstrapped a new cluster.
     fn handle_member_start(&mut self, id: NodeId, world: &World) -> Option<CertainEntry> {
         let has_entry = |id: NodeId, (term, index): (Term, Index)| {
             world.member(id).is_some_and(|member| {
@@ -216,7 +228,7 @@ impl Certainty {
         self.main_cluster_id = world.main_cluster();
         let members = world.members().filter(|it| self.is_in_main_cluster(it));
         let members: Vec<NodeId> = members.map(Member::id).collect();
-        // What is committed on a disk was certain before, perhaps in another cluster.
+        // An entry that a disk records as committed was already certain, possibly in another cluster.
         let committed = members.iter().filter_map(|id| {
             let persisted = world.member(*id)?.persistent_state();
             let index = persisted.hard_state.commit;
@@ -244,7 +256,7 @@ impl Certainty {
         self.handle_conf_change(world).or(last_committed)
     }
 
-    /// Returns whether a member belongs to the cluster that counts.
+    /// Returns whether `member` belongs to the cluster being tracked.
     fn is_in_main_cluster(&self, member: &Member) -> bool {
         Some(member.data_dir_owner().cluster) == self.main_cluster_id
     }

@@ -1,4 +1,4 @@
-//! Deprecated aliases of released names. The project itself uses none of them.
+//! Deprecated aliases that keep released names working. Quorum itself doesn't use them.
 
 use crate::certainty::{CertainEntry, Certainty};
 use crate::position::Position;

@@ -1,17 +1,18 @@
-//! A hash of what happened.
+//! Trace hashes, used to verify that two runs are identical.
 
 use quorum_cluster::TraceEvent;
 use xxhash_rust::xxh3::Xxh3;
 
-/// The hash of a trace. It is the same on every state, and almost certainly another one if a
-/// single bit of the trace differs.
+/// Returns a 64-bit hash of a sequence of trace events.
+///
+/// The hash is the same on every machine, and almost certainly changes if a single bit of the trace differs.
 pub fn trace_hash<'a>(trace: impl IntoIterator<Item = &'a TraceEvent>) -> u64 {
     let mut hasher = TraceHasher::default();
     trace.into_iter().for_each(|event| hasher.add(event));
     hasher.finish()
 }
 
-/// Computes the hash of a trace fact by fact.
+/// An incremental form of [`trace_hash`] that takes one event at a time.
 #[derive(Default)]
 pub(super) struct TraceHasher(Xxh3);
 

@@ -1,4 +1,4 @@
-//! The history of one branch, from its start to its end. Every moment of it can be reached.
+//! The history of one branch, with random access to every position in it.
 
 use super::actions::{ActionRecord, StoredAction};
 use super::hash::TraceHasher;
@@ -14,34 +14,34 @@ use quorum_sim::SimTime;
 use std::ops::Range;
 use std::sync::{Arc, OnceLock};
 
-/// The history of one branch, from its start to its end.
+/// The actions and checkpoints of one branch, from which any of its states can be reconstructed.
 ///
-/// Invariant: replaying `actions` at their positions leads from the start of every segment to the
-/// start of the next one, and at last to `head`.
+/// Invariant: replaying `actions` at their positions leads from each segment's checkpoint to the next checkpoint, and
+/// from the last checkpoint to `head_state`.
 #[derive(Clone, Debug)]
 pub(super) struct BranchHistory {
-    /// In the order of their steps.
+    /// The executed actions, in step order.
     actions: SharedVec<ActionRecord>,
-    /// The last segment has not ended.
+    /// The segments (ranges of steps between checkpoints), oldest first. The last segment is still open.
     segments: Vec<Segment>,
-    /// The facts of the last segment.
+    /// The trace events of the open last segment.
     tail_events: Vec<TraceEvent>,
     summary: RunSummary,
-    /// The run at the end of the branch.
+    /// The run state at the end of the branch.
     head_state: RunState,
 }
 
-/// The moment to which to replay.
+/// The point at which a replay stops.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum SeekTarget {
-    /// Right after this step, at the time of the step.
+    /// Just after the given step, at the time of that step.
     Step(u64),
-    /// This time, after all events that happen at it.
+    /// The given time, after all events scheduled for it.
     Time(SimTime),
 }
 
 impl SeekTarget {
-    /// Returns whether a position is at or before this moment.
+    /// Returns whether this target is at or after `position`.
     pub fn is_at_or_after(self, position: Position) -> bool {
         match self {
             SeekTarget::Step(step) => position.step <= step,
@@ -64,7 +64,7 @@ impl BranchHistory {
         })
     }
 
-    /// The run at the end of the branch.
+    /// Returns the run state at the end of the branch.
     pub fn head_state(&self) -> &RunState {
         &self.head_state
     }
@@ -77,13 +77,13 @@ impl BranchHistory {
         &self.summary
     }
 
-    /// The actions from this index on.
+    /// Returns the actions starting at `index`, in execution order.
     pub fn actions_from(&self, index: usize) -> impl Iterator<Item = RecordedAction> + '_ {
         let actions = self.actions.range(index, self.actions.len());
         actions.map(|record| record.to_recorded(&self.head_state.operations))
     }
 
-    /// The action at this index.
+    /// Returns the action at `index`, or `None` if the index is out of bounds.
     pub fn action(&self, index: usize) -> Option<RecordedAction> {
         let record = self.actions.get(index)?;
         Some(record.to_recorded(&self.head_state.operations))
@@ -93,13 +93,13 @@ impl BranchHistory {
         self.actions.len()
     }
 
-    /// The number of actions up to and including this step.
+    /// Returns the number of actions up to and including `step`.
     pub fn count_actions_until(&self, step: u64) -> usize {
         self.actions
             .partition_point(|record| record.position.step <= step)
     }
 
-    /// Does an action at the end of the branch.
+    /// Executes an action at the end of the branch and records it.
     pub fn append_action(&mut self, action: Action) -> Result<(), ActionError> {
         let stored_action = match &action {
             Action::Request { .. } => StoredAction::Request(self.head_state.operations.len()),
@@ -119,7 +119,7 @@ impl BranchHistory {
         Ok(())
     }
 
-    /// Runs the next event at the end of the branch. Returns `false` if there is none.
+    /// Executes the next simulator event at the end of the branch. Returns `false` if none is scheduled.
     pub fn step(&mut self) -> bool {
         let stepped = self.head_state.step(&mut event_recorder(
             &mut self.tail_events,
@@ -130,8 +130,8 @@ impl BranchHistory {
         stepped
     }
 
-    /// Runs all events until `time` at the end of the branch, but at most `budget` steps. Returns
-    /// the number of steps.
+    /// Extends the branch by executing all events up to `time`, but at most `budget` steps. Returns the number of steps
+    /// executed.
     pub fn advance_to(&mut self, time: SimTime, budget: u64) -> u64 {
         let mut steps = 0;
         while self
@@ -150,13 +150,13 @@ impl BranchHistory {
         steps
     }
 
-    /// Moves the clock at the end of the branch to `time` without running events. Returns `false`,
-    /// and changes nothing, if an event is due before, or if that time is over.
+    /// Advances the clock at the end of the branch to `time` without executing events. Returns `false` and changes
+    /// nothing if an event is due earlier or `time` is in the past.
     pub fn wait_until(&mut self, time: SimTime) -> bool {
         self.head_state.world.wait_until(time)
     }
 
-    /// Ends the last segment and starts a new one if the last one is long enough.
+    /// Takes a checkpoint and starts a new segment if the open segment is long enough.
     fn maybe_start_segment(&mut self) {
         let head = &self.head_state;
         let Some(last) = self.segments.last_mut().filter(|last| last.is_full(head)) else {
@@ -172,8 +172,8 @@ impl BranchHistory {
         self.evict_cached_events(self.segments.len() - 1);
     }
 
-    /// Frees cached facts, which can be replayed, except those of the latest segments, of segment
-    /// `around` and of the one before it.
+    /// Drops cached trace events, which a replay can regenerate. Keeps the caches of the latest segments, of segment
+    /// `around`, and of the segment before `around`.
     pub fn evict_cached_events(&mut self, around: usize) {
         let latest = self.segments.len().saturating_sub(1 + CACHED_SEGMENTS);
         for (index, segment) in self.segments.iter_mut().enumerate() {
@@ -183,20 +183,20 @@ impl BranchHistory {
         }
     }
 
-    /// The last segment that starts at or before `target`.
+    /// Returns the index of the last segment that starts at or before `target`.
     pub fn segment_at(&self, target: SeekTarget) -> usize {
         let begins = |segment: &Segment| target.is_at_or_after(segment.start_position());
         let started = self.segments.partition_point(begins);
         started.saturating_sub(1)
     }
 
-    /// The run at the start of a segment.
+    /// Returns the run state at the start of a segment.
     pub fn checkpoint(&self, segment: usize) -> &RunState {
         &self.segments[segment].checkpoint
     }
 
-    /// Returns a copy of the run at the start of a segment, and the facts of the segment so far.
-    /// Only the first segment has any: the start of the members.
+    /// Returns a copy of the run state at the start of a segment, and the segment's trace events that precede that
+    /// state. Only the first segment has such events: those of member startup.
     pub fn restore_checkpoint(&self, segment: usize) -> (RunState, Vec<TraceEvent>) {
         let start = self.checkpoint(segment);
         let mut events = Vec::new();
@@ -208,9 +208,10 @@ impl BranchHistory {
         (state.expect("the options were possible before"), events)
     }
 
-    /// Replays the history from where `state` is to `target`, or to the end of the branch if that
-    /// is earlier, but at most `budget` steps. Calls `facts` with each fact, and `passing` with the
-    /// run after each step. Returns what is left of the budget.
+    /// Replays `state` forward to `target`, stopping early at the end of the branch or after `budget` steps. Returns
+    /// the remaining budget.
+    ///
+    /// Calls `on_event` for each trace event, and `on_step` with the state after each step.
     pub fn replay(
         &self,
         state: &mut RunState,
@@ -262,8 +263,8 @@ impl BranchHistory {
         budget
     }
 
-    /// Returns a history that is the same up to `head` and ends there. `tail` are the facts of
-    /// `head`'s segment up to there.
+    /// Returns a copy of this history that ends at the state `head`. `tail` must hold the trace events from the start
+    /// of `head`'s segment up to `head`.
     pub fn truncated_to(&self, head: RunState, tail: Vec<TraceEvent>) -> BranchHistory {
         let step = head.position().step;
         let mut actions = self.actions.clone();
@@ -284,15 +285,15 @@ impl BranchHistory {
     }
 }
 
-// Access to the facts of the branch. Those of older segments are replayed.
+// Access to the branch's trace events. Events of older segments are regenerated by replay.
 
 impl BranchHistory {
-    /// Returns whether the facts of a segment are available without a replay.
+    /// Returns whether a segment's trace events are available without a replay.
     pub fn has_cached_events(&self, segment: usize) -> bool {
         segment + 1 == self.segments.len() || self.segments[segment].cached_events.get().is_some()
     }
 
-    /// The facts of a segment. They are replayed if they are not cached.
+    /// Returns a segment's trace events, replaying the segment first if they are not cached.
     pub fn segment_events(&self, segment: usize) -> &[TraceEvent] {
         if segment + 1 == self.segments.len() {
             return &self.tail_events;
@@ -301,7 +302,7 @@ impl BranchHistory {
         events.get_or_init(|| self.replay_segment(segment).into())
     }
 
-    /// Replays a segment that has ended, and returns its facts.
+    /// Replays a segment that has ended and returns its trace events.
     fn replay_segment(&self, segment: usize) -> Vec<TraceEvent> {
         let end = SeekTarget::Step(self.checkpoint(segment + 1).position().step);
         let (mut state, mut events) = self.restore_checkpoint(segment);
@@ -310,7 +311,7 @@ impl BranchHistory {
         events
     }
 
-    /// The number of facts before a segment.
+    /// Returns the index of a segment's first event in the branch's trace.
     pub fn first_event_index(&self, segment: usize) -> usize {
         match segment {
             0 => 0,
@@ -318,11 +319,10 @@ impl BranchHistory {
         }
     }
 
-    /// The segments with the facts from index `from` (included) to `to` (excluded).
+    /// Returns the indices of the segments that contain the trace events `from..to`.
     pub fn segments_for_events(&self, from: usize, to: usize) -> Range<usize> {
         let count = |begins: &dyn Fn(usize) -> bool| {
-            // The facts of the first segment begin at 0, although its checkpoint already includes
-            // some.
+            // The first segment's events start at index 0, although its checkpoint already counts the startup events.
             let later =
                 self.segments[1..].partition_point(|later| begins(later.checkpoint.event_count));
             later + 1
@@ -333,16 +333,16 @@ impl BranchHistory {
         }
     }
 
-    /// The number of facts up to and including this step.
+    /// Returns the number of trace events up to and including `step`.
     pub fn count_events_until_step(&self, step: u64) -> usize {
         let segment = self.segment_at(SeekTarget::Step(step));
         let events = self.segment_events(segment);
         self.first_event_index(segment) + events.partition_point(|event| event.step <= step)
     }
 
-    /// The number of facts before this time.
+    /// Returns the number of trace events strictly before `time`.
     pub fn count_events_before(&self, time: SimTime) -> usize {
-        // Several steps may happen at the time at which a segment starts.
+        // Compare strictly: the previous segment may also have steps at a segment's start time.
         let started =
             { &self.segments }.partition_point(|segment| segment.start_position().time < time);
         let segment = started.saturating_sub(1);
@@ -350,7 +350,7 @@ impl BranchHistory {
         self.first_event_index(segment) + events.partition_point(|event| event.time < time)
     }
 
-    /// The hash of the first `count` facts.
+    /// Returns the hash of the first `count` trace events.
     pub fn trace_hash(&self, count: usize) -> u64 {
         let mut hasher = TraceHasher::default();
         for segment in self.segments_for_events(0, count) {
@@ -371,7 +371,7 @@ impl BranchHistory {
         hasher.finish()
     }
 
-    /// The first step after `step` with this landmark.
+    /// Returns the first step after `step` that matches `filter`.
     pub fn next_matching_step(&self, step: u64, filter: StepFilter) -> Option<u64> {
         let from = self.segment_at(SeekTarget::Step(step));
         (from..self.segments.len()).find_map(|segment| {
@@ -380,7 +380,7 @@ impl BranchHistory {
         })
     }
 
-    /// The last step before `step` with this landmark.
+    /// Returns the last step before `step` that matches `filter`.
     pub fn previous_matching_step(&self, step: u64, filter: StepFilter) -> Option<u64> {
         let until = self.segment_at(SeekTarget::Step(step));
         (0..=until).rev().find_map(|segment| {
@@ -389,7 +389,7 @@ impl BranchHistory {
         })
     }
 
-    /// All steps of a segment with this landmark.
+    /// Returns the numbers of all steps in a segment that match `filter`.
     fn matching_steps(
         &self,
         segment: usize,
@@ -406,7 +406,7 @@ impl BranchHistory {
     }
 }
 
-/// Adds new facts to the last segment and to the outline.
+/// Returns a callback that records each trace event in `summary` and appends it to `tail`.
 fn event_recorder(tail: &mut Vec<TraceEvent>, summary: &mut RunSummary) -> impl FnMut(TraceEvent) {
     |event| {
         summary.record_event(&event);
@@ -414,7 +414,7 @@ fn event_recorder(tail: &mut Vec<TraceEvent>, summary: &mut RunSummary) -> impl 
     }
 }
 
-/// Groups facts by their steps.
+/// Splits trace events into one slice per step.
 fn group_by_step(events: &[TraceEvent]) -> impl DoubleEndedIterator<Item = &[TraceEvent]> {
     events.chunk_by(|a, b| a.step == b.step)
 }
@@ -426,7 +426,7 @@ mod tests {
 
     #[test]
     fn old_segments_are_merged_and_recent_ones_cached() {
-        // A cluster of one member has few facts per step.
+        // A single-member cluster emits few trace events per step.
         let mut history = BranchHistory::new(WorldOptions::with_members(1), 1).unwrap();
         for _ in 0..200 {
             (0..7_000).for_each(|_| assert!(history.step()));

@@ -1,5 +1,57 @@
-//! Runs that can be saved and looked at: the actions on a world, so that they can be replayed, and
-//! the trace of what happened.
+//! Record, rewind, branch and replay runs of a simulated etcd cluster.
+//!
+//! The simulation is deterministic: a *run* is a pure function of its options, its seed and its *actions* (inputs such
+//! as client requests and injected faults). A run consists of *steps*, each of which is one simulator event or one
+//! action, and every step emits trace events. This crate records the actions, takes periodic checkpoints, and
+//! reconstructs any earlier state by replaying from a checkpoint. It also runs the safety checkers after every step.
+//!
+//! # Main types
+//!
+//! In reading order:
+//!
+//! 1. [`Session`] is the entry point. It owns one or more *branches* (alternative histories of a run) and a *playhead*,
+//!    the [`Position`] that is currently being viewed. An action taken after a rewind forks a new branch.
+//! 2. [`Trace`] gives access to the trace events of a branch, and [`trace_hash`] digests them.
+//! 3. [`RunSummary`] is a compact overview of a branch: roles, elections, partitions, outages and request latencies.
+//! 4. [`Recording`] holds the inputs of one branch, and [`Saved`] those of a whole session. A `Saved` converts to and
+//!    from a link or a file, and [`Replayer`] turns it back into a `Session`.
+//! 5. [`Certainty`] tracks which log entries can no longer be lost.
+//!
+//! # Example
+//!
+//! ```
+//! use quorum_cluster::{Action, WorldOptions};
+//! use quorum_sim::SimTime;
+//! use quorum_timeline::{Saved, Session};
+//!
+//! const SECOND: u64 = 1_000_000; // Durations are in microseconds.
+//!
+//! let seed = 4;
+//! let mut session = Session::new(WorldOptions::with_members(3), seed)?;
+//! session.advance(2 * SECOND);
+//!
+//! // Rewind and crash the leader. This forks a second branch, which elects a new leader.
+//! session.seek(SimTime(SECOND));
+//! let old_leader = session.world().leader().unwrap().id();
+//! session.act(Action::Crash { member: old_leader })?;
+//! session.advance(2 * SECOND);
+//! assert_eq!(session.branches().count(), 2);
+//! assert_ne!(session.world().leader().unwrap().id(), old_leader);
+//!
+//! // A link reproduces the current branch exactly.
+//! let link = session.save_branch().to_link()?;
+//! let restored = Saved::from_text(&link)?.replay()?;
+//! assert_eq!(restored.trace_hash(), session.trace_hash());
+//! # Ok::<(), Box<dyn std::error::Error>>(())
+//! ```
+//!
+//! # Limits
+//!
+//! - Only recent trace events are kept in memory. Reading older events, or seeking to an older position, replays part
+//!   of the run.
+//! - A saved session contains no state, so restoring it simulates every step again.
+//! - A saved session is bounded by [`MAX_BRANCHES`], [`MAX_ACTIONS`], [`MAX_STEPS`] and [`MAX_TIME`], and a link by
+//!   [`MAX_LINK`].
 
 mod actions;
 mod certainty;

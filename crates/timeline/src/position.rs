@@ -3,22 +3,26 @@
 use quorum_cluster::{TraceEvent, World};
 use quorum_sim::SimTime;
 
-/// A position in a run: the number of steps so far, and the time. It takes both, as time also
-/// passes between steps, and several steps may happen at the same time.
+/// A position in a run, given as a step count and a simulated time.
+///
+/// A step is one simulator event or one action. Both fields are needed, because time also passes between steps and
+/// several steps can share a timestamp.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub struct Position {
-    /// The number of steps so far.
+    /// The number of steps executed so far.
     pub step: u64,
+    /// The simulated time, at or after the time of the last executed step.
     pub time: SimTime,
 }
 
 impl Position {
+    /// The start of every run: step 0 at time 0.
     pub const START: Position = Position {
         step: 0,
         time: SimTime::ZERO,
     };
 
-    /// The present position of a world.
+    /// Returns the current position of `world`.
     pub fn of(world: &World) -> Position {
         Position {
             step: world.steps(),
@@ -26,7 +30,7 @@ impl Position {
         }
     }
 
-    /// The position after the step of a fact.
+    /// Returns the position just after the step that emitted `event`.
     pub(super) fn after_event(event: &TraceEvent) -> Position {
         Position {
             step: event.step,

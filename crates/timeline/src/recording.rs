@@ -1,22 +1,24 @@
-//! A recording: everything that is needed to replay a run.
+//! Recordings: the inputs needed to replay a run.
 
 use super::position::Position;
 use quorum_cluster::{Action, WorldOptions};
 use quorum_sim::SimTime;
 
-/// The options, the seed and the actions of a run, which determine everything else in it.
+/// The options, seed and actions of a run. The simulation is deterministic, so these inputs reproduce the run exactly.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Recording {
+    /// The configuration of the simulated cluster.
     pub options: WorldOptions,
+    /// The seed of the simulation's random number generator.
     pub seed: u64,
-    /// In the order in which they were done.
+    /// The actions, in execution order.
     pub actions: Vec<RecordedAction>,
-    /// The end of the run, at or after the last action.
+    /// The position at which the run ends, at or after the last action.
     pub end: Position,
 }
 
 impl Recording {
-    /// Returns whether both runs reach `until` and are the same up to there.
+    /// Returns whether both recordings reach `until` and describe the same run up to that position.
     pub fn is_same_until(&self, other: &Recording, until: Position) -> bool {
         let before = |recording: &Recording| {
             let actions = recording.actions.iter();
@@ -30,7 +32,7 @@ impl Recording {
             && self.actions[..ours] == other.actions[..others]
     }
 
-    /// The same run, cut off at `end`, which must not be after its end.
+    /// Returns the recording truncated at `end`, which must not be later than its current end.
     pub fn truncated_to(mut self, end: Position) -> Recording {
         self.actions.retain(|action| action.step <= end.step);
         self.end = end;
@@ -38,18 +40,19 @@ impl Recording {
     }
 }
 
-/// An action and its position in the run.
+/// An action and the position in the run at which it was executed.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct RecordedAction {
-    /// The number of the step that this action is: all earlier steps happen before it. This orders
-    /// it among events at the same time.
+    /// The step number of the action itself. It orders the action among simulator events with the same timestamp.
     pub step: u64,
+    /// The simulated time at which the action was executed.
     pub time: SimTime,
+    /// The action, such as a client request or an injected fault.
     pub action: Action,
 }
 
 impl RecordedAction {
-    /// The position right before the action.
+    /// Returns the position just before the action.
     pub(super) fn position_before(&self) -> Position {
         Position {
             step: self.step - 1,

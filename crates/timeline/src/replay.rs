@@ -1,8 +1,7 @@
 //! Restores a saved session by replaying its actions.
 //!
-//! A saved session may come from anywhere, so it is not trusted. Its positions are checked before
-//! anything is replayed, limits bound the time and memory that it can take, and an action that is
-//! impossible at its position ends the replay with an error.
+//! A saved session is untrusted input. Its positions are validated before the replay starts, limits bound the time and
+//! memory that the replay can use, and an action that is invalid at its position ends the replay with an error.
 
 use super::position::Position;
 use super::recording::{RecordedAction, Recording};
@@ -13,75 +12,78 @@ use quorum_cluster::{ActionError, WorldOptionsError, localized_enums};
 use quorum_sim::SimTime;
 use thiserror::Error;
 
-/// The most branches that a saved session may have.
+/// The maximum number of branches in a saved session.
 pub const MAX_BRANCHES: usize = 200;
 
-/// The most actions that a saved session may have, in all its branches together.
+/// The maximum number of actions in a saved session, summed over all branches.
 pub const MAX_ACTIONS: usize = 100_000;
 
-/// The most steps that a saved session may have, in all its branches together. A busy cluster has
-/// fewer in an hour. The user can cancel the replay.
+/// The maximum number of steps in a saved session, summed over all branches. This is more than an hour of a busy
+/// cluster. Use [`Replayer`] to let the user cancel a long replay.
 pub const MAX_STEPS: u64 = 100_000_000;
 
-/// The latest time at which a saved session may end: after 100 days.
+/// The latest simulated time at which a saved session may end: 100 days.
 pub const MAX_TIME: SimTime = SimTime(100 * 24 * 3_600 * 1_000_000);
 
 localized_enums! {
-    /// Why a saved session cannot be restored.
+    /// An error from restoring a saved session.
     #[derive(Clone, PartialEq, Eq, Debug, Error)]
     pub enum ReplayError {
-        /// The options are invalid.
+        /// The saved cluster options are invalid.
         Options(#[from] error: WorldOptionsError) => phrase!("error.replay-options",
             "this recording has invalid options: {why}", why = error.phrase());
-        /// An action is impossible at its position: it would be the step with this number.
+        /// The action recorded at `step` is invalid in the state that the replay has reached.
         Action { step: u64, error: ActionError } => phrase!("error.replay-action",
             "this recording has an invalid action at step {step}: {why}", step = step, why = error.phrase());
-        /// The positions are not in order, or the replayed run does not have this one: a step that should happen at this
-        /// time.
+        /// The recorded position (`step`, `time`) is out of order or does not occur in the replayed run.
+        #[doc(alias = "Position")]
         Place { step: u64, time: SimTime } => phrase!("error.replay-place",
             "this recording cannot be replayed: step {step} does not occur at the recorded time ({time}); the recording was edited, or was made by another version of Quorum",
             step = step, time = time);
-        /// The branches have more steps than [`MAX_STEPS`].
+        /// The total number of steps exceeds [`MAX_STEPS`].
         TooManySteps(n: u64) => phrase!("error.replay-steps",
             "this recording is too long to open: its branches have {n} steps (the limit is {most})",
             n = n, most = MAX_STEPS);
-        /// The session ends after [`MAX_TIME`].
+        /// A branch ends later than [`MAX_TIME`].
         TooLate(time: SimTime) => phrase!("error.replay-late",
             "this recording is too long to open: it ends at {time} (the limit is {most})",
             time = time, most = MAX_TIME);
-        /// The branches have more actions than [`MAX_ACTIONS`].
+        /// The total number of actions exceeds [`MAX_ACTIONS`].
         TooManyActions(n: usize) => phrase!("error.replay-actions",
             "this recording is too long to open: it has {n} actions (the limit is {most})",
             n = n, most = MAX_ACTIONS);
-        /// There is no branch, there are too many, or the current one does not exist.
+        /// The number of branches is 0 or exceeds [`MAX_BRANCHES`], or the current branch does not exist. The value is
+        /// the number of branches.
         Branches(n: usize) => phrase!("error.replay-branches",
             "this recording has {n} branches; it must have between 1 and {most}", n = n, most = MAX_BRANCHES);
-        /// A branch has a parent that does not come before it.
+        /// The branch at the given index has an invalid parent. Every branch except the first needs a parent that is
+        /// listed before it.
         Parent(n: usize) => phrase!("error.replay-parent",
             "this recording is invalid: the parent of branch {n} must be listed before it", n = n);
-        /// The name of a branch is invalid.
+        /// A branch name is empty, too long or not unique.
         Name(#[from] error: BranchError) => phrase!("error.replay-name",
             "this recording has an invalid branch name: {why}", why = error.phrase());
     }
 }
 
-/// The progress of a replay.
+/// The progress of a replay, in simulation steps.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Progress {
-    /// The number of steps done.
+    /// The number of steps replayed so far.
     pub done: u64,
-    /// The number of all steps.
+    /// The total number of steps to replay, summed over all branches.
     pub total: u64,
 }
 
-/// Replays a saved session in slices, so that the page stays responsive.
+/// An incremental replay of a saved session. Each call to [`Replayer::advance`] does a bounded amount of work, which
+/// keeps a UI responsive.
 #[derive(Debug)]
 pub struct Replayer {
     saved: Saved,
     session: Session,
-    /// The branches that were opened so far, in the order of the saved ones.
+    /// The IDs of the branches created so far, in the order of `saved.branches`.
     branch_ids: Vec<BranchId>,
-    /// The number of actions done on the last of these branches.
+    /// The number of actions already executed on the branch being replayed.
     applied_actions: usize,
     progress: Progress,
 }
@@ -89,16 +91,17 @@ pub struct Replayer {
 /// The result of [`Replayer::advance`].
 #[derive(Debug)]
 pub enum Replay {
+    /// The replay is unfinished. Call [`Replayer::advance`] again to continue.
     Running(Box<Replayer>),
-    /// The session is restored.
+    /// The replay has finished and produced the restored session.
     Done(Box<Session>),
 }
 
 impl Saved {
-    /// Restores the session at once.
+    /// Restores the session by replaying it in a single call. Use [`Replayer`] to replay incrementally.
     ///
     /// # Errors
-    /// The session is too long, or no run can have led to it.
+    /// Returns an error if the session exceeds a limit or does not describe a valid run.
     pub fn replay(self) -> Result<Session, ReplayError> {
         let mut replay = Replay::Running(Box::new(Replayer::new(self)?));
         loop {
@@ -109,10 +112,11 @@ impl Saved {
         }
     }
 
-    /// Checks everything that can be checked without a replay.
+    /// Validates the limits, the branch structure and the order of positions, without replaying the session.
     ///
     /// # Errors
-    /// The same as those of [`Replayer::new`], except for invalid options.
+    /// Returns an error if a limit is exceeded, a parent is invalid or positions are out of order. Unlike
+    /// [`Replayer::new`], this does not validate the options.
     pub fn check(&self) -> Result<(), ReplayError> {
         let branches = self.branches.len();
         if !(1..=MAX_BRANCHES).contains(&branches) || self.current >= branches {
@@ -143,7 +147,7 @@ impl Saved {
         Ok(())
     }
 
-    /// The number of steps of all branches, each counted from its fork.
+    /// Returns the total number of steps in all branches, counting each branch from its fork.
     fn total_steps(&self) -> u64 {
         let steps = self.branches.iter().map(SavedBranch::steps_since_fork);
         steps.fold(0, u64::saturating_add)
@@ -155,7 +159,7 @@ impl SavedBranch {
         self.end.step.saturating_sub(self.fork.step)
     }
 
-    /// Checks that the positions are in order and within the limits.
+    /// Checks that the branch's positions are in order and that it ends no later than [`MAX_TIME`].
     fn check(&self) -> Result<(), ReplayError> {
         let mut last = self.fork;
         for action in &self.actions {
@@ -176,10 +180,10 @@ impl SavedBranch {
 }
 
 impl Recording {
-    /// Replays the run up to its end.
+    /// Replays the recording and returns a session positioned at its end.
     ///
     /// # Errors
-    /// The recording is too long, or no run can have led to it.
+    /// Returns an error if the recording exceeds a limit or does not describe a valid run.
     pub fn replay(&self) -> Result<Session, ReplayError> {
         Saved::from(self.clone()).replay()
     }
@@ -192,10 +196,10 @@ impl From<Position> for ReplayError {
 }
 
 impl Replayer {
-    /// Prepares the replay of a session.
+    /// Validates a saved session and prepares to replay it.
     ///
     /// # Errors
-    /// The options or the positions are invalid, or a limit is exceeded.
+    /// Returns an error if the options or positions are invalid, or if a limit is exceeded.
     pub fn new(saved: Saved) -> Result<Replayer, ReplayError> {
         saved.check()?;
         let session = Session::new(saved.options.clone(), saved.seed)?;
@@ -211,14 +215,15 @@ impl Replayer {
         Ok(replayer)
     }
 
+    /// Returns the number of steps replayed so far and the total.
     pub fn progress(&self) -> Progress {
         self.progress
     }
 
-    /// Replays about this many steps.
+    /// Continues the replay for approximately `steps` steps.
     ///
     /// # Errors
-    /// An action, a position or the name of a branch is invalid.
+    /// Returns an error if an action, a position or a branch name is invalid.
     pub fn advance(mut self: Box<Self>, steps: u64) -> Result<Replay, ReplayError> {
         let mut budget = steps.max(1);
         loop {
@@ -238,7 +243,7 @@ impl Replayer {
         }
     }
 
-    /// Runs events up to a position. Returns `false` if the budget is used up before.
+    /// Executes simulator events up to the position `until`. Returns `false` if the step budget runs out first.
     fn run_until(&mut self, until: Position, budget: &mut u64) -> Result<bool, ReplayError> {
         while self.session.steps() < until.step {
             if *budget == 0 {
@@ -290,7 +295,7 @@ impl Replayer {
         self.restore_branch_name()
     }
 
-    /// Gives the branch that was opened last its saved name.
+    /// Gives the most recently created branch its saved name.
     fn restore_branch_name(&mut self) -> Result<(), ReplayError> {
         let name = &self.saved.branches[self.branch_ids.len() - 1].name;
         let id = self.session.current_branch();

@@ -1,4 +1,4 @@
-//! A world with its clients' operations and its checkers. It can be cloned cheaply at any moment.
+//! The complete state of a run: the simulated world, the client operations and the checkers.
 
 use super::certainty::{CertainEntry, Certainty};
 use super::position::Position;
@@ -10,28 +10,28 @@ use quorum_cluster::{
 use rpds::VectorSync;
 use std::sync::Arc;
 
-/// The operations of clients, oldest first. Clones share memory.
+/// The list of client operations in a run, oldest first. Clones share memory.
 pub type Operations = VectorSync<Operation>;
 
-/// The state of a run at one moment. Clones share whatever has not changed between them.
+/// The state of a run at one position. Cloning is cheap, because clones share unchanged data.
 #[derive(Clone, Debug)]
 pub(super) struct RunState {
     pub world: World,
     pub operations: Operations,
     pub checker: Checker,
     certainty_tracker: Certainty,
-    /// The entry that has become certain in the last step.
+    /// The highest log entry that became certain (impossible to lose) in the last step, if any.
     pub newly_certain: Option<CertainEntry>,
-    /// What the checkers have found, oldest first.
+    /// The violations that the checkers have reported, oldest first.
     pub violations: Arc<Vec<Violation>>,
-    /// The number of facts so far.
+    /// The number of trace events emitted so far.
     pub event_count: usize,
-    /// A buffer that is reused: empty between steps.
+    /// A reusable buffer for the trace events of one step; empty between steps.
     event_buffer: Vec<TraceEvent>,
 }
 
 impl RunState {
-    /// Starts a new run at time 0, and passes the facts of the start to `facts`.
+    /// Starts a new run at time 0 and passes the trace events of member startup to `on_event`.
     pub fn new(
         options: WorldOptions,
         seed: u64,
@@ -55,7 +55,7 @@ impl RunState {
         Position::of(&self.world)
     }
 
-    /// Runs the next event. Returns `false` if there is none.
+    /// Executes the next simulator event. Returns `false` if none is scheduled.
     pub fn step(&mut self, on_event: &mut dyn FnMut(TraceEvent)) -> bool {
         let stepped = self.world.step();
         self.process_step_events(on_event);
@@ -72,8 +72,8 @@ impl RunState {
         Ok(())
     }
 
-    /// Passes the facts of the last step to the checkers, then these facts and any violations to
-    /// `facts`.
+    /// Feeds the trace events of the last step to the checkers, then passes them to `on_event`, followed by one event
+    /// per new violation.
     fn process_step_events(&mut self, on_event: &mut dyn FnMut(TraceEvent)) {
         let mut events = std::mem::take(&mut self.event_buffer);
         self.world.swap_trace(&mut events);
@@ -98,8 +98,9 @@ impl RunState {
     }
 }
 
-/// Adds an operation when a client calls it, and its outcome when it returns. Ignores all other
-/// facts.
+/// Updates a list of client operations from a trace event.
+///
+/// A `Called` event appends an operation, and a `Returned` event records its outcome. All other events are ignored.
 pub fn update_operations(operations: &mut Operations, event: &TraceEvent) {
     match &event.fact {
         TraceEventKind::Called {

@@ -1,36 +1,43 @@
-//! A session in the form in which links, files and the browser's storage hold it.
+//! The saved form of a session, as stored in links, files and browser storage.
 
 use super::position::Position;
 use super::recording::{RecordedAction, Recording};
 use super::session::{BranchId, Session};
 use quorum_cluster::WorldOptions;
 
-/// Everything that is needed to restore a session with all its branches and the playhead.
+/// A saved session: the inputs needed to restore a [`Session`] with its branches and its playhead (the position being
+/// viewed).
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Saved {
+    /// The configuration of the simulated cluster, shared by all branches.
     pub options: WorldOptions,
+    /// The seed of the simulation's random number generator, shared by all branches.
     pub seed: u64,
-    /// At least one. A parent comes before its children.
+    /// The branches, with each parent before its children. A valid session has at least one.
     pub branches: Vec<SavedBranch>,
-    /// The index in `branches` of the branch that the playhead is on.
+    /// The index in `branches` of the branch being viewed.
     pub current: usize,
+    /// The position being viewed on the current branch.
     pub playhead: Position,
 }
 
+/// One branch (alternative history) of a [`Saved`] session.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct SavedBranch {
+    /// The display name of the branch, unique within the session.
     pub name: String,
-    /// The index of the branch from which this one was forked; `None` for the first one.
+    /// The index in [`Saved::branches`] of the branch from which this one was forked; `None` for the first branch.
     pub parent: Option<usize>,
-    /// The position at which it was forked.
+    /// The position at which the branch was forked from its parent; [`Position::START`] for the first branch.
     pub fork: Position,
-    /// The actions after the fork.
+    /// The actions executed after the fork, in order.
     pub actions: Vec<RecordedAction>,
+    /// The position at which the branch ends, at or after its last action.
     pub end: Position,
 }
 
 impl From<Recording> for Saved {
-    /// Makes a session of one branch, with the playhead at its end.
+    /// Creates a saved session with a single branch and the playhead at its end.
     fn from(recording: Recording) -> Saved {
         Saved {
             options: recording.options,
@@ -49,7 +56,7 @@ impl From<Recording> for Saved {
 }
 
 impl Session {
-    /// Saves all branches and the playhead, for a file or the browser's storage.
+    /// Saves all branches and the playhead position, for a file or browser storage.
     pub fn save(&self) -> Saved {
         let infos: Vec<_> = self.branches().collect();
         let index_of = |id: BranchId| infos.iter().position(|info| info.id == id);
@@ -73,7 +80,7 @@ impl Session {
         }
     }
 
-    /// Saves only the current branch and the playhead, for a link.
+    /// Saves only the current branch and the playhead position, for a link.
     pub fn save_branch(&self) -> Saved {
         Saved {
             playhead: self.position(),

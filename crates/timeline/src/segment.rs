@@ -1,14 +1,14 @@
-//! Segments: the parts of a run between two checkpoints.
+//! Segments: the parts of a run between two consecutive checkpoints.
 //!
-//! A run is a pure function of its options, its seed and its actions. So its trace need not be stored, as it can be
-//! replayed. Only checkpoints are stored: copies of the run at some moments. To go to a moment, the nearest checkpoint
-//! before it is cloned, and the steps after it are replayed. To get the facts of a segment, the segment is replayed
-//! from the checkpoint at its start.
+//! A run is a pure function of its options, seed and actions, so its trace can be replayed instead of stored. Only
+//! checkpoints (copies of the run state) are stored. Seeking clones the nearest earlier checkpoint and replays the
+//! steps after it. The trace events of a segment are recovered by replaying the segment from the checkpoint at its
+//! start.
 //!
-//! Checkpoints share memory, so each one costs about what changed since the one before. The latest segments are short
-//! and their facts are cached, as the page shows them all the time. Older segments are merged: the further they are
-//! from the end of the run, the longer they get. So the number of checkpoints grows only with the logarithm of the
-//! run's length.
+//! Checkpoints share memory, so each costs roughly as much as the changes since the previous one. The latest segments
+//! are short and their trace events are cached, because the UI displays them constantly. Older segments are merged, and
+//! grow with their distance from the end of the run. The number of checkpoints is therefore logarithmic in the length
+//! of the run.
 
 use super::position::Position;
 use super::run_state::RunState;
@@ -16,32 +16,34 @@ use super::step_filter::StepFilterSet;
 use quorum_cluster::TraceEvent;
 use std::sync::{Arc, OnceLock};
 
-/// The length of a new segment, in steps.
+/// The minimum length of a new segment, in steps.
 const NEW_SEGMENT_STEPS: u64 = 2_500;
 
-/// A new segment may be longer by this many steps, to end at a moment at which a checkpoint is cheap: when all members
-/// have applied the same entries.
+/// The maximum number of steps by which a new segment is extended until all members have applied the same entries. A
+/// checkpoint is cheapest in that state.
 const MAX_EXTRA_STEPS: u64 = 300;
 
-/// The number of latest segments whose facts are cached. They should include what the page shows all the time, as any
-/// other segment has to be replayed in full to get its facts.
+/// The number of most recent segments whose trace events are cached. They should cover the events that the UI displays
+/// constantly, because reading any other segment replays it in full.
 pub(super) const CACHED_SEGMENTS: usize = 4;
 
-/// The length that older segments may always have, in steps. It limits how many steps must be replayed to reach a
-/// moment near the end of the run.
+/// The length in steps up to which old segments may be merged, regardless of their age. It bounds the replay needed to
+/// seek to a position near the end of the run.
 pub(super) const MERGED_SEGMENT_STEPS: u64 = 4 * (NEW_SEGMENT_STEPS + MAX_EXTRA_STEPS);
 
-/// A segment may also be as long as the distance from its start to the end of the run, divided by this. So the first
-/// segments get longer after about twenty minutes of a busy cluster.
+/// The ratio that lets old segments grow with age: a merged segment may span its distance from the end of the run
+/// divided by this value. In a busy cluster, the oldest segments outgrow [`MERGED_SEGMENT_STEPS`] after about twenty
+/// minutes.
 pub(super) const AGE_TO_LENGTH_RATIO: u64 = 60;
 
+/// A range of consecutive steps that starts at a checkpoint and ends at the next one.
 #[derive(Clone, Debug)]
 pub(super) struct Segment {
-    /// The checkpoint: the run at the start of the segment.
+    /// The run state at the start of the segment.
     pub checkpoint: Arc<RunState>,
-    /// The landmarks among its steps; empty until the segment has ended.
+    /// The step filters that match at least one step of the segment; empty until the segment has ended.
     pub matched_filters: StepFilterSet,
-    /// The facts, if the segment has ended and they are cached.
+    /// The segment's trace events, if the segment has ended and they are cached.
     pub cached_events: OnceLock<Arc<[TraceEvent]>>,
 }
 
@@ -54,13 +56,12 @@ impl Segment {
         }
     }
 
-    /// The position at which the segment starts.
     pub fn start_position(&self) -> Position {
         self.checkpoint.position()
     }
 
-    /// Returns whether the segment is long enough to end at `now`, the end of the run. It may get a bit longer, until a
-    /// moment at which a checkpoint is cheap.
+    /// Returns whether the segment is long enough to end at `head`, the latest state of the run. The end is delayed by
+    /// up to [`MAX_EXTRA_STEPS`] until the members have converged, which makes the next checkpoint cheap.
     pub fn is_full(&self, head: &RunState) -> bool {
         let steps = head.position().step - self.start_position().step;
         steps >= NEW_SEGMENT_STEPS
@@ -68,8 +69,8 @@ impl Segment {
     }
 }
 
-/// Merges segments that are shorter than they need to be at their distance from the end of the run. The last segment,
-/// which has not ended, and those with cached facts stay as they are.
+/// Merges adjacent segments whose combined length is within the limit for their age. The open last segment and the
+/// [`CACHED_SEGMENTS`] segments before it are left unchanged.
 pub(super) fn merge_old_segments(segments: &mut Vec<Segment>) {
     let Some(end) = segments.last().map(|last| last.start_position().step) else {
         return;

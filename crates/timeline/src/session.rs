@@ -1,4 +1,4 @@
-//! A session: a run that a user watches, acts on and rewinds.
+//! Sessions: interactive runs that can be advanced, rewound and forked.
 
 mod branches;
 mod compare;
@@ -24,39 +24,40 @@ use quorum_cluster::{
 };
 use quorum_sim::SimTime;
 
-/// A run with all its branches and a playhead, which is at a position in one of them.
+/// An interactive simulation run that can be advanced, rewound and forked into branches.
 ///
-/// A session shows its world, trace and operations as they were at the playhead. While the playhead
-/// is at the end of its branch, the session is *live*: stepping and advancing make new history.
-/// Before the end, they replay what has happened, and an action opens a new branch; the old branch
-/// keeps its future.
+/// A session has one or more *branches* (alternative histories) and a *playhead*, the position being viewed on the
+/// current branch. Accessors such as [`Session::world`] and [`Session::trace`] return the state at the playhead.
+///
+/// While the playhead is at the end of its branch, the session is *live*: stepping and advancing extend the branch. At
+/// an earlier position they replay recorded history, and an action forks a new branch, leaving the old branch intact.
 #[derive(Clone, Debug)]
 pub struct Session {
     branches: Branches,
-    /// The run at the playhead; `None` if the playhead is at the end of its branch.
+    /// The replayed state at the playhead; `None` if the playhead is at the end of its branch.
     rewound: Option<RewoundPlayhead>,
     nearby_checkpoints: NearbyCheckpoints,
     edits: u64,
 }
 
-/// The playhead before the end of its branch.
+/// The state of a playhead that has been moved back from the end of its branch.
 #[derive(Clone, Debug)]
 struct RewoundPlayhead {
     state: RunState,
-    /// The segment that the playhead is in.
+    /// The index of the history segment that contains the playhead.
     segment_index: usize,
-    /// The facts of the segment up to the playhead; `None` if the branch has them cached.
+    /// The segment's trace events up to the playhead; `None` if the branch already caches them.
     segment_events: Option<Vec<TraceEvent>>,
 }
 
 impl Session {
-    /// The name of the first branch, until the user renames it.
+    /// The default name of a session's first branch.
     pub const FIRST_BRANCH: &str = "main";
 
     /// Starts a new run at time 0.
     ///
     /// # Errors
-    /// The options are invalid.
+    /// Returns an error if the options are invalid.
     pub fn new(options: WorldOptions, seed: u64) -> Result<Session, WorldOptionsError> {
         Ok(Session {
             branches: Branches::new(BranchHistory::new(options, seed)?),
@@ -66,45 +67,49 @@ impl Session {
         })
     }
 
+    /// Returns the simulated world (members, clients and network) at the playhead.
     pub fn world(&self) -> &World {
         &self.playhead_state().world
     }
 
+    /// Returns the options with which the run was started.
     pub fn options(&self) -> &WorldOptions {
         self.world().options()
     }
 
+    /// Returns the seed of the run's random number generator.
     pub fn seed(&self) -> u64 {
         self.world().seed()
     }
 
-    /// The time at the playhead.
+    /// Returns the simulated time at the playhead.
     pub fn now(&self) -> SimTime {
         self.world().now()
     }
 
-    /// The number of steps before the playhead. What a session shows changes only with this number
-    /// and with the branch.
+    /// Returns the number of steps executed before the playhead. Apart from the clock, the visible state changes only
+    /// when this number or the current branch changes.
     pub fn steps(&self) -> u64 {
         self.world().steps()
     }
 
-    /// The position of the playhead.
+    /// Returns the position of the playhead.
     pub fn position(&self) -> Position {
         self.playhead_state().position()
     }
 
-    /// The end of the current branch.
+    /// Returns the position at which the current branch ends.
     pub fn end(&self) -> Position {
         self.history().end()
     }
 
-    /// Returns whether the playhead is at the end of its branch.
+    /// Returns whether the playhead is at the end of its branch, where advancing simulates new steps instead of
+    /// replaying recorded ones.
     pub fn is_live(&self) -> bool {
         self.rewound.is_none()
     }
 
-    /// All facts before the playhead.
+    /// Returns the trace events up to the playhead.
     pub fn trace(&self) -> Trace<'_> {
         let window = self.rewound.as_ref().and_then(|rewound| {
             let events = rewound.segment_events.as_ref()?;
@@ -113,7 +118,7 @@ impl Session {
         Trace::new(self.history(), self.playhead_state().event_count, window)
     }
 
-    /// All facts of the current branch, including those after the playhead.
+    /// Returns all trace events of the current branch, including those after the playhead.
     pub fn branch_trace(&self) -> Trace<'_> {
         Trace::new(
             self.history(),
@@ -122,41 +127,41 @@ impl Session {
         )
     }
 
-    /// The outline of the current branch, including what is after the playhead.
+    /// Returns the summary of the whole current branch, including the part after the playhead.
     pub fn summary(&self) -> &RunSummary {
         self.history().summary()
     }
 
-    /// The hash of [`Session::trace`].
+    /// Returns the hash of the trace up to the playhead ([`Session::trace`]).
     pub fn trace_hash(&self) -> u64 {
         self.history().trace_hash(self.playhead_state().event_count)
     }
 
-    /// The operations that clients called before the playhead, oldest first. The operation with the
-    /// id `n` is the `n`th.
+    /// Returns the client operations invoked before the playhead, oldest first. The operation with ID `n` is at index
+    /// `n - 1`.
     pub fn operations(&self) -> &Operations {
         &self.playhead_state().operations
     }
 
-    /// All operations that clients called on the current branch, including those after the
-    /// playhead.
+    /// Returns all client operations of the current branch, including those invoked after the playhead.
     pub fn branch_operations(&self) -> &Operations {
         &self.history().head_state().operations
     }
 
-    /// The violations on the current branch that are reported in full, oldest first, including
-    /// those after the playhead.
+    /// Returns the violations reported on the current branch, oldest first, including those after the playhead.
+    ///
+    /// The checkers report only a limited number of violations per property, and merely count the rest.
     pub fn branch_violations(&self) -> &[Violation] {
         &self.history().head_state().violations
     }
 
-    /// What the checkers have checked before the playhead. The violations that they found are in
-    /// the trace, as [`Fact::Violated`](quorum_cluster::Fact::Violated).
+    /// Returns the state of the safety checkers at the playhead. The violations that they reported appear in the trace
+    /// as [`TraceEventKind::Violated`](quorum_cluster::TraceEventKind::Violated).
     pub fn checker(&self) -> &Checker {
         &self.playhead_state().checker
     }
 
-    /// Everything that is needed to replay the current branch up to its end.
+    /// Returns a recording that reproduces the current branch up to its end.
     pub fn recording(&self) -> Recording {
         Recording {
             options: self.options().clone(),
@@ -166,11 +171,11 @@ impl Session {
         }
     }
 
-    /// Does an action at the playhead, and records it. If the playhead is not at the end, this
-    /// opens a branch and makes it the current one.
+    /// Executes an action at the playhead and records it. If the playhead is before the end of its branch, the action
+    /// forks a new branch, which becomes the current one.
     ///
     /// # Errors
-    /// The action is impossible now, and nothing has changed.
+    /// Returns an error if the action is invalid in the current state. The session is then unchanged.
     pub fn act(&mut self, action: Action) -> Result<(), ActionError> {
         match &self.rewound {
             None => self.branches.current_history_mut().append_action(action)?,
@@ -184,14 +189,14 @@ impl Session {
         Ok(())
     }
 
-    /// The number of actions and of branches that were opened, renamed or deleted. While it stays
-    /// the same, the session need not be saved again.
+    /// Returns a counter that increases whenever an action is executed or a branch is created, renamed or deleted. The
+    /// session needs to be saved again only if the counter has changed.
     pub fn edits(&self) -> u64 {
         self.edits
     }
 
-    /// Moves the playhead to just after the next event. Returns `false` if there is none: nothing
-    /// will happen until the user acts.
+    /// Moves the playhead forward by one step. Returns `false` if the session is live and no event is scheduled, in
+    /// which case nothing happens until the next action.
     pub fn step(&mut self) -> bool {
         if self.rewound.is_some() {
             self.seek_step(self.steps() + 1);
@@ -200,13 +205,13 @@ impl Session {
         self.branches.current_history_mut().step()
     }
 
-    /// Moves the playhead forward by this many microseconds, and runs all events on the way.
+    /// Moves the playhead forward by `us` microseconds, executing all events in that interval.
     pub fn advance(&mut self, us: u64) {
         self.advance_within(us, u64::MAX);
     }
 
-    /// Like [`Session::advance`], but stops after `budget` steps. Returns whether the whole time
-    /// has passed.
+    /// Moves the playhead forward by `us` microseconds like [`Session::advance`], but stops after `max_steps` steps.
+    /// Returns whether the full duration has elapsed.
     pub fn advance_within(&mut self, us: u64, max_steps: u64) -> bool {
         let target = self.now().after(us);
         if self.rewound.is_some() {
@@ -220,13 +225,13 @@ impl Session {
         self.now() >= target
     }
 
-    /// Opens a branch at the playhead and makes it the current one. The old branch keeps what
-    /// happened after the playhead.
+    /// Forks a new branch at the playhead and makes it the current one. The old branch keeps its history after the
+    /// playhead.
     pub fn fork(&mut self) {
         self.open_branch(self.history_until_playhead());
     }
 
-    /// The history of the current branch up to the playhead.
+    /// Returns a copy of the current branch's history, truncated at the playhead.
     fn history_until_playhead(&self) -> BranchHistory {
         let (history, state) = (self.history(), self.playhead_state().clone());
         let segment = history.segment_at(SeekTarget::Step(state.position().step));
@@ -234,7 +239,7 @@ impl Session {
         history.truncated_to(state, events.cloned().collect())
     }
 
-    /// Adds a branch that was forked at the playhead, and moves the playhead to its end.
+    /// Adds `history` as a branch forked at the playhead, and moves the playhead to the end of the new branch.
     fn open_branch(&mut self, history: BranchHistory) {
         let fork = self.position();
         self.edits += 1;
@@ -243,9 +248,8 @@ impl Session {
         self.rewound = None;
     }
 
-    /// Moves the clock at the end of the branch to `time` without running events. Returns `false`,
-    /// and changes nothing, if an event is due before, if that time is over, or if the playhead is
-    /// not at the end.
+    /// Advances the clock at the end of the branch to `time` without executing events. Returns `false` and changes
+    /// nothing if an event is due earlier, `time` is in the past, or the playhead is not at the end.
     pub(super) fn wait_until(&mut self, time: SimTime) -> bool {
         self.is_live() && self.branches.current_history_mut().wait_until(time)
     }

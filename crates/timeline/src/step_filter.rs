@@ -1,27 +1,30 @@
-//! Steps that a user can jump to: the next commit, the previous election, …
+//! Filters that select the steps to jump to, such as the next commit or the previous election.
 
 use quorum_cluster::{Packet, TraceEvent, TraceEventKind};
 use quorum_raft::{Event, Role};
 
-/// A kind of step that a user may want to jump to.
+/// A kind of simulation step for [`Session::step_forward`](crate::Session::step_forward) and
+/// [`Session::step_back`](crate::Session::step_back) to stop at.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub enum StepFilter {
-    /// Any step: an event of the world or an action.
+    /// Any step: a simulator event or a user action.
     #[default]
     Step,
-    /// A message is delivered or lost.
+    /// A step in which a message is delivered or lost.
     Message,
-    /// An entry is committed: a leader learns that a quorum has it. Followers learn it later, from
-    /// a message of the leader; this does not count.
+    /// A step in which a leader commits an entry. Steps in which followers learn of the commit from the leader don't
+    /// match.
     Commit,
-    /// A member becomes leader.
+    /// A step in which a member becomes leader.
     Election,
-    /// The user acts on the world.
+    /// A step that executes a user action, such as a request or an injected fault.
     Action,
+    /// A step in which a checker reports a safety violation.
     Violation,
 }
 
 impl StepFilter {
+    /// All step filters, in declaration order.
     pub const ALL: [StepFilter; 6] = [
         StepFilter::Step,
         StepFilter::Message,
@@ -31,7 +34,7 @@ impl StepFilter {
         StepFilter::Violation,
     ];
 
-    /// Returns whether a step with these facts has this landmark.
+    /// Returns whether the step that emitted `events` matches this filter.
     pub(super) fn matches(self, events: &[TraceEvent]) -> bool {
         let any = |predicate: fn(&TraceEventKind) -> bool| {
             events.iter().any(|event| predicate(&event.fact))
@@ -67,7 +70,8 @@ impl StepFilter {
     }
 }
 
-/// Returns whether this is the delivery of a message from which followers learn the commit index.
+/// Returns whether the event is the delivery of a Raft message from a leader. Followers learn the commit index from
+/// these messages.
 pub(super) fn is_leader_message(kind: &TraceEventKind) -> bool {
     let TraceEventKind::Delivered { packet, .. } = kind else {
         return false;
@@ -75,12 +79,12 @@ pub(super) fn is_leader_message(kind: &TraceEventKind) -> bool {
     matches!(&**packet, Packet::Raft(envelope) if envelope.message.is_from_leader())
 }
 
-/// The landmarks of one or more steps.
+/// A bit set of the step filters that match at least one step in a range of steps.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub(super) struct StepFilterSet(u8);
 
 impl StepFilterSet {
-    /// The landmarks of a step with these facts.
+    /// Returns the set of filters that match the step that emitted `events`.
     pub fn from_step_events(events: &[TraceEvent]) -> StepFilterSet {
         let bits = StepFilter::ALL
             .into_iter()
@@ -88,7 +92,6 @@ impl StepFilterSet {
         StepFilterSet(bits.fold(0, |set, filter| set | filter.bit()))
     }
 
-    /// The union of both sets.
     pub fn union(self, other: StepFilterSet) -> StepFilterSet {
         StepFilterSet(self.0 | other.0)
     }

@@ -1,4 +1,4 @@
-//! The trace of a run.
+//! A read-only view of a run's trace events.
 
 use super::history::BranchHistory;
 use quorum_cluster::TraceEvent;
@@ -6,17 +6,18 @@ use quorum_sim::SimTime;
 use std::ops::Range;
 use std::slice::Iter;
 
-/// The facts of a run up to a moment, oldest first. It can be used like a slice. Facts of older
-/// segments are replayed when they are needed.
+/// A slice-like view of a run's trace events up to some position, oldest first.
+///
+/// Only recent events are kept in memory. Older events are regenerated on demand by replaying part of the run.
 #[derive(Clone, Copy, Debug)]
 pub struct Trace<'a> {
     history: &'a BranchHistory,
     len: usize,
-    /// The facts of one segment, up to the end of this trace.
+    /// Events already replayed for the segment in which this trace ends. They save replaying that segment in full.
     partial_segment: Option<SegmentPrefix<'a>>,
 }
 
-/// The index of a segment, and its first facts.
+/// The index of a segment and a prefix of its trace events.
 pub(super) type SegmentPrefix<'a> = (usize, &'a [TraceEvent]);
 
 impl<'a> Trace<'a> {
@@ -32,35 +33,38 @@ impl<'a> Trace<'a> {
         }
     }
 
-    /// The number of facts.
+    /// Returns the number of trace events.
     pub fn len(self) -> usize {
         self.len
     }
 
-    /// Returns whether there are no facts. Every run has some, from the start of its members.
+    /// Returns whether the trace has no events. A run's trace is never empty, because starting the members emits
+    /// events.
     pub fn is_empty(self) -> bool {
         self.len == 0
     }
 
-    /// The fact at this index.
+    /// Returns the event at `index`, or `None` if the index is out of bounds.
     pub fn get(self, index: usize) -> Option<&'a TraceEvent> {
         self.range(index, index.saturating_add(1)).next()
     }
 
+    /// Returns the most recent event, or `None` if the trace is empty.
     pub fn last(self) -> Option<&'a TraceEvent> {
         self.get(self.len.checked_sub(1)?)
     }
 
+    /// Returns an iterator over all events, oldest first.
     pub fn iter(self) -> TraceIter<'a> {
         self.range(0, self.len)
     }
 
-    /// The facts from index `from` on.
+    /// Returns an iterator over the events starting at index `from`. It is empty if `from` is out of bounds.
     pub fn iter_from(self, from: usize) -> TraceIter<'a> {
         self.range(from, self.len)
     }
 
-    /// The facts from the time `from` (included) to the time `to` (excluded).
+    /// Returns an iterator over the events whose time is in `from..to`.
     pub fn between(self, from: SimTime, to: SimTime) -> TraceIter<'a> {
         self.range(
             self.history.count_events_before(from),
@@ -68,8 +72,7 @@ impl<'a> Trace<'a> {
         )
     }
 
-    /// The facts from index `from` (included) to `to` (excluded). Indices after the end are
-    /// allowed.
+    /// Returns an iterator over the events with indices in `from..to`, clamped to the length of the trace.
     fn range(self, from: usize, to: usize) -> TraceIter<'a> {
         let to = to.min(self.len);
         let from = from.min(to);
@@ -84,12 +87,13 @@ impl<'a> Trace<'a> {
     }
 }
 
-/// An iterator over facts. It is a type of its own because the compiler would instantiate nested
-/// adapters of the standard library anew for every caller.
+/// An iterator over the events of a [`Trace`].
+///
+/// This is a dedicated type because a chain of standard iterator adapters would be instantiated again for every caller.
 #[derive(Clone, Debug)]
 pub struct TraceIter<'a> {
     trace: Trace<'a>,
-    /// The segments that have not been read from either end yet.
+    /// The indices of the segments that have not yet been read from either end.
     remaining_segments: Range<usize>,
     start_index: usize,
     end_index: usize,

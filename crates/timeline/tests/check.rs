@@ -1,5 +1,5 @@
-//! The checkers on whole runs: they find no violation while all rules of Raft are on, and find one
-//! when a rule is off.
+//! The checkers on complete runs: they report no violation while all Raft rules are enabled, and report one when a rule
+//! is disabled.
 
 use crate::support::sessions::{SECOND, cluster, run, session, session_without};
 use quorum_cluster::{
@@ -22,7 +22,7 @@ fn violations(session: &Session) -> Vec<&Violation> {
     found.collect()
 }
 
-/// Clients write and read through all members while members crash and the network is partitioned.
+/// Sends reads and writes through all members while crashing members and partitioning the network.
 fn run_workload_with_faults(session: &mut Session) {
     let members: Vec<NodeId> = session.options().member_ids().collect();
     for round in 0..30 {
@@ -44,7 +44,7 @@ fn run_workload_with_faults(session: &mut Session) {
             2 => Action::TimeOutNow { member },
             _ => Action::Heal,
         };
-        // A fault that is impossible now is skipped.
+        // Skip a fault that is invalid in the current state.
         let _ = session.act(fault);
         session.advance(SECOND / 4);
         for member in &members {
@@ -54,7 +54,7 @@ fn run_workload_with_faults(session: &mut Session) {
     session.advance(SECOND * 3);
 }
 
-/// The last client watches the key from revision 1.
+/// Starts a watch on the key `name` from revision 1, using the last client ID.
 fn start_watch(session: &mut Session, members: &[NodeId]) {
     let request = WatchRequest {
         key: "name".into(),
@@ -121,8 +121,8 @@ fn disabled_majority_quorum_violates_election_safety() {
     );
 }
 
-/// In etcd, one transaction may put a key and delete a range that contains it. So a key may change
-/// twice in one revision.
+/// In etcd, one transaction may put a key and delete a range that contains it, so a key may change twice in one
+/// revision.
 #[test]
 fn key_changed_twice_in_one_revision_is_no_violation() {
     let mut session = cluster(3, 1);

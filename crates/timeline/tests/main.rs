@@ -1,4 +1,5 @@
-//! Whole runs of clusters with their clients. They use sessions, so that the checkers check all of them.
+//! End-to-end tests of simulated clusters and their clients. Most use a `Session`, which runs the checkers after every
+//! step.
 
 mod check;
 mod etcd;

@@ -1,5 +1,5 @@
-//! What operators do to data directories and processes during a run. The cluster loses what etcd would lose, and the
-//! checkers report it. `etcdctl.rs` compares what etcd prints.
+//! Operator actions on data directories and processes during a run. The cluster loses the data that real etcd would
+//! lose, and the checkers report the loss. `etcdctl.rs` compares the printed output with etcd's.
 
 use crate::support::sessions::{
     MS, SECOND, act, answered, cluster, followers, get, leader, member, put, run,
@@ -23,7 +23,7 @@ fn data_dir(session: &Session, id: NodeId) -> String {
     member(session, id).data_dir()
 }
 
-/// The value of `name` in the store of a member.
+/// Returns the value of the key `name` in a member's store.
 fn stored_value(session: &Session, id: NodeId) -> String {
     let server = member(session, id).server().expect("it runs");
     let found = server.store().get(b"name").expect("it was put");
@@ -38,7 +38,7 @@ fn stopped_leader_transfers_leadership_first() {
     act(&mut session, Action::Stop { member: leader_id });
     session.advance(60 * MS);
     assert!(member(&session, leader_id).server().is_none());
-    // Sooner than any election timeout.
+    // The new leader took over sooner than any election timeout.
     assert_ne!(leader(&session), leader_id);
     act(&mut session, Action::Restart { member: leader_id });
     session.advance(SECOND);
@@ -95,7 +95,7 @@ fn force_new_cluster_keeps_data_and_accepts_new_members() {
         session.advance(2 * SECOND);
         assert_eq!(stored_value(&session, added), "joe");
     }
-    // The replay is the same run.
+    // A replay reproduces the run.
     let replayed = session.save().replay().unwrap();
     assert_eq!(replayed.trace_hash(), session.trace_hash());
 }
@@ -136,7 +136,7 @@ fn two_stale_disks_of_three_lose_acknowledged_write() {
     assert!(session.checker().is_violated(), "a confirmed write is gone");
 }
 
-/// A member that was down goes on alone, without what the others have confirmed meanwhile.
+/// A member that was down is restarted as a single-member cluster, without the writes acknowledged in the meantime.
 #[test]
 fn violation_names_force_new_cluster_as_cause() {
     let mut session = cluster(3, 6);
@@ -211,8 +211,8 @@ fn invalid_restore_is_rejected_without_changes() {
     assert_eq!(session.world().data_dirs().len(), before + 1);
 }
 
-/// How locks are lost when a client's process is paused for long: it still believes that it holds the lock when another
-/// client has it.
+/// A client that is paused for longer than its lease TTL still believes that it holds the lock after another client has
+/// acquired it.
 #[test]
 fn paused_client_loses_lock_without_noticing() {
     let mut session = cluster(3, 9);
@@ -256,7 +256,7 @@ fn paused_client_loses_lock_without_noticing() {
             .programs()
             .any(|running| running.client == first)
     );
-    // A stopped client cannot be stopped again. It continues where it was stopped.
+    // A stopped client cannot be stopped again, but it can be resumed.
     assert!(session.act(signal(first, Signal::Stop)).is_err());
     act(&mut session, signal(first, Signal::Continue));
     session.advance(SECOND);
@@ -266,7 +266,7 @@ fn paused_client_loses_lock_without_noticing() {
     assert_eq!(replayed.trace_hash(), session.trace_hash());
 }
 
-/// When a member's certificates expire, its connections continue until one side restarts.
+/// After a member's certificates expire, its existing connections keep working until one side restarts.
 #[test]
 fn expired_certificates_block_new_connections() {
     let mut session = cluster(3, 10);
@@ -315,8 +315,8 @@ fn expired_certificates_block_new_connections() {
     assert_eq!(stored_value(&session, follower), "ann");
 }
 
-/// etcd lets a member with an empty disk start again if it says that it joins an existing cluster, as the others know
-/// it. The checkers report what is lost by that.
+/// etcd lets a known member restart with an empty disk if its initial cluster state is `existing`. The checkers report
+/// the resulting data loss.
 #[test]
 fn rejoining_with_wiped_disk_is_violation() {
     let mut session = cluster(3, 11);
@@ -345,13 +345,13 @@ fn rejoining_with_wiped_disk_is_violation() {
     );
 }
 
-/// What `etcdctl snapshot save` gets from a member.
+/// Returns the snapshot backup that `etcdctl snapshot save` would fetch from a member.
 fn save_snapshot(session: &Session, id: NodeId) -> Bytes {
     let server = member(session, id).server().expect("it runs");
     server.store().save()
 }
 
-/// Starts a new cluster on all machines, with empty disks or a snapshot that is restored.
+/// Bootstraps a new cluster on all machines, either with empty disks or from a snapshot backup.
 fn bootstrap_cluster(session: &mut Session, token: &str, snapshot: Option<Bytes>) {
     let machines: Vec<NodeId> = session.world().members().map(Member::id).collect();
     for member in &machines {
@@ -416,7 +416,7 @@ fn violation_names_snapshot_restore_as_cause() {
     }
 }
 
-/// Whoever restores a cluster in a paused run does that in no time, and heartbeats of the old leader are on their way.
+/// A restore takes no simulated time, so the old leader's heartbeats are still in flight when the new processes start.
 #[test]
 fn messages_to_old_process_do_not_reach_new_one() {
     let mut session = cluster(3, 12);
@@ -438,7 +438,7 @@ fn messages_to_old_process_do_not_reach_new_one() {
     assert!(members.all(|member| member.server().is_some()));
 }
 
-/// As in a cluster of kubeadm's, which takes the place of the one that a run begins with.
+/// The initial cluster is replaced first, as when a run switches to a kubeadm cluster.
 #[test]
 fn lossless_restore_is_no_violation() {
     let mut session = Session::new(WorldOptions::with_members(3), 15).unwrap();
@@ -455,7 +455,7 @@ fn lossless_restore_is_no_violation() {
     assert_eq!(session.branch_violations(), []);
 }
 
-/// etcd without flags founds a cluster of its own, and its members know nothing of the other one.
+/// etcd started with default flags bootstraps a separate cluster that knows nothing about the existing one.
 #[test]
 fn separate_cluster_is_checked_independently() {
     let mut session = cluster(3, 13);

@@ -1,7 +1,7 @@
-//! Random actions on random clusters: nothing panics, Raft's safety properties hold after every
-//! event, and the cluster works again once all faults are repaired.
+//! Property tests with random actions on random clusters: nothing panics, Raft's safety properties hold after every
+//! step, and the cluster recovers once all faults are healed.
 //!
-//! The cases are the same in every run. To run others, or more of them:
+//! The test cases are deterministic. To run different or more cases:
 //! `PROPTEST_RNG_SEED=2 PROPTEST_CASES=5000 cargo test --release -p quorum-timeline random_worlds`.
 
 use bytes::Bytes;
@@ -15,7 +15,7 @@ use quorum_raft::{Entry, Event, Index, Message, NodeId, Role, Term, VoteVerdict}
 use quorum_timeline::Session;
 use std::collections::BTreeMap;
 
-/// A random action or wait. Numbers are taken modulo the number of members, keys or clients.
+/// A randomly generated action or wait. Its numbers are taken modulo the number of members, keys or clients.
 #[derive(Clone, Debug)]
 enum RandomAction {
     Put(u8, u8, u8),
@@ -56,7 +56,7 @@ fn random_options() -> impl Strategy<Value = WorldOptions> {
         let mut options = WorldOptions::with_members(members);
         (options.network.latency_us, options.network.jitter_us) = network;
         (options.disk.sync_us, options.disk.jitter_us) = disk;
-        // Mostly on, as in etcd.
+        // Pre-vote and check-quorum are enabled in most cases, as they are in etcd.
         options.raft.pre_vote = switches.0 || switches.2;
         options.raft.check_quorum = switches.1 || switches.2;
         options
@@ -64,7 +64,7 @@ fn random_options() -> impl Strategy<Value = WorldOptions> {
 }
 
 impl RandomAction {
-    /// The action on the world; `None` for a wait.
+    /// Converts this to a simulator action, or returns `None` if it only lets the simulation run.
     fn to_action(&self, members: u64) -> Option<Action> {
         let id = |number: u8| NodeId(u64::from(number) % members + 1);
         let key = |number: u8| Bytes::from(vec![b'a' + number % 3]);
@@ -106,18 +106,18 @@ impl RandomAction {
     }
 }
 
-/// Panics when a safety property of Raft is violated. It only uses the trace and the members' logs,
-/// not the checkers.
+/// A monitor that panics if a Raft safety property is violated. It uses only the trace and the members' logs,
+/// independently of the built-in checkers.
 #[derive(Default)]
 struct SafetyMonitor {
     checked_events: usize,
     leaders: BTreeMap<Term, NodeId>,
-    /// The votes that were granted: the voter and the term, and the candidate.
+    /// The candidate that each voter voted for in each term.
     votes: BTreeMap<(NodeId, Term), NodeId>,
-    /// All entries that were committed on any member.
+    /// All log entries that any member has committed.
     committed_entries: Vec<Entry>,
-    /// Up to which index each member's log has been compared with `committed`. Starts again at 0
-    /// when the member restarts.
+    /// The index up to which each member's log has been compared with `committed_entries`. It is reset when the member
+    /// restarts.
     compared_index: BTreeMap<NodeId, Index>,
     store_by_applied_index: BTreeMap<Index, Store>,
 }
@@ -199,7 +199,7 @@ impl SafetyMonitor {
         self.checked_events = session.trace().len();
     }
 
-    /// Checks leader completeness: a new leader has all committed entries.
+    /// Checks Leader Completeness: a new leader has all committed entries.
     fn check_leader_completeness(&self, session: &Session, leader: NodeId) {
         let member = session.world().member(leader).expect("it exists");
         if let Some(server) = member.server() {
@@ -215,7 +215,7 @@ impl SafetyMonitor {
     }
 }
 
-/// Does one deed, and checks the properties after every event.
+/// Executes one random action, checking the safety properties after every step.
 fn execute(session: &mut Session, monitor: &mut SafetyMonitor, step: &RandomAction) {
     if let Some(action) = step.to_action(session.options().members as u64) {
         let before = (
@@ -254,8 +254,8 @@ fn advance(session: &mut Session, monitor: &mut SafetyMonitor, us: u64) {
     session.advance(end.since(session.now()));
 }
 
-/// Repairs all faults and waits. Then there must be one leader, equal logs and stores, and no
-/// client that waits.
+/// Heals all faults and waits, then checks that there is a leader, that logs and stores have converged, and that no
+/// request is pending.
 fn heal_and_check_convergence(session: &mut Session, monitor: &mut SafetyMonitor) {
     let _ = session.act(Action::Heal);
     let all: Vec<NodeId> = session.world().members().map(|m| m.id()).collect();
@@ -320,8 +320,7 @@ fn proptest_config() -> ProptestConfig {
     }
 }
 
-/// Checks the test itself: with a rule of Raft switched off, some random cluster violates a
-/// property.
+/// Validates the monitor itself: with a Raft rule disabled, some random cluster must violate a safety property.
 #[test]
 fn disabled_rule_causes_violation() {
     use quorum_raft::rules::{Rule, Rules};

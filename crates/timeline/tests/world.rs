@@ -1,5 +1,4 @@
-//! The main purpose: a cluster elects a leader, replicates, answers its clients and survives
-//! faults.
+//! Core cluster behaviour: electing a leader, replicating, serving clients and surviving faults.
 
 use crate::support::sessions::*;
 use quorum_cluster::{
@@ -9,7 +8,7 @@ use quorum_kv::{Request, ResponseBody};
 use quorum_raft::{Index, Message, NodeId, Role};
 use quorum_timeline::Session;
 
-/// The value of `name` in an answer.
+/// Returns the value that a completed read returned, or `None` if the key did not exist.
 fn read_value(session: &Session, id: OperationId) -> Option<String> {
     match outcome(session, id) {
         Some(Outcome::Answered(response)) => {
@@ -193,8 +192,7 @@ fn write_without_leader_waits_for_election() {
     assert!(answered(&session, write));
 }
 
-/// A late answer to a read of the member's previous process must not be taken for the answer to a
-/// new read.
+/// A late response to a read from before the restart must not be mistaken for the response to a new read.
 #[test]
 fn restarted_member_uses_fresh_read_ids() {
     let mut session = cluster(3, 3);

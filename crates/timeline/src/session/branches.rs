@@ -1,4 +1,4 @@
-//! The branches of a session, and what can be done with them.
+//! Branch management: listing, switching, renaming and deleting the branches of a session.
 
 use super::Session;
 use super::nearby_checkpoints::NearbyCheckpoints;
@@ -9,52 +9,56 @@ use quorum_cluster::localized_enums;
 use quorum_sim::{SimTime, SmallMap};
 use thiserror::Error;
 
-/// The longest name of a branch, in characters.
+/// The maximum length of a branch name, in characters.
 pub(crate) const MAX_NAME_CHARS: usize = 60;
 
-/// Identifies a branch. The id of a deleted branch is not used again.
+/// The identifier of a branch within a session. The ID of a deleted branch is never reused.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct BranchId(pub u32);
 
+/// A description of one branch (alternative history) of a session, as returned by [`Session::branches`].
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct BranchInfo {
+    /// The branch's identifier, which stays the same when the branch is renamed.
     pub id: BranchId,
-    /// Unique in the session.
+    /// The display name of the branch, unique within the session.
     pub name: String,
-    /// The branch from which this one was forked; `None` for the first one. If the parent is
-    /// deleted, the parent's parent takes its place.
+    /// The branch from which this one was forked; `None` for the first branch. If the parent is deleted, the
+    /// grandparent replaces it.
     pub parent: Option<BranchId>,
-    /// The position at which it was forked: both branches are the same up to here.
+    /// The position at which the branch was forked. The branch and its parent are identical up to this position.
     pub fork: Position,
+    /// The position at which the branch currently ends.
     pub end: Position,
-    /// The number of actions, including those before the fork.
+    /// The number of actions on the branch, including those before the fork.
     pub actions: usize,
 }
 
 localized_enums! {
-    /// Why a branch cannot be switched to, renamed or deleted. Nothing has changed.
+    /// An error from switching to, renaming or deleting a branch. The branches are left unchanged.
     #[derive(Clone, PartialEq, Eq, Debug, Error)]
     pub enum BranchError {
-        /// There never was such a branch, or it is deleted.
+        /// The branch never existed or has been deleted.
         NoSuchBranch => phrase!("error.no-such-branch",
             "this branch no longer exists");
-        /// The branch cannot be deleted, as the playhead is on it.
+        /// The branch cannot be deleted because it is the current branch.
         IsCurrent => phrase!("error.is-current",
             "you cannot delete the current branch; switch to another one first");
-        /// Another branch has this name.
+        /// Another branch already has the given name.
         NameTaken(name: String) => phrase!("error.name-taken",
             "a branch named “{name}” already exists", name = name);
-        /// The name is empty or too long.
+        /// The branch name is empty or longer than 60 characters.
         NameLength => phrase!("error.name-length",
             "a branch name must be between 1 and {most} characters long", most = MAX_NAME_CHARS);
     }
 }
 
+/// All branches of a session, and the ID of the current one.
 #[derive(Clone, Debug)]
 pub(super) struct Branches {
     by_id: SmallMap<BranchId, Branch>,
     current: BranchId,
-    /// The number of branches ever opened. It is also the next id.
+    /// The ID for the next branch, equal to the number of branches ever created.
     next_id: u32,
 }
 
@@ -83,7 +87,6 @@ impl Branches {
         }
     }
 
-    /// The history of the current branch.
     pub fn current_history(&self) -> &BranchHistory {
         &self.by_id[&self.current].history
     }
@@ -93,7 +96,7 @@ impl Branches {
         &mut current.expect("the current branch exists").history
     }
 
-    /// Adds a branch that was forked from the current one, and makes it the current one.
+    /// Adds a branch that forks from the current branch at `fork`, and switches to it.
     pub fn add_fork(&mut self, history: BranchHistory, fork: Position) {
         let id = BranchId(self.next_id);
         let branch = Branch {
@@ -133,7 +136,7 @@ impl Branches {
             if new_parent.is_some() {
                 child.fork = child.fork.min(fork);
             } else {
-                // The first branch is deleted: its first child becomes the first branch.
+                // The root branch is being deleted, so its first child becomes the new root.
                 new_parent = Some(*child_id);
                 fork = std::mem::replace(&mut child.fork, Position::START);
             }
@@ -143,7 +146,7 @@ impl Branches {
 }
 
 impl Session {
-    /// All branches, in the order in which they were opened.
+    /// Returns all branches, in order of creation.
     pub fn branches(&self) -> impl Iterator<Item = BranchInfo> {
         self.branches.by_id.iter().map(|(id, branch)| BranchInfo {
             id: *id,
@@ -155,7 +158,7 @@ impl Session {
         })
     }
 
-    /// The end of the branch that ends last.
+    /// Returns the latest end time of any branch.
     pub fn latest_end_time(&self) -> SimTime {
         let ends = self
             .branches
@@ -165,15 +168,16 @@ impl Session {
         ends.map(|end| end.time).max().unwrap_or_default()
     }
 
+    /// Returns the ID of the branch that the playhead is on.
     pub fn current_branch(&self) -> BranchId {
         self.branches.current
     }
 
-    /// Moves the playhead to another branch: to the same time, or to the end of that branch if it
-    /// is earlier.
+    /// Moves the playhead to another branch. The playhead keeps its time, or stops at the end of that branch if the
+    /// branch ends earlier.
     ///
     /// # Errors
-    /// There is no such branch.
+    /// Returns an error if the branch does not exist.
     pub fn switch_branch(&mut self, id: BranchId) -> Result<(), BranchError> {
         if self.branches.by_id.get(&id).is_none() {
             return Err(BranchError::NoSuchBranch);
@@ -186,10 +190,10 @@ impl Session {
         Ok(())
     }
 
-    /// Renames a branch. Spaces at both ends of the name are removed.
+    /// Renames a branch. Leading and trailing whitespace is trimmed from `name`.
     ///
     /// # Errors
-    /// The name is empty, too long or taken, or there is no such branch.
+    /// Returns an error if the name is empty, too long or already taken, or if the branch does not exist.
     pub fn rename_branch(&mut self, id: BranchId, name: &str) -> Result<(), BranchError> {
         let name = name.trim();
         let branch = self.branches.by_id.get(&id);
@@ -210,16 +214,15 @@ impl Session {
         Ok(())
     }
 
-    /// Deletes a branch. Branches that were forked from it keep their whole history.
+    /// Deletes a branch. Branches that were forked from it keep their full history.
     ///
     /// # Errors
-    /// The branch is the current one, or there is no such branch.
+    /// Returns an error if the branch is the current one or does not exist.
     pub fn delete_branch(&mut self, id: BranchId) -> Result<(), BranchError> {
         self.edits += 1;
         self.branches.delete(id)
     }
 
-    /// The history of a branch.
     pub(crate) fn branch_history(&self, id: BranchId) -> Result<&BranchHistory, BranchError> {
         let branch = self.branches.by_id.get(&id);
         Ok(&branch.ok_or(BranchError::NoSuchBranch)?.history)

@@ -1,4 +1,4 @@
-//! Compares two branches.
+//! Comparison of two branches of a session.
 
 use super::{BranchError, BranchId, Session};
 use crate::history::{BranchHistory, SeekTarget};
@@ -9,46 +9,61 @@ use quorum_raft::NodeId;
 use quorum_sim::SimTime;
 use std::collections::BTreeSet;
 
-/// The most facts of each branch that a comparison holds, from the first difference on.
+/// The maximum number of trace events per branch in a comparison, counted from the first difference.
 const MAX_DIFF_EVENTS: usize = 40;
 
+/// The differences between two branches, as returned by [`Session::compare_branches`].
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Comparison {
-    /// The position of the first step whose facts are not the same in both branches. `None` if
-    /// there is none.
+    /// The position of the first step whose trace events differ between the branches; `None` if the traces are
+    /// identical.
     pub first_difference: Option<Position>,
-    /// The first facts of each branch from there on.
+    /// Up to 40 trace events from each branch, starting at the first difference.
+    #[doc(alias = "events")]
     pub facts: [Vec<TraceEvent>; 2],
-    /// What differs between the members at the time that was asked for.
+    /// The member attributes that differ between the branches at the requested time.
     pub differences: Vec<Difference>,
 }
 
-/// Something about a member that is not the same in both branches at the same time.
+/// A member attribute that has different values in two branches at the same simulated time.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Difference {
+    /// The member whose state differs between the branches.
     pub member: NodeId,
+    /// The attribute that differs, such as the role or the term.
+    #[doc(alias = "attribute")]
     pub aspect: MemberAttribute,
-    /// The value in the first branch; `None` if the member has none there.
+    /// The attribute's value in the first branch, as text; `None` if it has no value there, for example because the
+    /// member is down or does not exist.
     pub first: Option<String>,
-    /// The value in the second branch; `None` if the member has none there.
+    /// The attribute's value in the second branch, as text; `None` if it has no value there, for example because the
+    /// member is down or does not exist.
     pub second: Option<String>,
 }
 
+/// An attribute of a member's state that [`Session::compare_branches`] compares.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum MemberAttribute {
+    /// Whether the member's process is running or has crashed.
     Running,
+    /// The member's Raft role, such as follower or leader.
     Role,
+    /// The member's current Raft term.
     Term,
-    /// The leader that the member follows.
+    /// The leader that the member currently recognizes.
     Leader,
+    /// The index of the last entry in the member's Raft log.
     LastIndex,
+    /// The member's commit index.
     Commit,
+    /// The current revision of the member's key-value store.
     Revision,
+    /// The keys and values in the member's store, one `key = value` pair per line.
     Keys,
 }
 
 impl MemberAttribute {
-    /// All of them, the most important first.
+    /// All member attributes, most important first.
     pub const ALL: [MemberAttribute; 8] = [
         MemberAttribute::Running,
         MemberAttribute::Role,
@@ -60,7 +75,8 @@ impl MemberAttribute {
         MemberAttribute::Keys,
     ];
 
-    /// The value of this aspect for a member, as text.
+    /// Formats this attribute of `member` as text. Returns `None` if the attribute has no value, for example because
+    /// the member is down.
     fn format_value(self, member: &Member) -> Option<String> {
         let Some(server) = member.server() else {
             return (self == MemberAttribute::Running).then(|| "crashed".to_owned());
@@ -86,11 +102,11 @@ impl MemberAttribute {
 }
 
 impl Session {
-    /// Compares two branches: returns where their histories diverge, and what differs at the time
-    /// `at`. A branch that ends before this time is compared as it is at its end.
+    /// Compares two branches, reporting where their traces diverge and how their members differ at time `at`. A branch
+    /// that ends before `at` is compared in its final state.
     ///
     /// # Errors
-    /// There is no such branch.
+    /// Returns an error if either branch does not exist.
     pub fn compare_branches(
         &self,
         first: BranchId,
@@ -116,8 +132,10 @@ impl Session {
     }
 }
 
-/// The index of the first fact that is not the same in both branches. Branches start alike, and
-/// stay alike until one of them ends or has an action that the other does not have.
+/// Returns the index of the first trace event that differs between two branches.
+///
+/// The search skips the common prefix: branches are identical until one of them ends or executes an action that the
+/// other doesn't.
 fn first_difference(histories: [&BranchHistory; 2], traces: [Trace<'_>; 2]) -> Option<usize> {
     let [first, second] = histories.map(|history| history.actions_from(0));
     let same = first.zip(second).take_while(|(a, b)| a == b);

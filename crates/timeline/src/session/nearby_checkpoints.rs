@@ -1,24 +1,24 @@
-//! Copies of the run near the playhead, so that stepping back and dragging need not start at a
-//! checkpoint each time.
+//! A cache of extra checkpoints near the playhead, so that stepping back and scrubbing don't replay from the start of a
+//! segment each time.
 
 use crate::history::SeekTarget;
 use crate::run_state::RunState;
 
-/// The distance between two copies, in steps.
+/// The distance between two cached checkpoints, in steps.
 const INTERVAL_STEPS: u64 = 64;
 
-/// The most copies that are kept.
+/// The maximum number of cached checkpoints.
 const MAX_CHECKPOINTS: usize = 16;
 
-/// Copies of the run on the current branch, in the order of their steps.
+/// Cached copies of the run state near the playhead on the current branch, in step order.
 #[derive(Clone, Debug, Default)]
 pub(super) struct NearbyCheckpoints {
     checkpoints: Vec<RunState>,
 }
 
 impl NearbyCheckpoints {
-    /// Keeps a copy of every [`INTERVAL_STEPS`]th step. If there are too many copies, removes the one that
-    /// is furthest from the new one.
+    /// Caches a copy of `state` if its step is a multiple of [`INTERVAL_STEPS`]. If the cache is full, evicts the
+    /// checkpoint furthest from the new one.
     pub fn maybe_add(&mut self, state: &RunState) {
         let step = state.position().step;
         let index = self.count_until(step);
@@ -43,13 +43,13 @@ impl NearbyCheckpoints {
         }
     }
 
-    /// The last copy that is not after `target`.
+    /// Returns the latest cached checkpoint at or before `target`.
     pub fn latest_before(&self, target: SeekTarget) -> Option<&RunState> {
         let mut checkpoints = self.checkpoints.iter().rev();
         checkpoints.find(|state| target.is_at_or_after(state.position()))
     }
 
-    /// Forgets the copies after this step. Called when the history after it changes.
+    /// Discards the checkpoints after `step`. Call this when the history after `step` changes.
     pub fn discard_after(&mut self, step: u64) {
         self.checkpoints.truncate(self.count_until(step));
     }

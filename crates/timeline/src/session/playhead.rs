@@ -1,4 +1,4 @@
-//! Moves the playhead: to a time, to a step, to a landmark, or back before an action.
+//! Playhead movement: seeking to a time or step, jumping to a matching step, undo and redo.
 
 use super::{RewoundPlayhead, Session};
 use crate::history::SeekTarget;
@@ -9,18 +9,18 @@ use crate::step_filter::StepFilter;
 use quorum_cluster::World;
 use quorum_sim::SimTime;
 
-/// How far [`Session::step_forward`] looks into the future, in steps: about a minute of an idle
-/// cluster.
+/// The maximum number of new steps that [`Session::step_forward`] simulates in search of a match. This is about a
+/// minute of an idle cluster.
 const MAX_LOOKAHEAD_STEPS: u64 = 20_000;
 
 impl Session {
-    /// Moves the playhead to a time on the current branch, after all events that happen at it.
-    /// Moves it to the end of the branch if that is earlier.
+    /// Moves the playhead to `time` on the current branch, after all events at that time. Stops at the end of the
+    /// branch if the branch ends earlier.
     pub fn seek(&mut self, time: SimTime) {
         self.seek_within(time, u64::MAX);
     }
 
-    /// The same, but replays at most `budget` steps.
+    /// Moves the playhead towards `time` like [`Session::seek`], but replays at most `budget` steps.
     pub(super) fn seek_within(&mut self, time: SimTime, budget: u64) {
         if time >= self.end().time {
             self.go_live();
@@ -29,10 +29,10 @@ impl Session {
         }
     }
 
-    /// Moves the playhead to right after a step of the current branch. Moves it to the end of the
-    /// branch if there are fewer steps. Step 0 is the start.
+    /// Moves the playhead to just after `step` on the current branch, or to the end of the branch if it has fewer
+    /// steps. Step 0 is the start of the run.
     pub fn seek_step(&mut self, step: u64) {
-        // Time may have passed between the last step and the end.
+        // Compare strictly: the branch may end at a later time than its last step.
         if step > self.end().step {
             self.go_live();
         } else {
@@ -40,14 +40,14 @@ impl Session {
         }
     }
 
-    /// Moves the playhead to a position where it was before on this branch. If the branch does not
-    /// have this position, moves it to one nearby.
+    /// Moves the playhead to an exact position (step and time) on the current branch. If the branch does not contain
+    /// that position, moves the playhead to a nearby one.
     pub fn seek_position(&mut self, position: Position) {
         if position >= self.end() {
             return self.go_live();
         }
         self.seek_step(position.step);
-        // A position from another branch may be later than the next action of this one.
+        // A position taken from another branch may be later than this branch's next action.
         let history = self.branches.current_history();
         let next = history.action(history.count_actions_until(position.step));
         let time = next.map_or(position.time, |next| position.time.min(next.time));
@@ -59,13 +59,16 @@ impl Session {
         }
     }
 
+    /// Moves the playhead to the end of the current branch.
     pub fn go_live(&mut self) {
         self.rewound = None;
     }
 
-    /// Moves the playhead to right after the next step with this landmark. If the branch has none,
-    /// runs new steps up to one, but does not look further ahead than about a minute of an idle
-    /// cluster. Returns `false`, and does not move the playhead, if there is none.
+    /// Moves the playhead to just after the next step that matches `filter`.
+    ///
+    /// If the rest of the branch has no match, the branch is extended to the next match, provided that it occurs within
+    /// 20,000 steps (about a minute of an idle cluster). Returns `false` and leaves the playhead in place if no match
+    /// is found.
     pub fn step_forward(&mut self, filter: StepFilter) -> bool {
         let from = self.steps();
         if let Some(step) = self.history().next_matching_step(from, filter) {
@@ -82,14 +85,13 @@ impl Session {
         true
     }
 
-    /// Calls `see` with the world after each step of the next `us` microseconds. After the end of
-    /// the branch, these are the steps that happen without further actions. Does not move the
-    /// playhead.
+    /// Calls `visit` with the world after each step in the next `us` microseconds, without moving the playhead. Beyond
+    /// the end of the branch, the steps are simulated as if no further actions were taken.
     pub fn look_ahead(&self, us: u64, visit: &mut dyn FnMut(&World)) {
         self.look_ahead_within(us, u64::MAX, visit);
     }
 
-    /// Like [`Session::look_ahead`], but looks at most `budget` steps ahead.
+    /// Visits upcoming steps like [`Session::look_ahead`], but stops after `budget` steps.
     pub fn look_ahead_within(&self, us: u64, budget: u64, visit: &mut dyn FnMut(&World)) {
         let until = self.now().after(us);
         let mut future = self.playhead_state().clone();
@@ -103,8 +105,8 @@ impl Session {
         }
     }
 
-    /// Calls `see` with the world at a position of the current branch, and after each step from
-    /// there to another. Does not move the playhead.
+    /// Calls `visit` with the world at the step of `from`, and again after each later step up to `to` on the current
+    /// branch. Does not move the playhead.
     pub fn visit_range(&self, from: Position, to: Position, visit: &mut dyn FnMut(&World)) {
         let (history, start) = (self.history(), SeekTarget::Step(from.step));
         let (mut state, _) = history.restore_checkpoint(history.segment_at(start));
@@ -115,8 +117,8 @@ impl Session {
         history.replay(&mut state, end, u64::MAX, &mut |_| (), on_step);
     }
 
-    /// The number of steps from the end of the branch to the next one with this landmark, if it is
-    /// at most [`MAX_LOOKAHEAD_STEPS`].
+    /// Returns the number of steps from the end of the branch to the next step that matches `filter`, or `None` if no
+    /// step matches within [`MAX_LOOKAHEAD_STEPS`].
     fn steps_to_next_match(&self, filter: StepFilter) -> Option<u64> {
         let mut future = self.history().head_state().clone();
         for steps in 1..=MAX_LOOKAHEAD_STEPS {
@@ -131,12 +133,13 @@ impl Session {
         None
     }
 
-    /// Moves the playhead back to right after the last step before it with this landmark. Returns
-    /// `false`, and does not move the playhead, if there is none. ([`StepFilter::Step`] leads back to
-    /// step 0, where the members have just started.)
+    /// Moves the playhead back to just after the previous step that matches `filter`. Returns `false` and leaves the
+    /// playhead in place if no earlier step matches.
+    ///
+    /// [`StepFilter::Step`] can go back as far as step 0, where the members have just started.
     pub fn step_back(&mut self, filter: StepFilter) -> bool {
         let Position { step, time } = self.position();
-        // If time has passed since the last step, that step itself is the one to go back to.
+        // If time has passed since the last step, that step also counts as a previous step.
         let has_waited = self.trace().last().is_some_and(|last| last.time < time);
         let after = step + u64::from(has_waited);
         match self.history().previous_matching_step(after, filter) {
@@ -146,27 +149,27 @@ impl Session {
         true
     }
 
-    /// The actions before the playhead, the latest first.
+    /// Returns the actions before the playhead, most recent first.
     pub fn past_actions(&self) -> impl Iterator<Item = RecordedAction> + '_ {
         let history = self.history();
         let past = 0..history.count_actions_until(self.steps());
         past.rev().filter_map(|index| history.action(index))
     }
 
-    /// The last action before the playhead, which [`Session::undo`] would undo.
+    /// Returns the last action before the playhead, which [`Session::undo`] would undo.
     pub fn last_action(&self) -> Option<RecordedAction> {
         self.past_actions().next()
     }
 
-    /// The next action after the playhead on the current branch, which [`Session::redo`] would
-    /// redo.
+    /// Returns the next action after the playhead on the current branch, which [`Session::redo`] would redo.
     pub fn next_action(&self) -> Option<RecordedAction> {
         let history = self.history();
         history.action(history.count_actions_until(self.steps()))
     }
 
-    /// Moves the playhead to right before the last action. Returns `false` if there is none. The
-    /// branch keeps what happened afterwards; a new action opens another branch.
+    /// Moves the playhead to just before the last action. Returns `false` if there is no earlier action.
+    ///
+    /// The branch keeps its later history, so a new action at this position forks a new branch.
     pub fn undo(&mut self) -> bool {
         let Some(action) = self.last_action() else {
             return false;
@@ -175,8 +178,8 @@ impl Session {
         true
     }
 
-    /// Moves the playhead to right after the next action of the current branch. Returns `false` if
-    /// there is none.
+    /// Moves the playhead to just after the next action on the current branch. Returns `false` if there is no later
+    /// action.
     pub fn redo(&mut self) -> bool {
         let Some(action) = self.next_action() else {
             return false;
@@ -186,8 +189,8 @@ impl Session {
         true
     }
 
-    /// Moves the playhead to a position of the current branch that is not after its end, or as far
-    /// as it gets with `budget` replayed steps.
+    /// Moves the playhead to `target`, stopping early after `budget` replayed steps. The target must not be after the
+    /// end of the current branch.
     fn seek_to_target(&mut self, target: SeekTarget, budget: u64) {
         let history = self.branches.current_history();
         let segment = history.segment_at(target);
@@ -204,8 +207,8 @@ impl Session {
             Some(past) => (Some(past.state), past.segment_events.unwrap_or_default()),
             None => (None, Vec::new()),
         };
-        // Start from the playhead if it is before the target. To go to the playhead's own step,
-        // start earlier: time may have passed since that step.
+        // Resume from the playhead if it is before the target. Seeking to the playhead's own step needs an earlier
+        // state, because the clock may have advanced since that step.
         let current = current.as_ref().filter(|current| match target {
             SeekTarget::Step(step) => current.position().step < step,
             SeekTarget::Time(time) => current.position().time <= time,

@@ -1,22 +1,26 @@
-//! Since when entries are certain.
+//! The history of when each log entry became certain, that is, impossible to lose.
 
 use crate::certainty::CertainEntry;
 use crate::position::Position;
 use quorum_cluster::World;
 use quorum_raft::{Index, Term};
 
-/// What becomes of an entry.
+/// The outcome of a log entry: undecided, certain to survive, or lost.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum EntryOutcome {
-    /// It may stay or be lost.
+    /// The outcome is undecided: the entry may still be committed or overwritten.
+    #[doc(alias = "Undecided")]
     Open,
-    /// Since then nothing can undo it, although no member may know that yet.
+    /// The entry has been impossible to lose since the given position, even if no member knows that yet. The Raft paper
+    /// calls this committed.
     Certain(Position),
-    /// Since then the log of a later leader is certain without it.
+    /// The entry has been permanently lost since the given position, because a later leader's log was committed without
+    /// it.
+    #[doc(alias = "Lost")]
     Gone(Position),
 }
 
-/// Entries of one term that became certain together.
+/// Consecutive log entries of one term that became certain (impossible to lose) in the same step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 struct CertainBatch {
     certain_at: Position,
@@ -25,11 +29,12 @@ struct CertainBatch {
     term: Term,
 }
 
-/// Certain entries that follow each other, oldest first.
+/// A contiguous sequence of certain (impossible to lose) log entries, oldest first.
 #[derive(Clone, PartialEq, Eq, Debug)]
 struct CertainLog {
     start: Position,
-    /// Whether it has nothing to do with the one before, as after a restore. Otherwise it replaces the end of that one.
+    /// Whether this log is unrelated to the previous log, as after a restore. Otherwise it replaces a suffix of the
+    /// previous log.
     is_new_cluster: bool,
     batches: Vec<CertainBatch>,
 }
@@ -41,10 +46,10 @@ impl CertainLog {
             .partition_point(|batch| batch.certain_at <= now)]
     }
 
-    /// `None` if it says nothing of this entry.
+    /// Returns the outcome of an entry as of `now`, or `None` if this log does not decide it.
     fn entry_outcome(&self, (index, term): (Index, Term), now: Position) -> Option<EntryOutcome> {
         let batches = self.batches_until(now);
-        // Terms never fall within a log, so behind an entry of a later term there is no place for this one.
+        // Terms never decrease within a log, so the entry is also lost if a lower index already has a later term.
         let deciding =
             batches.partition_point(|batch| batch.last_index < index && batch.term <= term);
         let batch = batches
@@ -57,10 +62,11 @@ impl CertainLog {
     }
 }
 
-/// The entries that have become certain.
+/// A record of all log entries that have become certain (impossible to lose), and of when they did.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct CertainEntries {
-    /// There is more than one log only if disks have lost what they had stored, or if a rule of Raft is off.
+    /// The sequences of certain entries, oldest first. There are several only if disks lost persisted data or a Raft
+    /// rule is disabled.
     logs: Vec<CertainLog>,
 }
 
@@ -102,14 +108,15 @@ impl CertainEntries {
         }
     }
 
-    /// See [`RunSummary::entry_outcome`](super::RunSummary::entry_outcome).
+    /// Returns the outcome of a log entry as of `now`. See
+    /// [`RunSummary::entry_outcome`](super::RunSummary::entry_outcome).
     pub fn entry_outcome(
         &self,
         entry: (Index, Term),
         appended_at: Position,
         now: Position,
     ) -> EntryOutcome {
-        // A restored cluster counts its entries anew, so only the logs of the entry's own cluster decide.
+        // A restored cluster restarts its log indices, so consult only the logs of the cluster that created the entry.
         let clusters = self.logs.chunk_by(|_, next| !next.is_new_cluster);
         let current = clusters.reduce(|current, next| {
             if next[0].start <= appended_at {
@@ -120,13 +127,13 @@ impl CertainEntries {
         });
         let mut logs = current.unwrap_or_default().iter().rev();
         match logs.find_map(|log| log.entry_outcome(entry, now)) {
-            // A leader that was replaced long ago still makes entries.
+            // A stale leader can append an entry that is already lost. Don't date the loss before the append.
             Some(EntryOutcome::Gone(at)) => EntryOutcome::Gone(at.max(appended_at)),
             outcome => outcome.unwrap_or(EntryOutcome::Open),
         }
     }
 
-    /// The last entry that was certain at this position.
+    /// Returns the highest log index that was certain at position `at`, or 0 if no entry was.
     pub fn last_index_at(&self, at: Position) -> Index {
         let last = self
             .logs
@@ -136,7 +143,7 @@ impl CertainEntries {
         last.map_or(Index(0), |batch| batch.last_index)
     }
 
-    /// The same up to and including this position.
+    /// Returns a copy with only the entries that were certain at or before `end`.
     pub fn truncated_to(&self, end: Position) -> CertainEntries {
         let started = self.logs.iter().filter(|log| log.start <= end);
         let logs = started.map(|log| CertainLog {

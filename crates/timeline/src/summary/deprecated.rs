@@ -1,14 +1,15 @@
-//! Released names, for programs that use them.
+//! The deprecated API for leaderless intervals, kept for backward compatibility.
 
 use super::{MemberStatus, Outage, RunSummary};
 use crate::position::Position;
 
-/// A time without a leader.
+/// An interval during which the cluster had no leader.
 #[deprecated(note = "use `Outage`")]
 pub type Vacancy = Outage;
 
 impl RunSummary {
-    /// All times without a leader, oldest first. A leader that was replaced and does not know it yet counts as a leader.
+    /// Returns all intervals without a leader, oldest first. A stale leader, which doesn't yet know that it was
+    /// replaced, counts as a leader.
     #[deprecated(
         note = "use `outages`: with a leader, too, there are times in which nobody can write"
     )]

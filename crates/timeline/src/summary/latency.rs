@@ -1,4 +1,4 @@
-//! How long requests took, gathered so that a picture of a long run needs no look at each of them.
+//! Request latencies, pre-aggregated so that drawing a long run doesn't have to visit every request.
 
 use super::RunSummary;
 use super::request::{Request, RequestEnd, RequestKind};
@@ -6,13 +6,16 @@ use quorum_sim::SimTime;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-/// A time from 10 ms to 10 s as a height on a logarithmic scale. Shorter and longer ones are at its ends.
+/// A latency bucket from 0 to 63 on a logarithmic scale from 10 ms to 10 s. Latencies outside that range fall into the
+/// first or last bucket.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
 pub struct LatencyBucket(pub u8);
 
 impl LatencyBucket {
+    /// The highest bucket, which includes all latencies of 10 s or more.
     pub const MAX: LatencyBucket = LatencyBucket(63);
 
+    /// Returns the bucket for a latency of `us` microseconds.
     pub fn from_micros(us: u64) -> LatencyBucket {
         const LOG_MIN: u64 = log2_fixed_point(10_000);
         const LOG_RANGE: u64 = log2_fixed_point(10_000_000) - LOG_MIN;
@@ -21,7 +24,8 @@ impl LatencyBucket {
     }
 }
 
-/// The logarithm to base 2, in parts of 256. Between powers of 2 it is a straight line, which is off by less than a tenth.
+/// Returns the base-2 logarithm of `n` in units of 1/256. It interpolates linearly between powers of two, with an error
+/// below 0.1.
 const fn log2_fixed_point(n: u64) -> u64 {
     let n = if n == 0 { 1 } else { n };
     let exponent = n.ilog2();
@@ -34,20 +38,26 @@ const fn log2_fixed_point(n: u64) -> u64 {
         }
 }
 
-/// What the mark of a request says.
+/// The class of a read or write for latency charts, combining its kind and its outcome.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum RequestClass {
+    /// A successful write.
     Write,
+    /// A successful read.
     Read,
-    /// The client does not know whether its write was carried out.
+    /// An indeterminate write: the client does not know whether it took effect.
+    #[doc(alias = "Indeterminate")]
     Unknown,
+    /// A read or write that definitely failed.
     Failed,
-    /// The client has no answer yet.
+    /// A pending read or write, which has no response yet.
+    #[doc(alias = "Pending")]
     Waiting,
 }
 
 impl Request {
-    /// What its mark says; `None` if it has none, since nobody waits for it to end.
+    /// Returns the request's class for latency charts, or `None` if the request is neither a read nor a write (a watch,
+    /// for example).
     pub fn class(&self) -> Option<RequestClass> {
         Some(match (self.kind, self.end) {
             (RequestKind::Other, _) => return None,
@@ -60,7 +70,7 @@ impl Request {
     }
 }
 
-/// How long the requests of a stretch took: for each sign, the heights at which there is one, as bits.
+/// The latencies of a range of requests, stored as one bit mask of occupied [`LatencyBucket`]s per [`RequestClass`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct LatencyDistribution {
     all_attempts: [u64; 4],
@@ -68,12 +78,13 @@ pub struct LatencyDistribution {
 }
 
 impl LatencyDistribution {
-    /// The heights at which there is a request with this sign, as bits. Those that wait have none yet.
+    /// Returns a mask in which bit `n` is set if a request of `class` falls into latency bucket `n`. The mask is 0 for
+    /// pending requests.
     pub fn bucket_mask(&self, class: RequestClass) -> u64 {
         self.all_attempts.get(class as usize).copied().unwrap_or(0)
     }
 
-    /// Returns the same as [`LatencyDistribution::bucket_mask`], without the attempts that were retried.
+    /// Returns a mask like [`LatencyDistribution::bucket_mask`], but excludes attempts that were retried.
     pub fn last_attempt_bucket_mask(&self, class: RequestClass) -> u64 {
         self.last_attempts.get(class as usize).copied().unwrap_or(0)
     }
@@ -96,14 +107,14 @@ impl LatencyDistribution {
     }
 }
 
-/// As many requests are gathered in advance.
+/// The number of consecutive requests whose latencies are pre-aggregated into one block.
 const REQUESTS_PER_BLOCK: usize = 16;
 
-/// The waits of all requests, gathered in advance.
+/// Pre-aggregated latencies of all requests, in blocks of [`REQUESTS_PER_BLOCK`], for fast range queries.
 #[derive(Clone, Debug, Default)]
 pub(super) struct LatencyIndex {
     blocks: Vec<LatencyDistribution>,
-    /// The places of the requests that wait.
+    /// The indices of the reads and writes that are still pending.
     pending_requests: BTreeSet<usize>,
 }
 
@@ -116,7 +127,7 @@ impl LatencyIndex {
         latency_index
     }
 
-    /// Notes a request that was sent, or that has ended.
+    /// Updates the index after the request at `index` was sent or completed.
     pub fn record(&mut self, index: usize, request: &Request) {
         match request.class() {
             Some(RequestClass::Waiting) => _ = self.pending_requests.insert(index),
@@ -129,7 +140,8 @@ impl LatencyIndex {
         self.blocks[index / REQUESTS_PER_BLOCK].add(request);
     }
 
-    /// Recomputes the block of a request that has been retried: a bit cannot be removed on its own.
+    /// Recomputes the block that contains the request at `index`, after that request was retried. Its bit cannot simply
+    /// be cleared, because other requests may share the bucket.
     pub fn rebuild_block(&mut self, index: usize, requests: &[Request]) {
         let block = &mut self.blocks[index / REQUESTS_PER_BLOCK];
         *block = LatencyDistribution::default();
@@ -143,13 +155,13 @@ impl LatencyIndex {
 }
 
 impl RunSummary {
-    /// How many requests were sent before this time.
+    /// Returns the number of requests sent strictly before `time`.
     pub fn count_requests_before(&self, time: SimTime) -> usize {
         self.requests
             .partition_point(|request| request.called < time)
     }
 
-    /// How long the requests at these places took.
+    /// Returns the latency distribution of the requests at the given indices of [`RunSummary::requests`].
     pub fn latencies(&self, indices: Range<usize>) -> LatencyDistribution {
         let mut distribution = LatencyDistribution::default();
         let (first, last) = (
@@ -173,7 +185,8 @@ impl RunSummary {
         distribution
     }
 
-    /// The places of the requests that wait for an answer, oldest first.
+    /// Returns the indices of the pending reads and writes within the given range of [`RunSummary::requests`], oldest
+    /// first.
     pub fn pending_requests(
         &self,
         indices: Range<usize>,

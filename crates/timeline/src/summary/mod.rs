@@ -1,5 +1,5 @@
-//! The outline of a run: what a timeline draws of it. It is small enough to be kept in full for
-//! every branch, so drawing a long run does not need its trace.
+//! The run summary: the data that the timeline view draws. It is small enough to keep in full for every branch, so
+//! drawing a long run doesn't require its trace.
 
 mod certain_entries;
 mod deprecated;
@@ -25,42 +25,50 @@ use quorum_sim::SimTime;
 use std::ops::RangeInclusive;
 use std::sync::OnceLock;
 
-/// The state of a member as a timeline draws it.
+/// A member's Raft role or process state, as shown on the timeline.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum MemberStatus {
+    /// The member is running and is neither a leader nor a candidate.
     Follower,
-    /// It is a candidate, or a pre-candidate that asks whether it could win.
+    /// The member is a candidate, or a pre-candidate in the pre-vote phase.
     Candidate,
+    /// The member considers itself the leader. It may be a stale leader.
     Leader,
-    /// Its process is paused.
+    /// The member's process is paused.
     Paused,
-    /// Its process does not run.
+    /// The member's process is not running.
     Crashed,
 }
 
-/// A time in which a member's term and standing stay the same. It ends where the member's next
-/// stretch begins.
+/// An interval during which a member's term and status stay the same. It ends where the member's next interval begins.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct StatusInterval {
-    /// The position after the step that changed the term or the standing.
+    /// The start of the interval: the position just after the step that changed the term or status.
     pub from: Position,
+    /// The member's Raft term during the interval. For a crashed member, this is the persisted term.
     pub term: Term,
+    /// The member's status (role or process state) during the interval.
+    #[doc(alias = "status")]
     pub standing: MemberStatus,
 }
 
-/// The stretches of one member, without gaps.
+/// The history of one member's term and status, as a gapless sequence of intervals.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct MemberTimeline {
+    /// The member that the intervals describe.
     pub member: NodeId,
-    /// Oldest first; the first one begins when the member was created.
+    /// The member's status intervals, oldest first. The first interval begins when the member was created.
+    #[doc(alias = "intervals")]
     pub stretches: Vec<StatusInterval>,
 }
 
-/// An event that a timeline marks with a tick.
+/// A notable event, such as an election or a crash, that the timeline shows as a tick mark.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Marker {
-    /// The position after the step of the event.
+    /// The position just after the step in which the event occurred.
     pub at: Position,
+    /// The kind of event, with its details.
+    #[doc(alias = "kind")]
     pub what: MarkerKind,
 }
 
@@ -70,44 +78,49 @@ impl Marker {
     }
 }
 
-/// The kinds of events that get a tick.
+/// The kind of event that a timeline [`Marker`] represents.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum MarkerKind {
-    /// A member became leader in this term.
+    /// The given member became leader in the given term.
     Elected(NodeId, Term),
+    /// The given member crashed.
     Crashed(NodeId),
-    /// A member started, either again or later than the run itself.
+    /// The given member restarted, or started for the first time after the run began.
     Restarted(NodeId),
-    /// A leader committed entries up to this one.
+    /// A leader advanced its commit index to the given index.
     Committed(Index),
-    /// A checker found a violation.
+    /// A checker reported a safety violation.
     Violated,
 }
 
-/// A time in which at least one link between members was cut. A new one begins whenever the set of
-/// cut links changes.
+/// An interval during which at least one network link between members was cut. A new interval begins whenever the set
+/// of cut links changes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct PartitionInterval {
+    /// The position at which this set of links became cut.
     pub from: Position,
-    /// `None` if the links are still cut.
+    /// The position at which the set of cut links next changed; `None` if the partition is ongoing.
     pub to: Option<Position>,
 }
 
-/// A time in which a member that was removed from the cluster does not run.
+/// An interval during which a member was removed from the cluster and not running.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct RemovalInterval {
+    /// The removed member.
     pub member: NodeId,
+    /// The position from which the member was both removed and not running.
     pub from: Position,
-    /// `None` if the member is still gone.
+    /// The position at which the member came back; `None` if it is still absent.
     pub to: Option<Position>,
 }
 
-/// The outline of one branch.
+/// A compact overview of one branch of a run: member roles over time, notable events, partitions, outages and client
+/// requests.
 #[derive(Clone, Debug, Default)]
 pub struct RunSummary {
     member_timelines: Vec<MemberTimeline>,
     markers: Vec<Marker>,
-    /// The marks without the commits, of which there are as many as writes.
+    /// The markers without the commit markers, which are as numerous as writes.
     non_commit_markers: Vec<Marker>,
     partitions: Vec<PartitionInterval>,
     removals: Vec<RemovalInterval>,
@@ -115,29 +128,31 @@ pub struct RunSummary {
     requests: Vec<Request>,
     latency_index: LatencyIndex,
     certain_entries: CertainEntries,
-    /// For programs that ask for them.
+    /// The leaderless intervals, computed lazily for the deprecated `vacancies` method.
     vacancies: OnceLock<Vec<Outage>>,
     cut_links: Vec<(Address, Address)>,
     change_count: u64,
-    /// Whether this step may have changed a lane, a cut, an absence or an outage.
+    /// Whether the current step may have changed a member's status, a partition, a removal or an outage.
     needs_refresh: bool,
-    /// Whether this step may have changed only whether somebody can write.
+    /// Whether the current step may have changed write availability, even if `needs_refresh` is not set.
     needs_outage_check: bool,
-    /// Whether nobody can write, or a disk stands still: then everything that is stored or applied may change that.
+    /// Whether writes are unavailable or a disk is stalled. In that state, any disk write or applied entry may change
+    /// write availability.
     is_outage_or_stalled: bool,
-    /// The entries that a leader has put into its log in this step.
+    /// The log entries that leaders appended in the current step, as (leader, index range) pairs.
     step_appends: Vec<(NodeId, RangeInclusive<Index>)>,
-    /// The number of requests that were sent in this step.
+    /// The number of client requests sent in the current step.
     step_request_count: usize,
-    /// The highest index that was committed in this step.
+    /// The highest log index committed in the current step.
     step_commit_index: Option<Index>,
-    /// Whether a member received a message from a leader in this step. Followers learn of commits
-    /// from these messages, and such commits are not marked again.
+    /// Whether a member received a message from a leader in the current step. A commit in such a step is only a
+    /// follower learning the commit index, so it gets no marker.
     heard_from_leader: bool,
 }
 
 impl RunSummary {
-    /// An outline that is known from elsewhere, and not from a run. Each list is in the order of time.
+    /// Builds a summary from externally supplied data instead of a simulated run. Each list must be in chronological
+    /// order.
     pub fn from_parts(
         member_timelines: Vec<MemberTimeline>,
         markers: Vec<Marker>,
@@ -161,37 +176,37 @@ impl RunSummary {
         }
     }
 
-    /// One lane per member, in the order of their ids.
+    /// Returns the status history of each member, ordered by member ID.
     pub fn member_timelines(&self) -> &[MemberTimeline] {
         &self.member_timelines
     }
 
-    /// All marks, oldest first.
+    /// Returns all timeline markers (elections, crashes, restarts, commits and violations), oldest first.
     pub fn markers(&self) -> &[Marker] {
         &self.markers
     }
 
-    /// All marks except those of commits, oldest first.
+    /// Returns all timeline markers except commit markers, oldest first.
     pub fn non_commit_markers(&self) -> &[Marker] {
         &self.non_commit_markers
     }
 
-    /// All cuts, oldest first.
+    /// Returns all intervals during which the network was partitioned, oldest first.
     pub fn partitions(&self) -> &[PartitionInterval] {
         &self.partitions
     }
 
-    /// All times in which a removed member was gone, oldest first.
+    /// Returns all intervals during which a member was removed and not running, oldest first.
     pub fn removals(&self) -> &[RemovalInterval] {
         &self.removals
     }
 
-    /// A number that changes whenever the outline does.
+    /// Returns a counter that increases whenever the summary changes, for use in cache invalidation.
     pub fn change_count(&self) -> u64 {
         self.change_count
     }
 
-    /// Records a fact of the current step.
+    /// Records one trace event of the current step.
     pub(super) fn record_event(&mut self, event: &TraceEvent) {
         let at = Position::after_event(event);
         match &event.fact {
@@ -226,7 +241,7 @@ impl RunSummary {
             {
                 self.needs_outage_check = true;
             }
-            // Members raise alarms without being asked.
+            // An entry without a client operation may be an etcd alarm, which members raise on their own.
             TraceEventKind::Applied { operation, .. } => {
                 let is_internal = operation.unwrap_or_default() == OperationId::default();
                 self.needs_outage_check |= is_internal || self.is_outage_or_stalled;
@@ -242,7 +257,7 @@ impl RunSummary {
         }
     }
 
-    /// Ends the current step. `now` is the run after it.
+    /// Updates the summary at the end of a step. `state` is the run state after that step.
     pub(super) fn finish_step(&mut self, state: &RunState) {
         let (at, world) = (state.position(), &state.world);
         let heard_from_leader = std::mem::take(&mut self.heard_from_leader);
@@ -269,7 +284,7 @@ impl RunSummary {
     }
 
     fn add_marker(&mut self, at: Position, kind: MarkerKind) {
-        // The members that start with the run get no marks.
+        // The initial startup of the members (step 0) gets no markers.
         if at.step > 0 {
             let marker = Marker { at, what: kind };
             self.markers.push(marker);
@@ -354,7 +369,7 @@ impl RunSummary {
         self.cut_links = cut;
     }
 
-    /// The outline up to and including the last step of `then`.
+    /// Returns a copy of the summary that ends at the position of `state`, including its last step.
     pub(super) fn truncated_to(&self, state: &RunState) -> RunSummary {
         let (step, world) = (state.position().step, &state.world);
         let before = |at: &Position| at.step <= step;
@@ -387,7 +402,7 @@ impl RunSummary {
         truncated
     }
 
-    /// The last mark at or before this time.
+    /// Returns the last marker at or before `time`.
     pub fn last_marker_before(&self, time: SimTime) -> Option<&Marker> {
         let after = self
             .markers

@@ -1,25 +1,26 @@
-//! The times in which nobody could write.
+//! Outages: intervals during which the cluster could not commit writes.
 
 use super::RunSummary;
 use crate::position::Position;
 use quorum_cluster::World;
 use quorum_sim::SimTime;
 
-/// A time in which nobody could write: see [`World::is_write_available`].
+/// An interval during which the cluster could not commit writes. See [`World::is_write_available`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Outage {
+    /// The position at which writes became unavailable.
     pub from: Position,
-    /// `None` if nobody can write yet.
+    /// The position at which writes became available again; `None` if the outage is ongoing.
     pub to: Option<Position>,
 }
 
 impl Outage {
-    /// Returns whether the cluster was only starting: it had no leader yet.
+    /// Returns whether this is the initial outage, before the cluster elected its first leader.
     pub fn is_startup(&self) -> bool {
         self.from == Position::START
     }
 
-    /// How long it has lasted at this time, in microseconds.
+    /// Returns the duration of the outage as of `now`, in microseconds.
     pub fn duration_us(&self, now: SimTime) -> u64 {
         self.to
             .map_or(now, |to| to.time.min(now))
@@ -28,13 +29,13 @@ impl Outage {
 }
 
 impl RunSummary {
-    /// All times in which nobody could write, oldest first. A cluster starts with one, unless nothing is known of its
-    /// start.
+    /// Returns all intervals during which the cluster could not commit writes, oldest first. The first is the startup
+    /// outage, unless the summary does not cover the start of the cluster.
     pub fn outages(&self) -> &[Outage] {
         &self.outages
     }
 
-    /// The outage at a position; `None` if somebody could write.
+    /// Returns the outage in progress at position `at`, or `None` if writes were available.
     pub fn outage_at(&self, at: Position) -> Option<&Outage> {
         let begun = self.outages.partition_point(|outage| outage.from <= at);
         let last = self.outages[..begun].last();

@@ -1,4 +1,4 @@
-//! The requests of clients, as far as a timeline draws them.
+//! Per-request records in the run summary: timing, outcome, retries and log entry.
 
 use super::certain_entries::EntryOutcome;
 use super::{Operations, RunSummary};
@@ -9,54 +9,64 @@ use quorum_raft::{Index, NodeId, Term};
 use quorum_sim::SimTime;
 use std::ops::RangeInclusive;
 
-/// A request of a client.
+/// A summary of one client request: its kind, timing and outcome.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Request {
+    /// The time at which the client sent the request.
     pub called: SimTime,
-    /// When the client got an answer, or gave up; `None` while it waits.
+    /// The time at which the client received a response or gave up; `None` while the request is pending.
     pub returned: Option<SimTime>,
+    /// The kind of request: read, write or other.
     pub kind: RequestKind,
+    /// The outcome of the request as seen by the client.
+    #[doc(alias = "outcome")]
     pub end: RequestEnd,
-    /// The entry of a write, since a leader has put it into its log, and when it did.
+    /// The log entry for a write and the position at which a leader appended it; `None` until then.
     log_entry: Option<(Index, Term, Position)>,
     previous_attempt: Option<OperationId>,
     next_attempt: Option<OperationId>,
 }
 
-/// What a request is for.
+/// The kind of a client request.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum RequestKind {
+    /// A request that modifies state, such as a put or a delete.
     Write,
+    /// A read of the key-value store.
     Read,
-    /// It asks about the cluster, or waits for changes.
+    /// Any other request, such as a cluster status query or a watch.
     Other,
 }
 
-/// How a request ended for its client.
+/// The outcome of a request as seen by its client.
+#[doc(alias = "RequestOutcome")]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum RequestEnd {
-    /// It has not ended.
+    /// The request is still pending.
+    #[doc(alias = "Pending")]
     Waiting,
+    /// The client received a success response.
+    #[doc(alias = "Succeeded")]
     Answered,
-    /// It has changed nothing, and never will.
+    /// The request definitely failed: it had no effect and never will.
     Failed,
-    /// The client does not know whether its write was carried out.
+    /// The write is indeterminate: the client does not know whether it took effect.
+    #[doc(alias = "Indeterminate")]
     Unknown,
 }
 
 impl Request {
-    /// How long it has taken at this time, in microseconds.
+    /// Returns the request's latency in microseconds. For a pending request, returns the time elapsed until `now`.
     pub fn latency_us(&self, now: SimTime) -> u64 {
         self.returned.unwrap_or(now).since(self.called)
     }
 
-    /// Returns the failed attempt that this request retries.
+    /// Returns the failed attempt that this request retries, or `None` if this is the first attempt.
     pub fn previous_attempt(&self) -> Option<OperationId> {
         self.previous_attempt
     }
 
-    /// Returns the retry of this request. If there is one, this request's outcome is not the one that
-    /// the client reports.
+    /// Returns the retry of this request, if any. The client reports only the outcome of the last attempt.
     pub fn next_attempt(&self) -> Option<OperationId> {
         self.next_attempt
     }
@@ -80,7 +90,7 @@ impl Request {
 
     fn complete(&mut self, at: SimTime, outcome: &Outcome) {
         self.returned = Some(at);
-        // Reads change nothing, so nobody has to wonder whether one was carried out.
+        // Only writes can be indeterminate, because a failed read has no effect either way.
         let is_indeterminate =
             |error: ClientError| self.kind == RequestKind::Write && !error.is_definite_failure();
         self.end = match outcome {
@@ -92,11 +102,12 @@ impl Request {
 }
 
 impl RunSummary {
-    /// All requests of clients, in the order in which they were sent. That with the id `n` is the `n`th.
+    /// Returns all client requests in the order in which they were sent. The request with ID `n` is at index `n - 1`.
     pub fn requests(&self) -> &[Request] {
         &self.requests
     }
 
+    /// Returns the request with the given operation ID, or `None` if the branch has no such request.
     pub fn request(&self, id: OperationId) -> Option<&Request> {
         self.requests.get(request_index(id))
     }
@@ -107,13 +118,14 @@ impl RunSummary {
         std::iter::successors(next(&id), next)
     }
 
-    /// The entry of a write; `None` as long as no leader has put it into its log. It is known even if no log has it any more.
+    /// Returns the index and term of a write's log entry, or `None` if no leader has appended the write. The result
+    /// remains available after the entry has been removed from every log.
     pub fn entry_for_write(&self, write: OperationId) -> Option<(Index, Term)> {
         let (index, term, _) = self.request(write)?.log_entry?;
         Some((index, term))
     }
 
-    /// The write that an entry carries out; `None` if no client asked for it.
+    /// Returns the client write that the given log entry contains, or `None` if the entry did not come from a client.
     pub fn write_for_entry(&self, index: Index, term: Term) -> Option<OperationId> {
         let has_entry = |request: &Request| {
             request
@@ -126,7 +138,8 @@ impl RunSummary {
         Some(OperationId(slot as u64 + 1))
     }
 
-    /// What has become of an entry until `now`. A leader put it into its log at `made`.
+    /// Returns the outcome of a log entry as of `now`: undecided, certain (impossible to lose) or lost. `appended_at`
+    /// is the position at which a leader appended the entry.
     pub fn entry_outcome(
         &self,
         entry: (Index, Term),
@@ -136,13 +149,14 @@ impl RunSummary {
         self.certain_entries.entry_outcome(entry, appended_at, now)
     }
 
-    /// The same of a write; `None` if no leader has put it into its log until `now`.
+    /// Returns the outcome of a write's log entry as of `now`, or `None` if no leader had appended the write by then.
+    /// See [`RunSummary::entry_outcome`].
     pub fn write_outcome(&self, write: OperationId, now: Position) -> Option<EntryOutcome> {
         let (index, term, appended_at) = self.request(write)?.log_entry?;
         (appended_at <= now).then(|| self.entry_outcome((index, term), appended_at, now))
     }
 
-    /// The last entry that was certain at a position.
+    /// Returns the highest log index that was certain (impossible to lose) at position `at`, or 0 if no entry was.
     pub fn certain_index_at(&self, at: Position) -> Index {
         self.certain_entries.last_index_at(at)
     }
@@ -155,7 +169,7 @@ impl RunSummary {
         self.change_count += 1;
     }
 
-    /// Links the requests of this step to the attempts that they retry.
+    /// Links each request sent in the current step to the failed attempt that it retries, if any.
     pub(super) fn link_retries(&mut self, state: &RunState) {
         let first = self.requests.len() - std::mem::take(&mut self.step_request_count);
         for slot in first..self.requests.len() {
@@ -180,7 +194,7 @@ impl RunSummary {
         }
     }
 
-    /// Notes which writes a leader has put into its log.
+    /// Associates the entries that `leader` has just appended with the client writes that they contain.
     pub(super) fn record_appended_entries(
         &mut self,
         at: Position,
@@ -198,7 +212,8 @@ impl RunSummary {
         }
     }
 
-    /// The requests up to and including a step, as clients know them then.
+    /// Returns the requests as they stood just after `step`, without later outcomes, retries and log entries.
+    /// `operations` must be the operation list at that step.
     pub(super) fn requests_until(&self, step: u64, operations: &Operations) -> Vec<Request> {
         let requests = self.requests.iter().zip(operations.iter());
         let requests = requests.map(|(request, operation)| {

@@ -1,4 +1,4 @@
-//! Reads and writes actions as numbered fields.
+//! Encoding of actions as numbered fields. The field number of an action, its *tag*, identifies its kind.
 
 use super::error::OpenError;
 use super::field_codec::FieldCodec;
@@ -12,20 +12,21 @@ use quorum_kv::{DeleteRangeRequest, PutRequest, RangeRequest, Request};
 use quorum_raft::NodeId;
 use quorum_sim::SimTime;
 
-/// The numbers of requests: simple ones have short forms, and [`GENERIC_REQUEST_TAG`] is for everything else.
+/// The tags (field numbers) of client requests. A plain put, get or delete has a short form; any other request uses
+/// [`GENERIC_REQUEST_TAG`].
 const PUT_TAG: u32 = 3;
 const GET_TAG: u32 = 4;
 const DELETE_TAG: u32 = 5;
 const GENERIC_REQUEST_TAG: u32 = 37;
 
-/// A signal is written as its index in this list.
+/// The signals in wire order: a signal is encoded as its index in this list.
 const SIGNALS: [Signal; 3] = [Signal::Stop, Signal::Continue, Signal::Kill];
 
-/// The most members in a list, and the error if there are more.
+/// The maximum length of a list of members, and the error message for a longer list.
 const MEMBER_LIMIT: (usize, &str) = (MAX_MEMBERS, "a list of members is too long");
 
-/// Defines the number of each action that is no fault, and the empty action that a reader fills. Faults have theirs in
-/// their own table.
+/// Defines the tag (field number) of each non-fault action, and the empty action that decoding fills in. The tags of
+/// faults are in the fault table of `quorum_cluster`.
 macro_rules! action_tags {
     ($($number:literal => $variant:ident { $($field:ident: $blank:expr),* },)*) => {
         fn number(action: &Action) -> u32 {
@@ -67,8 +68,8 @@ action_tags! {
     48 => RestartWorker { client: ClientId(0) },
 }
 
-/// Reads or writes an action. Reading fails before actions are nested so deep that it does harm. How deep makes sense
-/// is for the world to check.
+/// Reads or writes an action. Reading fails if actions are nested deeply enough to risk a stack overflow; the world
+/// applies its own nesting limit when it executes the action.
 pub(super) fn visit_action(coder: &mut FieldCodec<'_>, action: &mut Action) {
     let number = coder.peek_field_number(number(action));
     if coder.is_reading() {
@@ -90,7 +91,7 @@ pub(super) fn visit_action(coder: &mut FieldCodec<'_>, action: &mut Action) {
     }
 }
 
-/// Reads or writes a fault: only what it is done to, or a message with that and with its parameters.
+/// Reads or writes a fault: either its target alone, or a message with its target and its parameters.
 fn visit_fault(coder: &mut FieldCodec<'_>, number: u32, fault: &mut Fault) {
     match fault {
         Fault::Message(flight, _) => coder.visit_required_u64(number, &mut flight.0),
@@ -149,7 +150,7 @@ fn visit_member_fault<'a>(
     });
 }
 
-/// Reads or writes the fields of an action that has more than one number.
+/// Reads or writes the fields of an action that is encoded as a nested message.
 fn visit_action_fields(coder: &mut FieldCodec<'_>, number: u32, target: &mut Action) {
     match target {
         Action::Request {
@@ -201,7 +202,7 @@ fn visit_action_fields(coder: &mut FieldCodec<'_>, number: u32, target: &mut Act
         }
         Action::SetLoad { client: from, load } => {
             visit_client_id(coder, from);
-            // Without a load there is no second field.
+            // Field 2 is omitted if there is no workload.
             let next = if load.is_some() { 2 } else { 0 };
             if coder.peek_field_number(next) == 2 {
                 visit_encoded(coder, load.get_or_insert_default());
@@ -230,7 +231,7 @@ fn visit_action_fields(coder: &mut FieldCodec<'_>, number: u32, target: &mut Act
     }
 }
 
-/// Reads or writes a value that has an encoding of its own.
+/// Reads or writes a value in its own [`Codec`] encoding, as the bytes of field 2.
 fn visit_encoded<T: Codec + Clone + Default>(coder: &mut FieldCodec<'_>, value: &mut T) {
     let mut bytes = match coder.is_reading() {
         true => Bytes::new(),
@@ -245,7 +246,7 @@ fn visit_encoded<T: Codec + Clone + Default>(coder: &mut FieldCodec<'_>, value: 
     }
 }
 
-/// The number of the shortest form that has room for the whole request.
+/// Returns the tag of the shortest encoding that represents `request` without loss.
 fn request_tag(request: &Request) -> u32 {
     let (number, plain) = match request.clone() {
         Request::Put(PutRequest { key, value, .. }) => (PUT_TAG, Request::put(key, value)),
@@ -262,7 +263,7 @@ fn request_tag(request: &Request) -> u32 {
     }
 }
 
-/// Reads or writes a request in the form with this number.
+/// Reads or writes a request in the encoding that `tag` selects.
 fn visit_request(coder: &mut FieldCodec<'_>, tag: u32, request: &mut Request) {
     let mut serializable = false;
     let (mut payload, mut value) = match request {

@@ -1,25 +1,25 @@
-//! Numbered fields in the encoding of Protocol Buffers.
+//! A bidirectional codec for numbered fields in the Protocol Buffers wire format.
 //!
-//! Each kind of message has one function that visits its fields in the order of their numbers. The
-//! [`FieldCodec`] either writes the values that it is shown or overwrites them with what it reads, so
-//! both directions always agree. A field with its default value is not written.
+//! Each message type has a single function that visits its fields in field number order. The [`FieldCodec`] either
+//! writes each visited value or overwrites it with the decoded value, so encoding and decoding always agree. A field
+//! that has its default value is omitted.
 //!
-//! Bytes are only accepted if writing their values again gives the same bytes. An unknown field, a
-//! default that is written out, or a number in more bytes than necessary may have a meaning in a
-//! later version; ignoring it would replay another run.
+//! Decoding accepts only canonical input, which encodes back to the same bytes. An unknown field, an explicit default
+//! or an overlong varint may have a meaning in a later version, and ignoring it would replay a different run.
 
 use super::error::OpenError;
 use bytes::Bytes;
 use quorum_base::varint;
 
-/// The deepest nesting of messages: more than actions can have.
+/// The maximum nesting depth of messages. It is greater than any valid action needs.
 const MAX_DEPTH: usize = 100;
 
-/// The wire types that are used (the low three bits of a field's key): a varint, and bytes after
-/// their length.
+/// The Protocol Buffers wire types in use (the low three bits of a field key): varint and length-delimited.
 const WIRE_TYPE_VARINT: u64 = 0;
 const WIRE_TYPE_LEN: u64 = 2;
 
+/// A Protocol Buffers writer or reader. Each `visit_*` method encodes its argument when writing, and overwrites it with
+/// the decoded value when reading.
 #[derive(Default)]
 pub(super) struct FieldCodec<'a> {
     is_reading: bool,
@@ -42,29 +42,29 @@ impl<'a> FieldCodec<'a> {
         }
     }
 
-    /// Returns whether visited values are overwritten.
+    /// Returns whether the codec is decoding, in which case it overwrites the visited values.
     pub fn is_reading(&self) -> bool {
         self.is_reading
     }
 
-    /// The bytes that were written.
+    /// Returns the encoded output of a writer.
     pub fn into_bytes(self) -> Vec<u8> {
         self.output
     }
 
-    /// Checks that nothing has failed and that no bytes are left.
+    /// Checks that no error has occurred and that all input has been consumed.
     pub fn finish(mut self) -> Result<(), OpenError> {
         self.expect_end();
         self.check_error()
     }
 
-    /// Checks that nothing has failed so far.
+    /// Returns the first decoding error so far, if any.
     pub fn check_error(&self) -> Result<(), OpenError> {
         self.error.clone().map_or(Ok(()), Err)
     }
 
-    /// Reports that the bytes cannot be read, and skips the rest of them. Only the first error is
-    /// kept. (A writer writes whatever it is shown.)
+    /// Records a decoding error and discards the remaining input. Only the first error is kept. Does nothing when
+    /// writing, because a writer accepts any value.
     pub fn fail(&mut self, error: OpenError) {
         if self.is_reading {
             self.error.get_or_insert(error);
@@ -78,7 +78,7 @@ impl<'a> FieldCodec<'a> {
         }
     }
 
-    /// Writes `value`, or reads and returns another one: seven bits per byte, the lowest first.
+    /// Writes `value` as a varint (seven bits per byte, lowest first) and returns it, or reads and returns a varint.
     fn visit_varint(&mut self, value: u64) -> u64 {
         if !self.is_reading {
             varint::write(value, &mut self.output);
@@ -96,8 +96,8 @@ impl<'a> FieldCodec<'a> {
         read
     }
 
-    /// Returns whether this field is present, and moves past its key if it is. When writing,
-    /// `differs` says whether the value differs from the default; if not, the field is left out.
+    /// Reads or writes a field's key and returns whether the field is present. When writing, the field is present only
+    /// if `differs` is set, meaning that its value differs from the default.
     fn visit_field_key(&mut self, field: u32, wire_type: u64, differs: bool) -> bool {
         let key = u64::from(field) << 3 | wire_type;
         if !self.is_reading {
@@ -114,7 +114,7 @@ impl<'a> FieldCodec<'a> {
         false
     }
 
-    /// The number of the next field when reading, 0 at the end. When writing, it is `field`.
+    /// Returns the next field number without consuming it, or 0 at the end of the input. When writing, returns `field`.
     pub fn peek_field_number(&mut self, field: u32) -> u32 {
         if !self.is_reading {
             return field;
@@ -136,7 +136,7 @@ impl<'a> FieldCodec<'a> {
         }
     }
 
-    /// A number that is left out if it is `usual`.
+    /// Reads or writes an integer field that is omitted if it equals `default`.
     pub fn visit_u64_with_default(&mut self, default: u64, field: u32, value: &mut u64) {
         if !self.visit_field_key(field, WIRE_TYPE_VARINT, *value != default) {
             *value = default;
@@ -148,12 +148,13 @@ impl<'a> FieldCodec<'a> {
         }
     }
 
-    /// A number that is left out if it is 0.
+    /// Reads or writes an integer field that is omitted if it is 0.
     pub fn visit_u64(&mut self, field: u32, value: &mut u64) {
         self.visit_u64_with_default(0, field, value);
     }
 
-    /// A number that fits into 32 bits. `what` names it in the error if it does not.
+    /// Reads or writes an integer field that must fit in 32 bits, and returns its value. `description` names the field
+    /// in the error for a larger value.
     pub fn visit_usize(
         &mut self,
         default: u64,
@@ -170,12 +171,12 @@ impl<'a> FieldCodec<'a> {
         value as usize
     }
 
-    /// A probability for messages, in parts per million.
+    /// Reads or writes the probability of a message fault, in parts per million.
     pub fn visit_ppm(&mut self, field: u32, ppm: &mut u32) {
         *ppm = self.visit_usize(0, field, *ppm as usize, "a message fault probability") as u32;
     }
 
-    /// A boolean that is left out if it is `usual`.
+    /// Reads or writes a boolean field that is omitted if it equals `default`.
     pub fn visit_bool(&mut self, default: bool, field: u32, value: &mut bool) {
         let mut number = u64::from(*value);
         self.visit_u64_with_default(u64::from(default), field, &mut number);
@@ -185,15 +186,15 @@ impl<'a> FieldCodec<'a> {
         *value = number == 1;
     }
 
-    /// A signed number that is left out if it is 0. Numbers near 0 take few bytes, whatever their
-    /// sign is (ZigZag).
+    /// Reads or writes a signed integer field that is omitted if it is 0. ZigZag encoding keeps values near 0 short,
+    /// whatever their sign.
     pub fn visit_i64(&mut self, field: u32, value: &mut i64) {
         let mut zigzag = varint::zigzag_encode(*value);
         self.visit_u64(field, &mut zigzag);
         *value = varint::zigzag_decode(zigzag);
     }
 
-    /// Bytes that are left out if there are none.
+    /// Reads or writes a bytes field that is omitted if it is empty.
     pub fn visit_bytes(&mut self, field: u32, bytes: &mut Bytes) {
         let original = bytes.clone();
         if !self.visit_field_key(field, WIRE_TYPE_LEN, !original.is_empty()) {
@@ -213,7 +214,7 @@ impl<'a> FieldCodec<'a> {
         }
     }
 
-    /// Text that is left out if it is empty.
+    /// Reads or writes a UTF-8 string field that is omitted if it is empty.
     pub fn visit_string(&mut self, field: u32, text: &mut String) {
         let mut bytes = Bytes::from(std::mem::take(text));
         self.visit_bytes(field, &mut bytes);
@@ -223,7 +224,7 @@ impl<'a> FieldCodec<'a> {
         }
     }
 
-    /// A message that is always written. If it is missing, it is read as an empty one.
+    /// Reads or writes a nested message. The field is always written, and a missing field is read as an empty message.
     pub fn visit_message(&mut self, field: u32, visit: &mut dyn FnMut(&mut Self)) {
         if self.visit_field_key(field, WIRE_TYPE_LEN, true) {
             self.visit_length_prefixed(visit);
@@ -236,7 +237,8 @@ impl<'a> FieldCodec<'a> {
         }
     }
 
-    /// A list of at most `most` messages. `what` names them in the error if there are more.
+    /// Reads or writes a repeated message field. Reading starts each item from a copy of `blank`, and fails if the list
+    /// exceeds the given limit.
     pub fn visit_repeated_message<T: Clone>(
         &mut self,
         field: u32,
@@ -262,7 +264,7 @@ impl<'a> FieldCodec<'a> {
         }
     }
 
-    /// A list of at most `most` numbers. `what` names them in the error if there are more.
+    /// Reads or writes a packed list of integers. Reading fails if the list exceeds the given limit.
     pub fn visit_packed_u64(
         &mut self,
         field: u32,
@@ -289,7 +291,7 @@ impl<'a> FieldCodec<'a> {
         }
     }
 
-    /// Writes the length of what `visit` writes, then that. Reads it in the same way.
+    /// Reads or writes a length prefix, followed by the payload that `visit` reads or writes.
     pub fn visit_length_prefixed(&mut self, visit: &mut dyn FnMut(&mut Self)) {
         self.nesting_depth += 1;
         if self.is_reading {

@@ -1,4 +1,5 @@
-//! Encodes bytes as letters that are safe in a link: compressed, with a version and a checksum.
+//! The URL-safe envelope for binary data: a version byte, an optionally compressed body and a checksum, encoded as
+//! base64url.
 
 use super::FORMAT_VERSION;
 use super::error::OpenError;
@@ -7,16 +8,17 @@ use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
 use xxhash_rust::xxh3::xxh3_64;
 
-/// The longest body that is read, in bytes after decompression.
+/// The maximum size of a decoded body, in bytes after decompression.
 const MAX_BODY_BYTES: usize = 4 * 1024 * 1024;
 
-/// The highest compression level: the user waits for nothing else when a code is made.
+/// The highest DEFLATE level. Its cost is acceptable because the user is waiting for nothing else during encoding.
 const COMPRESSION_LEVEL: u8 = 10;
 
-/// The number of bytes of the checksum that are kept.
+/// The number of bytes to which the 64-bit checksum is truncated.
 const CHECKSUM_BYTES: usize = 4;
 
-/// Encodes a body.
+/// Encodes `body` as base64url text with a version byte and a checksum. The body is compressed if that makes it
+/// shorter.
 pub fn write(body: &[u8]) -> String {
     let compressed = compress_to_vec(body, COMPRESSION_LEVEL);
     let is_compressed = compressed.len() < body.len();
@@ -28,10 +30,11 @@ pub fn write(body: &[u8]) -> String {
     Base64UrlUnpadded::encode_string(&bytes)
 }
 
-/// Decodes a body.
+/// Decodes text produced by [`write()`] and returns the original body.
 ///
 /// # Errors
-/// The text was not written by [`write()`], or by a later version of it.
+/// Returns an error if the text is not base64url, is corrupt, has a newer format version, or has a body larger than 4
+/// MiB.
 pub fn read(text: &str) -> Result<Vec<u8>, OpenError> {
     let is_base64url = |c: char| c.is_ascii_alphanumeric() || c == '-' || c == '_';
     if !text.chars().all(is_base64url) {

@@ -1,16 +1,15 @@
-//! Saved sessions as text: for links, the browser's storage and files.
+//! The text format of saved sessions, used in links, browser storage and files.
 //!
-//! Every later version has to read what this one writes, so the format is not derived from the
-//! program's own types. It has numbered fields, and they are only ever added to;
-//! `docs/recording.md` is the specification.
+//! Every later version must be able to read this version's output, so the format is not derived from the Rust types. It
+//! uses numbered fields, which are only ever added. `docs/recording.md` is the specification.
 //!
-//! - A **code** is for machines: numbered fields (Protocol Buffers), compressed, with a checksum,
-//!   in letters that are safe in a link. See [`code`].
-//! - A **file** is for people too: a few words for those who open it in an editor, then the link.
+//! - An **encoded session** is base64url text that contains compressed Protocol Buffers messages and a checksum. See
+//!   [`session_codec`] and [`link_codec`].
+//! - A **link** is the URL fragment `#r=` followed by an encoded session.
+//! - A **file** is a short human-readable header followed by a link.
 //!
-//! The text may come from anywhere. [`Saved::from_text`] takes time and memory in proportion to its
-//! length, which is limited, and returns a reason if it refuses the text. Whether the session is
-//! possible is only checked when it is replayed.
+//! The text is untrusted input. [`Saved::from_text`] limits its length, uses time and memory proportional to that
+//! length, and returns an error for malformed text. Only the replay checks that the session describes a valid run.
 
 mod action;
 mod error;
@@ -24,45 +23,47 @@ pub use error::OpenError;
 
 use super::saved::Saved;
 
-/// The version of the format, for codes, links and files.
+/// The version of the format in which sessions are saved to links and files.
 pub const FORMAT_VERSION: u32 = 1;
 
-/// The longest text that is read, in bytes.
+/// The maximum length of the text that [`Saved::from_text`] accepts, in bytes.
 pub const MAX_TEXT: usize = 16 * 1024 * 1024;
 
-/// The longest code that is put into a link, in characters. Browsers accept longer links, but many
-/// programs that pass them on do not.
+/// The maximum length of the encoded session in a link, in characters. Browsers accept longer links, but many programs
+/// that forward links don't.
 pub const MAX_LINK: usize = 30_000;
 
-/// The end of a saved run's file name. The file is a text, and every system opens it as one.
-/// Scripts end in `.quorum` instead; saved runs with such names can be opened too, as only the
-/// content counts.
+/// The file name suffix of a saved run. It ends in `.txt` so that every system opens the file as text.
+///
+/// Scripts end in `.quorum` instead. A saved run with that suffix still opens, because only the content is examined.
 pub const FILE_ENDING: &str = ".quorum.txt";
 
-/// The start of a file.
+/// The text with which every recording file starts.
 const FILE_HEADER: &str = "quorum recording, version";
 
-/// The name of the code in the fragment of a link.
+/// The key that precedes the encoded session in a URL fragment.
 const URL_FRAGMENT_KEY: &str = "r=";
 
-/// Returns whether a text is a saved run, a link or a code, so that an error message can say so
-/// where another kind of text is expected. A file counts even if it is damaged; a text of several
-/// lines that contains a link does not count.
+/// Returns whether `text` is a recording: a saved file, a link or a bare encoded session. Use it to give a specific
+/// error when other input, such as a script, was expected.
+///
+/// A file with the recording header counts even if it is corrupt. Other multi-line text doesn't count, even if it
+/// contains a link.
 pub fn is_recording(text: &str) -> bool {
     let text = text.trim_start_matches('\u{feff}').trim();
     text.starts_with(FILE_HEADER) || !text.contains('\n') && Saved::from_text(text).is_ok()
 }
 
 impl Saved {
-    /// Encodes the session as letters, digits, `-` and `_`.
+    /// Encodes the session as unpadded base64url text (letters, digits, `-` and `_`).
     pub fn to_base64url(&self) -> String {
         session_codec::encode_session(self)
     }
 
-    /// Encodes the session as the fragment of a link: `#r=…`.
+    /// Encodes the session as a URL fragment: `#r=…`.
     ///
     /// # Errors
-    /// The session is too long for a link.
+    /// Returns [`OpenError::TooLongForALink`] if the encoded session exceeds [`MAX_LINK`] characters.
     pub fn to_link(&self) -> Result<String, OpenError> {
         let encoded = self.to_base64url();
         if encoded.len() > MAX_LINK {
@@ -71,7 +72,8 @@ impl Saved {
         Ok(format!("#{URL_FRAGMENT_KEY}{encoded}"))
     }
 
-    /// Encodes the session as the text of a file: a description, and its link, however long.
+    /// Encodes the session as the contents of a file: a human-readable header followed by a link, which is not subject
+    /// to [`MAX_LINK`].
     pub fn to_file(&self) -> String {
         let actions = self.branches.iter().map(|branch| branch.actions.len());
         format!(
@@ -87,10 +89,10 @@ impl Saved {
         )
     }
 
-    /// Reads a session from a code, a link (all of it, or what follows the `#`) or a file.
+    /// Parses a saved session from a file's contents, a URL, a URL fragment or bare base64url text.
     ///
     /// # Errors
-    /// The text is none of these, is damaged, or was made by a later version.
+    /// Returns an error if the text is not a recording, is too long or corrupt, or was written by a newer version.
     pub fn from_text(text: &str) -> Result<Saved, OpenError> {
         if text.len() > MAX_TEXT {
             return Err(OpenError::TooLong);

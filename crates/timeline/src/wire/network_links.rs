@@ -1,11 +1,11 @@
-//! Links of the simulated network as numbered fields.
+//! Encoding of simulated network links and addresses as numbered fields.
 
 use super::error::OpenError;
 use super::field_codec::FieldCodec;
 use quorum_cluster::{Address, ClientId, Links, MAX_MEMBERS};
 use quorum_raft::NodeId;
 
-/// The most links that there can be: from every member and client to every other.
+/// An upper bound on the number of network links: one from every member or client to every other.
 const MAX_LINKS: usize = (MAX_MEMBERS + ClientId::COUNT as usize).pow(2);
 
 pub(super) fn visit_links(coder: &mut FieldCodec<'_>, links: &mut Links) {

@@ -1,5 +1,5 @@
-//! Options as numbered fields. Only what differs from the format's defaults is written. These never
-//! change, even if the defaults of the program do.
+//! Encoding of world options as numbered fields. Only values that differ from the format's defaults are written. The
+//! format's defaults never change, even if the application's defaults do.
 
 use super::error::OpenError;
 use super::field_codec::FieldCodec;
@@ -7,7 +7,7 @@ use quorum_cluster::WorldOptions;
 use quorum_raft::ReadMode;
 use quorum_raft::rules::{Rule, Rules};
 
-/// The options of a world, with the defaults of format version 1, which never change.
+/// Reads or writes the world options. The defaults given here belong to format version 1 and must never change.
 pub(super) fn visit_options(coder: &mut FieldCodec<'_>, options: &mut WorldOptions) {
     let WorldOptions {
         members,
@@ -65,7 +65,7 @@ pub(super) fn visit_options(coder: &mut FieldCodec<'_>, options: &mut WorldOptio
     coder.visit_bool(true, 34, &mut raft.async_storage_writes);
 }
 
-/// The names of Raft's rules that are switched off.
+/// Reads or writes the names of the disabled Raft rules, as a repeated string field.
 fn visit_disabled_rules(coder: &mut FieldCodec<'_>, field: u32, rules: &mut Rules) {
     if !coder.is_reading() {
         for rule in rules.switched_off() {

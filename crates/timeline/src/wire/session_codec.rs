@@ -1,4 +1,4 @@
-//! Encodes and decodes a session. `docs/recording.md` specifies the bytes.
+//! Encoding and decoding of a saved session. `docs/recording.md` specifies the byte format.
 
 use super::action::visit_action;
 use super::error::OpenError;
@@ -13,7 +13,7 @@ use crate::session::Session;
 use quorum_cluster::Action;
 use quorum_sim::SimTime;
 
-/// How far a position is after another one.
+/// The distance between two positions in a run, in steps and in simulated time.
 #[derive(Default)]
 struct PositionDelta {
     steps: u64,
@@ -28,7 +28,7 @@ impl PositionDelta {
         }
     }
 
-    /// Writes or reads the steps as this field, and the microseconds as the next one.
+    /// Reads or writes the steps as field number `field`, and the microseconds as `field + 1`.
     fn visit(&mut self, coder: &mut FieldCodec<'_>, field: u32) {
         coder.visit_u64(field, &mut self.steps);
         coder.visit_u64(field + 1, &mut self.duration_us);
@@ -70,7 +70,7 @@ pub(super) fn decode_session(text: &str) -> Result<Saved, OpenError> {
     Ok(saved)
 }
 
-/// Writes or reads a message about the session, and then its branches.
+/// Reads or writes the session's header message, followed by its branches.
 fn visit_session(coder: &mut FieldCodec<'_>, saved: &mut Saved) -> Result<(), OpenError> {
     let mut more_branches = (saved.branches.len() as u64).saturating_sub(1);
     let mut current = saved.current as u64;
@@ -101,14 +101,15 @@ fn visit_session(coder: &mut FieldCodec<'_>, saved: &mut Saved) -> Result<(), Op
     Ok(())
 }
 
-/// Writes or reads a message about a branch, and then its actions. At most `actions_left` are read.
+/// Reads or writes a branch's header message, followed by its actions. Reading fails if the branch has more than
+/// `actions_left` actions.
 fn visit_branch(
     coder: &mut FieldCodec<'_>,
     branch: &mut SavedBranch,
     number: usize,
     actions_left: usize,
 ) -> Result<(), OpenError> {
-    // The first branch has no name if it has the usual one.
+    // The first branch's name is omitted if it is the default name.
     if branch.parent.is_none() && branch.name == Session::FIRST_BRANCH {
         branch.name.clear();
     }
@@ -152,13 +153,14 @@ fn visit_branch(
     Ok(())
 }
 
-/// Writes or reads an action. Returns its position. `last` is that of the action before it, or of the fork.
+/// Reads or writes one action and returns its position. The position is encoded relative to `last`, the position of the
+/// previous action or of the fork.
 fn visit_recorded_action(
     coder: &mut FieldCodec<'_>,
     record: &mut RecordedAction,
     last: Position,
 ) -> Result<Position, OpenError> {
-    // The action is a step itself, which is not counted.
+    // The encoded delta excludes the action's own step.
     let from = Position {
         step: last.step.saturating_add(1),
         ..last

@@ -1,4 +1,4 @@
-//! Users, and what they may do.
+//! Authentication, users, roles and permissions.
 
 use super::{TestCluster, endpoints, first_value, single_response};
 use crate::support::sessions::SECOND;
@@ -38,7 +38,7 @@ fn request_as_user(
     }
 }
 
-/// A cluster with authentication, the user root, and the user alice, who may read `foo`.
+/// Returns a cluster with authentication enabled and two users: root, and alice, who may read `foo`.
 fn cluster_with_auth(edition: u64) -> TestCluster {
     let mut etcd = TestCluster::with_options(WorldOptions {
         edition,
@@ -174,7 +174,7 @@ fn user_detail_fetches_user_then_each_role() {
     assert_eq!(events.len(), 4, "the user, two roles, the end");
 }
 
-/// Like etcd's clientv3, which gets a new token whenever it opens a stream.
+/// The client fetches a new auth token whenever it opens a stream, as etcd's clientv3 does.
 #[test]
 fn reconnected_watch_authenticates_again() {
     for edition in [EDITION, 0] {
@@ -191,10 +191,10 @@ fn reconnected_watch_authenticates_again() {
         let process = etcd.spawn_program(program);
         etcd.advance(SECOND);
         assert_eq!(etcd.program_events(process), [ProgramEvent::Ready]);
-        // The users change, so the token that alice got at her first login is too old.
+        // Changing the auth configuration invalidates the token from alice's first login.
         let role = Request::Auth(AuthRequest::RoleAdd("other".to_owned()));
         request_as_user(&mut etcd, "root", "rootpw", role).unwrap();
-        // Longer than a login may take.
+        // Keep both endpoints down for longer than the login timeout.
         etcd.crash(2);
         etcd.crash(3);
         etcd.advance(20 * SECOND);

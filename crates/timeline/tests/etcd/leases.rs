@@ -106,7 +106,8 @@ fn new_leader_resets_lease_ttl() {
     assert!((6..=11).contains(&left), "{left}");
 }
 
-/// What a keep-alive program reports: the time to live, or `None` when the lease is gone.
+/// Returns the results that a keep-alive program has reported: a TTL for each renewal, or `None` once the lease is
+/// gone.
 fn keep_alive_ttls(etcd: &TestCluster, process: ProcessId) -> Vec<Option<i64>> {
     let events = etcd.program_events(process).into_iter();
     let ttls = events.filter_map(|event| match event {
@@ -127,8 +128,7 @@ fn heal_links(etcd: &mut TestCluster) {
     etcd.act(Action::MendLinks { links });
 }
 
-/// A lease has expired, and the leader has proposed to revoke it but cannot commit that, as it is
-/// cut off.
+/// Returns a cluster whose isolated leader has proposed to revoke an expired lease but cannot commit the proposal.
 fn expire_lease_on_isolated_leader(edition: u64) -> (TestCluster, LeaseId) {
     let mut etcd = TestCluster::with_options(WorldOptions {
         edition,
@@ -136,8 +136,7 @@ fn expire_lease_on_isolated_leader(edition: u64) -> (TestCluster, LeaseId) {
     });
     let (id, _) = grant_lease(&mut etcd, 2);
     put_with_lease(&mut etcd, "a", id);
-    // The leader looks for expired leases every half second of its own clock, which started with
-    // the world.
+    // The leader checks for expired leases every 500 ms, counted from the start of the simulation.
     let expiry = etcd.world.now().after(2 * SECOND).0;
     let next_check = expiry.next_multiple_of(SECOND / 2);
     etcd.advance(next_check - SECOND / 5 - etcd.world.now().0);
@@ -188,8 +187,8 @@ fn edition_0_renews_lease_with_pending_revoke() {
     assert_eq!(keep_alive_ttls(&etcd, process), [Some(2)]);
 }
 
-/// The leader crashes as soon as a client has its lease. The others have the grant in their logs,
-/// but do not know yet that it is committed.
+/// Crashes the leader right after it acknowledges a lease grant, then starts a keep-alive. The followers have the grant
+/// in their logs but don't yet know that it is committed.
 fn grant_then_crash_leader(edition: u64) -> (TestCluster, ProcessId) {
     let mut etcd = TestCluster::with_options(WorldOptions {
         edition,
@@ -214,7 +213,7 @@ fn grant_then_crash_leader(edition: u64) -> (TestCluster, ProcessId) {
         links: Links::BetweenMembers,
     });
     etcd.advance(3 * SECOND);
-    // The program waits for a leader.
+    // The keep-alive waits until a leader is elected.
     let process = etcd.spawn(&[2], ClientSubcommand::KeepAlive(id));
     etcd.advance(SECOND / 100);
     heal_links(&mut etcd);
@@ -241,7 +240,7 @@ fn lease_grant_is_retried_after_crash_but_put_is_not() {
             edition,
             ..WorldOptions::etcd()
         });
-        // The leader is cut off, so the entry cannot be committed before it crashes.
+        // Isolate the leader so that it cannot commit the entry before it crashes.
         isolate_leader(&mut etcd);
         let process = etcd.spawn(&[1, 2, 3], ClientSubcommand::Patient(call));
         etcd.advance(SECOND / 10);

@@ -1,4 +1,4 @@
-//! Members are added, promoted and removed, and the leadership is transferred.
+//! Adding, promoting and removing members, and leadership transfer.
 
 use super::{TestCluster, endpoints, single_response};
 use crate::support::sessions::SECOND;
@@ -95,7 +95,7 @@ fn request_rejected_by_learner_fails_over() {
         etcd.advance(2 * SECOND);
         let rejection = "etcdserver: rpc not supported for learner".to_owned();
         assert_eq!(etcd.put(&[4], "a", "1"), Err(rejection.clone()));
-        // It depends on chance which connection is ready first.
+        // The endpoint that connects first is random, so send several requests.
         etcd.advance(SECOND);
         let responses: Vec<_> = (0..8).map(|_| etcd.put(&[4, 1], "a", "1")).collect();
         assert_eq!(
@@ -382,7 +382,7 @@ fn health_latency_covers_only_its_read() {
         _ => None,
     });
     let (elapsed, took) = report.unwrap();
-    // The alarms are asked for after that.
+    // The health check also fetches the alarms after the read, which the reported latency excludes.
     assert!(took > 0 && elapsed > took * 3 / 2, "{elapsed} {took}");
 }
 
@@ -448,7 +448,7 @@ fn member_flags_match_startup_configuration() {
 #[test]
 fn db_size_survives_compaction_and_restart_until_defrag() {
     let mut options = WorldOptions::etcd();
-    // With this, a member starts from a snapshot, which does not contain the space that compaction has freed.
+    // Make members restart from a Raft snapshot, which does not contain the space that compaction has freed.
     options.raft.compaction_distance = 1;
     let mut etcd = TestCluster::with_options(options);
     let sizes = |etcd: &mut TestCluster| match etcd.call(&[2], Call::Status).unwrap().body {

@@ -1,4 +1,4 @@
-//! Members and clients that behave like etcd's: three members with etcd's options, and programs that call them.
+//! Tests that members and client programs behave like etcd's, on a three-member cluster with etcd's options.
 
 mod auth;
 mod leases;
@@ -19,14 +19,14 @@ use quorum_cluster::{
 use quorum_kv::{Request, ResponseBody};
 use quorum_raft::NodeId;
 
-/// A world, and all facts of its trace.
+/// A simulated world together with all trace events that it has emitted.
 pub struct TestCluster {
     pub world: World,
     pub trace: Vec<TraceEvent>,
 }
 
 impl TestCluster {
-    /// Three members, some seconds after their start; infra1 leads.
+    /// Starts a three-member cluster and runs it for a few seconds, with infra1 as the leader.
     pub fn new() -> TestCluster {
         TestCluster::with_options(WorldOptions::etcd())
     }
@@ -67,7 +67,7 @@ impl TestCluster {
         self.trace.extend(self.world.take_trace());
     }
 
-    /// Starts a program that has these members as its endpoints.
+    /// Starts a client program with `members` as its endpoints.
     pub fn spawn(&mut self, members: &[u64], subcommand: ClientSubcommand) -> ProcessId {
         self.spawn_program(Program::new(endpoints(members), subcommand))
     }
@@ -92,7 +92,7 @@ impl TestCluster {
         events.collect()
     }
 
-    /// Runs a program to its end. Returns its events, and how many seconds it took.
+    /// Runs a client program until it exits. Returns its events and its duration, rounded to seconds.
     pub fn run_program(&mut self, program: Program) -> (Vec<ProgramEvent>, u64) {
         let began = self.world.now();
         let process = self.spawn_program(program);
@@ -121,7 +121,7 @@ impl TestCluster {
         self.run_program(Program::new(endpoints(members), subcommand))
     }
 
-    /// Makes one call, and returns the answer or the error message.
+    /// Makes one call and returns the response or the error message.
     pub fn call(&mut self, members: &[u64], call: Call) -> Result<CallResponse, String> {
         let (events, _) = self.run(members, ClientSubcommand::Call(call));
         single_response(&events)
@@ -156,7 +156,7 @@ impl TestCluster {
     }
 }
 
-/// The answer to a program that makes one call, or the error message.
+/// Extracts the response or the error message from the events of a program that made one call.
 pub fn single_response(events: &[ProgramEvent]) -> Result<CallResponse, String> {
     match events {
         [
@@ -174,7 +174,7 @@ pub fn single_response(events: &[ProgramEvent]) -> Result<CallResponse, String> 
     }
 }
 
-/// The value of the first key in an answer.
+/// Returns the value of the first key in a range response.
 pub fn first_value(call_response: &CallResponse) -> Option<String> {
     let CallResponseBody::Store(response) = &call_response.body else {
         panic!("{call_response:?}");

@@ -1,4 +1,4 @@
-//! Programs and loads under random faults, with all checkers.
+//! Client programs and workloads under random faults, with all checkers enabled.
 
 use crate::support::sessions::SECOND;
 use quorum_check::Checker;
@@ -17,7 +17,7 @@ struct FaultInjector {
     world: World,
     checker: Checker,
     rng: Pcg32,
-    /// The operations that have not returned yet.
+    /// The client operations that have been invoked but have not completed.
     pending_operations: BTreeSet<OperationId>,
     exited_processes: BTreeSet<ProcessId>,
 }
@@ -253,7 +253,7 @@ fn programs_exit_and_safety_holds_under_random_faults() {
             let gap = injector.rng.random_range(1..300_000);
             injector.advance(gap);
         }
-        // By now, every program that ends by itself has ended.
+        // Wait long enough for every program that terminates on its own to exit.
         injector.advance(60 * SECOND);
         for running in injector.world.programs() {
             let may_still_run = matches!(

@@ -1,4 +1,4 @@
-//! Requests through any member, with members down.
+//! Reads and writes through any member, including while members are down.
 
 use super::{TestCluster, endpoints, single_response};
 use crate::support::sessions::SECOND;
@@ -145,16 +145,15 @@ fn program_with_too_many_endpoints_is_rejected() {
     );
 }
 
-/// etcd's `maxGapBetweenApplyAndCommitIndex`. A follower whose disk hangs learns what the others commit, but cannot
-/// apply entries that it has not stored.
+/// Tests etcd's `maxGapBetweenApplyAndCommitIndex`. A follower with a stalled disk learns the commit index, but cannot
+/// apply entries that it has not persisted.
 #[test]
 fn member_with_5000_unapplied_entries_rejects_writes() {
     let mut etcd = TestCluster::new();
     let leader = etcd.world.leader().unwrap().id();
     assert_ne!(leader, NodeId(2), "one that follows is to fall behind");
     etcd.act(Action::StallDisk { member: NodeId(2) });
-    // A slow disk makes the leader send many entries per message. It stops sending after 512 messages without an
-    // answer.
+    // The leader stops sending after 512 unacknowledged messages. A slow disk makes it batch many entries per message.
     etcd.act(Action::SetDisk {
         member: leader,
         disk: DiskOptions {

@@ -1,5 +1,4 @@
-//! Requests that a user sends to one member, retried like etcd's client library does with one
-//! endpoint.
+//! Retries of requests sent to a single member, which follow etcd's client library with one endpoint.
 
 use super::TestCluster;
 use crate::support::sessions::SECOND;
@@ -30,7 +29,7 @@ fn get_request() -> Request {
     Request::get("name", false)
 }
 
-/// When the operation ended, and its outcome.
+/// Returns the completion time and outcome of an operation, or `None` if it is pending.
 fn completion(etcd: &TestCluster, id: OperationId) -> Option<(SimTime, Outcome)> {
     etcd.trace.iter().find_map(|event| match &event.fact {
         TraceEventKind::Returned {
@@ -47,7 +46,7 @@ fn failure(etcd: &TestCluster, id: OperationId) -> Option<ClientError> {
     }
 }
 
-/// The times at which the client sent the request.
+/// Returns the time of each attempt to send the request.
 fn send_times(etcd: &TestCluster, id: OperationId) -> Vec<SimTime> {
     let times = etcd.trace.iter().filter_map(|event| match &event.fact {
         TraceEventKind::Sent { packet, .. } => match **packet {
@@ -59,16 +58,16 @@ fn send_times(etcd: &TestCluster, id: OperationId) -> Vec<SimTime> {
     times.collect()
 }
 
-/// The key's version in the store of a member: how often it was written.
+/// Returns the version (the number of writes) of the key `name` in a member's store.
 fn key_version_on(etcd: &TestCluster, member: u64) -> u64 {
     let server = etcd.world.member(NodeId(member)).unwrap().server().unwrap();
     let found = server.store().get(b"name");
     found.map_or(0, |kv| kv.version)
 }
 
-/// The answer that is in flight.
+/// Returns the ID of the latest in-flight response to an operation.
 fn in_flight_response(etcd: &TestCluster, id: OperationId) -> FlightId {
-    // Held messages come first.
+    // Take the last match, because held messages are listed first.
     let flights = etcd.world.messages_in_flight();
     let is_response =
         |packet: &Packet| matches!(packet, Packet::Response { operation, .. } if *operation == id);
@@ -77,7 +76,7 @@ fn in_flight_response(etcd: &TestCluster, id: OperationId) -> FlightId {
     flight
 }
 
-/// Holds the message that was sent or copied last.
+/// Holds back the most recently sent or duplicated message.
 fn hold_newest_message(etcd: &mut TestCluster) -> FlightId {
     let newest = etcd
         .world
@@ -120,7 +119,7 @@ fn retries_back_off_until_deadline() {
         assert_eq!(failure(&etcd, id), Some(ClientError::DeadlineExceeded));
         let sent = send_times(&etcd, id);
         let gaps: Vec<u64> = sent.windows(2).map(|two| two[1].since(two[0])).collect();
-        // Each gap is the wait and one round trip.
+        // Each gap is the backoff plus one round trip.
         assert_eq!(gaps.len(), 2, "{gaps:?}");
         assert!((SECOND..SECOND + 1_000).contains(&gaps[0]), "{gaps:?}");
         assert!((1_600_000..1_601_000).contains(&gaps[1]), "{gaps:?}");
@@ -169,7 +168,7 @@ fn in_flight_write_fails_on_crash_and_is_not_retried() {
 #[test]
 fn in_flight_read_is_retried_after_restart() {
     let mut etcd = TestCluster::new();
-    // The member has no leader to ask, so the read stays in flight for long enough.
+    // The isolated member cannot reach a leader, so the read is still pending when the member crashes.
     etcd.act(Action::Partition {
         groups: vec![vec![NodeId(1), NodeId(2)], vec![NodeId(3)]],
     });
@@ -249,7 +248,7 @@ fn duplicated_rejection_does_not_apply_write_twice() {
     let copy = hold_newest_message(&mut etcd);
     etcd.restart(3);
     etcd.advance(SECOND);
-    // The write takes effect, but the client gets the first refusal again instead of the answer.
+    // The write takes effect, but the client receives a duplicate of the first rejection instead of the response.
     while send_times(&etcd, id).len() < 2 || key_version_on(&etcd, 3) == 0 {
         etcd.advance(100);
     }

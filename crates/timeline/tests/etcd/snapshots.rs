@@ -1,4 +1,4 @@
-//! Members that take snapshots, and members that receive them.
+//! Taking, sending and restoring Raft snapshots.
 
 use crate::support::sessions::SECOND;
 use quorum_check::Checker;
@@ -9,7 +9,7 @@ use quorum_cluster::{
 use quorum_kv::Request;
 use quorum_raft::{Index, NodeId};
 
-/// A world that all checkers check.
+/// A simulated world that runs all checkers after every step.
 struct CheckedWorld {
     world: World,
     checker: Checker,

@@ -1,4 +1,4 @@
-//! Watches: their events are in order and complete, even if the client changes to another member.
+//! Watches deliver all events in order, even if the client fails over to another member.
 
 use super::TestCluster;
 use crate::support::sessions::SECOND;
@@ -16,7 +16,7 @@ fn watch_request(key: &'static str, start_revision: i64) -> WatchRequest {
     }
 }
 
-/// The messages of a watch, each as a line of events: `k=v@revision` for a put, `-k@revision` for a delete.
+/// Formats each response of a watch as a line of events: `k=v@revision` for a put, `-k@revision` for a delete.
 fn watch_lines(etcd: &TestCluster, process: ProcessId) -> Vec<String> {
     let events = etcd.program_events(process).into_iter();
     events

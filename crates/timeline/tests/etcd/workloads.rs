@@ -1,4 +1,4 @@
-//! Loads: clients that generate requests.
+//! Workloads: clients that generate requests continuously.
 
 use super::TestCluster;
 use crate::support::sessions::SECOND;
@@ -176,7 +176,7 @@ fn workload_sends_stale_reads_and_leased_puts() {
     let granted = share(&|request| matches!(request, Request::LeaseGrant(_)));
     let revoked = share(&|request| matches!(request, Request::LeaseRevoke(_)));
     assert!(leased > 150, "{leased}");
-    // Half of the leases are revoked after use, the others expire.
+    // Half of the leases are revoked after use; the rest expire.
     assert!(granted >= 15 && (granted / 3..=granted / 2).contains(&revoked));
     let failed = |kind: &TraceEventKind| {
         matches!(
@@ -200,8 +200,7 @@ fn workload_sends_stale_reads_and_leased_puts() {
 
 #[test]
 fn workload_encoding_omits_newer_fields_at_default() {
-    // The encoding of a load before it could have stale reads. (50 and 10 are encoded as they are,
-    // as these fields are unsigned.)
+    // A workload encoded by a version without stale reads. The fields are unsigned, so 50 and 10 appear unchanged.
     let old = [20, 10, 0, 50, 10, 0, 0];
     assert_eq!(Workload::decode(&old), Ok(Workload::default()));
     assert_eq!(Workload::default().encode(), old);
@@ -226,7 +225,7 @@ fn workload_targets_members_round_robin() {
     assert_eq!(members, [1, 2, 3, 1, 2, 3]);
 }
 
-/// The operations of a load: the member that was asked, whether it is a write, and the outcome.
+/// Returns the target member, kind and outcome of each operation in the trace.
 fn operations(etcd: &TestCluster) -> Vec<(u64, bool, Option<Outcome>)> {
     let mut operations = BTreeMap::new();
     for event in &etcd.trace {
@@ -248,8 +247,8 @@ fn operations(etcd: &TestCluster) -> Vec<(u64, bool, Option<Outcome>)> {
     operations.into_values().collect()
 }
 
-/// Like etcd's clientv3: reads are retried at another member, members whose connection is lost are
-/// skipped, and writes are not retried.
+/// As in etcd's clientv3, reads are retried on another member, disconnected members are skipped, and writes are not
+/// retried.
 #[test]
 fn workload_skips_crashed_member_until_restart() {
     let load = Workload {
@@ -268,15 +267,15 @@ fn workload_skips_crashed_member_until_restart() {
         .filter(|(_, _, outcome)| matches!(outcome, Some(Outcome::Failed(_))))
         .collect();
     let to_crashed: Vec<_> = all.iter().filter(|(member, ..)| *member == 3).collect();
-    // About 200 requests. Of those that would have gone to infra3, a few tell the client that the
-    // member is gone: one at first, one after a second, and one 1.6 seconds later.
+    // The workload sends about 200 requests. Only a few go to the crashed infra3: one at once, one after a second, and
+    // one 1.6 seconds later.
     assert!(all.len() > 150, "{}", all.len());
     assert!((1..=12).contains(&to_crashed.len()), "{to_crashed:?}");
     assert!(failed.iter().all(|(member, ..)| *member == 3), "{failed:?}");
     let reads_lost = to_crashed.iter().filter(|(_, write, _)| !write).count();
     let writes_lost = to_crashed.iter().filter(|(_, write, _)| *write).count();
     assert!(reads_lost + writes_lost == to_crashed.len());
-    // The member comes back and gets requests again.
+    // After its restart, the member receives requests again.
     etcd.trace.clear();
     etcd.restart(3);
     etcd.advance(6 * SECOND);
@@ -287,8 +286,7 @@ fn workload_skips_crashed_member_until_restart() {
     assert!(all.iter().filter(answered).count() > 40);
 }
 
-/// Reads that one member cannot answer are answered by another one. Writes are lost, as they are
-/// not retried.
+/// Failed reads succeed on another member. Failed writes are lost, because they are not retried.
 #[test]
 fn workload_retries_reads_but_not_writes_after_crash() {
     for (reads, lost) in [(100, 0..=0), (0, 1..=300)] {
@@ -309,7 +307,7 @@ fn workload_retries_reads_but_not_writes_after_crash() {
             load: None,
         });
         etcd.advance(6 * SECOND);
-        // Calls without an answer.
+        // Count the calls without a success response.
         let all = operations(&etcd);
         let unanswered = all
             .iter()
@@ -322,7 +320,7 @@ fn workload_retries_reads_but_not_writes_after_crash() {
             let answered = sent - unanswered;
             assert!((900..=1100).contains(&answered), "{answered} of {sent}");
         } else {
-            // The writes that were forwarded to the crashed leader, until there was another one.
+            // The failed writes are those forwarded to the crashed leader before a new one was elected.
             assert!(lost.contains(&unanswered), "{unanswered} of {sent}");
             assert!((900..=1100).contains(&sent), "{sent}");
         }

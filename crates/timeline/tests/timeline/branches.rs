@@ -1,4 +1,4 @@
-//! Actions in the past, and the branches that they open.
+//! Forking, switching, renaming, deleting and comparing branches.
 
 use super::{crash, playhead_snapshot, put, session_with_faults};
 use crate::support::sessions::{SECOND, run, session};
@@ -13,7 +13,7 @@ fn branch_info(session: &Session, id: BranchId) -> BranchInfo {
     session.branches().find(|branch| branch.id == id).unwrap()
 }
 
-/// A session with a second branch, forked at 0.9 s, in which member 1 crashes.
+/// Returns a session with a second branch, forked at 0.9 s by crashing member 1, and the IDs of both branches.
 fn session_with_branch() -> (Session, BranchId, BranchId) {
     let mut session = session_with_faults(1);
     let main = session.current_branch();

@@ -1,4 +1,4 @@
-//! Files of saved sessions.
+//! Saving sessions to files and opening them again.
 
 use super::links::lesson_session;
 use super::{crash, playhead_snapshot, session_with_faults};
@@ -33,7 +33,7 @@ fn file_has_header_and_link() {
         saved.to_base64url()
     );
     assert_eq!(file, expected);
-    // What an editor or a mail program may do to the text.
+    // Simulate an editor or a mail program: add a byte order mark, quoting and CRLF line endings.
     let changed = format!(
         "\u{feff}> {}  \r\n",
         file.trim_end().replace('\n', "\r\n> ")

@@ -1,5 +1,5 @@
-//! Random changes to valid links and files. Opening the result always ends soon and without a
-//! panic, with a session or an error.
+//! Fuzzing with random mutations of valid links and files. Opening the result must return a session or an error
+//! promptly, and never panic.
 
 use super::invalid_input::{decode_body, encode_body};
 use super::links::golden_links;
@@ -13,7 +13,7 @@ enum Mutation {
     FlipBit(Index, u8),
     Remove(Index, u8),
     Insert(Index, Vec<u8>),
-    /// Copies some bytes to another place.
+    /// Inserts a copy of a byte range at another offset.
     Copy(Index, Index, u8),
 }
 
@@ -64,7 +64,7 @@ fn apply_mutations(changes: &[Mutation], bytes: &mut Vec<u8>) {
     }
 }
 
-/// Opens a text as the page does, and replays some of it.
+/// Parses `text` as the web app does, and replays the first steps of the session.
 fn open_and_replay(text: &str) -> Result<(), TestCaseError> {
     let saved = match Saved::from_text(text) {
         Ok(saved) => saved,
@@ -90,7 +90,7 @@ fn open_and_replay(text: &str) -> Result<(), TestCaseError> {
     Ok(())
 }
 
-/// The code and the file of each link in `tests/links`.
+/// Returns each link in `tests/links`, both as base64url text and as a file.
 fn corpus() -> Vec<(String, String)> {
     let parts = golden_links().into_iter().map(|(_, text)| {
         let (link, _) = text.split_once('\n').expect("a link and more");
@@ -104,7 +104,7 @@ fn random_mutations() -> impl Strategy<Value = Vec<Mutation>> {
     prop::collection::vec(random_mutation(), 1..6)
 }
 
-/// The number of cases, unless `PROPTEST_CASES` is set.
+/// Returns a proptest configuration with `default` cases, unless `PROPTEST_CASES` is set.
 fn config_with_cases(default: u32) -> ProptestConfig {
     let mut config = ProptestConfig::default();
     if std::env::var_os("PROPTEST_CASES").is_none() {
@@ -124,7 +124,7 @@ proptest! {
         open_and_replay(&String::from_utf8_lossy(&text))?;
     }
 
-    /// The checksum is corrected, so that the changed fields are really read.
+    /// The checksum is recomputed so that the mutated fields reach the decoder.
     #[test]
     fn mutated_link_fields_do_not_panic(which: Index, changes in random_mutations()) {
         let mut fields = decode_body(&which.get(&corpus()).0);

@@ -1,4 +1,4 @@
-//! Texts that are damaged or malicious.
+//! Rejection of corrupt or malicious recordings.
 
 use super::session_with_faults;
 use crate::support::sessions::session;
@@ -13,7 +13,7 @@ use quorum_timeline::{
 };
 use xxhash_rust::xxh3::xxh3_64;
 
-/// Encodes a body with a valid checksum.
+/// Encodes `body` as base64url text, with `kind` as the version byte and a valid checksum.
 pub fn encode_body(kind: u8, body: &[u8]) -> String {
     let mut bytes = vec![kind];
     bytes.extend(body);
@@ -22,7 +22,7 @@ pub fn encode_body(kind: u8, body: &[u8]) -> String {
     Base64UrlUnpadded::encode_string(&bytes)
 }
 
-/// Decodes and decompresses the body of a code.
+/// Decodes base64url text and returns its decompressed body.
 pub fn decode_body(code: &str) -> Vec<u8> {
     let bytes = Base64UrlUnpadded::decode_vec(code).unwrap();
     let body = &bytes[1..bytes.len() - 4];
@@ -113,8 +113,7 @@ fn oversized_body_is_rejected() {
     );
 }
 
-/// A few thousand letters can decompress to any number of bytes, so reading stops at the longest
-/// allowed body.
+/// A short text can decompress to a huge body, so decompression stops at the size limit.
 #[test]
 fn decompression_bomb_is_rejected() {
     for (length, expected) in [
@@ -122,7 +121,7 @@ fn decompression_bomb_is_rejected() {
         ((4 << 20) + 1, OpenError::TooLong),
         (100 << 20, OpenError::TooLong),
     ] {
-        // A byte of 255 starts a length that is larger than the rest.
+        // Bytes of 255 encode a length prefix that exceeds the remaining input.
         let compressed = miniz_oxide::deflate::compress_to_vec(&vec![255; length], 1);
         let text = encode_body(3, &compressed);
         assert_eq!(Saved::from_text(&text), Err(expected), "{length} bytes");
@@ -156,7 +155,7 @@ fn deeply_nested_actions_are_rejected() {
     }
 }
 
-/// A number in more bytes than necessary may have a meaning in a later version.
+/// An overlong varint may have a meaning in a later version, so it must not be accepted.
 #[test]
 fn overlong_varint_is_rejected() {
     let short = [2, 2 << 3 | 2, 0, 0];
@@ -183,11 +182,11 @@ fn huge_branch_or_action_count_is_rejected() {
     assert!(matches!(rejected, Err(OpenError::Value(_))), "{rejected:?}");
 }
 
-/// Changes a valid recording, and returns why it is refused.
+/// Applies `change` to a valid saved session and returns the resulting replay error.
 fn replay_error_after(change: impl Fn(&mut Saved)) -> ReplayError {
     let mut saved = session_with_faults(1).save();
     change(&mut saved);
-    // Writing and reading it does not panic, whatever its content is.
+    // Encoding and decoding must not panic, even for an invalid session.
     for text in [saved.to_file(), saved.to_base64url()] {
         if let Err(error) = Saved::from_text(&text) {
             assert!(!error.to_string().is_empty());

@@ -1,4 +1,4 @@
-//! Links: they are short and exact, and every later version can read them.
+//! Links to recordings are short, reproduce the run exactly, and stay readable in later versions.
 
 use super::invalid_input::encode_body;
 use super::variants::{first_word, variant_names};
@@ -21,7 +21,7 @@ use quorum_timeline::{
 use std::fmt::Write;
 use std::path::PathBuf;
 
-/// A session like those of lessons: five members, default options, about thirty actions.
+/// Returns a session typical of a lesson: five members, default options and thirty actions.
 pub fn lesson_session() -> Session {
     let mut session = session(5, 20);
     session.advance(SECOND);
@@ -153,7 +153,7 @@ fn every_option_round_trips() {
     }
 }
 
-/// Every kind of action at least once. Faults without parameters come from their table.
+/// Returns at least one action of every kind. Faults without parameters are generated from the fault table.
 fn every_action() -> Vec<Action> {
     let member = NodeId(3);
     let client = ClientId(25);
@@ -333,7 +333,7 @@ fn oversized_session_gives_link_too_long_error() {
     assert_eq!(Saved::from_text(&saved.to_base64url()), Ok(saved));
 }
 
-/// The files in `tests/links`.
+/// Returns the path and contents of each golden file in `tests/links`.
 pub fn golden_links() -> Vec<(PathBuf, String)> {
     let with_text = |path: PathBuf| (path.clone(), files::read(path));
     files::list("links", &["txt"])
@@ -342,8 +342,7 @@ pub fn golden_links() -> Vec<(PathBuf, String)> {
         .collect()
 }
 
-/// What the file of a kept link must contain: the link, its trace hash, and a description of the
-/// session.
+/// Returns the expected contents of a link's golden file: the link, its trace hash and a description of the session.
 fn golden_text(link: &str) -> String {
     let saved = Saved::from_text(link).unwrap();
     let session = saved.clone().replay().unwrap();
@@ -352,7 +351,7 @@ fn golden_text(link: &str) -> String {
     output + &describe_session(&saved)
 }
 
-/// Describes a session, with those options that differ from the defaults of the format.
+/// Formats a saved session as text, listing only the options that differ from the format's defaults.
 fn describe_session(saved: &Saved) -> String {
     let defaults =
         flatten_options(&Saved::from_text(&encode_body(2, &[2, 2 << 3 | 2, 0, 0])).unwrap());
@@ -377,7 +376,7 @@ fn describe_session(saved: &Saved) -> String {
     output
 }
 
-/// The options of a session, one per line, each with its full path.
+/// Formats the options of a saved session as one line per field, each with its full path.
 fn flatten_options(saved: &Saved) -> Vec<String> {
     let (mut path_prefix, mut lines) = (Vec::new(), Vec::new());
     for line in format!("{:#?}", saved.options).lines().map(str::trim) {
@@ -422,8 +421,7 @@ fn first_byte_holds_format_version() {
     assert_eq!(u32::from(bytes[0] / 2), FORMAT_VERSION);
 }
 
-/// A session with everything that clients and members of etcd do. `tests/links/etcd.txt` has its
-/// link.
+/// Covers client programs, workloads and a membership change. `tests/links/etcd.txt` contains this session's link.
 #[test]
 fn session_with_programs_and_workloads_round_trips() {
     let mut session = Session::new(WorldOptions::etcd(), 5).unwrap();

@@ -1,4 +1,4 @@
-//! A run can be rewound, replayed, forked and saved, and stays the same run.
+//! Rewinding, replaying, forking and saving a run never changes its history.
 
 mod branches;
 mod files;
@@ -36,7 +36,7 @@ pub fn restart(member: u64) -> Action {
     }
 }
 
-/// A short run with elections, writes, a partition and a crash.
+/// Returns a short run with elections, writes, a partition and a crash.
 pub fn session_with_faults(seed: u64) -> Session {
     let mut session = session(3, seed);
     session.advance(SECOND / 2);
@@ -57,7 +57,7 @@ pub fn session_with_faults(seed: u64) -> Session {
     session
 }
 
-/// Returns whether a member became leader.
+/// Returns whether the event reports that a member became leader.
 pub fn is_election(kind: &TraceEventKind) -> bool {
     match kind {
         TraceEventKind::Learned { event, .. } => matches!(
@@ -71,7 +71,7 @@ pub fn is_election(kind: &TraceEventKind) -> bool {
     }
 }
 
-/// Everything that can be seen at the playhead. If two snapshots are equal, the moments are the same.
+/// The observable state of a session at its playhead, for comparing two sessions or positions.
 #[derive(PartialEq, Eq, Debug)]
 pub struct PlayheadSnapshot {
     position: Position,

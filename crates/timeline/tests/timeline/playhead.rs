@@ -1,4 +1,4 @@
-//! Moves the playhead to moments and back.
+//! Playhead movement: seeking, stepping, step filters, undo and redo.
 
 use super::{PlayheadSnapshot, crash, is_election, playhead_snapshot, put, session_with_faults};
 use crate::support::sessions::{SECOND, cluster, leader, session, session_without};
@@ -8,7 +8,7 @@ use quorum_raft::rules::Rule;
 use quorum_sim::SimTime;
 use quorum_timeline::{Position, Session, StepFilter, trace_hash};
 
-/// A snapshot after every step of a run, taken from a run that is never rewound.
+/// Replays a session from the start without rewinding, and returns a snapshot of the state after every step.
 fn snapshot_every_step(finished: &Session) -> Vec<PlayheadSnapshot> {
     let recording = finished.recording();
     let mut straight = Session::new(recording.options, recording.seed).unwrap();
@@ -138,7 +138,7 @@ fn seek_position_clamps_to_next_action_time() {
         for time in [action.time, action.time.after(1), end.time] {
             session.seek_position(Position { step, time });
             assert!(session.now() <= action.time && session.steps() == step);
-            // From there, the history is still the same.
+            // Replaying from the clamped position must still reach the end of the branch.
             session.seek_step(end.step);
             assert_eq!(session.steps(), end.step);
         }
@@ -200,7 +200,8 @@ fn old_events_are_found_by_time() {
     );
 }
 
-/// Goes through the whole run from landmark to landmark, back and forth, and returns their steps.
+/// Visits every step that matches `filter`, backwards and then forwards. Checks that both directions agree and returns
+/// the step numbers.
 fn matching_steps(session: &mut Session, filter: StepFilter) -> Vec<u64> {
     session.go_live();
     let mut steps = Vec::new();
@@ -232,7 +233,7 @@ fn step_filters_match_in_both_directions() {
         steps.dedup();
         steps
     };
-    // Each search uses a fresh session, as looking for the next landmark may add steps to the run.
+    // Each search uses a fresh session, because searching forward may extend the run.
     let mut run = session_with_faults(7);
     let all = steps_with(&run, &|_| true);
     assert_eq!(matching_steps(&mut run, StepFilter::Step), all);

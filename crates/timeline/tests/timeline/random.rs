@@ -1,4 +1,4 @@
-//! Random moves in a session: every branch stays the same as a run without detours.
+//! Property test: after random session operations, every branch equals a straight replay of its recording.
 
 use super::{crash, playhead_snapshot, put, restart};
 use crate::support::sessions::session;
@@ -7,16 +7,16 @@ use quorum_cluster::Action;
 use quorum_raft::NodeId;
 use quorum_timeline::{Session, StepFilter};
 
-/// What a user may do with a session.
+/// An operation that a user can perform on a session.
 #[derive(Clone, Debug)]
 enum SessionOp {
     Act(Action),
     Advance(u64),
     Step(u8),
-    /// Seeks to a position, in thousandths of the branch, and returns to the old one.
+    /// Seeks to a position, given in thousandths of the branch length, and then returns to the original position.
     SeekAndReturn(u64),
     StepBack(u8),
-    /// Seeks to a position, in thousandths of the branch, and stays there.
+    /// Seeks to a position, given in thousandths of the branch length, and stays there.
     Rewind(u64),
     Undo,
     SwitchBranch(u8),
@@ -50,7 +50,7 @@ fn random_ops() -> impl Strategy<Value = Vec<SessionOp>> {
 fn apply_op(session: &mut Session, op: SessionOp) {
     let step_at = |session: &Session, permille: u64| session.end().step * permille / 1000;
     match op {
-        // Actions may be impossible here. Then they must change nothing.
+        // A random action may be invalid here, in which case it must change nothing.
         SessionOp::Act(action) => drop(session.act(action)),
         SessionOp::Advance(us) => session.advance(us),
         SessionOp::Step(count) => {

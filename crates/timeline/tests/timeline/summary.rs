@@ -1,4 +1,4 @@
-//! The outline of every branch agrees with its trace.
+//! The run summary of every branch agrees with its trace.
 
 use super::{is_election, session_with_faults};
 use quorum_cluster::{
@@ -23,7 +23,7 @@ fn summary_contents(session: &Session) -> impl PartialEq + std::fmt::Debug {
     )
 }
 
-/// What becomes of each write.
+/// Returns the final outcome of each request's log entry, or `None` for a request without an entry.
 fn write_outcomes(session: &Session) -> Vec<Option<EntryOutcome>> {
     let summary = session.summary();
     let writes = 1..=summary.requests().len() as u64;
@@ -138,7 +138,8 @@ fn deprecated_vacancies_report_leaderless_intervals() {
     assert!(last.to.is_some(), "a leader was elected");
 }
 
-/// Every fifth of a second a client sends a hundred requests; a leader that gets no answers leaves some of them waiting.
+/// Returns a session with a workload of 500 requests per second. The leader is isolated partway through, which leaves
+/// some requests pending.
 fn session_under_load() -> Session {
     let mut session = Session::new(WorldOptions::with_members(3), 7).unwrap();
     let load = Workload {

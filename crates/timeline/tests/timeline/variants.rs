@@ -1,11 +1,11 @@
-//! The variants of stored enums, read from the source.
+//! Checks the variant order of serialized enums by parsing their source code.
 
 const SOURCES: &str = concat!(
     include_str!("../../../cluster/src/action.rs"),
     include_str!("../../../cluster/src/trace.rs")
 );
 
-/// The names of the variants of an enum, in their order.
+/// Returns the variant names of the enum `name`, in declaration order.
 pub fn variant_names(name: &str) -> impl Iterator<Item = &'static str> {
     let begin = format!("pub enum {name} {{\n");
     let (_, rest) = SOURCES.split_once(&begin).expect(name);
@@ -15,13 +15,13 @@ pub fn variant_names(name: &str) -> impl Iterator<Item = &'static str> {
     variants.filter_map(first_word)
 }
 
-/// The first word of a line of code, or of a value in debug format.
+/// Returns the first word of a line of code or of a `Debug` string.
 pub fn first_word(line: &str) -> Option<&str> {
     line.split(|c: char| !c.is_alphanumeric()).next()
 }
 
-/// The hash has the place of each variant, not its name. If one were put before these, every run that somebody has
-/// stored would get another hash.
+/// Trace hashes depend on each variant's index, not on its name. Inserting a variant before an existing one would
+/// change the hashes of stored runs.
 #[test]
 fn variant_order_is_stable_for_trace_hashes() {
     for (name, known) in [
