@@ -1,38 +1,37 @@
-//! The binary encoding of values: requests, answers, stores, and everything else that is sent or
-//! stored.
+//! A compact binary encoding for requests, responses, store snapshots and other values that are sent or persisted.
 //!
-//! Each type has one function that visits its fields, and a [`Coder`] that either writes the fields
-//! or overwrites them with what it reads. So both directions agree by construction, and the page
-//! contains only one small function per type. Numbers are written with seven bits per byte; lists
-//! and texts follow their length.
+//! Each type implements a single function that passes its fields to a [`Coder`], which either encodes them or
+//! overwrites them with decoded values. Encoding and decoding therefore agree by construction, and the Wasm module
+//! needs only one small function per type. Integers are varints; lists and strings are length-prefixed.
 
 use super::varint;
 use bytes::Bytes;
 use std::sync::Arc;
 use thiserror::Error;
 
-/// The bytes were not made by [`encode`].
+/// The error for input that is not a valid result of [`encode`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Error)]
 #[error("these bytes are not what this version of the store writes")]
 pub struct DecodeError;
 
-/// The deepest nesting of lists that can be read: more than transactions and directories need.
+/// The maximum list nesting depth when decoding. It exceeds the needs of nested transactions and directories.
 const MAX_DEPTH: usize = 300;
 
-/// A type that can be written and read.
+/// A type with a binary encoding.
 pub trait Codec {
-    /// Passes every field to the coder, in order.
+    /// Encodes or decodes `self` by passing each field to `coder`, in order.
     fn code(&mut self, coder: &mut Coder<'_>);
 }
 
+/// Encodes `value` as bytes.
 pub fn encode<T: Codec + Clone>(value: &T) -> Vec<u8> {
     encode_owned(value.clone())
 }
 
-/// Like [`encode`], for a value that is not needed any more.
+/// Encodes `value` like [`encode`], but consumes it to avoid a clone.
 pub fn encode_owned<T: Codec>(mut value: T) -> Vec<u8> {
     let mut coder = Coder {
-        // Room for a small request, so that the list need not grow.
+        // Large enough to encode a small request without reallocating.
         output: Vec::with_capacity(64),
         ..Coder::default()
     };
@@ -40,13 +39,17 @@ pub fn encode_owned<T: Codec>(mut value: T) -> Vec<u8> {
     coder.output
 }
 
+/// Decodes a value that was produced by [`encode`].
+///
+/// # Errors
+/// Returns [`DecodeError`] if the input is invalid or has trailing bytes.
 pub fn decode<T: Codec + Default>(bytes: &[u8]) -> Result<T, DecodeError> {
     decode_inner(bytes, None).ok_or(DecodeError)
 }
 
-/// Like [`decode`], but keys and values in the result are slices of the bytes: nothing is copied,
-/// and all of the bytes live as long as any of the slices. `None` if the bytes were not made by
-/// [`encode`].
+/// Decodes a value like [`decode`], but without copying keys and values. Returns `None` if the input is invalid.
+///
+/// `Bytes` fields in the result are slices of `bytes`, so each of them keeps the whole buffer alive.
 pub fn decode_shared<T: Codec + Default>(bytes: &Bytes) -> Option<T> {
     decode_inner(bytes, Some(bytes))
 }
@@ -63,37 +66,37 @@ fn decode_inner<T: Codec + Default>(bytes: &[u8], shared_input: Option<&Bytes>) 
     (!coder.failed && coder.input.is_empty()).then_some(value)
 }
 
-/// Writes or reads fields, one after the other. After a failure, everything that is read is empty.
+/// An encoder or decoder that processes fields in sequence. After a decoding error, all further fields decode as zero
+/// or empty.
 #[derive(Default)]
 pub struct Coder<'a> {
     output: Vec<u8>,
     decoding: bool,
     input: &'a [u8],
-    /// The bytes that are read, to take slices of them.
+    /// The whole input buffer, if `Bytes` fields should be decoded as zero-copy slices of it.
     shared_input: Option<&'a Bytes>,
     depth: usize,
     failed: bool,
 }
 
 impl<'a> Coder<'a> {
-    /// Returns whether fields are overwritten with what is read.
+    /// Returns whether this coder is decoding rather than encoding.
     pub fn is_decoding(&self) -> bool {
         self.decoding
     }
 
-    /// Returns whether everything was read.
+    /// Returns whether all input has been consumed.
     pub fn is_at_end(&self) -> bool {
         self.input.is_empty()
     }
 
-    /// Notes that the bytes are invalid.
+    /// Marks the input as invalid and discards the rest of it.
     pub fn fail(&mut self) {
         self.failed = true;
         self.input = &[];
     }
 
-    /// Called when a list begins. A list that is read must not be nested so deeply that the stack
-    /// overflows.
+    /// Increments the list nesting depth. Decoding fails beyond [`MAX_DEPTH`], to prevent a stack overflow.
     fn enter_list(&mut self) {
         self.depth += 1;
         if self.decoding && self.depth > MAX_DEPTH {
@@ -105,7 +108,7 @@ impl<'a> Coder<'a> {
         self.depth -= 1;
     }
 
-    /// Writes or reads a number: seven bits per byte, the lowest first.
+    /// Writes `value` as a varint when encoding, or reads a varint when decoding. Returns the value written or read.
     pub fn number(&mut self, value: u64) -> u64 {
         if !self.decoding {
             varint::write(value, &mut self.output);
@@ -117,7 +120,8 @@ impl<'a> Coder<'a> {
         })
     }
 
-    /// Writes or reads the length of something whose items take at least one byte each.
+    /// Writes or reads a length prefix, and returns the length. Each item must take at least one byte, because decoding
+    /// fails if the length exceeds the remaining input.
     pub fn length(&mut self, length: usize) -> usize {
         let length = self.number(length as u64);
         if self.decoding && length > self.input.len() as u64 {
@@ -127,12 +131,13 @@ impl<'a> Coder<'a> {
         length as usize
     }
 
-    /// Reserves memory for about this many more bytes.
+    /// Reserves capacity for `bytes` more bytes of output.
     pub fn reserve(&mut self, bytes: u64) {
         self.output.reserve(bytes as usize);
     }
 
-    /// Writes these bytes after their length, or returns the bytes that are read.
+    /// Writes or reads a length-prefixed byte string. Returns the bytes read when decoding, and an empty slice when
+    /// encoding.
     pub fn byte_string(&mut self, bytes: &[u8]) -> &'a [u8] {
         let length = self.length(bytes.len());
         if !self.decoding {
@@ -151,7 +156,7 @@ impl Codec for u64 {
     }
 }
 
-/// Numbers near zero are short, whatever their sign.
+/// Uses zigzag encoding, so that small negative numbers are short too.
 impl Codec for i64 {
     fn code(&mut self, coder: &mut Coder<'_>) {
         *self = varint::zigzag_decode(coder.number(varint::zigzag_encode(*self)));
@@ -235,7 +240,7 @@ impl<T: Codec + Default> Codec for Option<T> {
     }
 }
 
-/// Implements `Code` for structs: their fields follow each other.
+/// Implements `Codec` for structs by encoding the listed fields in order.
 #[macro_export]
 macro_rules! impl_struct_codec {
     ($($name:ty { $($field:tt),* $(,)? })*) => {$(
@@ -247,7 +252,7 @@ macro_rules! impl_struct_codec {
     )*};
 }
 
-/// Implements `Code` for enums: the number of the variant, then its fields.
+/// Implements `Codec` for enums by encoding the variant's number, followed by its field if it has one.
 #[macro_export]
 macro_rules! impl_enum_codec {
     ($($name:ty { $($number:literal => $variant:ident $(($field:ident))?),* $(,)? })*) => {$(
@@ -278,7 +283,7 @@ macro_rules! impl_enum_codec {
     (@bind $variant:ident) => { Self::$variant };
 }
 
-/// Implements serde's traits for types that have `Code`: they are written as the bytes of `encode`.
+/// Implements `Serialize` and `Deserialize` for `Codec` types, representing each value as its encoded bytes.
 #[macro_export]
 macro_rules! serde_as_bytes {
     ($($name:ty),* $(,)?) => {$(

@@ -1,8 +1,12 @@
-//! Helpers that several crates share: a list that is cheap to clone, one sort for all types, the encoding of values as bytes,
-//! etcd's quoting, the calendar, the decoding of text files and of pasted texts, the escaping of markup,
-//! and sentences that can be translated.
+//! Utilities shared by Quorum's crates.
 //!
-//! Internal: what is new here may change at any time. The head of the package `quorum` says more.
+//! - Collections: [`SharedVec`] is cheap to clone. [`SharedSort`] and [`CollectByInsert`] keep the Wasm module small.
+//! - Binary encoding: [`codec`] and [`varint`].
+//! - Text: [`decode_text`], [`pasted`], [`escape_markup`], [`quote()`] and [`calendar`].
+//! - Localization: [`Phrase`] and [`Localize`].
+//! - Compatibility with recordings from older versions: [`Behaviour`].
+//!
+//! This crate is internal: new items may change at any time. See the `quorum` crate for the stability policy.
 
 mod behaviour;
 pub mod calendar;

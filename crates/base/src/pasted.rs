@@ -1,12 +1,14 @@
-//! Reads texts that were copied from a web page, a chat, a terminal or a word processor.
+//! Cleanup of text that was pasted from a web page, chat, terminal or word processor.
 
 use std::borrow::Cow;
 
-/// Reads a text with `read`. If that refuses it, tries again without what copying adds: first a Markdown fence, a margin
-/// and colours, then unusual spaces, then curly quotes. So a text that can be read as it is keeps its meaning, and any
-/// other is changed as little as possible. Each line keeps its number.
+/// Parses `text`, and on failure retries with copy-and-paste artifacts removed.
 ///
-/// Returns the text that was read last, and what came of it.
+/// Cleanup has three stages: first a Markdown code fence, common indentation and ANSI colours; then non-ASCII spaces;
+/// then curly quotes. It stops as soon as `parse` succeeds, so valid text is never altered and other text is altered as
+/// little as possible. Line numbers are preserved.
+///
+/// Returns the last text passed to `parse`, and the result of that call.
 pub fn parse_with_cleanup<T, E>(
     text: &str,
     parse: impl Fn(&str) -> Result<T, E>,
@@ -19,7 +21,7 @@ pub fn parse_with_cleanup<T, E>(
             break;
         }
         let mut cleaned = strip_margin(&clean(&text));
-        // Only one fence is around the text. Any others are part of it.
+        // Strip only the outermost fence. Inner fences are part of the content.
         if may_have_fence && let Some(inside) = strip_code_fence(&cleaned) {
             (cleaned, may_have_fence) = (strip_margin(&inside), false);
         }
@@ -31,7 +33,7 @@ pub fn parse_with_cleanup<T, E>(
     (text, result)
 }
 
-/// Whether a character looks like a space or like nothing, but is no ordinary space.
+/// Returns whether `c` is non-ASCII whitespace or an invisible character, such as a zero-width space.
 pub fn is_odd_space(c: char) -> bool {
     is_invisible(c) || c.is_whitespace() && !c.is_ascii()
 }
@@ -40,7 +42,7 @@ fn is_invisible(c: char) -> bool {
     matches!(c, '\u{ad}' | '\u{200b}' | '\u{2060}' | '\u{feff}')
 }
 
-/// Whether a line opens or closes a block of code in Markdown.
+/// Returns whether `line` is a Markdown code fence, which opens or closes a code block.
 pub fn is_fence(line: &str) -> bool {
     let line = line.trim();
     let is_fence_of = |marker: char| {
@@ -50,8 +52,8 @@ pub fn is_fence(line: &str) -> bool {
     is_fence_of('`') || is_fence_of('~')
 }
 
-/// Empties the first line that is a fence, and the last. Below a line `---`, the top of a lesson, fences are part of the
-/// text.
+/// Blanks the first and last code fence lines. Returns `None` if there is no fence, or if a `---` line comes first:
+/// that line starts a lesson's front matter, and a lesson's fences are part of its content.
 fn strip_code_fence(text: &str) -> Option<String> {
     let mut lines: Vec<&str> = text.split('\n').collect();
     let is_opening = |line: &&str| is_fence(line) || line.trim() == "---";
@@ -64,7 +66,7 @@ fn strip_code_fence(text: &str) -> Option<String> {
     Some(lines.join("\n"))
 }
 
-/// Removes what all lines begin with: indentation, and the `>` of a quotation.
+/// Removes the indentation and `>` quote markers that all non-blank lines have in common.
 fn strip_margin(text: &str) -> String {
     const MARGIN_CHARS: [char; 3] = [' ', '\t', '>'];
     let has_content = |line: &&str| !line.trim_start_matches(MARGIN_CHARS).is_empty();
@@ -80,7 +82,7 @@ fn strip_margin(text: &str) -> String {
     lines.collect::<Vec<_>>().join("\n")
 }
 
-/// Removes the codes with which a terminal colours text, such as `ESC[1;32m`.
+/// Removes ANSI colour escape sequences, such as `ESC[1;32m`.
 fn strip_ansi_colours(text: &str) -> String {
     let mut parts = text.split("\u{1b}[");
     let mut plain = parts.next().unwrap_or_default().to_owned();
@@ -98,7 +100,8 @@ fn normalize_spaces(text: &str) -> String {
     text.replace(is_invisible, "").replace(is_odd_space, " ")
 }
 
-/// In a line that has straight quotes, curly ones are meant as they are.
+/// Replaces curly double quotes with straight quotes. Skips lines that already contain a straight quote, because curly
+/// quotes on such lines are intentional.
 fn straighten_quotes(text: &str) -> String {
     let straight = |line: &str| match line.contains('"') {
         true => line.to_owned(),

@@ -1,15 +1,14 @@
-//! Sentences of the engine that the page can translate. The engine only has the English; the page finds the translation
-//! of a sentence by its key.
+//! Localizable messages. The engine contains only the English text; the web app looks up translations by key.
 
 use std::fmt::Display;
 
-/// A sentence with placeholders, and their values.
+/// A localizable message: a template with placeholders, and the values to substitute.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Phrase {
-    /// The key of its translations in the catalogue. If it is empty, the key is made of the English words, such as
-    /// `text.a-disk-s-write`.
+    /// The key of the message in the translation catalogue. If empty, the key is derived from the English text, for
+    /// example `text.a-disk-s-write`.
     pub key: &'static str,
-    /// The English template. A placeholder is a name in braces.
+    /// The English template, with placeholders written as `{name}`.
     pub english: &'static str,
     /// The value of each placeholder, by name.
     pub values: Vec<(&'static str, Value)>,
@@ -20,7 +19,7 @@ pub struct Phrase {
 pub enum Value {
     /// Text that is the same in every language, such as a name or a number.
     Word(String),
-    /// A phrase that is translated, too.
+    /// A nested phrase, which is translated too.
     Phrase(Phrase),
 }
 
@@ -37,7 +36,7 @@ impl From<Phrase> for Value {
 }
 
 impl Phrase {
-    /// A phrase without placeholders whose key is made of its English words.
+    /// Creates a phrase without placeholders. Its catalogue key is derived from the English text.
     pub fn from_english(english: &'static str) -> Phrase {
         Phrase {
             key: "",
@@ -46,7 +45,7 @@ impl Phrase {
         }
     }
 
-    /// Text that is the same in every language, such as etcd's messages.
+    /// Creates a phrase that is the same in every language, such as an etcd error message.
     pub fn untranslated(text: impl Display) -> Phrase {
         Phrase {
             key: "",
@@ -55,7 +54,8 @@ impl Phrase {
         }
     }
 
-    /// Fills in the placeholders. `template` returns the template of a phrase: the English one or a translation.
+    /// Formats the phrase by substituting its placeholders. The `template` callback supplies the English or translated
+    /// template for this phrase and for each nested phrase.
     pub fn render(&self, template: &dyn Fn(&Phrase) -> &'static str) -> String {
         let (mut text, mut rest) = (String::new(), template(self));
         while let Some((literal, after)) = rest.split_once('{') {
@@ -76,8 +76,11 @@ impl Phrase {
     }
 }
 
-/// Errors and claims that can be translated. [`says!`](crate::says) implements `Display` for them, in English.
+/// A value with a localizable description, such as an error or a checker's observation.
+///
+/// Use [`impl_localized_display!`](crate::impl_localized_display) to implement `Display` with the English text.
 pub trait Localize {
+    /// Returns the localizable description of this value.
     fn phrase(&self) -> Phrase;
 }
 
@@ -87,8 +90,8 @@ impl Localize for Phrase {
     }
 }
 
-/// Makes a [`Phrase`] from its key, its English template and the values of the placeholders, as in
-/// `phrase!("error.not-paused", "{member} is not paused", member = name)`. It does not compile if a value is missing.
+/// Creates a [`Phrase`] from a catalogue key, an English template and placeholder values, for example
+/// `phrase!("error.not-paused", "{member} is not paused", member = name)`. A missing value is a compile error.
 #[macro_export]
 macro_rules! phrase {
     ($key:literal, $english:literal $(, $name:ident = $value:expr)* $(,)?) => {{
@@ -101,7 +104,7 @@ macro_rules! phrase {
     }};
 }
 
-/// Implements `Display` for types that implement [`Localize`], with the English sentence.
+/// Implements `Display` for [`Localize`] types by rendering their English text.
 #[macro_export]
 macro_rules! impl_localized_display {
     ($($type:ty),*) => {$(

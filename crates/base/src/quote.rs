@@ -1,9 +1,9 @@
-//! Quotes as Go writes them (`%q`): etcd's messages are full of them.
+//! Go-style string quoting (`%q`), which many etcd messages use.
 
 use std::fmt::Write;
 
-/// Puts a text into double quotes as `%q` does (`strconv.Quote`). Bytes that are not UTF-8 become
-/// `\x..`.
+/// Returns `bytes` as a double-quoted, escaped string, like Go's `%q` (`strconv.Quote`). Invalid UTF-8 bytes are
+/// escaped as `\xNN`.
 pub fn quote(bytes: &[u8]) -> String {
     let mut text = String::from("\"");
     for chunk in bytes.utf8_chunks() {

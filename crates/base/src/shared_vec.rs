@@ -1,40 +1,41 @@
-//! A vector that is cheap to clone: it is kept in chunks that clones share.
+//! A copy-on-write vector that is cheap to clone.
 //!
-//! A checkpoint of a member clones the log of its node and the history of its store. A long list has many chunks, so
-//! these are kept in blocks, which are shared, too: a clone costs one counter per [`BLOCK_LEN`] items, and the first write
-//! after it copies one chunk, and the block that contains it.
+//! Each checkpoint of the simulation clones every member's Raft log and store history. To make that cheap, items are
+//! stored in reference-counted chunks, which are grouped into reference-counted blocks. A clone increments one
+//! reference count per [`BLOCK_LEN`] items. The first write after a clone copies one chunk and the block that contains
+//! it.
 //!
-//! (`rpds::Vector` is such a list, too, but it cannot drop items at the front, as a log does when it is compacted.
-//! Also, members of a cluster have logs that are equal but were made separately, see [`SharedVec::share_with`].)
+//! `rpds::Vector` is similar, but it can't drop items from the front, which log compaction requires. It also can't
+//! deduplicate equal logs that different members built separately (see [`SharedVec::share_with`]).
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::ops::Range;
 use std::slice;
 use std::sync::Arc;
 
-/// How many items are in a chunk.
+/// The number of items in a full chunk.
 const CHUNK_LEN: usize = 32;
 
-/// How many items are in a block of chunks.
+/// The number of items (not chunks) in a full block.
 const BLOCK_LEN: usize = 32 * CHUNK_LEN;
 
-/// A chunk first gets room for this many items, and then for twice as many as it has. Chunks are often cut short when a
-/// clone keeps them, so full ones would waste memory.
+/// The initial capacity of a chunk, which then doubles as needed. Clones often retain partly filled chunks, so
+/// allocating the full capacity up front would waste memory.
 const MIN_CHUNK_CAPACITY: usize = 8;
 
 type Chunk<T> = Arc<Vec<T>>;
 
-/// A queue of items, appended and truncated at the back, trimmed at the front.
+/// A copy-on-write vector whose clones share memory. Like a Raft log, it supports pushing and truncating at the back,
+/// and trimming at the front.
 #[derive(Clone)]
 pub struct SharedVec<T> {
-    /// All chunks but the last, each with exactly [`CHUNK_LEN`] items. All blocks but the last hold exactly [`BLOCK_LEN`] items,
-    /// the last at least one chunk.
+    /// The full chunks that precede `last`, grouped into blocks. Every block holds exactly [`BLOCK_LEN`] items, except
+    /// the final block, which holds at least one chunk.
     blocks: Vec<Arc<Vec<Chunk<T>>>>,
-    /// The last chunk. It has at least one item, unless the list is empty. It is kept apart because most accesses are
-    /// at the end of the list.
+    /// The last chunk, stored separately because most accesses are near the end. Empty only if the vector is empty.
     last: Chunk<T>,
-    /// The number of items in the first block that are trimmed already, less than [`BLOCK_LEN`]. They stay until the block
-    /// is gone.
+    /// The number of trimmed items at the start of the first block, always less than [`BLOCK_LEN`]. Trimmed items stay
+    /// in memory until their whole block is dropped.
     front_offset: usize,
     len: usize,
 }
@@ -77,14 +78,15 @@ impl<T> SharedVec<T> {
             return None;
         }
         let at = self.front_offset + position;
-        // Most accesses are at the end of the list.
+        // Fast path: most accesses are in the last chunk.
         match at.checked_sub(self.front_offset + self.len - self.last.len()) {
             Some(at) => self.last.get(at),
             None => self.chunk(at / CHUNK_LEN)?.get(at % CHUNK_LEN),
         }
     }
 
-    /// The number of items before the first one that is not `before`. All items that are must come first.
+    /// Returns the index of the first item for which `predicate` is false, like [`slice::partition_point`]. All
+    /// matching items must precede all other items.
     pub fn partition_point(&self, predicate: impl Fn(&T) -> bool) -> usize {
         let (mut low, mut high) = (0, self.len);
         while low < high {
@@ -97,7 +99,7 @@ impl<T> SharedVec<T> {
         low
     }
 
-    /// The items from position `from` (included) to `to` (excluded); both are clamped.
+    /// Returns an iterator over the items in `from..to`. Both bounds are clamped to the length.
     pub fn range(&self, from: usize, to: usize) -> Iter<'_, T> {
         let to = to.min(self.len);
         Iter {
@@ -120,7 +122,7 @@ impl<T> SharedVec<T> {
         self.front_offset %= BLOCK_LEN;
     }
 
-    /// A chunk by its place. Chunks that are trimmed already count, too.
+    /// Returns the chunk at `index`, counting from the start of the first block, including trimmed chunks.
     #[inline]
     fn chunk(&self, index: usize) -> Option<&Chunk<T>> {
         if index + 1 == self.chunk_indices().end {
@@ -132,12 +134,12 @@ impl<T> SharedVec<T> {
             .get(at % BLOCK_LEN / CHUNK_LEN)
     }
 
-    /// The places of the chunks that hold items.
+    /// Returns the indices of the chunks that contain untrimmed items.
     fn chunk_indices(&self) -> Range<usize> {
         self.front_offset / CHUNK_LEN..(self.front_offset + self.len).div_ceil(CHUNK_LEN)
     }
 
-    /// Like `chunk`, for a change that other clones do not see.
+    /// Returns the chunk at `index` mutably, first copying its block if a clone shares that block.
     fn chunk_mut(&mut self, index: usize) -> Option<&mut Chunk<T>> {
         if index + 1 == self.chunk_indices().end {
             return Some(&mut self.last);
@@ -149,7 +151,7 @@ impl<T> SharedVec<T> {
 }
 
 impl<T: Clone> SharedVec<T> {
-    /// Like `get`, for a change that other clones do not see.
+    /// Returns the item at `position` mutably, first copying its chunk if a clone shares that chunk.
     pub fn get_mut(&mut self, position: usize) -> Option<&mut T> {
         if position >= self.len {
             return None;
@@ -174,7 +176,7 @@ impl<T: Clone> SharedVec<T> {
         self.len += 1;
     }
 
-    /// Moves the last chunk, which is full, to the others, and begins an empty one.
+    /// Moves the full last chunk into `blocks` and starts an empty chunk.
     fn seal_last_chunk(&mut self) {
         if (self.front_offset + self.len - CHUNK_LEN).is_multiple_of(BLOCK_LEN) {
             self.blocks.push(Arc::default());
@@ -183,7 +185,7 @@ impl<T: Clone> SharedVec<T> {
         Arc::make_mut(block).push(std::mem::take(&mut self.last));
     }
 
-    /// Keeps the first `len` items.
+    /// Shortens the vector to its first `len` items.
     pub fn truncate(&mut self, len: usize) {
         if len >= self.len {
             return;
@@ -193,7 +195,7 @@ impl<T: Clone> SharedVec<T> {
             return;
         }
         let end = self.front_offset + len;
-        // The number of items in the chunks before the last one.
+        // The number of items before the new last chunk, including trimmed items.
         let before = (end - 1) / CHUNK_LEN * CHUNK_LEN;
         if before / CHUNK_LEN + 1 < self.chunk_indices().end {
             let last = self.chunk(before / CHUNK_LEN);
@@ -211,14 +213,15 @@ impl<T: Clone> SharedVec<T> {
     }
 }
 
-/// Iterates over items of a [`SharedVec`].
+/// An iterator over the items of a [`SharedVec`].
 #[derive(Debug)]
 pub struct Iter<'a, T> {
     list: &'a SharedVec<T>,
-    /// The rest of the current chunk.
+    /// The remaining items of the current chunk.
     chunk: slice::Iter<'a, T>,
-    /// Where to go on after that, and where to end. Trimmed items count, too.
+    /// The index of the first item after the current chunk, counting trimmed items.
     next_index: usize,
+    /// The exclusive end index of the iteration, counting trimmed items.
     end: usize,
 }
 
@@ -253,9 +256,10 @@ impl<'a, T> Iterator for Iter<'a, T> {
 }
 
 impl<T: PartialEq> SharedVec<T> {
-    /// Shares the chunks of another list where both hold the same items, so that they take memory only once. The
-    /// contents stay the same. The other list has `before` items in front of the first one of this list. Only the end
-    /// is looked at, back to the first chunk that is shared already.
+    /// Saves memory by replacing chunks with the equal chunks of `other`. The contents don't change.
+    ///
+    /// `offset` is the index in `other` that corresponds to index 0 in this vector. The scan runs backward from the end
+    /// and stops at the first chunk that is already shared.
     pub fn share_with(&mut self, other: &SharedVec<T>, offset: usize) {
         let begin = other.front_offset + offset;
         if begin % CHUNK_LEN != self.front_offset % CHUNK_LEN {
@@ -292,7 +296,7 @@ impl<T: Clone + PartialEq> PartialEq for SharedVec<T> {
     fn eq(&self, other: &Self) -> bool {
         if self.len == other.len && self.front_offset % CHUNK_LEN == other.front_offset % CHUNK_LEN
         {
-            // Shared chunks need not be compared.
+            // The chunks are aligned, so shared chunks can be compared by pointer.
             let indices = self.chunk_indices().zip(other.chunk_indices());
             return indices.enumerate().all(|(number, (ours, theirs))| {
                 let skip = if number == 0 {

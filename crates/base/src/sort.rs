@@ -1,22 +1,22 @@
-//! One sort for all types.
+//! Sorting with minimal code size.
 //!
-//! The compiler copies the standard library's sort for each type and each comparison, and every copy adds about 4 kB to
-//! the page. The sort here compiles once: it sorts indexes, and compares through a pointer. That is slower, so code that
-//! sorts in every step of a run, or sorts whole logs and histories, uses the standard one.
+//! The standard library's sort is monomorphized for each element type and comparator, and every copy adds about 4 kB to
+//! the Wasm module. The sort in this module is compiled only once, because it sorts indices and compares through
+//! dynamic dispatch. It is slower, so use the standard sort on hot paths and for whole logs or histories.
 
 use std::cmp::Ordering;
 
-/// Stable sorts that share their code.
+/// Stable slice sorts that share one compiled implementation, trading speed for code size.
 pub trait SharedSort<T> {
-    /// Like [`slice::sort_by`].
+    /// Sorts the slice with a comparison function, like [`slice::sort_by`].
     fn shared_sort_by(&mut self, compare: impl FnMut(&T, &T) -> Ordering);
 
-    /// Like [`slice::sort_by_key`].
+    /// Sorts the slice with a key extraction function, like [`slice::sort_by_key`].
     fn shared_sort_by_key<K: Ord>(&mut self, mut key: impl FnMut(&T) -> K) {
         self.shared_sort_by(|one, other| key(one).cmp(&key(other)));
     }
 
-    /// Like [`slice::sort`].
+    /// Sorts the slice in ascending order, like [`slice::sort`].
     fn shared_sort(&mut self)
     where
         T: Ord,
@@ -35,7 +35,8 @@ impl<T> SharedSort<T> for [T] {
     }
 }
 
-/// How to sort `len` items: for each place in turn, the place with which it swaps.
+/// Returns the swaps that sort `len` items: swap index `i` with `result[i]`, for each `i` in order. Returns an empty
+/// vector if the items are already sorted.
 #[inline(never)]
 fn compute_sort_swaps(len: usize, compare: &mut dyn FnMut(usize, usize) -> Ordering) -> Vec<usize> {
     if (1..len).all(|index| compare(index - 1, index).is_le()) {
@@ -44,7 +45,7 @@ fn compute_sort_swaps(len: usize, compare: &mut dyn FnMut(usize, usize) -> Order
     let mut order: Vec<usize> = (0..len).collect();
     order.sort_by(|one, other| compare(*one, *other));
     for index in 0..len {
-        // An item before this place has been swapped away, maybe more than once.
+        // An earlier swap moved the item that belongs here. Follow the swaps to its current index.
         while order[index] < index {
             order[index] = order[order[index]];
         }
@@ -52,10 +53,11 @@ fn compute_sort_swaps(len: usize, compare: &mut dyn FnMut(usize, usize) -> Order
     order
 }
 
-/// Collects without a sort.
+/// An iterator extension that builds a `BTreeMap` or `BTreeSet` without instantiating a sort, to reduce code size.
 pub trait CollectByInsert: Iterator + Sized {
-    /// Like [`Iterator::collect`], for a `BTreeMap` or a `BTreeSet`. `collect` sorts the items first, with a copy of the
-    /// sort for their type. This inserts them one by one.
+    /// Collects into a `BTreeMap` or `BTreeSet` by inserting the items one by one.
+    ///
+    /// [`Iterator::collect`] sorts the items first, which adds a copy of the sort to the binary for each item type.
     fn collect_by_insert<C: Default + Extend<Self::Item> + IntoIterator<Item = Self::Item>>(
         self,
     ) -> C {

@@ -1,19 +1,18 @@
-//! Decodes text files, which may be in UTF-8 or UTF-16, with or without a byte-order mark, with any line endings.
-//! Escapes text for markup.
+//! Text file decoding (UTF-8 or UTF-16, with an optional byte-order mark and any line endings) and markup escaping.
 
-/// The bytes are not text. The number is the position of the first invalid byte, from 0.
+/// The error for input that is neither valid UTF-8 nor UTF-16. Holds the zero-based offset of the first invalid byte.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct NotText(pub usize);
 
-/// Decodes a text file. The result has `\n` as line endings and no byte-order mark.
+/// Decodes a UTF-8 or UTF-16 text file, removing any byte-order mark and normalizing line endings to `\n`.
 ///
 /// # Errors
-/// The bytes have another encoding. (It cannot be told which.)
+/// Returns [`NotText`] for any other encoding, because other encodings can't be detected reliably.
 pub fn decode_text(bytes: Vec<u8>) -> Result<String, NotText> {
     let text = match &bytes[..] {
         [0xff, 0xfe, rest @ ..] => decode_utf16(rest, 2, u16::from_le_bytes)?,
         [0xfe, 0xff, rest @ ..] => decode_utf16(rest, 2, u16::from_be_bytes)?,
-        // A text usually begins with an ASCII character. In UTF-16, its other byte is 0.
+        // Without a byte-order mark, detect UTF-16 by the zero byte of the first character, which is usually ASCII.
         [first, 0, ..] if *first > 0 => decode_utf16(&bytes, 0, u16::from_le_bytes)?,
         [0, second, ..] if *second > 0 => decode_utf16(&bytes, 0, u16::from_be_bytes)?,
         _ => String::from_utf8(bytes).map_err(|error| NotText(error.utf8_error().valid_up_to()))?,
@@ -28,7 +27,7 @@ pub fn decode_text(bytes: Vec<u8>) -> Result<String, NotText> {
     })
 }
 
-/// `before` is the number of bytes in front of these.
+/// Decodes UTF-16, using `unit` to read each code unit. `start_offset` is the file offset of `bytes`, for errors.
 fn decode_utf16(
     bytes: &[u8],
     start_offset: usize,
@@ -48,8 +47,8 @@ fn decode_utf16(
     Ok(text)
 }
 
-/// Escapes text for the elements and attributes of HTML, SVG and XML. Control characters, most of
-/// which XML does not allow, become `�`.
+/// Escapes text for use in HTML, SVG or XML content and double-quoted attributes. Replaces control characters with `�`,
+/// because XML forbids most of them.
 pub fn escape_markup(text: &str) -> String {
     let mut markup = String::with_capacity(text.len());
     for c in text.chars() {

@@ -1,5 +1,6 @@
-//! Numbers of variable length: seven bits per byte, the lowest first, as in Protocol Buffers.
+//! Variable-length integers (varints), as in Protocol Buffers: seven bits per byte, least significant first.
 
+/// Appends `value` to `to` as a varint.
 pub fn write(value: u64, to: &mut Vec<u8>) {
     let mut left = value;
     while left >= 0x80 {
@@ -9,11 +10,12 @@ pub fn write(value: u64, to: &mut Vec<u8>) {
     to.push(left as u8);
 }
 
-/// Reads a number from the front of the bytes; `None` if it is incomplete, or has more than 64 bits.
+/// Reads a varint from the start of `from` and advances the slice. Returns `None` if the varint is truncated or
+/// overflows 64 bits.
 #[inline]
 pub fn read(from: &mut &[u8]) -> Option<u64> {
     match **from {
-        // Most numbers are small.
+        // Fast path: most values fit in one byte.
         [byte, ref rest @ ..] if byte < 0x80 => {
             *from = rest;
             Some(byte.into())
@@ -39,12 +41,12 @@ fn read_multibyte(from: &mut &[u8]) -> Option<u64> {
     }
 }
 
-/// Maps numbers near zero, whatever their sign, to small ones: 0, -1, 1, -2, … (zigzag encoding).
+/// Maps 0, -1, 1, -2, … to 0, 1, 2, 3, …, so that signed integers near zero have short varints.
 pub fn zigzag_encode(value: i64) -> u64 {
     ((value << 1) ^ (value >> 63)) as u64
 }
 
-/// The inverse of [`zigzag_encode`].
+/// Reverses [`zigzag_encode`].
 pub fn zigzag_decode(encoded: u64) -> i64 {
     (encoded >> 1) as i64 ^ -((encoded & 1) as i64)
 }

@@ -9,7 +9,7 @@ enum Operation {
     Truncate(usize),
     TrimFront(usize),
     Checkpoint,
-    /// Shares what it can with a list of the same items that has this many more in front.
+    /// Calls `share_with` on an equal vector that has this many extra items at the front.
     ShareChunks(usize),
 }
 
@@ -47,7 +47,7 @@ fn assert_matches_vec(shared: &SharedVec<usize>, plain: &[usize], from: usize, t
 }
 
 proptest! {
-    /// The list holds what a plain vector would hold, and so do clones that were made on the way.
+    /// A `SharedVec` and its earlier clones match a plain `Vec` after any sequence of operations.
     #[test]
     fn matches_vec_model(
         changes in prop::collection::vec(arb_operation(), 1..20), from in 0usize..300, to in 0usize..300,
@@ -132,8 +132,8 @@ fn trim_front_frees_blocks() {
     assert_eq!(shared.blocks.len(), 0);
 }
 
-/// The numbers up to `len` without the first `trimmed` ones. Those after `fork` are replaced by
-/// others.
+/// Returns the numbers `1..=len` with the first `trimmed` items dropped. Numbers above `fork` are increased by 1,000,
+/// to simulate a diverging log.
 fn numbered_list(len: usize, trimmed: usize, fork: usize) -> SharedVec<usize> {
     let number = |number| {
         if number > fork {
@@ -147,7 +147,7 @@ fn numbered_list(len: usize, trimmed: usize, fork: usize) -> SharedVec<usize> {
     list
 }
 
-/// The number of chunks that both lists share.
+/// Returns the number of chunks that the two vectors share.
 fn shared_chunk_count(one: &SharedVec<usize>, other: &SharedVec<usize>) -> usize {
     let chunks = |list: &SharedVec<usize>| -> Vec<_> {
         let indices = list.chunk_indices();
