@@ -1,42 +1,40 @@
-//! The clock of a machine: it can run too fast or too slow, and it can be set.
+//! A machine's local clock, which can drift and jump relative to virtual time.
 
 use super::time::SimTime;
 use serde::Serialize;
 
-/// The rate of a clock is given in parts per million.
+/// The scale of clock rates (parts per million), and the number of picoseconds in a microsecond.
 const MILLION: i128 = 1_000_000;
 
-/// How much faster than the time of the world a clock runs, in parts per million: 0 is a correct
-/// clock, −500,000 one that runs at half the speed, 1,000,000 one that runs twice as fast.
+/// The drift of a clock, in parts per million: 0 is accurate, −500,000 is half speed, and 1,000,000 is double speed.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default, Serialize)]
 pub struct ClockRate(pub i32);
 
 impl ClockRate {
-    /// A tenth of the right speed.
+    /// The slowest supported rate: one tenth of normal speed.
     pub const SLOWEST: ClockRate = ClockRate(-900_000);
-    /// Ten times the right speed.
+    /// The fastest supported rate: ten times normal speed.
     pub const FASTEST: ClockRate = ClockRate(9_000_000);
 
-    /// The millionths of a microsecond by which this clock advances in a microsecond of the world.
+    /// Returns the clock's speed in parts per million, where 1,000,000 is normal speed. The rate is clamped to the
+    /// supported range.
     fn speed_ppm(self) -> i128 {
         MILLION + i128::from(self.clamp(Self::SLOWEST, Self::FASTEST).0)
     }
 }
 
-/// A clock that never shows less than it has shown before.
+/// A machine's monotonic clock, which can drift and jump.
 ///
-/// All arithmetic is in whole numbers and exact: a clock whose rate changes back and forth a
-/// thousand times shows what the rates add up to, rounded down to a microsecond once.
-///
-/// By default it is correct, and shows the time since the start of the run.
+/// The clock uses exact integer arithmetic and rounds down to microseconds only when it is read, so rate changes don't
+/// accumulate rounding errors. The default clock is accurate and reads the time since the start of the run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Clock {
-    /// When the rate was last changed or the clock was last set.
+    /// The virtual time of the last rate change or jump.
     anchor_time: SimTime,
-    /// What the clock would have shown then if it could go back, in millionths of a microsecond.
+    /// The reading at `anchor_time`, in picoseconds, before clamping for monotonicity.
     anchor_reading_ps: i128,
-    /// The highest value that the clock had shown by then, in microseconds. It stands still until
-    /// it is past that.
+    /// The highest reading up to `anchor_time`, in microseconds. Later readings are clamped to at least this value,
+    /// which keeps the clock monotonic after a backward jump.
     max_reading_us: u64,
     rate: ClockRate,
 }
@@ -46,10 +44,10 @@ impl Clock {
         self.rate
     }
 
-    /// What the clock shows at a moment, in microseconds. For a moment before its last change, this
-    /// is what it showed at the change.
+    /// Returns the clock's reading at virtual time `now`, in microseconds. If `now` precedes the last rate change or
+    /// jump, returns the reading at that change.
     pub fn read(&self, now: SimTime) -> u64 {
-        // The common case needs no wide arithmetic.
+        // Fast path: an accurate clock needs no 128-bit arithmetic.
         if self.rate == ClockRate(0)
             && self.anchor_reading_ps == 0
             && self.anchor_time == SimTime::ZERO
@@ -62,15 +60,14 @@ impl Clock {
             .max(self.max_reading_us)
     }
 
-    /// How far the clock is ahead of the time of the world, in microseconds; negative if it is
-    /// behind.
+    /// Returns the clock's skew from virtual time, in microseconds: positive if ahead, negative if behind.
     pub fn offset(&self, now: SimTime) -> i64 {
         let ahead = i128::from(self.read(now)) - i128::from(now.0);
         ahead.clamp(i64::MIN.into(), i64::MAX.into()) as i64
     }
 
-    /// The first moment at which the clock shows at least this many microseconds. If it has done so
-    /// already: about when that was, as if it had always run at its present rate.
+    /// Returns the earliest virtual time at which the clock reads at least `reading` microseconds. For a reading in the
+    /// past, the result is extrapolated from the current rate.
     pub fn time_of_reading(&self, reading: u64) -> SimTime {
         if self.rate == ClockRate(0)
             && self.anchor_reading_ps == 0
@@ -79,7 +76,7 @@ impl Clock {
             return SimTime(reading);
         }
         let missing = i128::from(reading) * MILLION - self.anchor_reading_ps;
-        // Rounded up, since the clock shows less a moment earlier.
+        // Round up, so that the clock has reached `reading` at the returned time.
         let wait = -(-missing).div_euclid(self.rate.speed_ppm());
         let at = i128::from(self.anchor_time.0) + wait;
         SimTime(u64::try_from(at).unwrap_or(if at < 0 { 0 } else { u64::MAX }))
@@ -90,15 +87,14 @@ impl Clock {
         self.rate = rate;
     }
 
-    /// Sets the clock forward by this many microseconds, or back if the number is negative. A clock
-    /// that is set back stands still until the difference is made up, since no process ever sees
-    /// its monotonic clock go back.
+    /// Moves the clock forward by `by_us` microseconds, or backward if negative. The clock is monotonic, so after a
+    /// backward jump its reading stays constant until the lost time has elapsed.
     pub fn jump(&mut self, now: SimTime, by_us: i64) {
         self.reanchor(now);
         self.anchor_reading_ps += i128::from(by_us) * MILLION;
     }
 
-    /// Makes `now` the moment to count from.
+    /// Saves the reading at `now` as the base for computing later readings.
     fn reanchor(&mut self, now: SimTime) {
         self.max_reading_us = self.read(now);
         self.anchor_reading_ps = self.raw_reading_ps(now);

@@ -1,4 +1,4 @@
-//! Released names that have better ones now. Programs that use them work as before.
+//! Deprecated aliases of released names.
 
 use super::{Change, FaultId, Layered, Network};
 use crate::clock::Clock;
@@ -14,13 +14,13 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 impl<S: Copy, C: Change<S>> Layered<S, C> {
-    /// Now [`Layered::add`].
+    /// Deprecated alias of [`Layered::add`].
     #[deprecated(note = "now `Layered::add`")]
     pub fn lay(&mut self, fault: FaultId, change: C) {
         self.add(fault, change);
     }
 
-    /// Now [`Layered::contains`].
+    /// Deprecated alias of [`Layered::contains`].
     #[deprecated(note = "now `Layered::contains`")]
     pub fn bears(&self, fault: FaultId) -> bool {
         self.contains(fault)
@@ -28,7 +28,7 @@ impl<S: Copy, C: Change<S>> Layered<S, C> {
 }
 
 impl<A: Copy + Into<u64>, M> Network<A, M> {
-    /// Now [`Network::contains`].
+    /// Deprecated alias of [`Network::contains`].
     #[deprecated(note = "now `Network::contains`")]
     pub fn bears(&self, fault: FaultId) -> bool {
         self.contains(fault)

@@ -1,4 +1,4 @@
-//! A disk: writes take time, become durable in order, and are lost if the power fails before.
+//! A simulated disk. Writes take time and become durable in order; a crash loses the writes that aren't yet synced.
 
 use super::random::jittered_duration;
 use super::time::SimTime;
@@ -9,36 +9,37 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use std::collections::VecDeque;
 
-/// The speed of a disk.
+/// The latencies of a simulated disk.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize)]
 pub struct DiskOptions {
-    /// The time until a record is written, in microseconds. It is not durable yet then.
+    /// The time to write a record, excluding the fsync that makes it durable, in microseconds.
     pub write_us: u64,
-    /// The shortest time of the sync that follows, in microseconds.
+    /// The minimum duration of the fsync after each write, in microseconds.
     pub sync_us: u64,
-    /// A sync takes up to this much longer, at random, in microseconds.
+    /// The maximum random delay added to each fsync, in microseconds.
     pub jitter_us: u64,
 }
 
-/// A record on its way to the disk.
+/// A pending write whose record is not yet durable.
 #[derive(Clone, Debug)]
 struct UnsyncedWrite<R, D> {
     record: R,
-    /// The receipt, which the writer gets back when the record is durable.
+    /// The token to return to the writer once the record is durable.
     completion: D,
     times: WriteTimes,
 }
 
-/// When a record is written and durable, if the disk does not stall.
+/// The completion times of a disk write, assuming that the disk doesn't stall.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct WriteTimes {
-    /// When the disk has all of it. A power failure would still lose it.
+    /// The time at which the record is written but not yet synced, so that a power failure would still lose it.
     pub written: SimTime,
-    /// When it is durable.
+    /// The time at which the fsync completes and the record is durable.
     pub synced: SimTime,
 }
 
-/// A disk that stores records of type `R` in order, and gives back a receipt of type `D` for each.
+/// A simulated disk that persists records of type `R` in order. Each write carries a completion token of type `D`,
+/// which is returned once the record is durable.
 #[derive(Clone, Debug)]
 pub struct Disk<R, D> {
     options: DiskOptions,
@@ -46,12 +47,12 @@ pub struct Disk<R, D> {
     durable: Wal<R>,
     unsynced: VecDeque<UnsyncedWrite<R, D>>,
     busy_until: SimTime,
-    /// Since when the disk has been stalled.
+    /// The start time of the current stall, or `None` if the disk is not stalled.
     stalled_since: Option<SimTime>,
 }
 
 impl<R: Clone, D> Disk<R, D> {
-    /// An idle, empty disk with a random stream of its own.
+    /// Creates an empty, idle disk that samples its fsync jitter from `rng`.
     pub fn new(options: DiskOptions, rng: Pcg32) -> Self {
         Disk {
             options,
@@ -63,15 +64,15 @@ impl<R: Clone, D> Disk<R, D> {
         }
     }
 
-    /// Changes the speed of later writes. Those that are under way take as long as planned.
+    /// Sets the latencies for future writes. Pending writes keep their completion times.
     pub fn set_options(&mut self, options: DiskOptions) {
         self.options = options;
     }
 
-    /// Accepts a record and returns when it will be durable, if the disk does not stall.
-    /// [`Disk::sync`] must be called then. Records are written and synced one after the other.
+    /// Queues a write behind any pending writes, and returns its completion times. The caller must call [`Disk::sync`]
+    /// at the `synced` time, or later if the disk stalls.
     pub fn write(&mut self, now: SimTime, record: R, completion: D) -> WriteTimes {
-        // A stalled disk is still at the moment at which it stalled.
+        // Time is frozen for a stalled disk. `resume` adds the duration of the stall.
         let now = self.stalled_since.unwrap_or(now);
         let sync = jittered_duration(&mut self.rng, self.options.sync_us, self.options.jitter_us);
         let written = self.busy_until.max(now).after(self.options.write_us);
@@ -88,7 +89,8 @@ impl<R: Clone, D> Disk<R, D> {
         times
     }
 
-    /// When the next record will be durable; `None` if there is none, or if the disk is stalled.
+    /// Returns the time at which the oldest pending write becomes durable, or `None` if no write is pending or the disk
+    /// is stalled.
     pub fn next_sync(&self) -> Option<SimTime> {
         match self.stalled_since {
             None => Some(self.unsynced.front()?.times.synced),
@@ -96,7 +98,7 @@ impl<R: Clone, D> Disk<R, D> {
         }
     }
 
-    /// Makes the next record durable, if its time has come. Returns it with its receipt.
+    /// Makes the oldest pending write durable if its fsync is due by `now`. Returns its record and completion token.
     pub fn sync(&mut self, now: SimTime) -> Option<(&R, D)> {
         if self.next_sync()? > now {
             return None;
@@ -107,12 +109,12 @@ impl<R: Clone, D> Disk<R, D> {
         Some((self.durable.push(record), completion))
     }
 
-    /// The number of records that are not durable yet.
+    /// Returns the number of pending writes, which are not yet durable.
     pub fn unsynced(&self) -> usize {
         self.unsynced.len()
     }
 
-    /// The number of records that are written, but not durable yet.
+    /// Returns the number of records that have been written by `now` but not yet synced.
     pub fn written_unsynced_count(&self, now: SimTime) -> usize {
         let now = self.stalled_since.unwrap_or(now);
         let written = self.unsynced.iter();
@@ -123,12 +125,12 @@ impl<R: Clone, D> Disk<R, D> {
         self.stalled_since.is_some()
     }
 
-    /// Stalls the disk, if it is not stalled already. Records that it has accepted wait.
+    /// Stalls the disk, suspending all writes until [`Disk::resume`]. Does nothing if the disk is already stalled.
     pub fn stall(&mut self, now: SimTime) {
         self.stalled_since.get_or_insert(now);
     }
 
-    /// Lets a stalled disk go on where it stopped.
+    /// Ends a stall. Pending writes are delayed by the duration of the stall.
     pub fn resume(&mut self, now: SimTime) {
         if let Some(since) = self.stalled_since.take() {
             let pause = now.since(since);
@@ -140,12 +142,13 @@ impl<R: Clone, D> Disk<R, D> {
         }
     }
 
-    /// The durable records.
+    /// Returns the log of durable records.
     pub fn durable(&self) -> &Wal<R> {
         &self.durable
     }
 
-    /// Shares memory with another disk that holds the same records: see `Wal::share_with`.
+    /// Saves memory by sharing the durable records that `other`, another disk's log, also holds. Records are matched by
+    /// `key`, which should increase along the log.
     pub fn share_with<K: Ord>(&mut self, other: &Wal<R>, key: impl Fn(&R) -> Option<K>)
     where
         R: PartialEq,
@@ -153,30 +156,31 @@ impl<R: Clone, D> Disk<R, D> {
         self.durable.share_with(other, key);
     }
 
-    /// Drops the oldest durable records: see [`Wal::purge`].
+    /// Drops the oldest durable records that are no longer `needed`. See [`Wal::purge`].
     pub fn purge(&mut self, needed: impl FnMut(&R) -> bool) {
         self.durable.purge(needed);
     }
 
-    /// The power fails: everything that is not durable is lost. Returns the number of lost records.
-    /// A stalled disk stays stalled.
+    /// Simulates a power failure, which discards all unsynced writes. Returns the number of records lost. A stalled
+    /// disk stays stalled.
     pub fn crash(&mut self, now: SimTime) -> usize {
         self.busy_until = self.stalled_since.unwrap_or(now);
         std::mem::take(&mut self.unsynced).len()
     }
 
-    /// Replaces the contents of the disk by another log.
+    /// Replaces the disk's contents with `durable`, discarding pending writes.
     pub fn restore_wal(&mut self, now: SimTime, durable: Wal<R>) {
         self.crash(now);
         self.durable = durable;
     }
 
-    /// Adds a durable record at once: for tools that work while no process uses the disk.
+    /// Appends a record that is durable immediately. Intended for offline tools, which run while no process is using
+    /// the disk.
     pub fn append(&mut self, record: R) {
         self.durable.push(record);
     }
 
-    /// Replaces the disk by an empty one.
+    /// Erases all records and discards pending writes.
     pub fn wipe(&mut self, now: SimTime) {
         self.crash(now);
         self.durable.wipe();
@@ -184,9 +188,10 @@ impl<R: Clone, D> Disk<R, D> {
 }
 
 impl<R: Clone + Serialize + DeserializeOwned, D> Disk<R, D> {
-    /// Like [`Disk::crash`], but the power fails in the middle of the oldest record that is not
-    /// durable: its first half is on the disk. Returns the number of lost records, including that
-    /// one. If nothing is being written, this is a plain crash.
+    /// Simulates a power failure like [`Disk::crash`], but leaves the first half of the oldest pending record on disk.
+    /// Without a pending write, this is an ordinary crash.
+    ///
+    /// Returns the number of records lost, including the torn record.
     pub fn crash_with_torn_write(&mut self, now: SimTime) -> usize {
         if let Some(torn) = self.unsynced.front() {
             self.durable.push_torn(&torn.record);
@@ -194,25 +199,25 @@ impl<R: Clone + Serialize + DeserializeOwned, D> Disk<R, D> {
         self.crash(now)
     }
 
-    /// Calls `each` for every durable record, in order.
+    /// Calls `visit` for each durable record in order, and returns whether the log ends in a torn record.
     ///
     /// # Errors
-    /// The first record that was changed after it was written.
+    /// Stops at the first corrupt record and returns its [`Corruption`].
     pub fn read(&self, visit: impl FnMut(&R)) -> Result<WalEnd, Corruption> {
         self.durable.read(visit)
     }
 
-    /// Cuts off the last bytes of the log.
+    /// Removes `bytes` bytes from the end of the durable log, which may leave a torn record.
     pub fn truncate_tail_bytes(&mut self, bytes: usize) {
         self.durable.truncate_tail_bytes(bytes);
     }
 
-    /// Cuts off a last record that is torn. Returns `false` if there is none.
+    /// Removes the last durable record if it is torn. Returns whether a record was removed.
     pub fn repair_torn_tail(&mut self) -> bool {
         self.durable.repair_torn_tail()
     }
 
-    /// Flips a random bit of a durable record. Returns `false` if there is no such record.
+    /// Flips a random bit in the durable record with the given number. Returns `false` if the record doesn't exist.
     pub fn corrupt_record(&mut self, record: u64) -> bool {
         let bit = self.rng.next_u32();
         self.durable.flip_bit(record, bit.into())

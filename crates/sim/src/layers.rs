@@ -1,24 +1,24 @@
-//! Settings that faults change temporarily.
+//! Settings that faults can override temporarily.
 
 use serde::Serialize;
 
-/// The id of a fault with a limited duration, unique in a run and counted from 1.
+/// The ID of a temporary fault. IDs start at 1 and are unique within a run.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize)]
 pub struct FaultId(pub u64);
 
-/// A change of one of the settings in `S`.
+/// A change to a single setting in the settings struct `S`.
 pub trait Change<S>: Copy {
+    /// Applies the change to `settings`.
     fn apply(self, settings: &mut S);
 
-    /// Returns whether the other change is about the same setting.
+    /// Returns whether `self` and `other` change the same setting.
     fn same_setting(self, other: Self) -> bool;
 }
 
-/// Settings, with temporary changes in layers above them.
+/// Base settings `S` with a stack of temporary overrides `C`, each belonging to a fault.
 ///
-/// A permanent change replaces the setting and all layers of it. A temporary change is a new layer.
-/// When it ends, the setting is again what the layers below say. So changes may end in any order,
-/// and each of them undoes what it did and nothing else.
+/// Removing an override restores the value given by the remaining overrides and the base, so overlapping faults can end
+/// in any order. A permanent change updates the base and discards all overrides of that setting.
 #[derive(Clone, Debug)]
 pub struct Layered<S, C> {
     base: S,
@@ -27,7 +27,7 @@ pub struct Layered<S, C> {
 }
 
 impl<S: Copy, C: Change<S>> Layered<S, C> {
-    /// Settings without any layers.
+    /// Creates settings without any overrides.
     pub fn new(base: S) -> Self {
         Layered {
             base,
@@ -36,25 +36,25 @@ impl<S: Copy, C: Change<S>> Layered<S, C> {
         }
     }
 
-    /// The settings that are in force.
+    /// Returns the effective settings, with all overrides applied.
     pub fn current(&self) -> &S {
         &self.current
     }
 
-    /// Changes a setting permanently.
+    /// Changes a setting permanently, discarding its temporary overrides.
     pub fn set(&mut self, change: C) {
         self.layers.retain(|(_, layer)| !layer.same_setting(change));
         change.apply(&mut self.base);
         self.recompute();
     }
 
-    /// Changes a setting until [`Layered::remove_fault`].
+    /// Overrides a setting until [`Layered::remove_fault`] is called for `fault`.
     pub fn add(&mut self, fault: FaultId, change: C) {
         self.layers.push((fault, change));
         self.recompute();
     }
 
-    /// Undoes what a fault changed. Returns `false` if nothing of that was left.
+    /// Removes the overrides that belong to `fault`. Returns whether there were any.
     pub fn remove_fault(&mut self, fault: FaultId) -> bool {
         let before = self.layers.len();
         self.layers.retain(|(id, _)| *id != fault);
@@ -62,7 +62,7 @@ impl<S: Copy, C: Change<S>> Layered<S, C> {
         self.layers.len() < before
     }
 
-    /// Returns whether a change by this fault is still there.
+    /// Returns whether any override belongs to `fault`.
     pub fn contains(&self, fault: FaultId) -> bool {
         self.layers.iter().any(|(id, _)| *id == fault)
     }

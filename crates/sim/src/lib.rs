@@ -1,12 +1,13 @@
-//! The part of the simulation that knows nothing of Raft: virtual time, an event queue, a network,
-//! disks and clocks, generic over what they carry.
+//! Building blocks for discrete-event simulation: virtual time, an event queue, a network, disks and clocks. They are
+//! generic over their payloads and independent of Raft.
 //!
-//! Internal: what is new here may change at any time. The head of the package `quorum` says more.
+//! The components are passive. Their owner (`cluster::World`) calls [`Network`] or [`Disk`] to learn when an operation
+//! will complete, schedules that time in the [`EventQueue`], and handles the event when it is due.
 //!
-//! Nothing here runs by itself. The owner of the parts asks them what happens when, puts that into
-//! the [`EventQueue`], and takes it out again: see `cluster::World`. Randomness comes from seeded
-//! generators only, with a separate stream for each link and each disk. Probabilities are whole
-//! numbers of parts per million.
+//! All randomness comes from seeded generators, with a separate stream for each link and each disk ([`rng_stream`]).
+//! Probabilities are integers in parts per million.
+//!
+//! This crate is internal: new items may change at any time. See the `quorum` crate for the stability policy.
 
 mod clock;
 mod deprecated;

@@ -1,4 +1,4 @@
-//! A directed link, with its delays and losses.
+//! A directed network link with configurable latency, loss and duplication.
 
 use super::layers::{Change, Layered};
 use super::random::jittered_duration;
@@ -10,47 +10,46 @@ use serde::Serialize;
 /// A probability of 1, in parts per million.
 pub const PPM: u32 = 1_000_000;
 
-/// The delays, losses and copies on a link.
+/// The latency, loss rate and duplication rate of a network link.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize)]
 pub struct LinkOptions {
-    /// The shortest time from sending to delivery, in microseconds.
+    /// The minimum time from sending to delivery, in microseconds.
     pub latency_us: u64,
-    /// The delay is up to this much longer, at random, in microseconds. So messages may overtake
-    /// each other.
+    /// The maximum random delay added to each message, in microseconds. Jitter can reorder messages.
     pub jitter_us: u64,
-    /// The share of messages that get lost, in parts per million. Decided when a message would be
-    /// delivered.
+    /// The probability that a message is dropped, in parts per million. Loss is decided on arrival.
     pub loss_ppm: u32,
-    /// The share of messages that are delivered twice, in parts per million. Each copy has its own
-    /// delay.
+    /// The probability that a message is duplicated, in parts per million. Each copy gets its own delay.
     pub duplicate_ppm: u32,
 }
 
-/// All settings of a link.
+/// The complete configuration of a link: its options, and whether it is cut or held.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct LinkSettings {
     pub options: LinkOptions,
-    /// Whether all messages are lost. Decided when a message would be delivered.
+    /// Whether the link drops all messages. Checked when a message arrives, not when it is sent.
     pub cut: bool,
-    /// Whether messages wait at the end of the link until it is released.
+    /// Whether arriving messages wait at the end of the link instead of being delivered.
     pub held: bool,
 }
 
-/// A change of one setting of a link.
+/// A change to one setting of a link.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum LinkChange {
-    /// The delay of messages that are sent from now on.
+    /// Sets the delay for messages sent after the change.
     Delay {
-        /// The shortest delay, in microseconds.
+        /// The minimum delay, in microseconds.
         latency_us: u64,
-        /// How much longer the delay can be, in microseconds.
+        /// The maximum random extra delay, in microseconds.
         jitter_us: u64,
     },
-    /// The share of messages that get lost, in parts per million.
+    /// Sets the probability that a message is dropped, in parts per million.
     Loss(u32),
-    /// The share of messages that are delivered twice, in parts per million.
+    /// Sets the probability that a message is duplicated, in parts per million.
     Duplication(u32),
+    /// Sets whether the link drops all messages.
     Cut(bool),
+    /// Sets whether arriving messages wait at the end of the link instead of being delivered.
     Held(bool),
 }
 
@@ -76,19 +75,20 @@ impl Change<LinkSettings> for LinkChange {
     }
 }
 
-/// What a link does with a message that has come to its end.
+/// The outcome for a message that reaches the end of its link.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum LinkVerdict {
-    /// The message gets through.
+    /// The message is delivered.
     Open,
-    /// The message is lost, because the link is cut.
+    /// The message is dropped because the link is cut.
     Cut,
-    /// The message is lost at random.
+    /// The message is dropped by random packet loss.
     Lost,
-    /// The message waits, because the link is held.
+    /// The message waits until the link stops holding its traffic.
     Held,
 }
 
+/// A one-way network connection between two addresses, with its own settings and random number generator.
 #[derive(Clone, Debug)]
 pub struct Link {
     pub(super) settings: Layered<LinkSettings, LinkChange>,
@@ -97,7 +97,7 @@ pub struct Link {
 }
 
 impl Link {
-    /// An open link, with a random stream of its own.
+    /// Creates a link that is neither cut nor held.
     pub(super) fn new(default_options: LinkOptions, rng: Pcg32) -> Link {
         let settings = LinkSettings {
             options: default_options,
@@ -110,37 +110,37 @@ impl Link {
         }
     }
 
-    /// The settings that are in force now.
+    /// Returns the effective settings, including changes made by active faults.
     pub fn settings(&self) -> &LinkSettings {
         self.settings.current()
     }
 
-    /// The options with which the link was created.
+    /// Returns the options that the link was created with.
     pub fn default_options(&self) -> &LinkOptions {
         &self.default_options
     }
 
-    /// Returns whether the link is as it was when it was created.
+    /// Returns whether the link has its original options and is neither cut nor held.
     pub fn has_default_settings(&self) -> bool {
         let settings = self.settings();
         settings.options == self.default_options && !settings.cut && !settings.held
     }
 
-    /// When a message that is sent now comes to the end of the link. The delay is drawn at random.
+    /// Samples a delay and returns the arrival time of a message sent at `now`.
     pub(super) fn sample_arrival_time(&mut self, now: SimTime) -> SimTime {
         let options = self.settings.current().options;
         let delay = jittered_duration(&mut self.rng, options.latency_us, options.jitter_us);
         now.after(delay)
     }
 
-    /// Draws whether the message that is being sent is delivered twice.
+    /// Randomly decides whether to duplicate the message being sent.
     pub(super) fn sample_duplication(&mut self) -> bool {
         let ppm = self.settings.current().options.duplicate_ppm;
         ppm > 0 && self.sample_probability(ppm)
     }
 
-    /// Decides what becomes of a message at the end of the link. A random number is drawn only if
-    /// nothing else decides.
+    /// Decides whether an arriving message is delivered, dropped or held. Consumes a random number only if the link is
+    /// lossy and neither cut nor held.
     pub(super) fn decide_delivery(&mut self) -> LinkVerdict {
         let settings = self.settings.current();
         let loss = settings.options.loss_ppm;

@@ -1,4 +1,4 @@
-//! The network: directed links, and the messages on their way.
+//! A simulated network: directed links and the messages in flight on them.
 
 use super::layers::FaultId;
 use super::link::{Link, LinkChange, LinkOptions, LinkVerdict};
@@ -9,50 +9,54 @@ use rustc_hash::FxHashMap;
 use serde::Serialize;
 use std::collections::VecDeque;
 
-/// The id of a message, unique in a run.
+/// The ID of a message sent over the network, unique within a run.
+#[doc(alias = "MessageId")]
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize)]
 pub struct FlightId(pub u64);
 
-/// What holds a message.
+/// The reason that a message is held, which suspends its delivery until it is released.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 pub enum HeldBy {
-    /// The message is at the end of its link, and the link is held.
+    /// The message reached the end of a link that is holding all of its traffic.
     Link,
-    /// The message itself is held, wherever it is.
+    /// The message was held individually, by [`Network::hold`].
+    #[doc(alias = "Manual")]
     Hand,
 }
 
-/// What holds a message, and since when.
+/// The reason for suspending a message's delivery, and the time at which the suspension began.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Hold {
     pub by: HeldBy,
     pub since: SimTime,
 }
 
-/// A message on its way.
+/// A message in flight, with its addresses and timing.
+#[doc(alias = "InFlightMessage")]
 #[derive(Clone, Debug)]
 pub struct Flight<A, M> {
     pub from: A,
     pub to: A,
     pub sent: SimTime,
-    /// When the message would have been sent to be where it is now, if it had never been held.
+    /// The send time plus the time spent held, so that progress along the link can be interpolated between `departs`
+    /// and `arrives`.
     pub departs: SimTime,
-    /// When the message comes to the end of its link, or would if it were not held.
+    /// The time at which the message reaches the end of its link. Releasing a held message recomputes this time.
     pub arrives: SimTime,
     pub payload: M,
-    /// What holds the message, if anything does.
+    /// The hold that is suspending the message's delivery, if any.
     pub held: Option<Hold>,
-    /// The index of its link.
+    /// The index of the message's link in `Network::links`.
     link_index: usize,
 }
 
 impl<A, M> Flight<A, M> {
-    /// Returns whether this holds the message.
+    /// Returns whether the message is currently held for the reason `by`.
     pub fn is_held_by(&self, by: HeldBy) -> bool {
         self.held.is_some_and(|hold| hold.by == by)
     }
 
-    /// Releases the message, which then goes the rest of its way.
+    /// Releases the hold. The message arrives after the delay that remained when it was held.
     fn release(&mut self, now: SimTime) {
         if let Some(hold) = self.held.take() {
             let pause = now.since(hold.since.min(self.arrives));
@@ -63,42 +67,42 @@ impl<A, M> Flight<A, M> {
     }
 }
 
-/// The result of sending a message.
+/// The ID and arrival time of a message that was just sent.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct SendResult {
     pub flight: FlightId,
     pub arrives: SimTime,
-    /// The id of the copy and when it arrives, if the link delivers the message twice.
+    /// The ID and arrival time of the duplicate, if the link duplicated the message.
     pub copy: Option<(FlightId, SimTime)>,
 }
 
-/// The sender and the receiver of a link as one number, since every message looks up its link.
+/// A link's sender and receiver addresses packed into one integer, to speed up the lookup for each message.
 type LinkKey = u128;
 
 fn link_key<A: Into<u64>>(from: A, to: A) -> LinkKey {
     u128::from(from.into()) << 64 | u128::from(to.into())
 }
 
-/// All links, and the messages on their way. `A` is an address, which must convert to a number in
-/// the same order, and `M` is a message.
+/// A simulated network that carries messages of type `M` over directed links between addresses of type `A`. Converting
+/// addresses to `u64` must preserve their order.
 ///
-/// The owner of the network schedules an event for the arrival of every message. When the event
-/// happens, it calls [`Network::handle_arrival`] and takes the message. When a message is held or taken
-/// before that, it cancels the event.
+/// The caller schedules an arrival event for each message that it sends. When the event fires, the caller calls
+/// [`Network::handle_arrival`] and then [`Network::take`]. If the message is held or taken earlier, the caller must
+/// cancel the event.
 #[derive(Clone, Debug)]
 pub struct Network<A, M> {
-    /// In the order of their creation. A message knows its link by the index.
+    /// The links in creation order. Messages refer to their link by its index.
     links: Vec<Link>,
+    /// The addresses of each link and its index in `links`, sorted by address for deterministic iteration.
     sorted_link_indices: SmallMap<LinkKey, ((A, A), usize)>,
-    /// The same indexes in a hash table, which is faster for a single link.
+    /// The index of each link in `links`, hashed for fast lookup.
     link_indices: FxHashMap<LinkKey, usize>,
-    /// The messages on their way, in the order of sending. The first one has the id `first`, and
-    /// messages that have arrived leave gaps. Ids are given in a row, so a message is found by its
-    /// index.
+    /// The messages in flight, indexed by ID minus `first_flight_id`. IDs are consecutive, so a removed message leaves
+    /// a `None` until all earlier messages are removed too.
     in_flight: VecDeque<Option<Flight<A, M>>>,
     first_flight_id: u64,
-    /// Messages that are or were held. They may stay for long, and would keep the queue from
-    /// getting shorter.
+    /// The messages that are or were held. They are stored separately because a long-lived message would prevent
+    /// `in_flight` from shrinking.
     held_flights: SmallMap<FlightId, Flight<A, M>>,
 }
 
@@ -118,7 +122,7 @@ impl<A, M> Default for Network<A, M> {
 // Links.
 
 impl<A: Copy + Into<u64>, M> Network<A, M> {
-    /// Creates the link from `from` to `to`, with a random stream of its own.
+    /// Creates or replaces the link from `from` to `to`. The link samples delays, losses and duplicates from `rng`.
     pub fn add_link(&mut self, from: A, to: A, options: LinkOptions, rng: Pcg32) {
         let link = Link::new(options, rng);
         let key = link_key(from, to);
@@ -133,19 +137,20 @@ impl<A: Copy + Into<u64>, M> Network<A, M> {
         }
     }
 
-    /// The link from `from` to `to`, if there is one.
+    /// Returns the link from `from` to `to`, if it exists.
     pub fn link(&self, from: A, to: A) -> Option<&Link> {
         let index = self.link_indices.get(&link_key(from, to))?;
         Some(&self.links[*index])
     }
 
-    /// All links, in the order of their addresses.
+    /// Returns all links with their `(from, to)` addresses, sorted by address.
     pub fn links(&self) -> impl Iterator<Item = ((A, A), &Link)> {
         let ends = self.sorted_link_indices.values();
         ends.map(|(ends, index)| (*ends, &self.links[*index]))
     }
 
-    /// Changes a link permanently, or until the fault ends.
+    /// Changes a setting of the link with the `(from, to)` addresses `ends`. The change lasts until `fault` is removed,
+    /// or is permanent if `fault` is `None`.
     pub fn change_link(&mut self, ends: (A, A), change: LinkChange, fault: Option<FaultId>) {
         if let Some((_, index)) = self.sorted_link_indices.get(&link_key(ends.0, ends.1)) {
             let settings = &mut self.links[*index].settings;
@@ -156,12 +161,12 @@ impl<A: Copy + Into<u64>, M> Network<A, M> {
         }
     }
 
-    /// Returns whether a change by this fault is still there on any link.
+    /// Returns whether `fault` still overrides a setting of any link.
     pub fn contains(&self, fault: FaultId) -> bool {
         self.links.iter().any(|link| link.settings.contains(fault))
     }
 
-    /// Undoes what a fault changed on any link. Returns `false` if nothing of that was left.
+    /// Reverts the changes that `fault` made to links. Returns whether any of them were still in effect.
     pub fn remove_fault(&mut self, fault: FaultId) -> bool {
         let lifted = self
             .links
@@ -174,7 +179,7 @@ impl<A: Copy + Into<u64>, M> Network<A, M> {
 // Messages.
 
 impl<A: Copy + Into<u64>, M: Clone> Network<A, M> {
-    /// Sends a message. Returns `None` if there is no such link.
+    /// Sends a message. Returns `None` if there is no link from `from` to `to`.
     pub fn send(&mut self, now: SimTime, from: A, to: A, payload: M) -> Option<SendResult> {
         let link_index = *self.link_indices.get(&link_key(from, to))?;
         let link = &mut self.links[link_index];
@@ -203,8 +208,8 @@ impl<A: Copy + Into<u64>, M: Clone> Network<A, M> {
         })
     }
 
-    /// Sends a copy of a message that is on its way, with a delay of its own. Returns `None` if the
-    /// message is not on its way.
+    /// Sends a duplicate of the message `id` with a newly sampled delay. Returns the duplicate's ID and arrival time,
+    /// or `None` if the message is not in flight.
     pub fn duplicate(&mut self, now: SimTime, id: FlightId) -> Option<(FlightId, SimTime)> {
         let mut copy = self.flight(id)?.clone();
         let arrives = self.links[copy.link_index].sample_arrival_time(now);
@@ -216,7 +221,7 @@ impl<A: Copy + Into<u64>, M: Clone> Network<A, M> {
     #[inline]
     fn enqueue_flight(&mut self, flight: Flight<A, M>) -> FlightId {
         let id = self.next_id();
-        // First the place, and then the message in it, which so need not be moved.
+        // Push an empty slot and fill it in place, to avoid an extra move of the message.
         self.in_flight.push_back(None);
         if let Some(slot) = self.in_flight.back_mut() {
             *slot = Some(flight);
@@ -224,9 +229,10 @@ impl<A: Copy + Into<u64>, M: Clone> Network<A, M> {
         id
     }
 
-    /// Decides what becomes of a message at the end of its way. If its link holds it, it waits
-    /// there; otherwise the caller must take it off the network. Returns `None` if the message is
-    /// not on its way.
+    /// Decides whether a message that has reached the end of its link is delivered, dropped or held. Returns `None` if
+    /// the message is not in flight.
+    ///
+    /// Unless the message is held, the caller must then remove it with [`Network::take`].
     pub fn handle_arrival(&mut self, now: SimTime, id: FlightId) -> Option<LinkVerdict> {
         let link = self.flight(id)?.link_index;
         let verdict = self.links[link].decide_delivery();
@@ -236,7 +242,7 @@ impl<A: Copy + Into<u64>, M: Clone> Network<A, M> {
         Some(verdict)
     }
 
-    /// Takes a message off the network. Returns `None` if it is not on its way.
+    /// Removes a message from the network and returns it, or `None` if it is not in flight.
     pub fn take(&mut self, id: FlightId) -> Option<Flight<A, M>> {
         let Some(index) = self
             .queue_index(id)
@@ -252,13 +258,13 @@ impl<A: Copy + Into<u64>, M: Clone> Network<A, M> {
         flight
     }
 
-    /// Holds a message wherever it is.
+    /// Suspends a message at its current position on the link, until [`Network::release`] is called.
     pub fn hold(&mut self, now: SimTime, id: FlightId) {
         self.mark_held(now, id, HeldBy::Hand);
     }
 
-    /// Releases a message that is held itself. It goes the rest of its way; returns when it will
-    /// arrive. `None` if the message is not held itself.
+    /// Resumes a message that was suspended by [`Network::hold`]. Returns its new arrival time, or `None` if the
+    /// message is not held that way.
     pub fn release(&mut self, now: SimTime, id: FlightId) -> Option<SimTime> {
         let flight = self.held_flights.get_mut(&id)?;
         if !flight.is_held_by(HeldBy::Hand) {
@@ -268,8 +274,8 @@ impl<A: Copy + Into<u64>, M: Clone> Network<A, M> {
         Some(flight.arrives)
     }
 
-    /// Releases all messages that wait at the end of links that are not held any more: they arrive
-    /// now. Returns them in the order in which they came there.
+    /// Releases the messages waiting on links that no longer hold their traffic. The messages arrive at `now`. Returns
+    /// their IDs in the order in which they reached the ends of their links.
     pub fn release_all(&mut self, now: SimTime) -> Vec<FlightId> {
         let mut released = Vec::new();
         for (id, flight) in self.held_flights.iter_mut() {
@@ -295,12 +301,12 @@ impl<A: Copy + Into<u64>, M: Clone> Network<A, M> {
 }
 
 impl<A, M> Network<A, M> {
-    /// The id of the next message. Ids count up.
+    /// Returns the ID that the next message will get. IDs are consecutive.
     pub fn next_id(&self) -> FlightId {
         FlightId(self.first_flight_id + self.in_flight.len() as u64)
     }
 
-    /// `None` if the message is not on its way.
+    /// Returns the message `id`, or `None` if it is not in flight.
     pub fn flight(&self, id: FlightId) -> Option<&Flight<A, M>> {
         let in_flight = self
             .queue_index(id)
@@ -308,15 +314,15 @@ impl<A, M> Network<A, M> {
         in_flight.or_else(|| self.held_flights.get(&id))
     }
 
-    /// All messages that are on their way, in the order of sending, except that those that are or
-    /// were held come first.
+    /// Returns all messages in flight: first the messages that are or were held, then the rest. Each group is in send
+    /// order.
     pub fn flights(&self) -> impl Iterator<Item = (FlightId, &Flight<A, M>)> {
         let held = self.held_flights.iter().map(|(id, flight)| (*id, flight));
         let in_flight = (self.first_flight_id..).zip(&self.in_flight);
         held.chain(in_flight.filter_map(|(id, flight)| Some((FlightId(id), flight.as_ref()?))))
     }
 
-    /// The index in `flying` at which a message is or was.
+    /// Returns the index of the slot for `id` in `in_flight`, if `id` is within range. The slot may be empty.
     fn queue_index(&self, id: FlightId) -> Option<usize> {
         let index = usize::try_from(id.0.checked_sub(self.first_flight_id)?).ok()?;
         (index < self.in_flight.len()).then_some(index)

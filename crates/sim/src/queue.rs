@@ -1,49 +1,47 @@
-//! The queue of future events.
+//! The priority queue of scheduled events.
 //!
-//! Most events come in a few ascending sequences: the time limits of requests, the ends of disk
-//! writes, the messages of one link are each scheduled in the order in which they are due. So the
-//! queue is a handful of sorted lists, and an event goes to the end of one where it fits. That is
-//! faster than a heap or a tree, whatever the number of events.
+//! Most events belong to a few sequences that are scheduled in ascending time order, such as request timeouts, disk
+//! syncs, or the messages on one link. The queue therefore consists of a few sorted lists, called lanes, and appends
+//! each event to a lane that stays sorted. For this workload, lanes are faster than a heap or a tree at any queue size.
 
 use super::time::SimTime;
 use std::collections::VecDeque;
 
-/// The position of an event in the queue.
+/// The sort key of a scheduled event. Keys order by due time, then by scheduling order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct EventKey(
-    /// The time, and in the lower half the order among the events of that time. This is one number,
-    /// since a queue does little else than compare keys.
+    /// The due time in the high 64 bits and a sequence number in the low 64 bits, packed for fast comparison.
     u128,
 );
 
 impl EventKey {
-    /// When the event is due.
+    /// Returns the time at which the event is due.
     pub fn time(self) -> SimTime {
         SimTime((self.0 >> 64) as u64)
     }
 }
 
-/// The number of sorted lists.
+/// The number of lanes (sorted lists of events) in an [`EventQueue`].
 const LANE_COUNT: usize = 8;
 
-/// The time of the first event of an empty lane. (An event that is due at the last possible time is
-/// in the first lane, which is looked at when no other event is due before.)
+/// The sentinel front time of an empty lane. A real event at this time is still found, because it goes into lane 0,
+/// which wins ties.
 const NEVER: SimTime = SimTime(u64::MAX);
 
-/// Events in the order in which they are due; those of the same moment in the order in which they
-/// were scheduled.
+/// A priority queue that yields events in order of due time. Simultaneous events are yielded in scheduling order.
 #[derive(Clone, Debug)]
 pub struct EventQueue<E> {
-    /// Each lane is sorted by key.
+    /// The scheduled events, spread over several lists ("lanes") that are each sorted by key.
     lanes: [VecDeque<(EventKey, E)>; LANE_COUNT],
-    /// The time of the first event of each lane; [`NEVER`] if it is empty. This is enough to find
-    /// the next event: of two events of the same time, the one that was scheduled first is in the
-    /// same lane or in one before, since the last time of a lane never falls.
+    /// The due time of each lane's first event, or [`NEVER`] for an empty lane.
+    ///
+    /// Ties between lanes go to the lower lane index. This preserves scheduling order: `lane_back_times` never
+    /// decrease, so an event never goes into a lower lane than an earlier event with the same due time.
     lane_front_times: [SimTime; LANE_COUNT],
-    /// The time of the last event that each lane has ever had. No later event is in it. From lane
-    /// to lane these times fall, since an event goes to the first lane where it fits.
+    /// The latest due time ever appended to each lane. The array is in descending order, because an event goes into the
+    /// first lane to which it can be appended.
     lane_back_times: [SimTime; LANE_COUNT],
-    /// The lane of the next event.
+    /// The index of the lane that holds the next event.
     earliest_lane: usize,
     scheduled_count: u64,
 }
@@ -61,7 +59,7 @@ impl<E> Default for EventQueue<E> {
 }
 
 impl<E> EventQueue<E> {
-    /// Adds an event that is due at `time`.
+    /// Schedules `event` for `time`, and returns its sort key.
     pub fn schedule(&mut self, time: SimTime, event: E) -> EventKey {
         let key = self.reserve(time);
         let lane = self.lane_for_time(time);
@@ -82,10 +80,10 @@ impl<E> EventQueue<E> {
         key
     }
 
-    /// The lane for an event of this time: of those that do not end later, the one that ends last.
-    /// If all of them end later, the last lane.
+    /// Returns the first lane to which an event due at `time` can be appended in sorted order. Falls back to the last
+    /// lane, where the event must be inserted in the middle.
     fn lane_for_time(&self, time: SimTime) -> usize {
-        // This is the first lane that does not end later.
+        // Back times are in descending order, so this count is the index of the first suitable lane.
         let later = self
             .lane_back_times
             .iter()
@@ -94,15 +92,16 @@ impl<E> EventQueue<E> {
         later.min(LANE_COUNT - 1)
     }
 
-    /// The key that an event would have if it were scheduled now. For events that are kept
-    /// elsewhere.
+    /// Allocates a sort key for `time` without scheduling an event, so that an event stored outside the queue can be
+    /// ordered relative to the queued events.
     pub fn reserve(&mut self, time: SimTime) -> EventKey {
         self.scheduled_count += 1;
         EventKey(u128::from(time.0) << 64 | u128::from(self.scheduled_count))
     }
 
-    /// Removes the event for which `is_it` is true; `None` if there is none. All events are
-    /// searched: this happens seldom, and so nobody has to remember the position of an event.
+    /// Removes and returns one event that matches `predicate`, if there is any.
+    ///
+    /// This is a linear search. Cancellation is rare, and searching spares callers from storing event keys.
     pub fn cancel(&mut self, predicate: &dyn Fn(&E) -> bool) -> Option<E> {
         for (lane, events) in self.lanes.iter_mut().enumerate() {
             if let Some(index) = events.iter().position(|(_, event)| predicate(event)) {
@@ -114,13 +113,13 @@ impl<E> EventQueue<E> {
         None
     }
 
-    /// The next event, with its key.
+    /// Returns the next event and its key without removing the event.
     pub fn peek(&self) -> Option<(EventKey, &E)> {
         let (key, event) = self.lanes[self.earliest_lane].front()?;
         Some((*key, event))
     }
 
-    /// Takes the next event.
+    /// Removes the next event and returns it with its due time.
     pub fn pop(&mut self) -> Option<(SimTime, E)> {
         let lane = self.earliest_lane;
         let (key, event) = self.lanes[lane].pop_front()?;
@@ -128,7 +127,7 @@ impl<E> EventQueue<E> {
         Some((key.time(), event))
     }
 
-    /// Finds the next event, after one of this lane was removed.
+    /// Recomputes which lane holds the next event, after an event was removed from the lane `changed`.
     fn update_earliest_lane(&mut self, changed: usize) {
         let front = self.lanes[changed].front();
         self.lane_front_times[changed] = front.map_or(NEVER, |(key, _)| key.time());
@@ -176,7 +175,7 @@ mod tests {
             let random = number.wrapping_mul(0x9E37_79B9_7F4A_7C15) >> 40;
             match random % 8 {
                 0..4 => {
-                    // Some far delays that are always the same, and some near ones.
+                    // Mix fixed long delays, like timeouts, with random short delays.
                     let delay = [random >> 3 & 63, 500, 90, 2_000][random as usize % 4];
                     let key = queue.schedule(SimTime(now + delay), number);
                     tree.insert(key, number);

@@ -1,12 +1,13 @@
-//! Independent streams of random numbers from one seed.
+//! Independent random number streams derived from one seed.
 
 use rand::{Rng, RngExt};
 use rand_pcg::Pcg32;
 use xxhash_rust::xxh3::xxh3_64_with_seed;
 
-/// The random stream of a link, a disk, a member or something else, which is identified by its kind
-/// and its numbers. Streams do not influence each other, so one more draw in one of them changes no
-/// other.
+/// Derives a random number generator for one component from the run's `seed`.
+///
+/// `kind` and `numbers` identify the component, for example `"link"` and its two addresses. Streams are independent, so
+/// consuming an extra number from one stream doesn't affect any other.
 pub fn rng_stream(seed: u64, kind: &str, numbers: [u64; 2]) -> Pcg32 {
     let mut name = kind.as_bytes().to_vec();
     for number in numbers {
@@ -17,7 +18,7 @@ pub fn rng_stream(seed: u64, kind: &str, numbers: [u64; 2]) -> Pcg32 {
     Pcg32::new(state, increment)
 }
 
-/// A random duration: the shortest one, or longer by up to `jitter`.
+/// Samples a duration uniformly from `shortest..=shortest + jitter`.
 pub(super) fn jittered_duration(rng: &mut impl Rng, shortest: u64, jitter: u64) -> u64 {
     match jitter {
         0 => shortest,

@@ -1,9 +1,9 @@
-//! A small map, kept as a sorted list.
+//! A map backed by a sorted vector.
 
 use std::ops::Index;
 
-/// A map with few entries, or with keys that come in ascending order: links, members, requests that
-/// wait. For those it is faster than a tree, and it adds less code to the page.
+/// An ordered map backed by a sorted vector. For few entries, or keys inserted in ascending order (such as pending
+/// requests), it is faster than a `BTreeMap` and compiles to less code.
 #[derive(Clone, Debug)]
 pub struct SmallMap<K, V> {
     items: Vec<(K, V)>,
@@ -33,7 +33,7 @@ impl<K: Ord, V> SmallMap<K, V> {
         }
     }
 
-    /// The value of the key, which becomes `first` if there is none.
+    /// Returns the value for `key`, first inserting `default` if the key is absent.
     pub fn get_or_insert(&mut self, key: K, default: V) -> &mut V {
         let index = match self.binary_search(&key) {
             Ok(index) => index,
@@ -62,12 +62,12 @@ impl<K: Ord, V> SmallMap<K, V> {
         self.items.is_empty()
     }
 
-    /// In the order of the keys.
+    /// Returns an iterator over the entries in key order.
     pub fn iter(&self) -> impl Iterator<Item = (&K, &V)> {
         self.items.iter().map(|(key, value)| (key, value))
     }
 
-    /// All entries from this key on, in order.
+    /// Returns an iterator over the entries whose key is at least `key`, in key order.
     pub fn iter_from(&self, key: &K) -> impl Iterator<Item = (&K, &V)> {
         let start = self.items.partition_point(|(other, _)| other < key);
         self.items[start..].iter().map(|(key, value)| (key, value))
@@ -81,7 +81,7 @@ impl<K: Ord, V> SmallMap<K, V> {
         self.items.iter().map(|(key, _)| key)
     }
 
-    /// In the order of the keys.
+    /// Returns an iterator over the values in key order.
     pub fn values(&self) -> impl Iterator<Item = &V> {
         self.items.iter().map(|(_, value)| value)
     }
@@ -101,8 +101,10 @@ impl<K: Ord, V> SmallMap<K, V> {
 impl<K: Ord, V> Index<&K> for SmallMap<K, V> {
     type Output = V;
 
+    /// Returns the value for `key`.
+    ///
     /// # Panics
-    /// The key is not in the map.
+    /// Panics if the key is not in the map.
     fn index(&self, key: &K) -> &V {
         self.get(key).expect("the key is known")
     }

@@ -3,8 +3,8 @@
 use serde::Serialize;
 use std::fmt;
 
-/// A moment of virtual time, in microseconds since the start of the run. No member sees it: members
-/// have clocks of their own.
+/// A point in virtual time, in microseconds since the start of the run. Members can't observe it directly: each member
+/// reads its own [`Clock`](crate::Clock).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize)]
 pub struct SimTime(pub u64);
 
@@ -12,18 +12,18 @@ impl SimTime {
     /// The start of the run.
     pub const ZERO: SimTime = SimTime(0);
 
-    /// This many microseconds later, or the last possible moment.
+    /// Returns the time `us` microseconds later, saturating at the maximum.
     pub fn after(self, us: u64) -> SimTime {
         SimTime(self.0.saturating_add(us))
     }
 
-    /// The microseconds since `earlier`; 0 if that is later.
+    /// Returns the microseconds elapsed since `earlier`, or 0 if `earlier` is after `self`.
     pub fn since(self, earlier: SimTime) -> u64 {
         self.0.saturating_sub(earlier.0)
     }
 }
 
-/// Seconds with millisecond digits: `12.346 s`.
+/// Formats the time in seconds with three decimals, such as `12.346 s`.
 impl fmt::Display for SimTime {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}.{:03} s", self.0 / 1_000_000, self.0 / 1_000 % 1_000)

@@ -1,17 +1,17 @@
-//! The durable part of a disk: a write-ahead log of records with checksums.
+//! The durable contents of a simulated disk: a write-ahead log (WAL) of checksummed records.
 //!
-//! A record is framed as in etcd's log: its length, its checksum (CRC-32C), its bytes. A process
-//! reads the log from the beginning when it starts. If the last record is shorter than its length
-//! says, it was being written when the power failed: nothing that it contains was promised to
-//! anybody, so it is cut off. If the checksum of a record does not match its bytes, the record was
-//! changed after it was written. Then nothing is certain about it or about what follows, and
-//! reading ends with an error.
+//! As in etcd's WAL, a record consists of a length, a CRC-32C checksum and a payload. A process reads the log from the
+//! beginning at startup, and may find two kinds of defect:
 //!
-//! **What is simulated, and what is real:** to encode every record on every write would cost more
-//! than the rest of the write. So a record is kept as a value, shared by all copies of the world,
-//! until a fault touches it. Then it is encoded, the fault changes its bytes, and from then on the
-//! disk holds those bytes. Reading really decides by length and checksum. The difference cannot be
-//! seen, as long as decoding gives back what was encoded.
+//! - A *torn write*: the last record is shorter than its length, because the power failed during the write. The record
+//!   was never acknowledged, so it can be discarded.
+//! - *Corruption*: a checksum doesn't match its payload. Neither that record nor any later record can be trusted, so
+//!   reading fails.
+//!
+//! Encoding every record would more than double the cost of a write. A record is therefore stored as a value, shared by
+//! all clones of the simulation, until a fault affects it. The record is then encoded, the fault modifies the bytes,
+//! and reads check their length and checksum for real. This shortcut is unobservable as long as records round-trip
+//! through the encoding.
 
 use crc::{CRC_32_ISCSI, Crc, NoTable};
 use quorum_base::SharedVec;
@@ -20,48 +20,48 @@ use serde::de::DeserializeOwned;
 use std::sync::Arc;
 use thiserror::Error;
 
-/// The checksum of etcd's log (Castagnoli). It uses no table, since only damaged records are ever
-/// computed.
+/// CRC-32C (Castagnoli), the checksum of etcd's WAL. A lookup table isn't worthwhile, because only records affected by
+/// a fault are checksummed.
 const CRC: Crc<u32, NoTable> = Crc::<u32, NoTable>::new(&CRC_32_ISCSI);
 
-/// The number of records that are dropped at a time. etcd deletes whole files, so its log keeps
-/// some records longer than needed, too.
+/// The granularity of [`Wal::purge`], in records. It mimics etcd, which deletes only whole WAL segment files and so
+/// keeps some obsolete records.
 const RECORDS_PER_SEGMENT: usize = 32;
 
-/// The size of a record's length and checksum, in bytes.
+/// The size of a record's header (length and checksum), in bytes.
 const RECORD_HEADER_BYTES: usize = 8;
 
-/// A log of records of type `R`, numbered from 1.
+/// A write-ahead log of records of type `R`, numbered from 1.
 #[derive(Clone, Debug)]
 pub struct Wal<R> {
     slots: SharedVec<RecordSlot<R>>,
-    /// The number of the first record that is kept, from 1.
+    /// The number of the oldest record that has not been purged.
     first_record_number: u64,
-    /// The number of the next record.
+    /// The number that the next appended record will get.
     next_record_number: u64,
 }
 
-/// A record in the log.
+/// The in-memory representation of a WAL record.
 #[derive(Clone, Debug)]
 enum RecordSlot<R> {
-    /// The record as it was written. Logs that hold the same share it.
+    /// A record that no fault has affected. Logs with an equal record can share the allocation.
     Intact(Arc<R>),
-    /// The bytes of a record that a fault has touched.
+    /// A record that a fault has torn or corrupted, stored as bytes.
     Encoded(Box<EncodedRecord>),
 }
 
 #[derive(Clone, Debug)]
 struct EncodedRecord {
-    /// The number of bytes that were to be written.
+    /// The payload length according to the record's header, in bytes.
     expected_len: usize,
-    /// The checksum that was written in front of the bytes.
+    /// The checksum in the record's header, computed from the original payload.
     checksum: u32,
-    /// The bytes that are there.
+    /// The payload as it is on disk, possibly truncated or corrupted.
     bytes: Vec<u8>,
 }
 
 impl<R: Serialize> RecordSlot<R> {
-    /// The bytes of the record, which are encoded unless a fault has done so.
+    /// Returns a copy of the record in encoded form.
     fn to_encoded(&self) -> Box<EncodedRecord> {
         match self {
             RecordSlot::Intact(record) => EncodedRecord::from_record(&**record),
@@ -71,7 +71,6 @@ impl<R: Serialize> RecordSlot<R> {
 }
 
 impl EncodedRecord {
-    /// Encodes a record.
     fn from_record<R: Serialize>(record: &R) -> Box<EncodedRecord> {
         let bytes = postcard::to_stdvec(record);
         let bytes = bytes.expect("a record has no part that cannot be encoded");
@@ -82,30 +81,31 @@ impl EncodedRecord {
         })
     }
 
-    /// Returns whether the power failed while the record was written.
+    /// Returns whether the payload is incomplete, as after a power failure during the write.
     fn is_torn(&self) -> bool {
         self.bytes.len() < self.expected_len
     }
 }
 
-/// A record that was changed after it was written.
+/// The error for a WAL record whose payload doesn't match its checksum.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Error)]
 #[error("record {record}: expected: {expected:x} computed: {computed:x}")]
 pub struct Corruption {
-    /// The number of the record, from 1.
+    /// The number of the corrupt record, counted from 1.
     pub record: u64,
-    /// The checksum that was written with the record.
+    /// The checksum stored in the record's header.
     pub expected: u32,
-    /// The checksum of the bytes that are there.
+    /// The checksum computed from the payload on disk.
     pub computed: u32,
 }
 
-/// How a log ends.
+/// The state of the last record in a WAL.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum WalEnd {
-    /// With a whole record, or the log is empty.
+    /// The last record is complete, or the log is empty.
+    #[doc(alias = "Clean")]
     Whole,
-    /// With a part of a record, which does not count.
+    /// The last record was only partly written, and is ignored.
     Torn,
 }
 
@@ -130,7 +130,7 @@ impl<R: Clone> Wal<R> {
         self.next_record_number += 1;
     }
 
-    /// The newest record; `None` if there is none, or if a fault has touched it.
+    /// Returns the newest record, or `None` if the log is empty or a fault has torn or corrupted that record.
     pub fn last(&self) -> Option<&R> {
         match self.slots.last()? {
             RecordSlot::Intact(record) => Some(record),
@@ -138,12 +138,12 @@ impl<R: Clone> Wal<R> {
         }
     }
 
-    /// The number of the first record that is kept.
+    /// Returns the number of the oldest record that has not been purged.
     pub fn first_number(&self) -> u64 {
         self.first_record_number
     }
 
-    /// The number of records that are kept.
+    /// Returns the number of records in the log, excluding purged records.
     pub fn len(&self) -> u64 {
         self.next_record_number - self.first_record_number
     }
@@ -152,7 +152,8 @@ impl<R: Clone> Wal<R> {
         self.len() == 0
     }
 
-    /// Drops the oldest records, up to the first one that is needed or that a fault has touched.
+    /// Drops the oldest records in whole segments, stopping before the first record that is `needed`, torn or corrupt.
+    /// The newest record is always kept.
     pub fn purge(&mut self, mut needed: impl FnMut(&R) -> bool) {
         let unneeded = self.slots.iter().take_while(|slot| match slot {
             RecordSlot::Intact(record) => !needed(record),
@@ -170,9 +171,10 @@ impl<R: Clone> Wal<R> {
 }
 
 impl<R: Clone + PartialEq> Wal<R> {
-    /// Shares the records that another log holds, too, so that they take memory only once. The
-    /// contents stay the same. `key` tells where to look: in most logs it rises from record to
-    /// record. Only the end is looked at, back to the first record that is shared already.
+    /// Saves memory by sharing the allocations of records that `other` also holds. The contents don't change.
+    ///
+    /// Records are matched by `key`, which should increase along the log; out-of-order records may stay unshared. The
+    /// scan runs backward from the end and stops at the first record that is already shared.
     pub(super) fn share_with<K: Ord>(&mut self, other: &Wal<R>, key: impl Fn(&R) -> Option<K>) {
         let keyed_record = |slot: Option<&RecordSlot<R>>| match slot? {
             RecordSlot::Intact(record) => Some((key(record)?, record.clone())),
@@ -205,10 +207,10 @@ impl<R: Clone + PartialEq> Wal<R> {
 }
 
 impl<R: Clone + Serialize + DeserializeOwned> Wal<R> {
-    /// Calls `each` for every record, in order.
+    /// Calls `visit` for each record in order, and returns whether the log ends in a torn record.
     ///
     /// # Errors
-    /// The first record that was changed after it was written.
+    /// Stops at the first corrupt record and returns its [`Corruption`].
     pub fn read(&self, mut visit: impl FnMut(&R)) -> Result<WalEnd, Corruption> {
         for (record, slot) in (self.first_record_number..).zip(self.slots.iter()) {
             match slot {
@@ -235,14 +237,15 @@ impl<R: Clone + Serialize + DeserializeOwned> Wal<R> {
         Ok(WalEnd::Whole)
     }
 
-    /// Adds the first half of a record, as if the power had failed while it was written.
+    /// Appends only the first half of `record`, simulating a power failure during the write.
     pub(super) fn push_torn(&mut self, record: &R) {
         let mut torn = EncodedRecord::from_record(record);
         torn.bytes.truncate(torn.expected_len / 2);
         self.push_slot(RecordSlot::Encoded(torn));
     }
 
-    /// Cuts off the last bytes: whole records, and a part of the one before them.
+    /// Removes `bytes` bytes from the end of the log. The new last record is torn unless the cut falls on a record
+    /// boundary.
     pub fn truncate_tail_bytes(&mut self, mut bytes: usize) {
         while bytes > 0 && !self.is_empty() {
             let Some(mut last) = self.slots.last().map(RecordSlot::to_encoded) else {
@@ -259,8 +262,8 @@ impl<R: Clone + Serialize + DeserializeOwned> Wal<R> {
         }
     }
 
-    /// Finds the first record whose bytes contain a text. Returns its number, counted back from the
-    /// newest, which is 0.
+    /// Finds the oldest record whose encoding contains `text`. Returns its distance from the end of the log, where 0 is
+    /// the newest record.
     pub fn find_record_containing(&self, text: &[u8]) -> Option<u64> {
         let contains_text = |slot: &RecordSlot<R>| {
             let raw = slot.to_encoded();
@@ -271,7 +274,7 @@ impl<R: Clone + Serialize + DeserializeOwned> Wal<R> {
         Some((self.slots.len() - 1 - found) as u64)
     }
 
-    /// Cuts off a last record that is torn. Returns `false` if there is none.
+    /// Removes the last record if it is torn. Returns whether a record was removed.
     pub(super) fn repair_torn_tail(&mut self) -> bool {
         let torn = matches!(self.slots.last(), Some(RecordSlot::Encoded(raw)) if raw.is_torn());
         if torn {
@@ -281,8 +284,8 @@ impl<R: Clone + Serialize + DeserializeOwned> Wal<R> {
         torn
     }
 
-    /// Flips one bit of a record. `bit` may be larger than the record, and is counted around then.
-    /// Returns `false`, and changes nothing, if there is no such record.
+    /// Flips one bit in the record with the given number. `bit` is taken modulo the payload's length in bits. Returns
+    /// `false` if the record doesn't exist.
     pub(super) fn flip_bit(&mut self, record: u64, bit: u64) -> bool {
         let index = record.checked_sub(self.first_record_number);
         let index = index.and_then(|index| usize::try_from(index).ok());
