@@ -1,5 +1,4 @@
-//! The bare Raft core: nodes that send messages through a queue in memory, and disks that take no
-//! time.
+//! A benchmark of the Raft core alone, with an in-memory message queue and instantaneous storage.
 
 use bytes::Bytes;
 use quorum_raft::{
@@ -8,28 +7,29 @@ use quorum_raft::{
 use quorum_sim::rng_stream;
 use std::collections::VecDeque;
 
-/// Raft nodes that replicate writes as fast as they can.
+/// A benchmark workload in which bare Raft nodes replicate writes as fast as possible.
 #[derive(Clone, Debug)]
 pub struct CoreLoad {
     nodes: Vec<Node>,
     queue: VecDeque<Envelope>,
-    /// The number of writes that are always in flight.
+    /// The number of uncommitted proposals to maintain at the leader.
     writes_in_flight: u64,
     proposed: u64,
     committed: u64,
     command: Bytes,
-    /// Kept to avoid allocations.
+    /// A buffer for the nodes' output, reused to avoid allocations.
     ready: Ready,
 }
 
-/// The place of the leader in the list of nodes.
+/// The index of the leader in `CoreLoad::nodes`.
 const LEADER_INDEX: usize = 0;
 
 impl CoreLoad {
-    /// A cluster whose first member leads, and which always has `under_way` writes in flight.
+    /// Creates a cluster of `members` nodes and elects the first node. The workload keeps `writes_in_flight` proposals
+    /// pending.
     ///
     /// # Panics
-    /// There is no member.
+    /// Panics if `members` is 0.
     pub fn new(members: u64, writes_in_flight: u64) -> CoreLoad {
         let conf = ConfState::from_voters((1..=members).map(NodeId));
         let node = |id| {
@@ -59,7 +59,7 @@ impl CoreLoad {
         load
     }
 
-    /// Delivers this many messages. Returns the number of writes that were committed.
+    /// Delivers `deliveries` messages, and returns the number of writes committed as a result.
     pub fn run(&mut self, deliveries: u64) -> u64 {
         let before = self.committed;
         for _ in 0..deliveries {
@@ -75,8 +75,8 @@ impl CoreLoad {
             let proposed = self.nodes[LEADER_INDEX].propose(self.command.clone());
             proposed.expect("the leader takes all proposals");
             self.proposed += 1;
-            // Each write is sent on its own, as with the crate that this is compared with. Together
-            // they would need fewer and larger messages.
+            // Send each write separately, to match the raft-rs benchmark that this one is compared with. Batching would
+            // produce fewer, larger messages.
             self.drain_ready(LEADER_INDEX);
         }
     }
@@ -91,7 +91,8 @@ impl CoreLoad {
         true
     }
 
-    /// Carries out what a node asks for.
+    /// Processes all pending output of the node at `index`: queues its messages, and immediately reports its entries as
+    /// persisted and applied.
     fn drain_ready(&mut self, index: usize) {
         while self.nodes[index].has_ready() {
             let (node, ready) = (&mut self.nodes[index], &mut self.ready);
@@ -120,8 +121,8 @@ mod tests {
 
     #[test]
     fn commits_are_proportional_to_deliveries() {
-        // A write takes a message to and from each of four followers, and so does the news that it
-        // is committed.
+        // Each write takes 16 messages: a round trip to each of the four followers to replicate it, and another to
+        // announce the commit.
         for writes_in_flight in [1, 64] {
             let mut load = CoreLoad::new(5, writes_in_flight);
             let committed = load.run(8_000);

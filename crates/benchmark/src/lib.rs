@@ -1,12 +1,16 @@
-//! Workloads for benchmarks: the bare core in memory, the whole world, and a session.
+//! Benchmark workloads for three layers of Quorum.
 //!
-//! Internal: what is new here may change at any time. The head of the package `quorum` says more.
+//! - [`CoreLoad`] runs only the Raft nodes, in memory.
+//! - [`WorldLoad`] runs the full simulation, with network, disks and clients.
+//! - [`SessionLoad`] adds the rewindable timeline that the web app uses.
 //!
-//! Nothing here looks at a clock. A workload does a given amount of work and says how much that
-//! was. The caller measures the time, natively or in a browser.
+//! Workloads never read a real clock. Each workload performs a given amount of work and reports counts; the caller
+//! measures the elapsed time, natively or in a browser.
 //!
-//! The first two always have a number of writes in flight at the leader. With one, every message
-//! waits for the one before; with 64, entries are sent together.
+//! `CoreLoad` and `WorldLoad` keep a fixed number of writes in flight at the leader. With one write, each round trip
+//! waits for the previous one; with 64, replication is pipelined.
+//!
+//! This crate is internal: new items may change at any time. See the `quorum` crate for the stability policy.
 
 mod core;
 mod deprecated;

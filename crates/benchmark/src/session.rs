@@ -1,4 +1,4 @@
-//! A session as in the page: a run that can be rewound.
+//! A benchmark of a session, the rewindable simulation run that the web app uses.
 
 use quorum_cluster::{Action, ClientId, WorldOptions};
 use quorum_kv::Request;
@@ -8,10 +8,11 @@ use quorum_timeline::Session;
 
 const SECOND: u64 = 1_000_000;
 
-/// The writes that clients send, per simulated second.
+/// The total client write rate, per simulated second.
 const WRITES_PER_SECOND: u64 = 20;
 
-/// A session with clients that write to all members, 20 writes per second.
+/// A benchmark workload that records a rewindable [`Session`] while clients send 20 writes per simulated second, spread
+/// over all members.
 #[derive(Clone, Debug)]
 pub struct SessionLoad {
     session: Session,
@@ -20,10 +21,10 @@ pub struct SessionLoad {
 }
 
 impl SessionLoad {
-    /// A new session.
+    /// Creates a session with a cluster of `members` members.
     ///
     /// # Panics
-    /// No world can have this number of members.
+    /// Panics if `members` is not a valid cluster size.
     pub fn new(members: u64) -> SessionLoad {
         let options = WorldOptions::with_members(members as usize);
         SessionLoad {
@@ -41,7 +42,7 @@ impl SessionLoad {
         &mut self.session
     }
 
-    /// Plays this many simulated seconds. Returns the number of steps that they took.
+    /// Runs the workload for `seconds` of simulated time, and returns the number of steps executed.
     pub fn play(&mut self, seconds: u64) -> u64 {
         let before = self.session.steps();
         for _ in 0..seconds * WRITES_PER_SECOND {
@@ -60,8 +61,8 @@ impl SessionLoad {
         self.session.steps() - before
     }
 
-    /// Goes to a thousandth of the run, and reads the latest hundred facts there, as the page does. Returns the number
-    /// of facts before those.
+    /// Seeks to `thousandth / 1000` of the run's duration and reads the 100 most recent trace events, as the web app
+    /// does. Returns the number of trace events that precede those 100.
     pub fn seek(&mut self, thousandth: u64) -> usize {
         let end = self.session.end().time.0;
         self.session.seek(SimTime(end / 1_000 * thousandth));

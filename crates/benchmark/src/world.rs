@@ -1,4 +1,4 @@
-//! The whole world: network, disks, clients, trace, and the checkers if asked for.
+//! A benchmark of the full simulation: network, disks, clients, tracing and, optionally, the checkers.
 
 use bytes::Bytes;
 use quorum_check::Checker;
@@ -6,21 +6,22 @@ use quorum_cluster::{Action, ClientId, TraceEvent, TraceEventKind, World, WorldO
 use quorum_kv::Request;
 use quorum_raft::NodeId;
 
-/// The work that was done.
+/// The amount of work performed by one call to [`WorldLoad::run`].
 #[derive(Clone, Copy, Debug)]
 pub struct WorldWork {
-    /// The number of steps of the world.
+    /// The number of simulation steps executed.
+    #[doc(alias = "steps")]
     pub events: u64,
-    /// The number of writes that were answered.
+    /// The number of writes completed.
     pub writes: u64,
 }
 
-/// A world whose clients always have a number of writes in flight.
+/// A benchmark workload that runs the full simulation while clients keep a fixed number of writes in flight.
 #[derive(Clone, Debug)]
 pub struct WorldLoad {
     world: World,
     checker: Option<Checker>,
-    /// The facts of the last step.
+    /// The trace events of the most recent step.
     trace: Vec<TraceEvent>,
     leader: NodeId,
     deliveries: u64,
@@ -28,10 +29,11 @@ pub struct WorldLoad {
 }
 
 impl WorldLoad {
-    /// A cluster that has a leader, with `under_way` writes in flight.
+    /// Creates a cluster, runs it until it elects a leader, and sends `writes_in_flight` writes. If `checked` is set,
+    /// the safety checkers observe every step.
     ///
     /// # Panics
-    /// No world can have this number of members.
+    /// Panics if `members` is not a valid cluster size.
     pub fn new(members: usize, writes_in_flight: u64, checked: bool) -> WorldLoad {
         let options = WorldOptions::with_members(members);
         let world = World::new(options, 1).expect("the number of members is possible");
@@ -53,7 +55,7 @@ impl WorldLoad {
         load
     }
 
-    /// Runs until this many more messages are delivered.
+    /// Runs the simulation until `deliveries` more messages have been delivered.
     pub fn run(&mut self, deliveries: u64) -> WorldWork {
         let until = self.deliveries + deliveries;
         let (steps, writes) = (self.world.steps(), self.writes);
@@ -62,7 +64,7 @@ impl WorldLoad {
         }
         WorldWork {
             events: self.world.steps() - steps,
-            // Each write that ends is followed by another one.
+            // Each completed write triggers a new write, so writes sent equal writes completed.
             writes: self.writes - writes,
         }
     }
@@ -80,7 +82,7 @@ impl WorldLoad {
         }
     }
 
-    /// Takes the facts of a step. Returns the number of writes that have ended.
+    /// Consumes the trace events of the last step, and returns the number of writes that completed in that step.
     fn process_trace(&mut self) -> usize {
         self.world.swap_trace(&mut self.trace);
         if let Some(checker) = &mut self.checker {
@@ -113,8 +115,8 @@ impl WorldLoad {
     }
 }
 
-/// Plays this many simulated minutes with five members, 20 writes per second and all checkers.
-/// Returns the number of steps that they took.
+/// Simulates `minutes` minutes of a five-member cluster with 20 writes per second and all checkers enabled. Returns the
+/// number of steps executed.
 pub fn simulate_minutes(minutes: u64) -> u64 {
     let mut load = WorldLoad::new(5, 0, true);
     let mut next = load.world.now();
