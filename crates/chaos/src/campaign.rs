@@ -1,4 +1,4 @@
-//! Runs many seeds on several threads.
+//! Parallel execution of chaos runs over a range of seeds.
 
 use super::case::Case;
 use super::failure::Failure;
@@ -11,39 +11,41 @@ use std::sync::Mutex;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::thread;
 
-/// Chaos runs that differ only in their seed.
+/// A batch of chaos runs that differ only in their seed.
 #[derive(Clone, Debug)]
 pub struct Campaign {
-    /// The case of every run, except for its seed.
+    /// The template for every run. Its seed is replaced by each value of `seeds`.
     pub case: Case,
     pub seeds: Range<u64>,
     pub threads: usize,
-    /// Whether to stop at the first failure. The seeds before it are finished all the same.
+    /// Whether to stop starting new runs after the first failure. Runs already in progress still finish.
     pub stop_at_failure: bool,
 }
 
-/// A run that failed.
+/// A failed chaos run found by a campaign.
 #[derive(Clone, Debug)]
 pub struct Finding {
     pub case: Case,
     pub failure: Failure,
-    /// The actions of the run; `None` if it panicked, since they are lost then.
+    /// The run's fault schedule, or `None` if the run panicked and the schedule was lost.
+    #[doc(alias = "schedule")]
     pub story: Option<FaultSchedule>,
 }
 
 /// The results of a campaign.
 #[derive(Clone, Debug, Default)]
 pub struct CampaignResults {
-    /// How many runs have ended.
+    /// The number of completed runs.
     pub seeds: u64,
-    /// The steps of all runs together.
+    /// The total number of simulation steps in all runs.
+    #[doc(alias = "steps")]
     pub events: u64,
-    /// In the order of their seeds.
+    /// The failed runs, sorted by seed.
     pub findings: Vec<Finding>,
 }
 
 impl Campaign {
-    /// Runs all seeds. Calls `progress` after every run, with its number of steps.
+    /// Executes a chaos run for each seed, in parallel. Calls `progress` with the step count of each finished run.
     pub fn run(&self, progress: impl Fn(u64) + Sync) -> CampaignResults {
         let next = AtomicU64::new(self.seeds.start);
         let stop = AtomicBool::new(false);
@@ -77,7 +79,7 @@ impl Campaign {
     }
 }
 
-/// Plays one case, and returns its number of steps. A panic counts as a failure.
+/// Executes one chaos run, and returns its step count and its failure, if any. A panic counts as a failure.
 fn run_case(case: Case) -> (u64, Option<Finding>) {
     let (steps, failure, schedule) = match catch_panic(|| play(&case, |_| ())) {
         Ok(outcome) => (outcome.steps, outcome.failure, Some(outcome.story)),
@@ -92,7 +94,8 @@ fn run_case(case: Case) -> (u64, Option<Finding>) {
 }
 
 impl Finding {
-    /// The shortest run found that fails in the same way; `None` if it does not fail again.
+    /// Shrinks the failed run to the smallest run found with the same kind of failure. Returns `None` if the run
+    /// panicked or the failure doesn't reproduce.
     pub fn shrink(&self) -> Option<Outcome> {
         shrink(self.story.as_ref()?, &self.failure, |schedule| {
             replay(schedule, |_| ())
@@ -100,7 +103,7 @@ impl Finding {
     }
 }
 
-/// Turns a panic into its message.
+/// Calls `act`, returning the panic message as an error if it panics.
 fn catch_panic<T>(act: impl FnOnce() -> T) -> Result<T, String> {
     catch_unwind(AssertUnwindSafe(act)).map_err(|payload| {
         let text = payload.downcast_ref::<String>().map(String::as_str);

@@ -1,4 +1,4 @@
-//! Cases, and the options that follow from them.
+//! The inputs of a chaos run, and the randomized cluster options derived from them.
 
 use super::profile::Profile;
 use quorum_cluster::WorldOptions;
@@ -8,24 +8,25 @@ use quorum_sim::{DiskOptions, LinkOptions, rng_stream};
 use rand::RngExt;
 use rand_pcg::Pcg32;
 
-/// The inputs of a chaos run. The same case always gives the same run.
+/// The inputs of a chaos run. The same case always produces the same run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Case {
-    /// The seed of the world, of its options and of everything that is done to it.
+    /// The seed for all randomness: the simulation, its options, the faults and the client requests.
     pub seed: u64,
-    /// How many members the cluster starts with.
+    /// The initial cluster size.
     pub members: usize,
-    /// How many steps the storm takes.
+    /// The length of the fault injection phase, in simulation steps.
+    #[doc(alias = "steps")]
     pub events: u64,
-    /// Which faults are drawn.
+    /// The kinds of faults to inject.
     pub profile: Profile,
-    /// The rules of Raft that are in force.
+    /// The Raft rules that are enabled.
     pub rules: Rules,
 }
 
 impl Case {
-    /// The options of the world. Everything that Raft has to tolerate differs from seed to seed: pre-vote, how reads
-    /// are confirmed, the size of messages, the speed of the network and the disks.
+    /// Derives the simulation's options from the seed. Except in the calm profile, this randomizes the settings that
+    /// Raft must be correct under: pre-vote, read mode, message size, and network and disk latency.
     pub fn options(&self) -> WorldOptions {
         let mut rng = self.rng_stream("chaos options");
         let mut options = WorldOptions::with_members(self.members);
@@ -33,7 +34,7 @@ impl Case {
         if self.profile != Profile::Calm {
             options.raft = randomize_raft_options(options.raft, &mut rng);
             exercise_disabled_rules(&mut options.raft);
-            // A member that joins proposes its name, and as a follower it has to forward the proposal.
+            // A joining member publishes its name through the log, so followers must be able to forward proposals.
             options.raft.forward_proposals |= self.profile == Profile::Membership;
             options.network = LinkOptions {
                 latency_us: rng.random_range(500..=10_000),
@@ -48,14 +49,14 @@ impl Case {
         }
         if self.profile == Profile::Snapshots {
             options.raft.compaction_distance = rng.random_range(1..=30);
-            // A member that gets a snapshot in place of an entry cannot answer the client that the entry belongs to.
-            // With this tail no member needs a snapshot in the recovery.
+            // A member can't respond to a client's write if it receives a snapshot instead of that entry. Keep a log
+            // tail long enough that no snapshot is needed in the recovery phase.
             options.raft.compaction_tail = rng.random_range(10..=20);
         }
         options
     }
 
-    /// A random number generator for one `kind` of decision, independent of all others.
+    /// Returns an independent random number generator for the decisions labelled `kind`.
     pub(super) fn rng_stream(&self, kind: &str) -> Pcg32 {
         rng_stream(self.seed, kind, [self.members as u64, self.profile as u64])
     }
@@ -80,7 +81,7 @@ fn randomize_raft_options(options: Options, rng: &mut Pcg32) -> Options {
     }
 }
 
-/// Chooses options under which a rule that is switched off makes a difference.
+/// Selects the read mode that depends on a disabled Raft rule, so that the run can expose the rule's absence.
 fn exercise_disabled_rules(options: &mut Options) {
     let rules = options.rules;
     let any_disabled = |candidates: &[Rule]| candidates.iter().any(|rule| !rules.is_on(*rule));

@@ -1,31 +1,32 @@
-//! Tries to refute the rule that says when an entry is certain: nobody may consider an entry committed before it is
-//! certain, and no later leader may lack a certain one.
+//! A cross-check of [`Certainty`], which computes the entries that are *certain*, meaning that they can no longer be
+//! lost. No member may commit an entry before it is certain, and every later leader must have all certain entries.
 
 use quorum_cluster::{TraceEvent, TraceEventKind, World};
 use quorum_raft::rules::Rules;
 use quorum_raft::{Event, Index, NodeId, Role};
 use quorum_timeline::Certainty;
 
-/// What has refuted the rule.
+/// Evidence that [`Certainty`] miscalculated which entries are *certain* (can no longer be lost).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum CertaintyViolation {
-    /// A member considered this entry committed, and it was not certain.
+    /// The member committed the entry at this index while the entry could still be lost.
     Early(NodeId, Index),
-    /// This entry was certain, and a member was elected that did not have it.
+    /// The member was elected leader without the entry at this index, although the entry was considered impossible to
+    /// lose.
     Lost(NodeId, Index),
 }
 
-/// Looks for a refutation in one run.
+/// A checker that compares commits and elections against the entries that [`Certainty`] considers impossible to lose.
 #[derive(Default)]
 pub(super) struct CertaintyChecker {
     certainty: Certainty,
 }
 
 impl CertaintyChecker {
-    /// Has to see the facts of every step.
+    /// Checks the trace events of one step and returns the first violation. Must be called for every step.
     pub fn observe(&mut self, events: &[TraceEvent], world: &World) -> Option<CertaintyViolation> {
         self.certainty.observe(events, world);
-        // Without a rule of Raft, no promise holds.
+        // The guarantees hold only if all Raft rules are enabled.
         if world.options().raft.rules != Rules::all() {
             return None;
         }
@@ -42,7 +43,7 @@ impl CertaintyChecker {
                 Event::Committed { index } if *index > last => {
                     Some(CertaintyViolation::Early(*member, *index))
                 }
-                // A leader of an older term can be elected late, when it can do no harm any more.
+                // Ignore a delayed election win in an older term: such a leader can no longer overwrite the entry.
                 Event::RoleChanged {
                     role: Role::Leader,
                     term: leader_term,

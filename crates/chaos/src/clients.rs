@@ -1,5 +1,4 @@
-//! Draws what clients do: mostly the workloads that the page offers too, and beside them watches and single requests of
-//! other kinds.
+//! Random client traffic: mostly continuous workloads, as in the web app, plus watches and single requests.
 
 use super::case::Case;
 use bytes::Bytes;
@@ -16,20 +15,21 @@ use rand::RngExt;
 use rand::seq::IndexedRandom;
 use rand_pcg::Pcg32;
 
-// Most writes concern a single key; `pair` says why.
+// Most writes affect a single key, to keep the linearizability check fast. See `random_two_key_request`.
 
-/// The first clients have a workload. The others send single requests and watch.
+/// The number of clients that run a continuous workload. These clients have the lowest IDs.
 const WORKLOAD_CLIENTS: u8 = 3;
+/// The number of clients that send single requests and start watches.
 const AD_HOC_CLIENTS: u8 = 3;
 
-/// No more programs are started while this many are running.
+/// The number of running client processes at which no further watches are started.
 const MAX_RUNNING_PROGRAMS: usize = 4;
 
-/// Draws what clients do.
+/// A generator of random client actions: workloads, watches and single requests.
 #[derive(Clone, Debug)]
 pub(super) struct ClientActionGenerator {
     rng: Pcg32,
-    /// How many of the first actions are done: each client's workload, and a watch.
+    /// The number of setup actions generated so far. Setup starts a workload on each workload client, then one watch.
     setup_actions_done: u8,
     value_counter: u64,
 }
@@ -43,7 +43,8 @@ impl ClientActionGenerator {
         }
     }
 
-    /// The first actions of a run: the workloads, then a watch. `None` when all of them have been drawn.
+    /// Returns the next action that sets up the run: first the client workloads, then a watch. Returns `None` once
+    /// setup is complete.
     pub fn next_setup_action(&mut self, world: &World) -> Option<Action> {
         if self.setup_actions_done > WORKLOAD_CLIENTS {
             return None;
@@ -55,7 +56,7 @@ impl ClientActionGenerator {
         })
     }
 
-    /// Draws the next action. The world may refuse it.
+    /// Generates a random client action. The world may reject the action.
     pub fn next_action(&mut self, world: &World) -> Action {
         match self.rng.random_range(0..40) {
             0 => {
@@ -96,15 +97,16 @@ impl ClientActionGenerator {
             value_bytes: self.rng.random_range(0..60),
             members: Vec::new(),
             stale: self.rng.random_range(0..60),
-            // Few: the end of a lease deletes its keys without a request, so for such keys every put without an answer
-            // doubles the number of orders that the linearizability check has to try.
+            // Keep leased keys rare. Lease expiry deletes keys without a request, so each indeterminate put to such a
+            // key doubles the number of orderings that the linearizability check must try.
             leased: self.rng.random_range(0..12),
         };
         let load = Some(workload);
         Action::SetLoad { client, load }
     }
 
-    /// Watches some of the keys, from now on or from an earlier revision, with all members as endpoints.
+    /// Generates a watch on a random key range, starting at the current revision or a random one. The client gets all
+    /// members as endpoints.
     fn random_watch(&mut self, world: &World) -> Action {
         let mut members: Vec<NodeId> = world.members().map(|member| member.id()).collect();
         let rotation = self.rng.random_range(0..members.len());
@@ -144,7 +146,7 @@ impl ClientActionGenerator {
         }
     }
 
-    /// Ends a watch. (If there is none, the action is impossible.)
+    /// Generates an action that interrupts a running watch. If no watch is running, the world rejects the action.
     fn interrupt_watch(&mut self, world: &World) -> Action {
         let is_watch =
             |subcommand: &ClientSubcommand| matches!(subcommand, ClientSubcommand::Watch(_));
@@ -190,7 +192,7 @@ impl ClientActionGenerator {
         }
     }
 
-    /// Reads several keys, at an old revision or from the store of one member, which may be stale.
+    /// Generates a range read that may return stale data, because it is serializable or reads an old revision.
     fn random_stale_range(&mut self, world: &World) -> RangeRequest {
         let random_or_zero = |rng: &mut Pcg32, max: i64| match rng.random_ratio(1, 2) {
             true => rng.random_range(0..=max),
@@ -217,8 +219,8 @@ impl ClientActionGenerator {
         }
     }
 
-    /// A request for two keys at once. Nothing else writes these two keys: operations on keys that occur in one request
-    /// have to be linearized together, which takes long if there are many.
+    /// Generates a request that covers two keys. No other request writes these keys, because all operations on keys
+    /// that share a request must be checked for linearizability together, which is slow for long histories.
     fn random_two_key_request(&mut self) -> Request {
         let [first, second] = [Bytes::from_static(b"pair0"), Bytes::from_static(b"pair1")];
         let end = Bytes::from_static(b"pair2");
@@ -267,7 +269,7 @@ fn choose_one<T: Copy>(rng: &mut Pcg32, items: &[T]) -> T {
     *items.choose(rng).expect("there are some")
 }
 
-/// The newest revision that any member has.
+/// Returns the highest store revision of any running member.
 fn latest_revision(world: &World) -> i64 {
     let servers = world.members().filter_map(|member| member.server());
     let revisions = servers.map(|server| server.store().revision().0);

@@ -1,4 +1,5 @@
-//! What operators do to data directories, and the flags with which they start members, drawn at random.
+//! Random operator actions on stopped members: backing up and restoring data directories, and restarting with different
+//! flags.
 
 use quorum_cluster::{
     Action, CLUSTER_TOKEN, DataChange, DataCopy, Launch, LaunchSettings, Member, World,
@@ -7,20 +8,22 @@ use quorum_raft::{NodeId, ReadMode};
 use rand::RngExt;
 use rand_pcg::Pcg32;
 
-/// The name of the copied data directory.
+/// The name of the directory that holds the backup of a data directory.
 const BACKUP_DIR: &str = "image";
 
-/// Copies the data directory of a member, and puts the copy back.
+/// A generator of actions that back up and restore a member's data directory.
 #[derive(Clone, Debug, Default)]
 pub(super) struct DataDirFaults {
-    /// The member whose directory was copied, and the length of its log at that time.
+    /// The member that was backed up, and the number of records in its WAL at that time.
     backup: Option<(NodeId, u64)>,
 }
 
 impl DataDirFaults {
-    /// Copies the data directory of a member that is down, or puts the copy back if the member has been down ever
-    /// since. (An older copy would make it forget votes and entries that it has acknowledged. Neither Raft nor etcd
-    /// tolerates that.)
+    /// Returns an action that restores the previous backup if its member is down and has written nothing since.
+    /// Otherwise, returns an action that backs up a stopped member's data directory.
+    ///
+    /// Restoring an outdated backup would make the member forget votes and acknowledged entries, which neither Raft nor
+    /// etcd tolerates.
     pub fn back_up_or_restore(&mut self, world: &World) -> Option<Action> {
         let length = |member: &Member| member.disk().durable().len();
         if let Some((id, backup_len)) = self.backup.take()
@@ -44,8 +47,10 @@ fn copy_data_dir(from: String, to: String) -> Action {
     }
 }
 
-/// Whether a member is down and may be started. One without data may only start while there is a leader and all running
-/// members can reach it: otherwise etcd, too, takes it for a new member.
+/// Returns whether `member` is down and can be started safely.
+///
+/// A wiped member may start only while there is a leader and all running members can reach the wiped member. Otherwise
+/// it would bootstrap as a new member, as it does in etcd.
 pub(super) fn can_start(world: &World, member: &Member) -> bool {
     let is_known = || {
         let leader = world.leader().map(Member::id);
@@ -57,9 +62,11 @@ pub(super) fn can_start(world: &World, member: &Member) -> bool {
     is_down && (member.has_data() || member.starts() == 0 || is_known())
 }
 
-/// Whether the disk of a member may be wiped. Not if a fault restarts the member by itself, perhaps while no other
-/// member can be reached, nor if it starts as `existing` or with another token: then etcd, too, lets it come back as if
-/// it had forgotten nothing, or as the first member of another cluster.
+/// Returns whether the disk of `member` can be wiped without risking a safety violation.
+///
+/// Wiping is unsafe if a temporary fault will restart the member automatically, possibly while its peers are
+/// unreachable. It is also unsafe if the member starts with `--initial-cluster-state existing` or a different cluster
+/// token. In these cases, as in etcd, the member would rejoin despite its lost state, or bootstrap another cluster.
 pub(super) fn can_wipe(world: &World, member: &Member) -> bool {
     let bootstraps = |launch: &Launch| !launch.existing && launch.token == CLUSTER_TOKEN;
     let restarts_member = |action: &Action| matches!(action, Action::Crash { member: id } | Action::TearWrite { member: id } if *id == member.id());
@@ -69,18 +76,20 @@ pub(super) fn can_wipe(world: &World, member: &Member) -> bool {
     member.has_data() && member.launch_config().is_none_or(bootstraps) && !auto_restarts
 }
 
-/// Starts a member that is down with flags of its own. It has data, so the flags for new clusters have no effect.
+/// Returns an action that restarts a stopped member with random command-line flags. The member has data, so the
+/// bootstrap flags (initial cluster state and token) should have no effect.
 pub(super) fn launch_with_random_flags(rng: &mut Pcg32, world: &World) -> Option<Action> {
     let mut members = world.members();
     let down = members.find(|member| can_start(world, member) && member.has_data())?;
     let defaults = Launch::for_machine(down.machine(), world.options());
-    // Lease-based reads need the same timeouts at all members.
+    // Lease-based reads require the same timeouts on all members.
     let has_leases = world.options().raft.read_mode == ReadMode::LeaseBased;
     let settings = match has_leases {
         true => LaunchSettings::default(),
         false => LaunchSettings {
             heartbeat_ms: rng.random_range(20..50),
-            // A member with a shorter timeout than the others and an old log would keep them from electing a leader.
+            // Don't go below the other members' timeout: a member with a shorter timeout and an outdated log would keep
+            // disrupting elections.
             election_ms: rng.random_range(150..200),
             snapshot_count: rng.random_range(10..1_000),
             no_pre_vote: rng.random_ratio(1, 4),
@@ -102,7 +111,8 @@ pub(super) fn launch_with_random_flags(rng: &mut Pcg32, world: &World) -> Option
     })
 }
 
-/// Starts a member whose disk was emptied, as one that belongs to the cluster.
+/// Returns an action that starts a wiped member with `--initial-cluster-state existing`. This is an operator error,
+/// because the member rejoins without its persistent state.
 pub(super) fn launch_wiped_as_existing(world: &World) -> Option<Action> {
     let is_wiped = |member: &&Member| {
         let is_down = member.server().is_none() && member.failure().is_none();

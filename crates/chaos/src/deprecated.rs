@@ -1,5 +1,4 @@
-//! Names of the first release that have been replaced. Programs that use them compile and work as before, and each name
-//! says what its successor is. The project itself uses none of them.
+//! Deprecated aliases of released names. The project itself uses none of them.
 #![deprecated(note = "each name in here says what it is called now")]
 
 use super::{
@@ -16,11 +15,12 @@ use quorum_raft::rules::Rule;
 use quorum_script::{Condition, NameBindings};
 use quorum_timeline::Moment;
 
-/// Now [`TimedAction`].
+/// Deprecated alias of [`TimedAction`].
 #[deprecated(note = "now `chaos::TimedAction`")]
 pub type Deed = TimedAction;
 
-/// Now [`play_with_predicate`]. With a condition, the run fails if that holds after a step, and for no other reason.
+/// Deprecated: use [`play_with_predicate`]. If `condition` is given, the run fails if and only if the condition holds
+/// after some step.
 #[deprecated(note = "now `chaos::play_with_predicate`")]
 pub fn play_unless(
     case: &Case,
@@ -33,7 +33,8 @@ pub fn play_unless(
     play_with_predicate(case, condition.map(|_| judge), watch)
 }
 
-/// Now [`replay_with_predicate`], with a condition as in [`play_unless`].
+/// Deprecated: use [`replay_with_predicate`]. If `condition` is given, the run fails if and only if the condition holds
+/// after some step.
 #[deprecated(note = "now `chaos::replay_with_predicate`")]
 pub fn replay_unless(
     story: &FaultSchedule,

@@ -1,35 +1,38 @@
-//! Why a run fails.
+//! The ways in which a chaos run can fail.
 
 use super::certainty::CertaintyViolation;
 use quorum_cluster::Violation;
 use std::fmt;
 use std::mem::discriminant;
 
-/// How many election timeouts the healed cluster may take to elect a leader. (In one of some thousand runs, the two
-/// members that are left of three split their votes ten times in a row before they elect one.)
+/// The time limit for electing a leader after all faults are healed, in election timeouts. Ten is too few: about once
+/// in a few thousand runs, two surviving members out of three split the vote ten times in a row.
 pub(super) const MAX_ELECTION_TIMEOUTS: u64 = 20;
 
-/// What went wrong in a chaos run.
+/// The reason that a chaos run failed.
 ///
 /// Later versions may add variants, so match it with a `_` arm.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Failure {
-    /// A property did not hold.
+    /// A checker found a violation of a safety property.
     Violated(Box<Violation>),
-    /// An entry was not as certain as [`Certainty`](quorum_timeline::Certainty) says.
+    /// The run contradicted [`Certainty`](quorum_timeline::Certainty), which computes the entries that can no longer be
+    /// lost.
     Uncertain(CertaintyViolation),
-    /// The judge of [`play_with_predicate`](super::play_with_predicate) said so.
+    /// The failure predicate passed to [`play_with_predicate`](super::play_with_predicate) returned `true`.
+    #[doc(alias = "PredicateMatched")]
     Met,
-    /// The linearizability check gave up, since it would take too many steps.
+    /// The linearizability check exceeded its step budget without reaching a result.
     Undecided,
-    /// The cluster made no progress after all faults were healed.
+    /// A liveness failure: the cluster made no progress after all faults were healed.
     Stuck(Stuck),
-    /// The simulator itself panicked.
+    /// The simulator itself panicked with this message.
     Panicked(String),
 }
 
 impl Failure {
-    /// Whether two failures are of the same kind, whatever the details.
+    /// Returns whether two failures are of the same kind, ignoring their details. Safety violations must concern the
+    /// same property, and liveness failures must have the same [`Stuck`] variant.
     pub fn is_same_kind(&self, other: &Failure) -> bool {
         match (self, other) {
             (Failure::Violated(one), Failure::Violated(other)) => one.property == other.property,
@@ -67,27 +70,28 @@ impl fmt::Display for Failure {
     }
 }
 
-/// How a healed cluster failed to make progress.
+/// A liveness failure of a cluster after all faults were healed.
+#[doc(alias = "LivenessFailure")]
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Stuck {
     /// The members do not agree on a single leader.
     NoLeader {
-        /// The role and the term of each member.
+        /// A description of each member's role and term.
         members: String,
     },
-    /// Some requests of clients were not answered.
+    /// Some client requests got no response.
     Unanswered {
-        /// How many timed out or are still waiting.
+        /// The number of requests that timed out or are still pending.
         requests: usize,
     },
-    /// The logs do not end with the same entry, or some member has not applied all of its log.
+    /// The logs do not end with the same entry, or a member has not applied its whole log.
     LogsDiffer {
-        /// The last index and the commit index of each member.
+        /// A description of each member's last log index and commit index.
         members: String,
     },
     /// Some watches did not receive all events.
     WatchesBehind {
-        /// How many watches.
+        /// The number of watches that are missing events.
         watches: usize,
     },
 }

@@ -1,4 +1,4 @@
-//! Random faults: which ones a profile draws, how often, and what they are then.
+//! Random fault generation, and the fault weights of each profile.
 
 use super::case::Case;
 use super::clients::random_member;
@@ -14,19 +14,19 @@ use rand::RngExt;
 use rand::seq::IndexedRandom;
 use rand_pcg::Pcg32;
 
-/// The longest time that a temporary fault lasts, in microseconds.
+/// The maximum duration of a temporary fault, in microseconds.
 const MAX_FAULT_DURATION_US: u64 = 1_000_000;
 
-/// An action that a chaos run can draw.
+/// A kind of action that the nemesis can choose. The target and parameters are sampled afterwards.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum FaultKind {
-    /// Something is done to a member.
+    /// A fault on one member, sampled by the given function.
     Member(fn(&mut Pcg32) -> MemberFault),
-    /// The same, always for a while.
+    /// A fault on one member that always ends after a random duration.
     TemporaryMember(MemberFault),
-    /// Something is done to some of the links.
+    /// A fault on a random set of links, sampled by the given function.
     Links(fn(&mut Pcg32) -> LinkFault),
-    /// A member goes down in this way.
+    /// A crash of one member, with or without a torn write.
     Crash(MemberFault),
     ForceElectionTimeout,
     ReleaseHeldLinks,
@@ -43,7 +43,7 @@ pub(super) enum FaultKind {
     RestartWithFlags,
 }
 
-/// What may be drawn, each with its weight.
+/// A table of fault kinds and their relative probabilities.
 type Weights = &'static [(FaultKind, u32)];
 
 const LOSSY_WEIGHTS: Weights = &[
@@ -133,7 +133,7 @@ fn random_slow_disk(rng: &mut Pcg32) -> MemberFault {
     })
 }
 
-/// The weights of all faults of a profile. The lists are drawn from as if they were one.
+/// Returns the weight tables of `profile`. Faults are sampled from the concatenation of the tables.
 fn profile_weights(profile: Profile) -> &'static [Weights] {
     match profile {
         Profile::Calm => &[],
@@ -159,38 +159,43 @@ fn profile_weights(profile: Profile) -> &'static [Weights] {
     }
 }
 
-/// Draws random faults, weighted by a profile.
+/// A generator of random faults, weighted by a profile.
 #[derive(Clone, Debug)]
 pub(super) struct FaultGenerator {
     rng: Pcg32,
     weights: &'static [Weights],
-    /// Whether a disk was damaged. With a second one, the majority could be lost for ever.
+    /// Whether corrupting or wiping a disk is no longer allowed. A run loses at most one disk, because a second loss
+    /// could cost the cluster its quorum permanently.
     disk_loss_budget_spent: bool,
     data_dirs: DataDirFaults,
-    /// Whether operators start a member with an empty disk as one that belongs to the cluster.
+    /// Whether to restart wiped members under their old identity, which is an unsafe operator error.
     restarts_wiped_members: bool,
 }
 
 impl FaultGenerator {
-    /// Careless operators start a member whose disk is empty with `--initial-cluster-state existing`: it has forgotten
-    /// what it has promised, and neither Raft nor etcd tolerates that.
+    /// Creates the fault generator for `case`.
+    ///
+    /// If `restarts_wiped_members` is set, wiped members are restarted with `--initial-cluster-state existing`. Such a
+    /// member has lost its persistent state, which neither Raft nor etcd tolerates.
     pub fn new(case: &Case, restarts_wiped_members: bool) -> FaultGenerator {
         FaultGenerator {
             rng: case.rng_stream("chaos faults"),
             weights: profile_weights(case.profile),
-            // Of two members neither can be replaced. Of four, all that are left would be needed for every decision:
-            // then split votes are the rule, and ten election timeouts are not enough.
+            // Lose no disk in a small or even-sized cluster. With two members, no quorum would remain to replace the
+            // lost member. With four, every election would need all three survivors, and split votes would often
+            // outlast ten election timeouts.
             disk_loss_budget_spent: case.members < 3 || case.members.is_multiple_of(2),
             data_dirs: DataDirFaults::default(),
             restarts_wiped_members,
         }
     }
 
-    /// Draws the next fault. It may be impossible now.
+    /// Generates a random fault, or `None` if the chosen kind doesn't currently apply. The world may still reject the
+    /// action.
     pub fn next_fault(&mut self, world: &World) -> Option<Action> {
         let kind = self.choose_kind()?;
         let action = self.action_for_kind(kind, world)?;
-        // Half of the faults that can be undone automatically are.
+        // Make half of the reversible faults temporary.
         if action.can_end() && self.rng.random_ratio(1, 2) {
             let for_us = self.rng.random_range(1_000..MAX_FAULT_DURATION_US);
             return Some(action.during(for_us));
@@ -198,7 +203,7 @@ impl FaultGenerator {
         Some(action)
     }
 
-    /// Starts a member that is down, if there is one that would not refuse to start.
+    /// Returns an action that restarts a stopped member, or `None` if no member can be started.
     pub fn restart_down_member(&self, world: &World) -> Option<Action> {
         if self.restarts_wiped_members
             && let Some(launch) = launch_wiped_as_existing(world)
@@ -256,7 +261,8 @@ impl FaultGenerator {
         })
     }
 
-    /// A random member, but in half of the cases the leader: losing it hurts most.
+    /// Chooses the member to target with a fault: the leader half of the time, because that is most disruptive, and
+    /// otherwise a random member.
     fn choose_victim(&mut self, world: &World) -> NodeId {
         match world.leader() {
             Some(leader) if self.rng.random_ratio(1, 2) => leader.id(),
@@ -279,7 +285,7 @@ impl FaultGenerator {
         fault(&mut self.rng).action(links)
     }
 
-    /// Does something to a single message in flight.
+    /// Generates an action that drops, holds, releases, duplicates or delivers one random message in flight.
     fn random_message_fault(&mut self, world: &World) -> Option<Action> {
         let flights: Vec<FlightId> = world
             .messages_in_flight()
@@ -311,8 +317,8 @@ impl FaultGenerator {
         self.random_link_fault(world, |_| LinkFault::Mend)
     }
 
-    /// Crashes a member. If a majority would be down then, a member is mostly restarted instead: without a majority
-    /// nothing goes on.
+    /// Returns an action that crashes `member`. If the crash would lose quorum, usually returns a restart of a stopped
+    /// member instead, so that the cluster can keep making progress.
     fn crash_or_restart(
         &mut self,
         crash_fault: MemberFault,
@@ -328,8 +334,10 @@ impl FaultGenerator {
         }
     }
 
-    /// Damages the disk of one member in a run, which refuses to start the next time. (The member that replaces it
-    /// writes its name to the log without being leader, so proposals have to be forwarded.)
+    /// Returns an action that corrupts a random WAL record of `member`, so that its next start fails.
+    ///
+    /// Returns `None` if the run may not lose another disk, the WAL is empty, or proposal forwarding is disabled. The
+    /// replacement member needs forwarding to publish its name as a follower.
     fn corrupt_disk(&mut self, member: NodeId, world: &World) -> Option<Action> {
         let records = world.member(member)?.disk().durable().len();
         if self.disk_loss_budget_spent || records == 0 || !world.options().raft.forward_proposals {
@@ -340,8 +348,8 @@ impl FaultGenerator {
         Some(Action::DamageDisk { member, back })
     }
 
-    /// Empties one disk in a run. Its member has forgotten what it has promised, and must not come back with the same
-    /// identity.
+    /// Returns an action that wipes a stopped member's disk, at most once per run. The member loses its persistent
+    /// state, so it must not rejoin under the same identity.
     fn wipe_disk(&mut self, world: &World) -> Option<Action> {
         let mut members = world.members();
         let down = members.find(|member| can_start(world, member) && can_wipe(world, member))?;
@@ -352,7 +360,8 @@ impl FaultGenerator {
         Some(Action::WipeDisk { member: down.id() })
     }
 
-    /// Leases of leaders allow for clocks that differ by a tenth. Without leases, Raft is safe with any clock.
+    /// Generates a random clock drift for `member`. With lease-based reads, clocks stay within the 10% difference that
+    /// leader leases tolerate. Otherwise Raft is safe with any drift.
     fn random_clock_rate(&mut self, member: NodeId, world: &World) -> Action {
         let max_ppm = if uses_lease_reads(world) {
             45_000
@@ -363,7 +372,8 @@ impl FaultGenerator {
         Action::SetClockRate { member, rate }
     }
 
-    /// Only without leases of leaders: they are not safe if a clock is set.
+    /// Generates a random clock jump for `member`. Returns `None` with lease-based reads, because clock jumps make
+    /// leader leases unsafe.
     fn random_clock_jump(&mut self, member: NodeId, world: &World) -> Option<Action> {
         let by_us = self.rng.random_range(-300_000..=300_000);
         (!uses_lease_reads(world)).then_some(Action::JumpClock { member, by_us })

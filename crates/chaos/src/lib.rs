@@ -1,18 +1,19 @@
-//! Chaos: random runs under all checkers.
+//! Randomized testing of the simulated cluster, with fault injection and counterexample shrinking.
 //!
-//! Internal: what is new here may change at any time. The head of the package `quorum` says more.
+//! A chaos run ([`play()`]) has two phases, and the checkers observe every step of both:
 //!
-//! A run has two parts. In the *storm* clients are at work while random faults happen, drawn by the weights of a
-//! [`Profile`]. Some clients have a workload, as in the page; others send single requests, read old revisions, compact,
-//! and watch. Then all faults are healed, and in the *recovery* the cluster has to show that it still works: one leader
-//! within twenty election timeouts, an answer to every request, equal logs, and all events for every watch. The
-//! checkers look at every step of both.
+//! 1. **Fault injection.** A nemesis injects random faults, weighted by a [`Profile`]. Meanwhile, some clients run
+//!    continuous workloads, and others send single requests, read old revisions, compact the history and watch keys.
+//! 2. **Recovery.** All faults are healed, and the cluster must demonstrate liveness: it must elect a leader within 20
+//!    election timeouts, respond to every request, converge its logs and deliver all watch events.
 //!
-//! Everything is drawn from the seed, even the options of the world ([`Case`]), so the seed is enough to reproduce a
-//! failure. Each run keeps its actions as a list of [`TimedAction`]s; [`shrink`] looks for a shorter list, fewer
-//! members and less time that still fail.
+//! Every random choice, including the cluster's options, derives from the seed in a [`Case`], so the case alone
+//! reproduces a failure. Each run also records its actions in a [`FaultSchedule`], which [`shrink()`] reduces to fewer
+//! actions, fewer members and less time.
 //!
-//! Natively [`Campaign`] spreads the seeds over threads.
+//! On native targets, [`Campaign`] runs many seeds in parallel.
+//!
+//! This crate is internal: new items may change at any time. See the `quorum` crate for the stability policy.
 
 #[cfg(not(target_arch = "wasm32"))]
 mod campaign;

@@ -1,4 +1,4 @@
-//! Changes of the membership, drawn at random: an operator at work while everything else goes wrong.
+//! Random membership changes, made by a simulated operator while other faults are active.
 
 use quorum_cluster::{
     Action, Call, ClientId, ClientSubcommand, NewMember, Program, World, default_client_url,
@@ -9,39 +9,41 @@ use rand::RngExt;
 use rand::seq::IndexedRandom;
 use rand_pcg::Pcg32;
 
-/// The client that changes the membership: the last but one.
+/// The client that acts as the operator and sends membership changes. The last client ID is reserved for the requests
+/// that test the recovered cluster.
 const OPERATOR_CLIENT: ClientId = ClientId(ClientId::COUNT - 2);
 
-/// No members are added to a cluster of this size.
+/// The cluster size at which the operator stops adding members.
 const MAX_MEMBERS: usize = 7;
 
-/// No voter is removed from a cluster of this size. (One of two voters can be: that is where the cluster misses a
-/// removed leader most.)
+/// The number of voters at which the operator stops removing voters. Going from two voters to one is allowed on
+/// purpose, because removing the leader is most disruptive in that case.
 const MIN_VOTERS: usize = 1;
 
-/// How long the operator waits for an answer, in microseconds.
+/// The timeout of each operator command, in microseconds.
 const OPERATOR_TIMEOUT_US: u64 = 2_000_000;
 
-/// What an operator can do to the membership.
+/// An operator action that changes the membership or the leader.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum MembershipChange {
     AddVoter,
     AddLearner,
-    /// An added member starts.
+    /// Starts a member that has been added but has never run.
     Join,
     Promote,
     Remove,
     MoveLeader,
 }
 
-/// Draws a change of the membership. The world or the cluster may refuse it.
+/// Generates an action of the given `kind` with a random target, or `None` if no such action is currently possible. The
+/// world or the cluster may still reject the action.
 pub(super) fn random_membership_change(
     kind: MembershipChange,
     rng: &mut Pcg32,
     world: &World,
 ) -> Option<Action> {
     let conf = current_conf_state(world)?;
-    // One thing at a time.
+    // The operator runs one command at a time.
     if is_operator_busy(world) && kind != MembershipChange::Join {
         return None;
     }
@@ -68,12 +70,12 @@ pub(super) fn random_membership_change(
             Call::MemberRemove(member_id(*conf.learners.choose(rng)?))
         }
         MembershipChange::Remove => {
-            // Half of the time the leader is removed, since that is where most can go wrong.
+            // Target the leader half of the time, because removing the leader is the riskiest case.
             let leader = world.leader().map(|leader| leader.id());
             let leader = leader.filter(|_| rng.random_ratio(1, 2));
             let member = leader.or_else(|| members.choose(rng).copied())?;
-            // One of the first members has to stay: clients know only these from the start, and learn of later members
-            // from them.
+            // Keep at least one initial member as a voter. Clients start with only the initial members' endpoints, and
+            // discover later members through them.
             let mut initial_members = world.options().member_ids();
             let stays = |id: NodeId| id != member && conf.voters.contains(&id);
             if !initial_members.any(stays) {
@@ -95,7 +97,7 @@ pub(super) fn random_membership_change(
     Some(operator_call(target, call))
 }
 
-/// Lets the operator send a call to the member `asked`.
+/// Returns an action in which the operator client sends `call` to the member `target`.
 pub(super) fn operator_call(target: NodeId, call: Call) -> Action {
     let program = Program {
         endpoints: vec![default_client_url(target)],
@@ -110,15 +112,15 @@ pub(super) fn operator_call(target: NodeId, call: Call) -> Action {
     }
 }
 
-/// Whether the operator waits for an answer.
+/// Returns whether the operator client is still running a command.
 pub(super) fn is_operator_busy(world: &World) -> bool {
     world
         .programs()
         .any(|running| running.client == OPERATOR_CLIENT)
 }
 
-/// The membership as the leader knows it or, without a leader, the member that has applied most. (A member that lags
-/// behind may have been removed, and know none of the new ones.)
+/// Returns the cluster membership according to the leader or, without a leader, the member with the highest applied
+/// index. A lagging member is unreliable: it may have been removed and know none of the new members.
 pub(super) fn current_conf_state(world: &World) -> Option<&ConfState> {
     let nodes = world.members().filter_map(|member| member.server());
     let nodes = nodes.map(|server| server.node());

@@ -1,4 +1,4 @@
-//! The storm: what is done to the world, drawn at random.
+//! The nemesis, which generates the faults and client actions of the fault injection phase.
 
 use super::case::Case;
 use super::clients::ClientActionGenerator;
@@ -7,13 +7,13 @@ use quorum_cluster::{Action, World};
 use rand::RngExt;
 use rand_pcg::Pcg32;
 
-/// Steps between two actions of clients, on average. Their workloads do not count.
+/// The mean number of steps between random client actions, not counting requests from continuous workloads.
 const MEAN_STEPS_PER_CLIENT_ACTION: u64 = 32;
 
-/// Steps between two faults, on average.
+/// The mean number of steps between injected faults.
 const MEAN_STEPS_PER_FAULT: u64 = 40;
 
-/// Draws the actions of a storm.
+/// A generator that interleaves random faults and client actions during the fault injection phase.
 #[derive(Clone, Debug)]
 pub(super) struct Nemesis {
     rng: Pcg32,
@@ -24,7 +24,8 @@ pub(super) struct Nemesis {
 }
 
 impl Nemesis {
-    /// `is_careless`: see [`FaultGenerator::new`].
+    /// Creates the nemesis for `case`. If `restarts_wiped_members` is set, the nemesis also restarts members with a
+    /// wiped disk under their old identity, which is unsafe.
     pub fn new(case: &Case, restarts_wiped_members: bool) -> Nemesis {
         let mut nemesis = Nemesis {
             rng: case.rng_stream("chaos storm"),
@@ -38,7 +39,7 @@ impl Nemesis {
         nemesis
     }
 
-    /// The action to carry out after this step, if any. The world may refuse it.
+    /// Returns the action to execute after simulation step `step`, if one is due. The world may reject the action.
     pub fn poll_action(&mut self, step: u64, world: &World) -> Option<Action> {
         if let Some(action) = self.clients.next_setup_action(world) {
             return Some(action);
@@ -57,7 +58,8 @@ impl Nemesis {
         None
     }
 
-    /// The action to carry out when the event queue is empty: otherwise nothing would ever happen again.
+    /// Returns an action that restarts a stopped member. Called when the event queue is empty, because the simulation
+    /// could not continue otherwise.
     pub fn restart_when_idle(&self, world: &World) -> Option<Action> {
         self.faults.restart_down_member(world)
     }

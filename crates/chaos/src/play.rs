@@ -1,4 +1,4 @@
-//! Plays runs: the storm, and then the recovery.
+//! Entry points that execute or replay a chaos run.
 
 use super::case::Case;
 use super::failure::Failure;
@@ -8,12 +8,14 @@ use super::run::{CheckedRun, FailurePredicate};
 use super::schedule::{FaultSchedule, Outcome};
 use quorum_cluster::TraceEvent;
 
-/// Plays a case: the storm, and then the recovery. `watch` is called with the facts of every step.
+/// Executes a chaos run: injects random faults, then heals them and checks that the cluster recovers. Calls `on_step`
+/// with the trace events of each step.
 pub fn play(case: &Case, on_step: impl FnMut(&[TraceEvent])) -> Outcome {
     play_with_predicate(case, None, on_step)
 }
 
-/// Plays a case as [`play`] does. With a judge, the run fails if that says so after a step, and for no other reason.
+/// Executes a chaos run like [`play`]. If `fails_when` is given, it replaces the built-in checks: the run fails if and
+/// only if the predicate returns `true` after some step.
 pub fn play_with_predicate(
     case: &Case,
     fails_when: Option<FailurePredicate<'_>>,
@@ -22,8 +24,8 @@ pub fn play_with_predicate(
     run_with_nemesis(case, false, fails_when, on_step)
 }
 
-/// Plays a case as [`play_with_predicate`] does, with operators who make a mistake that costs data: they start a member whose disk is empty as one that
-/// belongs to the cluster.
+/// Executes a chaos run like [`play_with_predicate`], but includes an operator error that can lose data: restarting a
+/// member with a wiped disk under its old identity.
 pub fn play_with_operator_errors(
     case: &Case,
     fails_when: Option<FailurePredicate<'_>>,
@@ -56,13 +58,14 @@ fn run_with_nemesis(
     finish_with_recovery(run)
 }
 
-/// Plays a story again: the same actions at the same times, and then the recovery. Actions that have
-/// become impossible are left out.
+/// Replays the actions of `schedule` at their recorded times, then heals all faults and checks that the cluster
+/// recovers. Skips actions that are no longer valid, as can happen after shrinking.
 pub fn replay(schedule: &FaultSchedule, on_step: impl FnMut(&[TraceEvent])) -> Outcome {
     replay_with_predicate(schedule, None, on_step)
 }
 
-/// Plays a story again as [`replay`] does. `judge` decides alone whether the run fails, if it is there.
+/// Replays `schedule` like [`replay`]. If `fails_when` is given, it replaces the built-in checks: the run fails if and
+/// only if the predicate returns `true` after some step.
 pub fn replay_with_predicate(
     schedule: &FaultSchedule,
     fails_when: Option<FailurePredicate<'_>>,
@@ -82,7 +85,7 @@ pub fn replay_with_predicate(
     finish_with_recovery(run)
 }
 
-/// Ends the storm, plays the recovery, and returns the outcome of the run.
+/// Ends fault injection, runs the recovery phase unless the run has already failed, and returns the outcome.
 fn finish_with_recovery(mut run: CheckedRun<'_>) -> Outcome {
     run.end_schedule();
     if run.failure.is_none()

@@ -1,39 +1,40 @@
-//! What fails in a chaos run.
+//! Fault profiles for chaos runs.
 
 use std::fmt;
 use std::str::FromStr;
 
-/// The kinds of faults that a chaos run draws from.
+/// A named set of fault kinds to inject in a chaos run.
 ///
 /// Later versions may add variants, so match it with a `_` arm.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Profile {
-    /// Clients only; nothing fails.
+    /// Client traffic only, without faults.
     Calm,
-    /// Messages are lost, duplicated, delayed and reordered.
+    /// Message loss, duplication, delay and reordering.
     Lossy,
-    /// The network is partitioned, in both directions or in one, and healed.
+    /// Symmetric and one-way network partitions, which also heal at random.
     Partitions,
-    /// Members crash, pause, are slow, and restart.
+    /// Member crashes, restarts, pauses and slowdowns.
     Crashes,
-    /// Disks are slow, stall, and tear writes in a crash. One is damaged, and its member is replaced in the recovery.
-    /// (None is wiped before that: Raft does not tolerate a member that forgets its votes.)
+    /// Slow and stalled disks, and torn writes. At most one disk is corrupted, and its member is replaced in the
+    /// recovery phase. No disk is wiped earlier, because Raft can't tolerate a member that forgets its votes.
     Disks,
-    /// Clocks run fast or slow, and jump. (With lease-based reads, only within the drift that leases allow for.)
+    /// Clock drift and jumps. With lease-based reads, clocks never jump and drift stays within the lease's bound.
     Clocks,
-    /// Members are added, promoted and removed, leaders most of all, and the leadership is transferred, while the
-    /// network and the members fail.
+    /// Membership changes and leadership transfers, combined with network faults and crashes. Removals target the
+    /// leader most often.
     Membership,
-    /// Operators wipe a disk, restore copies of data directories, and start members with other flags.
+    /// Operator actions, combined with network faults and crashes: wiping a disk, restoring a copy of a data directory,
+    /// and restarting members with different flags.
     Operators,
-    /// All kinds of faults at once. (The members stay the same.)
+    /// Network, crash, disk and clock faults combined, without random membership changes or operator actions.
     Everything,
-    /// The same faults with short logs, so that members that were away need a snapshot.
+    /// The faults of [`Profile::Everything`] with frequent log compaction, so that lagging members need a snapshot.
     Snapshots,
 }
 
 impl Profile {
-    /// All profiles, the calmest first.
+    /// All profiles, starting with the fault-free one.
     pub const ALL: [Profile; 10] = [
         Profile::Calm,
         Profile::Lossy,
@@ -47,7 +48,7 @@ impl Profile {
         Profile::Snapshots,
     ];
 
-    /// The name on the command line.
+    /// Returns the profile's name on the command line.
     pub fn name(self) -> &'static str {
         match self {
             Profile::Calm => "calm",

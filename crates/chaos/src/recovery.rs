@@ -1,4 +1,4 @@
-//! The recovery: all faults are healed, and the cluster has to make progress again.
+//! The recovery phase of a chaos run, which heals all faults and checks liveness.
 
 use super::failure::{MAX_ELECTION_TIMEOUTS, Stuck};
 use super::membership::{current_conf_state, is_operator_busy};
@@ -10,16 +10,17 @@ use quorum_kv::Request;
 use quorum_raft::{Node, NodeId, Role};
 use quorum_sim::DiskOptions;
 
-/// How often members that were added get time to join.
+/// The maximum number of rounds of starting newly added members and waiting for them to serve clients.
 const MAX_JOIN_ATTEMPTS: usize = 3;
 
-/// How long a watch may take to reconnect and receive all events, in microseconds. Clients back off, so some time may
-/// pass before the next attempt.
+/// The time limit for watches to reconnect and receive all events, in microseconds. It is long because clients back off
+/// between reconnection attempts.
 const WATCH_CATCH_UP_TIMEOUT_US: u64 = 20_000_000;
 
-/// Network and disks are fast in the recovery: elections need a broadcast time that is much shorter than the election
-/// timeout (paper §5.6). Otherwise four members now and then split their votes ten times in a row.
+/// The network latency in the recovery phase, in microseconds. Elections need a broadcast time far below the election
+/// timeout (Raft paper §5.6). With slow links and disks, four members occasionally split the vote ten times in a row.
 const HEALED_LATENCY_US: u64 = 2_000;
+/// The disk latencies in the recovery phase, low enough that elections finish quickly.
 const HEALED_DISK: DiskOptions = DiskOptions {
     write_us: 0,
     sync_us: 1_000,
@@ -43,13 +44,13 @@ pub(super) fn recover(run: &mut CheckedRun<'_>) -> Result<(), Stuck> {
         });
         return Err(Stuck::NoLeader { members });
     }
-    // Requests of the storm may have been lost, and a leader refuses new ones while too many entries are uncommitted.
-    // So the old requests have to end before new ones are sent.
+    // Wait for earlier requests to finish before sending new ones. Faults may have dropped them, and a leader rejects
+    // new proposals while too many entries are uncommitted.
     let no_pending_requests =
         |world: &World| world.pending_operations().next().is_none() && !is_operator_busy(world);
     let old_requests_ended = run.wait_until(max_wait_us, no_pending_requests);
     replace_failed_members(run, max_wait_us);
-    // A request of the storm may add a member even now.
+    // A delayed request from the fault injection phase may still add a member.
     for _ in 0..MAX_JOIN_ATTEMPTS {
         start_added_members(run);
         if run.wait_until(max_wait_us, |world| {
@@ -58,11 +59,11 @@ pub(super) fn recover(run: &mut CheckedRun<'_>) -> Result<(), Stuck> {
             break;
         }
     }
-    // It may also remove one, which answers no clients then. So all logs have to be applied before answers are
-    // expected.
+    // A delayed request may also remove a member, which then stops responding to clients. Wait until all logs are
+    // applied before requiring responses.
     run.wait_until(max_wait_us, logs_converged);
     run.start_counting_timeouts();
-    // Reads come first: a new leader has to answer them without a client's write in its term.
+    // Send reads first, to check that a new leader can serve them before any client has written in its term.
     send_to_all_voters(run, |_| Request::get(PROBE_KEY, false));
     let all_ended = run.wait_until(max_wait_us, no_pending_requests);
     send_to_all_voters(run, |member| Request::put(PROBE_KEY, member.to_string()));
@@ -94,10 +95,10 @@ pub(super) fn recover(run: &mut CheckedRun<'_>) -> Result<(), Stuck> {
     Ok(())
 }
 
-/// Ends every fault.
+/// Heals all network and member faults, stops the client workloads, and starts newly added members.
 fn heal_all_faults(run: &mut CheckedRun<'_>) {
     let mut members: Vec<&Member> = run.world.members().collect();
-    // Members that have lost their data start last, when the others can tell them that they are known.
+    // Start wiped members last, so that their running peers can tell them that they already belong to the cluster.
     members.shared_sort_by_key(|member| !member.has_data());
     let healed = members.into_iter().flat_map(|member| {
         let remedies = MemberFault::recovery_steps(HEALED_DISK);
@@ -109,24 +110,24 @@ fn heal_all_faults(run: &mut CheckedRun<'_>) {
         jitter_us: 0,
     };
     let mut actions = vec![Action::ResetNetwork, low_latency];
-    // The workloads end, too.
+    // Stop the client workloads.
     let clients = (0..ClientId::COUNT).map(ClientId);
     let with_workload = clients.filter(|client| run.world.workload_of(*client).is_some());
     actions.extend(with_workload.map(|client| Action::SetLoad { client, load: None }));
     actions.extend(healed);
     for action in actions {
-        // The world refuses to heal what works.
+        // Ignore errors: the world rejects an action that heals a fault that isn't present.
         let _ = run.execute_action(action);
     }
     start_added_members(run);
 }
 
-/// Starts the members that were added to the cluster but do not exist yet.
+/// Starts the members that were added to the cluster but have never run.
 fn start_added_members(run: &mut CheckedRun<'_>) {
     let added =
         current_conf_state(&run.world).map(|conf| [&conf.voters[..], &conf.learners].concat());
     for member in added.into_iter().flatten() {
-        // Refused for members that exist.
+        // Ignore errors: the world rejects `Join` for members that already exist.
         let _ = run.execute_action(Action::Join { member });
     }
 }
@@ -140,12 +141,12 @@ fn send_to_all_voters(run: &mut CheckedRun<'_>, request: impl Fn(NodeId) -> Requ
             member,
             request: request(member),
         };
-        // A member that exists can always be asked.
+        // Sending a request to an existing member can't be rejected.
         let _ = run.execute_action(action);
     }
 }
 
-/// The running members of the cluster. Removed members are left out, since they may never learn of their removal.
+/// Returns the Raft nodes of all running members. Excludes removed members, which may never learn of their removal.
 fn running_nodes(world: &World) -> impl Iterator<Item = &Node> {
     let conf = current_conf_state(world);
     let is_member = move |id: NodeId| {
@@ -156,7 +157,7 @@ fn running_nodes(world: &World) -> impl Iterator<Item = &Node> {
     nodes.filter(move |node| is_member(node.id()))
 }
 
-/// Whether there is exactly one leader, and all members follow it.
+/// Returns whether there is exactly one leader and all running members follow it.
 fn has_agreed_leader(world: &World) -> bool {
     let mut leaders = running_nodes(world).filter(|node| node.role() == Role::Leader);
     let (Some(leader), None) = (leaders.next(), leaders.next()) else {
@@ -166,7 +167,7 @@ fn has_agreed_leader(world: &World) -> bool {
         .all(|node| node.leader() == Some(leader.id()) && node.term() == leader.term())
 }
 
-/// Whether every voter is running and serves clients.
+/// Returns whether every voter is running and serving clients.
 fn all_voters_serving(world: &World) -> bool {
     let serves = |id: &NodeId| {
         let server = world.member(*id).and_then(|member| member.server());
@@ -175,8 +176,8 @@ fn all_voters_serving(world: &World) -> bool {
     current_conf_state(world).is_some_and(|conf| conf.voters.iter().all(serves))
 }
 
-/// Whether all logs end with the same entry, and everything is committed and applied. (The checkers compare the entries
-/// before it.)
+/// Returns whether all running members have the same last log entry, and have committed and applied it. The safety
+/// checkers compare the earlier entries.
 fn logs_converged(world: &World) -> bool {
     let log_state = |node: &Node| {
         let last = node.last_index();

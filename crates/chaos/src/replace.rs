@@ -1,22 +1,23 @@
-//! Replaces members whose disk is damaged beyond repair, as operators of etcd do: the member is removed from the
-//! cluster, its disk is wiped, and a member with a new identity takes its place.
+//! Replacement of members that can't start, for example because of a corrupt disk. It follows etcd's procedure: remove
+//! the member, wipe its disk, and add a member with a new ID.
 
 use super::membership::{current_conf_state, is_operator_busy, operator_call};
 use super::run::CheckedRun;
 use quorum_cluster::{Action, Call, NewMember, World, default_peer_url, member_id};
 use quorum_raft::NodeId;
 
-/// How often the operator tries: etcd adds no member before the others have been connected for a while.
+/// The maximum number of attempts per membership change. Retries are needed because etcd rejects `member add` until the
+/// existing members have been connected for some time.
 const MAX_ATTEMPTS: usize = 10;
 
-/// Replaces every member that refuses to start. Waits at most `patience_us` for each attempt.
+/// Replaces every voter that fails to start. Each attempt at a membership change waits at most `timeout_us`.
 pub(super) fn replace_failed_members(run: &mut CheckedRun<'_>, timeout_us: u64) {
     while let Some(failed) = find_failed_member(&run.world) {
         let remove = Call::MemberRemove(member_id(failed));
         if !retry_until_done(run, timeout_us, remove, |world| !is_voter(world, failed)) {
             return;
         }
-        // Never refused: the member is down and stays down.
+        // The wipe can't be rejected, because the member is permanently down.
         let _ = run.execute_action(Action::WipeDisk { member: failed });
         let members = voter_count(&run.world);
         let add = Call::MemberAdd(NewMember {
@@ -29,7 +30,7 @@ pub(super) fn replace_failed_members(run: &mut CheckedRun<'_>, timeout_us: u64) 
     }
 }
 
-/// Asks the leader for a change until it is done. `false` if it never was.
+/// Sends `call` to the leader until `is_done` returns `true`. Returns `false` if all attempts fail.
 fn retry_until_done(
     run: &mut CheckedRun<'_>,
     timeout_us: u64,
@@ -38,7 +39,7 @@ fn retry_until_done(
 ) -> bool {
     for _ in 0..MAX_ATTEMPTS {
         if let Some(leader) = run.world.leader().map(|leader| leader.id()) {
-            // A client can always send a request.
+            // Sending a request can't be rejected.
             let _ = run.execute_action(operator_call(leader, call.clone()));
         }
         run.wait_until(timeout_us, |world| {
@@ -51,7 +52,7 @@ fn retry_until_done(
     false
 }
 
-/// A member of the cluster that refuses to start.
+/// Returns a voter that fails to start, if there is one.
 fn find_failed_member(world: &World) -> Option<NodeId> {
     let mut members = world.members();
     let failed = members.find(|member| member.failure().is_some() && is_voter(world, member.id()));

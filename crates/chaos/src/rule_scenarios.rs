@@ -1,14 +1,18 @@
-//! Small scripted runs for the rules that protect liveness and stable leaders. Raft is safe without these rules, so the
-//! checkers find nothing in random runs. Instead, each script says in words what went wrong, if anything.
+//! Scripted scenarios for the Raft rules that protect liveness and leader stability.
+//!
+//! Raft remains safe without these rules, so the safety checkers find nothing when the rules are disabled. Each
+//! scenario instead provokes the problem that its rule prevents.
 
 use quorum_cluster::{Action, TICK_US, World, WorldOptions};
 use quorum_raft::rules::{Rule, Rules};
 use quorum_raft::{NodeId, Role, Term};
 
-/// A scripted run. Takes the seed and the rules in force, and returns what went wrong, if anything.
+/// A scripted test of one Raft rule. Takes a seed and the enabled rules, and returns a description of the problem if
+/// the test fails.
 pub type RuleScenario = fn(u64, Rules) -> Option<String>;
 
-/// The script that shows what a rule is good for, if there is one.
+/// Returns the scenario that demonstrates the need for `rule`. Only pre-vote, leader stickiness and check-quorum have
+/// one.
 pub fn scenario_for_rule(rule: Rule) -> Option<RuleScenario> {
     match rule {
         Rule::PreVote => Some(check_rejoin_keeps_leader),
@@ -18,7 +22,7 @@ pub fn scenario_for_rule(rule: Rule) -> Option<RuleScenario> {
     }
 }
 
-/// A member that was cut off for a while comes back: the leader stays.
+/// Checks that a follower that rejoins after being isolated doesn't depose the leader.
 fn check_rejoin_keeps_leader(seed: u64, rules: Rules) -> Option<String> {
     check_leader_unchanged(seed, rules, |world, isolated| {
         let groups = vec![vec![isolated]];
@@ -29,7 +33,7 @@ fn check_rejoin_keeps_leader(seed: u64, rules: Rules) -> Option<String> {
     })
 }
 
-/// A member campaigns although everybody hears from the leader: the leader stays.
+/// Checks that a follower that starts an election doesn't depose a healthy leader.
 fn check_campaign_keeps_leader(seed: u64, rules: Rules) -> Option<String> {
     check_leader_unchanged(seed, rules, |world, member| {
         world.act(Action::TimeOutNow { member }).ok()?;
@@ -37,8 +41,8 @@ fn check_campaign_keeps_leader(seed: u64, rules: Rules) -> Option<String> {
     })
 }
 
-/// Lets something happen to a follower, and gets told what that was. Returns what went wrong if the leader does not lead
-/// on.
+/// Calls `disturb` on a follower and checks that the leader and term stay the same. Returns a failure message
+/// otherwise, which includes the description of the disturbance that `disturb` returns.
 fn check_leader_unchanged(
     seed: u64,
     rules: Rules,
@@ -58,7 +62,7 @@ fn check_leader_unchanged(
     })
 }
 
-/// A leader that is cut off from all others steps down.
+/// Checks that an isolated leader steps down within ten election timeouts.
 fn check_isolated_leader_steps_down(seed: u64, rules: Rules) -> Option<String> {
     let mut world = world_with_leader(seed, rules)?;
     let (leader, term) = leader_and_term(&world)?;
@@ -72,7 +76,7 @@ fn check_isolated_leader_steps_down(seed: u64, rules: Rules) -> Option<String> {
     })
 }
 
-/// Five members that have had time to elect a leader.
+/// Creates a five-member cluster and runs it long enough to elect a leader.
 fn world_with_leader(seed: u64, rules: Rules) -> Option<World> {
     let mut options = WorldOptions::with_members(5);
     options.raft.rules = rules;
@@ -81,14 +85,13 @@ fn world_with_leader(seed: u64, rules: Rules) -> Option<World> {
     Some(world)
 }
 
-/// Lets time pass, in units of the longest election timeout.
+/// Advances the simulation by `election_timeouts` times the maximum election timeout, discarding the trace.
 fn advance_election_timeouts(world: &mut World, election_timeouts: u64) {
     let timeout = world.options().raft.election_timeout_max * TICK_US;
     world.advance_to(world.now().after(timeout * election_timeouts));
     world.take_trace();
 }
 
-/// The leader and its term.
 fn leader_and_term(world: &World) -> Option<(NodeId, Term)> {
     let leader = world.leader()?;
     Some((leader.id(), leader.server()?.node().term()))

@@ -1,4 +1,4 @@
-//! A world under all checkers, with a record of what is done to it.
+//! A simulation that is checked after every step and records its actions.
 
 use super::certainty::CertaintyChecker;
 use super::failure::Failure;
@@ -11,21 +11,25 @@ use quorum_cluster::{
 use quorum_sim::SimTime;
 use quorum_timeline::{Moment, Operations, Position, RecordedAction, Recording, update_operations};
 
-/// Judges a moment of a run.
+/// A custom failure condition, evaluated on the state after each step. Returning `true` fails the run.
 pub type FailurePredicate<'a> = &'a dyn Fn(Moment<'_>) -> bool;
 
+/// A simulation that runs all checkers after every step, records the actions executed on it, and stops at the first
+/// failure.
 pub(super) struct CheckedRun<'a> {
     pub world: World,
     pub failure: Option<Failure>,
     checker: Checker,
     certainty_checker: CertaintyChecker,
-    /// Decides alone whether the run fails, by the operations of clients, too.
+    /// The custom failure condition that replaces the built-in checks, if any, and the client operations that it can
+    /// inspect.
     failure_predicate: Option<(FailurePredicate<'a>, Operations)>,
     schedule: FaultSchedule,
     actions: Vec<RecordedAction>,
-    /// The last operation that was called.
+    /// The ID of the most recently invoked client operation.
     last_invoked_op: OperationId,
-    /// The first operation that must be answered, and how many were not since then.
+    /// The first client operation that must not time out, and the number of timeouts from that operation on. `None`
+    /// until the recovery phase starts counting.
     timeouts_since_op: Option<(OperationId, usize)>,
     on_step: &'a mut dyn FnMut(&[TraceEvent]),
 }
@@ -59,7 +63,8 @@ impl<'a> CheckedRun<'a> {
         run
     }
 
-    /// Lets the next event happen. `false` if there is none, or the run has failed.
+    /// Executes and checks the next simulation event. Returns `false` if no event is scheduled or the run had already
+    /// failed.
     pub fn step(&mut self) -> bool {
         let stepped = self.failure.is_none() && self.world.step();
         if stepped {
@@ -68,7 +73,7 @@ impl<'a> CheckedRun<'a> {
         stepped
     }
 
-    /// Lets everything happen until `time`, as long as nothing fails.
+    /// Executes all events due up to and including `time`, stopping early if the run fails.
     pub fn advance_to(&mut self, time: SimTime) {
         while self.world.next_time().is_some_and(|next| next <= time) && self.step() {}
         if self.failure.is_none() {
@@ -76,12 +81,13 @@ impl<'a> CheckedRun<'a> {
         }
     }
 
-    /// Lets everything happen that is due at this very moment.
+    /// Executes all events that are due at the current time.
     pub fn run_due_events(&mut self) {
         self.advance_to(self.world.now());
     }
 
-    /// Carries out an action of the storm and adds it to the story. Skips it if the world refuses it.
+    /// Executes `action` and appends it to the fault schedule. Does nothing if the world rejects the action or the run
+    /// has already failed.
     pub fn try_inject_action(&mut self, action: Action) {
         let time = self.world.now();
         if self.failure.is_none() && self.execute_action(action.clone()).is_ok() {
@@ -89,7 +95,7 @@ impl<'a> CheckedRun<'a> {
         }
     }
 
-    /// Carries out an action, and records it.
+    /// Executes `action`, adds it to the run's recording (but not to the fault schedule), and runs the checkers.
     pub fn execute_action(&mut self, action: Action) -> Result<(), ActionError> {
         self.world.act(action.clone())?;
         self.actions.push(RecordedAction {
@@ -101,7 +107,7 @@ impl<'a> CheckedRun<'a> {
         Ok(())
     }
 
-    /// Shows the last step to the checkers.
+    /// Passes the trace events of the last step to `on_step` and the checkers, and records the first failure.
     fn check_last_step(&mut self) {
         let events = self.world.take_trace();
         (self.on_step)(&events);
@@ -127,7 +133,8 @@ impl<'a> CheckedRun<'a> {
         self.check_failure_predicate(&events, &violations);
     }
 
-    /// Ends the run with a failure, unless a condition alone decides.
+    /// Ends the run with `failure`, unless it has already failed or a custom failure predicate replaces the built-in
+    /// checks.
     pub fn fail(&mut self, failure: Failure) {
         if self.failure_predicate.is_none() {
             self.failure.get_or_insert(failure);
@@ -152,24 +159,25 @@ impl<'a> CheckedRun<'a> {
         }
     }
 
-    /// Clients must have answers from now on. (Requests that are still open come from the storm, and may time out.)
+    /// Starts counting timeouts of client requests sent after this call. Requests that are already pending may have
+    /// been affected by faults, so they are allowed to time out.
     pub fn start_counting_timeouts(&mut self) {
         let next = OperationId(self.last_invoked_op.0 + 1);
         self.timeouts_since_op = Some((next, 0));
     }
 
-    /// How many watches have not received all events of their keys.
+    /// Returns the number of watches that have not yet received all events for their keys.
     pub fn lagging_watch_count(&self) -> usize {
         self.checker.watches_behind()
     }
 
-    /// How many requests ended without an answer since answers were expected.
+    /// Returns the number of requests that were sent after [`Self::start_counting_timeouts`] and timed out.
     pub fn timeout_count(&self) -> usize {
         self.timeouts_since_op.map_or(0, |(_, count)| count)
     }
 
-    /// Lets time pass until `holds` is true, for at most `patience_us`. Returns whether it was; a run that has failed
-    /// returns `true` at once.
+    /// Runs the simulation until `condition` holds, for at most `timeout_us`. Returns `false` on timeout. Returns
+    /// `true` if the condition holds or the run has failed, so that a failure isn't also reported as a timeout.
     pub fn wait_until(&mut self, timeout_us: u64, condition: impl Fn(&World) -> bool) -> bool {
         let until = self.world.now().after(timeout_us);
         while !condition(&self.world) {
@@ -181,7 +189,7 @@ impl<'a> CheckedRun<'a> {
         true
     }
 
-    /// Ends the story: the actions of the recovery do not belong to it.
+    /// Marks the current time as the end of the fault schedule and the start of the recovery phase.
     pub fn end_schedule(&mut self) {
         self.schedule.end = self.world.now();
     }
@@ -201,7 +209,7 @@ impl<'a> CheckedRun<'a> {
     }
 }
 
-/// Whether an operation ended without an answer. Those before `from` do not count.
+/// Returns whether `kind` reports the timeout of a client operation whose ID is at least `from`.
 fn is_timeout(kind: &TraceEventKind, from: OperationId) -> bool {
     let TraceEventKind::Returned {
         operation,

@@ -1,34 +1,39 @@
-//! The actions of a run, and its outcome.
+//! The recorded actions and the outcome of a chaos run.
 
 use super::failure::Failure;
 use quorum_cluster::{Action, WorldOptions};
 use quorum_sim::SimTime;
 use quorum_timeline::Recording;
 
-/// An action, and when it happened: after all events of that time.
+/// An action and the time at which it is executed. The action runs after all simulation events due at that time.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct TimedAction {
     pub time: SimTime,
     pub action: Action,
 }
 
-/// The storm of a run as a list of actions. Playing it again draws nothing at random.
+/// The recorded fault injection phase of a chaos run, which can be replayed and shrunk without the random nemesis.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct FaultSchedule {
     pub options: WorldOptions,
     pub seed: u64,
-    /// The actions, in order.
+    /// The faults and client actions, in time order.
+    #[doc(alias = "actions")]
     pub deeds: Vec<TimedAction>,
-    /// When the recovery begins.
+    /// The time at which fault injection ends and the recovery phase begins.
     pub end: SimTime,
 }
 
+/// The result of a chaos run.
 #[derive(Clone, Debug)]
 pub struct Outcome {
+    /// The actions of the fault injection phase.
+    #[doc(alias = "schedule")]
     pub story: FaultSchedule,
-    /// The whole run, with the actions of the recovery.
+    /// A recording of the whole run, including the recovery phase.
     pub recording: Recording,
+    /// The number of simulation steps executed.
     pub steps: u64,
-    /// The first failure, which ends the run.
+    /// The failure that ended the run, or `None` if the run passed.
     pub failure: Option<Failure>,
 }

@@ -1,7 +1,7 @@
-//! Makes a failing run shorter.
+//! Shrinking of failing runs to smaller counterexamples.
 //!
-//! Greedy: leaves out whatever it can while the run still fails in the same way, until nothing more can be left out or
-//! too many runs have been tried.
+//! The algorithm is greedy: it keeps every simplification that preserves the kind of failure, until no simplification
+//! is left or the trial budget is spent.
 
 use super::failure::Failure;
 use super::schedule::{FaultSchedule, Outcome, TimedAction};
@@ -9,12 +9,13 @@ use quorum_cluster::Action;
 use quorum_raft::NodeId;
 use quorum_sim::SimTime;
 
-/// How many runs are tried at most.
+/// The budget of replays for shrinking one failure. Later replays are treated as not reproducing the failure.
 const MAX_TRIALS: u32 = 600;
 
-/// Looks for a shorter story that fails like this one: fewer members, fewer actions, less time.
-/// `play` plays a story; pass [`replay`](super::replay), or a wrapper around it that catches panics. Returns the
-/// outcome of the shortest run that was found; `None` if the story does not fail when it is played again.
+/// Searches for a schedule with fewer members, fewer actions and less time that fails in the same way as `failure`.
+///
+/// `play` executes a candidate schedule: use [`replay`](super::replay), or a wrapper that catches panics. Returns the
+/// outcome of the smallest failing run found, or `None` if `schedule` doesn't reproduce the failure.
 pub fn shrink(
     schedule: &FaultSchedule,
     failure: &Failure,
@@ -47,8 +48,8 @@ pub fn shrink(
     }
 }
 
-/// The same story with fewer members. Partitions leave the others out; other actions on them are refused when it is
-/// played.
+/// Returns a copy of `schedule` for a smaller cluster. The dropped members are removed from partition groups; other
+/// actions that target them are rejected during replay.
 fn with_member_count(schedule: &FaultSchedule, members: usize) -> FaultSchedule {
     let mut smaller = schedule.clone();
     smaller.options.members = members;
@@ -61,7 +62,8 @@ fn with_member_count(schedule: &FaultSchedule, members: usize) -> FaultSchedule 
     smaller
 }
 
-/// Leaves out actions: first half of them at once, then a quarter, and so on.
+/// Removes batches of actions as long as the run still fails. The batch size starts at the whole schedule and halves
+/// after each pass.
 fn shrink_actions(
     mut best: Outcome,
     fails: &mut impl FnMut(&FaultSchedule) -> Option<Outcome>,
@@ -83,7 +85,8 @@ fn shrink_actions(
     best
 }
 
-/// Takes out waiting time before each action, and before the end: all of it, half of it, or a quarter.
+/// Shortens the wait before each action and before the end of the schedule, as long as the run still fails. Tries
+/// removing all, half, then a quarter of each wait.
 fn shrink_waits(
     mut best: Outcome,
     fails: &mut impl FnMut(&FaultSchedule) -> Option<Outcome>,
@@ -102,8 +105,8 @@ fn shrink_waits(
     best
 }
 
-/// The story without a part of the time before an action (or before the end, if there is no such
-/// action). `None` if there is no time to take out.
+/// Returns a copy of `schedule` with `1 / divisor` of the wait before action `index` removed. An `index` past the last
+/// action selects the final wait. Returns `None` if this would save less than 1 ms.
 fn shorten_wait(schedule: &FaultSchedule, index: usize, divisor: u64) -> Option<FaultSchedule> {
     let time_of = |timed: &TimedAction| timed.time;
     let before = index
@@ -162,7 +165,7 @@ mod tests {
             rules: Rules::all().without(Rule::MajorityQuorum),
         };
         let mut outcomes = (0..50).map(|seed| play(&case(seed), |_| ()));
-        // One that fails in the first election cannot get shorter.
+        // Skip runs that fail during the first election, because they leave nothing to shrink.
         let is_late =
             |outcome: &Outcome| outcome.failure.is_some() && outcome.story.end.0 > 1_000_000;
         let found = outcomes.find(is_late);
