@@ -103,9 +103,12 @@ fn normalize_spaces(text: &str) -> String {
 /// Replaces curly double quotes with straight quotes. Skips lines that already contain a straight quote, because curly
 /// quotes on such lines are intentional.
 fn straighten_quotes(text: &str) -> String {
-    let straight = |line: &str| match line.contains('"') {
-        true => line.to_owned(),
-        false => line.replace(['“', '”', '„'], "\""),
+    let straight = |line: &str| {
+        if line.contains('"') {
+            line.to_owned()
+        } else {
+            line.replace(['“', '”', '„'], "\"")
+        }
     };
     text.split_inclusive('\n').map(straight).collect()
 }

@@ -199,10 +199,10 @@ impl<T: Clone> SharedVec<T> {
         let before = (end - 1) / CHUNK_LEN * CHUNK_LEN;
         if before / CHUNK_LEN + 1 < self.chunk_indices().end {
             let last = self.chunk(before / CHUNK_LEN);
-            self.last = last.expect("the list was longer").clone();
+            self.last = last.expect("the chunk exists before truncation").clone();
             self.blocks.truncate(before.div_ceil(BLOCK_LEN));
             if !before.is_multiple_of(BLOCK_LEN) {
-                let block = self.blocks.last_mut().expect("some chunks are left");
+                let block = self.blocks.last_mut().expect("a partial block remains");
                 Arc::make_mut(block).truncate(before % BLOCK_LEN / CHUNK_LEN);
             }
         }

@@ -21,9 +21,10 @@ pub fn decode_text(bytes: Vec<u8>) -> Result<String, NotText> {
         Some(rest) => rest.to_owned(),
         None => text,
     };
-    Ok(match text.contains('\r') {
-        true => text.replace("\r\n", "\n").replace('\r', "\n"),
-        false => text,
+    Ok(if text.contains('\r') {
+        text.replace("\r\n", "\n").replace('\r', "\n")
+    } else {
+        text
     })
 }
 

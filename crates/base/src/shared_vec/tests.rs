@@ -185,14 +185,14 @@ fn share_with_deduplicates_equal_chunks() {
     assert_eq!(
         shared_chunk_count(&ours, &full),
         2,
-        "they begin at different places"
+        "aligned chunks are shared despite the offset"
     );
     let mut ours = numbered_list(4 * CHUNK_LEN, 0, usize::MAX);
     ours.share_with(&full, 1);
     assert_eq!(
         shared_chunk_count(&ours, &full),
         0,
-        "they are not at the same places"
+        "misaligned chunks are not shared"
     );
 }
 
@@ -211,5 +211,5 @@ fn equality_compares_items() {
     *one.get_mut(0).unwrap() = 7;
     one.trim_front(1);
     other.trim_front(1);
-    assert_eq!(one, other, "what is trimmed does not count");
+    assert_eq!(one, other, "trimmed items are ignored");
 }
