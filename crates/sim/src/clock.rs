@@ -159,9 +159,13 @@ mod tests {
         let mut clock = Clock::default();
         clock.set_rate(SimTime(0), ClockRate(100_000));
         clock.jump(SimTime(1_000), -600);
-        assert_eq!(clock.read(SimTime(1_000)), 1_100, "it stands still");
+        assert_eq!(
+            clock.read(SimTime(1_000)),
+            1_100,
+            "frozen after a backward jump"
+        );
         assert_eq!(clock.read(SimTime(1_500)), 1_100);
-        assert_eq!(clock.read(SimTime(2_000)), 1_600, "until it is made up");
+        assert_eq!(clock.read(SimTime(2_000)), 1_600, "advancing again");
         assert_eq!(clock.read(clock.time_of_reading(1_101)), 1_101);
         clock.jump(SimTime(2_000), i64::MIN);
         clock.jump(SimTime(2_001), i64::MIN);
@@ -170,7 +174,7 @@ mod tests {
         assert_eq!(
             clock.read(SimTime(9_000)),
             1_600,
-            "one forward does not undo two back"
+            "one forward jump does not undo two backward jumps"
         );
     }
 
@@ -183,7 +187,7 @@ mod tests {
         assert_eq!(clock.time_of_reading(200), SimTime(150));
         assert!(
             clock.time_of_reading(120) <= SimTime(100),
-            "it has passed already"
+            "the jump skipped this reading"
         );
     }
 }

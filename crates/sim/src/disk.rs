@@ -279,7 +279,11 @@ mod tests {
         assert_eq!(disk.crash(first), 1);
         assert_eq!(disk.next_sync(), None);
         let next = disk.write(first, 'c', 3);
-        assert_eq!(next.written, first.after(3), "the queue is gone too");
+        assert_eq!(
+            next.written,
+            first.after(3),
+            "lost writes do not delay new writes"
+        );
         disk.sync(next.synced);
         assert_eq!(durable_contents(&disk), "ac");
     }
@@ -304,7 +308,7 @@ mod tests {
             assert_eq!(
                 stalled.written_unsynced_count(SimTime(999)),
                 1,
-                "as it was at 6"
+                "no progress during the stall"
             );
             if written_during_the_stall {
                 stalled.write(SimTime(70), 'b', 2);
@@ -346,7 +350,7 @@ mod tests {
         assert!(disk.repair_torn_tail() && !disk.repair_torn_tail());
         assert_eq!(durable_contents(&disk), "a");
         assert_eq!(disk.crash_with_torn_write(first), 0);
-        assert!(!disk.repair_torn_tail(), "nothing was being written");
+        assert!(!disk.repair_torn_tail(), "no write was pending");
     }
 
     #[test]

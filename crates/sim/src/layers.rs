@@ -105,15 +105,16 @@ mod tests {
             settings.add(FaultId(1), PairChange::Left(2));
             settings.add(FaultId(2), PairChange::Left(3));
             assert_eq!(*settings.current(), (3, 1));
-            let (one, other, between) = match first_ends_first {
-                true => (FaultId(1), FaultId(2), (3, 1)),
-                false => (FaultId(2), FaultId(1), (2, 1)),
+            let (one, other, between) = if first_ends_first {
+                (FaultId(1), FaultId(2), (3, 1))
+            } else {
+                (FaultId(2), FaultId(1), (2, 1))
             };
             assert!(settings.remove_fault(one));
             assert_eq!(*settings.current(), between);
             assert!(settings.contains(other) && settings.remove_fault(other));
             assert_eq!(*settings.current(), (1, 1));
-            assert!(!settings.remove_fault(other), "it has ended");
+            assert!(!settings.remove_fault(other), "already removed");
         }
     }
 

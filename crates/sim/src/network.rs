@@ -83,6 +83,14 @@ fn link_key<A: Into<u64>>(from: A, to: A) -> LinkKey {
     u128::from(from.into()) << 64 | u128::from(to.into())
 }
 
+/// A link's addresses and its index in `Network::links`.
+#[derive(Clone, Debug)]
+struct LinkEntry<A> {
+    from: A,
+    to: A,
+    index: usize,
+}
+
 /// A simulated network that carries messages of type `M` over directed links between addresses of type `A`. Converting
 /// addresses to `u64` must preserve their order.
 ///
@@ -94,7 +102,7 @@ pub struct Network<A, M> {
     /// The links in creation order. Messages refer to their link by its index.
     links: Vec<Link>,
     /// The addresses of each link and its index in `links`, sorted by address for deterministic iteration.
-    sorted_link_indices: SmallMap<LinkKey, ((A, A), usize)>,
+    sorted_link_indices: SmallMap<LinkKey, LinkEntry<A>>,
     /// The index of each link in `links`, hashed for fast lookup.
     link_indices: FxHashMap<LinkKey, usize>,
     /// The messages in flight, indexed by ID minus `first_flight_id`. IDs are consecutive, so a removed message leaves
@@ -127,11 +135,12 @@ impl<A: Copy + Into<u64>, M> Network<A, M> {
         let link = Link::new(options, rng);
         let key = link_key(from, to);
         match self.sorted_link_indices.get(&key) {
-            Some((_, index)) => self.links[*index] = link,
+            Some(entry) => self.links[entry.index] = link,
             None => {
+                let index = self.links.len();
                 self.sorted_link_indices
-                    .insert(key, ((from, to), self.links.len()));
-                self.link_indices.insert(key, self.links.len());
+                    .insert(key, LinkEntry { from, to, index });
+                self.link_indices.insert(key, index);
                 self.links.push(link);
             }
         }
@@ -145,15 +154,15 @@ impl<A: Copy + Into<u64>, M> Network<A, M> {
 
     /// Returns all links with their `(from, to)` addresses, sorted by address.
     pub fn links(&self) -> impl Iterator<Item = ((A, A), &Link)> {
-        let ends = self.sorted_link_indices.values();
-        ends.map(|(ends, index)| (*ends, &self.links[*index]))
+        let entries = self.sorted_link_indices.values();
+        entries.map(|entry| ((entry.from, entry.to), &self.links[entry.index]))
     }
 
     /// Changes a setting of the link with the `(from, to)` addresses `ends`. The change lasts until `fault` is removed,
     /// or is permanent if `fault` is `None`.
     pub fn change_link(&mut self, ends: (A, A), change: LinkChange, fault: Option<FaultId>) {
-        if let Some((_, index)) = self.sorted_link_indices.get(&link_key(ends.0, ends.1)) {
-            let settings = &mut self.links[*index].settings;
+        if let Some(entry) = self.sorted_link_indices.get(&link_key(ends.0, ends.1)) {
+            let settings = &mut self.links[entry.index].settings;
             match fault {
                 Some(fault) => settings.add(fault, change),
                 None => settings.set(change),

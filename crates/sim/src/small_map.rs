@@ -106,7 +106,7 @@ impl<K: Ord, V> Index<&K> for SmallMap<K, V> {
     /// # Panics
     /// Panics if the key is not in the map.
     fn index(&self, key: &K) -> &V {
-        self.get(key).expect("the key is known")
+        self.get(key).expect("the key is in the map")
     }
 }
 

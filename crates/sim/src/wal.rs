@@ -73,7 +73,7 @@ impl<R: Serialize> RecordSlot<R> {
 impl EncodedRecord {
     fn from_record<R: Serialize>(record: &R) -> Box<EncodedRecord> {
         let bytes = postcard::to_stdvec(record);
-        let bytes = bytes.expect("a record has no part that cannot be encoded");
+        let bytes = bytes.expect("WAL records are serializable");
         Box::new(EncodedRecord {
             expected_len: bytes.len(),
             checksum: CRC.checksum(&bytes),
@@ -122,7 +122,7 @@ impl<R> Default for Wal<R> {
 impl<R: Clone> Wal<R> {
     pub(super) fn push(&mut self, record: R) -> &R {
         self.push_slot(RecordSlot::Intact(Arc::new(record)));
-        self.last().expect("a sound record was just added")
+        self.last().expect("an intact record was just pushed")
     }
 
     fn push_slot(&mut self, slot: RecordSlot<R>) {
@@ -341,7 +341,7 @@ mod tests {
             assert_eq!(torn.last(), None);
             assert!(torn.repair_torn_tail());
             assert_eq!(read(&torn).1, Ok(WalEnd::Whole));
-            assert!(!torn.repair_torn_tail(), "whole records stay");
+            assert!(!torn.repair_torn_tail(), "complete records are kept");
             assert_eq!(torn.len(), u64::from(before));
         }
     }
@@ -358,7 +358,7 @@ mod tests {
                 assert_eq!(records.len() as u64, record - 1);
                 assert!(
                     !corrupted.repair_torn_tail(),
-                    "damage is not taken for a torn end"
+                    "corruption is not mistaken for a torn write"
                 );
                 corrupted.flip_bit(record, bit);
                 assert_eq!(read(&corrupted).1, Ok(WalEnd::Whole), "flipped back");
@@ -389,7 +389,11 @@ mod tests {
         assert_eq!(wal.len(), 36);
         assert!(wal.flip_bit(65, 3) && !wal.flip_bit(64, 3));
         wal.purge(|_| false);
-        assert_eq!(read(&wal).1.unwrap_err().record, 65, "damage is kept");
+        assert_eq!(
+            read(&wal).1.unwrap_err().record,
+            65,
+            "the corrupt record is kept"
+        );
     }
 
     #[test]
@@ -423,7 +427,11 @@ mod tests {
         assert_eq!(read(&second).0[..70], before.0);
         second.flip_bit(60, 7);
         second.share_with(&first, key);
-        assert_eq!(read(&second).1.unwrap_err().record, 60, "damage is kept");
+        assert_eq!(
+            read(&second).1.unwrap_err().record,
+            60,
+            "the corrupt record is kept"
+        );
         assert_eq!(read(&first).1, Ok(WalEnd::Whole));
     }
 }

@@ -18,7 +18,7 @@ fn network() -> Network<u8, char> {
 
 fn send(network: &mut Network<u8, char>, at: u64, payload: char) -> FlightId {
     let sent = network.send(SimTime(at), 1, 2, payload);
-    sent.expect("there is a link").flight
+    sent.expect("the link exists").flight
 }
 
 fn change_link(network: &mut Network<u8, char>, change: LinkChange) {
@@ -28,9 +28,9 @@ fn change_link(network: &mut Network<u8, char>, change: LinkChange) {
 fn deliver(network: &mut Network<u8, char>, id: FlightId) -> LinkVerdict {
     let verdict = network
         .handle_arrival(SimTime(500), id)
-        .expect("it is on its way");
+        .expect("the message is in flight");
     let taken = verdict == LinkVerdict::Held || network.take(id).is_some();
-    assert!(taken, "it stays until it is taken");
+    assert!(taken, "a message stays in the network until taken");
     verdict
 }
 
@@ -78,17 +78,17 @@ fn reachability_is_checked_at_delivery() {
     assert_eq!(
         deliver(&mut network, before),
         LinkVerdict::Cut,
-        "cut while it was on its way"
+        "cut while the message was in flight"
     );
     change_link(&mut network, LinkChange::Cut(false));
     assert_eq!(
         deliver(&mut network, during),
         LinkVerdict::Open,
-        "healed before it arrived"
+        "healed before the message arrived"
     );
     assert!(
         network.handle_arrival(SimTime(500), during).is_none(),
-        "a message lands once"
+        "a message arrives only once"
     );
 }
 
@@ -110,7 +110,7 @@ fn loss_and_duplication_match_configured_rates() {
             lost += u32::from(deliver(&mut network, sent.flight) == LinkVerdict::Lost);
         }
         assert!(expected.contains(&lost), "{ppm}: {lost} lost");
-        assert!(expected.contains(&copied), "{ppm}: {copied} doubled");
+        assert!(expected.contains(&copied), "{ppm}: {copied} duplicated");
     }
 }
 
@@ -121,7 +121,7 @@ fn duplicate_is_independent_of_original() {
     let sent = network.send(SimTime(0), 1, 2, 'x').unwrap();
     let (copy, arrives) = sent.copy.unwrap();
     assert_ne!(copy, sent.flight);
-    assert_ne!(arrives, sent.arrives, "with a delay of its own");
+    assert_ne!(arrives, sent.arrives, "the duplicate has its own delay");
     network.take(sent.flight).unwrap();
     assert_eq!(network.flight(copy).unwrap().payload, 'x');
     let (third, _) = network.duplicate(SimTime(500), copy).unwrap();
@@ -129,7 +129,11 @@ fn duplicate_is_independent_of_original() {
     assert!(network.duplicate(SimTime(500), sent.flight).is_none());
     network.hold(SimTime(510), copy);
     let (fourth, _) = network.duplicate(SimTime(520), copy).unwrap();
-    assert_eq!(network.flight(fourth).unwrap().held, None, "this one flies");
+    assert_eq!(
+        network.flight(fourth).unwrap().held,
+        None,
+        "the duplicate is not held"
+    );
 }
 
 #[test]
@@ -148,7 +152,11 @@ fn held_link_releases_messages_in_arrival_order() {
         ));
         assert!(network.flight(*id).unwrap().is_held_by(HeldBy::Link));
     }
-    assert_eq!(network.release_all(SimTime(900)), [], "it is still held");
+    assert_eq!(
+        network.release_all(SimTime(900)),
+        [],
+        "the link is still held"
+    );
     change_link(&mut network, LinkChange::Held(false));
     let released = network.release_all(SimTime(900));
     let order: Vec<FlightId> = flights.iter().map(|(_, id)| *id).collect();
@@ -158,7 +166,7 @@ fn held_link_releases_messages_in_arrival_order() {
     assert_eq!(
         deliver(&mut network, order[0]),
         LinkVerdict::Cut,
-        "judged at delivery, as always"
+        "a released message is still subject to the cut"
     );
 }
 
@@ -167,7 +175,7 @@ fn released_message_keeps_remaining_delay() {
     let mut network = network();
     let early = network.send(SimTime(0), 1, 2, 'x').unwrap();
     network.hold(SimTime(30), early.flight);
-    assert_eq!(network.release_all(SimTime(31)), [], "no link holds it");
+    assert_eq!(network.release_all(SimTime(31)), [], "not held by its link");
     let later = early.arrives.after(500);
     assert_eq!(network.release(SimTime(530), early.flight), Some(later));
     let flight = network.flight(early.flight).unwrap();
@@ -175,7 +183,7 @@ fn released_message_keeps_remaining_delay() {
     assert_eq!(
         network.release(SimTime(530), early.flight),
         None,
-        "it flies"
+        "already released"
     );
     assert_eq!(deliver(&mut network, early.flight), LinkVerdict::Open);
 }
@@ -188,7 +196,11 @@ fn message_held_after_arrival_arrives_on_release() {
     assert_eq!(deliver(&mut network, id), LinkVerdict::Held);
     network.hold(SimTime(600), id);
     assert_eq!(network.release(SimTime(700), id), Some(SimTime(700)));
-    assert_eq!(deliver(&mut network, id), LinkVerdict::Held, "by its link");
+    assert_eq!(
+        deliver(&mut network, id),
+        LinkVerdict::Held,
+        "held by its link"
+    );
 }
 
 #[test]
