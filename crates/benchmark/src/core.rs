@@ -37,7 +37,8 @@ impl CoreLoad {
                 PersistentState::new(conf.clone()),
                 rng_stream(1, "load", [id, 0]),
             );
-            Node::new(NodeId(id), Options::default(), state, rng).expect("an empty disk is valid")
+            Node::new(NodeId(id), Options::default(), state, rng)
+                .expect("the initial state is valid")
         };
         let mut load = CoreLoad {
             nodes: (1..=members).map(node).collect(),
@@ -54,7 +55,7 @@ impl CoreLoad {
         assert_eq!(
             load.nodes[LEADER_INDEX].role(),
             Role::Leader,
-            "nobody objects"
+            "the only candidate wins the election"
         );
         load
     }
@@ -65,7 +66,7 @@ impl CoreLoad {
         for _ in 0..deliveries {
             self.refill_proposals();
             let delivered = self.deliver_next();
-            assert!(delivered, "a write under way means a message under way");
+            assert!(delivered, "a pending write has a message in flight");
         }
         self.committed - before
     }
@@ -73,7 +74,7 @@ impl CoreLoad {
     fn refill_proposals(&mut self) {
         while self.proposed - self.committed < self.writes_in_flight {
             let proposed = self.nodes[LEADER_INDEX].propose(self.command.clone());
-            proposed.expect("the leader takes all proposals");
+            proposed.expect("the leader accepts all proposals");
             self.proposed += 1;
             // Send each write separately, to match the raft-rs benchmark that this one is compared with. Batching would
             // produce fewer, larger messages.

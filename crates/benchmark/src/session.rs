@@ -28,7 +28,7 @@ impl SessionLoad {
     pub fn new(members: u64) -> SessionLoad {
         let options = WorldOptions::with_members(members as usize);
         SessionLoad {
-            session: Session::new(options, 1).expect("the number of members is possible"),
+            session: Session::new(options, 1).expect("the cluster size is valid"),
             members,
             writes: 0,
         }
@@ -55,7 +55,7 @@ impl SessionLoad {
                 member: NodeId(number % self.members + 1),
                 request,
             });
-            result.expect("every member can be asked");
+            result.expect("the member exists");
             self.session.advance(SECOND / WRITES_PER_SECOND);
         }
         self.session.steps() - before

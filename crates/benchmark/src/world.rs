@@ -36,7 +36,7 @@ impl WorldLoad {
     /// Panics if `members` is not a valid cluster size.
     pub fn new(members: usize, writes_in_flight: u64, checked: bool) -> WorldLoad {
         let options = WorldOptions::with_members(members);
-        let world = World::new(options, 1).expect("the number of members is possible");
+        let world = World::new(options, 1).expect("the cluster size is valid");
         let mut load = WorldLoad {
             world,
             checker: checked.then(Checker::default),
@@ -110,7 +110,7 @@ impl WorldLoad {
             member: self.leader,
             request,
         });
-        result.expect("the leader can be asked");
+        result.expect("the leader exists");
         self.process_trace();
     }
 }
