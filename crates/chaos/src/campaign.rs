@@ -60,7 +60,7 @@ impl Campaign {
                         }
                         let (steps, finding) = run_case(Case { seed, ..self.case });
                         progress(steps);
-                        let mut results = results.lock().expect("no thread panics with the tally");
+                        let mut results = results.lock().expect("the results lock is not poisoned");
                         results.seeds += 1;
                         results.events += steps;
                         if let Some(finding) = finding {
@@ -73,7 +73,7 @@ impl Campaign {
         });
         let mut results = results
             .into_inner()
-            .expect("no thread panics with the tally");
+            .expect("the results lock is not poisoned");
         results.findings.sort_by_key(|finding| finding.case.seed);
         results
     }

@@ -88,9 +88,10 @@ impl ClientActionGenerator {
         let workload = Workload {
             per_second: self.rng.random_range(1..=15),
             keys: self.rng.random_range(1..=4),
-            choice: match self.rng.random_ratio(1, 2) {
-                true => KeyChoice::Uniform,
-                false => KeyChoice::Zipf,
+            choice: if self.rng.random_ratio(1, 2) {
+                KeyChoice::Uniform
+            } else {
+                KeyChoice::Zipf
             },
             reads,
             swaps: self.rng.random_range(0..30),
@@ -194,9 +195,12 @@ impl ClientActionGenerator {
 
     /// Generates a range read that may return stale data, because it is serializable or reads an old revision.
     fn random_stale_range(&mut self, world: &World) -> RangeRequest {
-        let random_or_zero = |rng: &mut Pcg32, max: i64| match rng.random_ratio(1, 2) {
-            true => rng.random_range(0..=max),
-            false => 0,
+        let random_or_zero = |rng: &mut Pcg32, max: i64| {
+            if rng.random_ratio(1, 2) {
+                rng.random_range(0..=max)
+            } else {
+                0
+            }
         };
         let latest = latest_revision(world);
         let ranges = [("\0", "\0"), ("key", "kez"), ("load/", "load0")];
@@ -266,7 +270,7 @@ pub(super) fn random_member(rng: &mut Pcg32, world: &World) -> NodeId {
 }
 
 fn choose_one<T: Copy>(rng: &mut Pcg32, items: &[T]) -> T {
-    *items.choose(rng).expect("there are some")
+    *items.choose(rng).expect("the slice is not empty")
 }
 
 /// Returns the highest store revision of any running member.

@@ -14,8 +14,15 @@ const BACKUP_DIR: &str = "image";
 /// A generator of actions that back up and restore a member's data directory.
 #[derive(Clone, Debug, Default)]
 pub(super) struct DataDirFaults {
-    /// The member that was backed up, and the number of records in its WAL at that time.
-    backup: Option<(NodeId, u64)>,
+    backup: Option<Backup>,
+}
+
+/// The origin of the most recent data directory backup.
+#[derive(Clone, Debug)]
+struct Backup {
+    member: NodeId,
+    /// The number of records in the member's WAL when the backup was taken.
+    wal_len: u64,
 }
 
 impl DataDirFaults {
@@ -26,17 +33,20 @@ impl DataDirFaults {
     /// etcd tolerates.
     pub fn back_up_or_restore(&mut self, world: &World) -> Option<Action> {
         let length = |member: &Member| member.disk().durable().len();
-        if let Some((id, backup_len)) = self.backup.take()
-            && let Some(member) = world.member(id)
+        if let Some(backup) = self.backup.take()
+            && let Some(member) = world.member(backup.member)
             && member.server().is_none()
             && member.has_data()
-            && length(member) == backup_len
+            && length(member) == backup.wal_len
         {
             return Some(copy_data_dir(BACKUP_DIR.to_owned(), member.data_dir()));
         }
         let mut members = world.members();
         let down = members.find(|member| can_start(world, member) && member.has_data())?;
-        self.backup = Some((down.id(), length(down)));
+        self.backup = Some(Backup {
+            member: down.id(),
+            wal_len: length(down),
+        });
         Some(copy_data_dir(down.data_dir(), BACKUP_DIR.to_owned()))
     }
 }
@@ -84,9 +94,10 @@ pub(super) fn launch_with_random_flags(rng: &mut Pcg32, world: &World) -> Option
     let defaults = Launch::for_machine(down.machine(), world.options());
     // Lease-based reads require the same timeouts on all members.
     let has_leases = world.options().raft.read_mode == ReadMode::LeaseBased;
-    let settings = match has_leases {
-        true => LaunchSettings::default(),
-        false => LaunchSettings {
+    let settings = if has_leases {
+        LaunchSettings::default()
+    } else {
+        LaunchSettings {
             heartbeat_ms: rng.random_range(20..50),
             // Don't go below the other members' timeout: a member with a shorter timeout and an outdated log would keep
             // disrupting elections.
@@ -94,13 +105,14 @@ pub(super) fn launch_with_random_flags(rng: &mut Pcg32, world: &World) -> Option
             snapshot_count: rng.random_range(10..1_000),
             no_pre_vote: rng.random_ratio(1, 4),
             ..LaunchSettings::default()
-        },
+        }
     };
     let launch = Launch {
         existing: rng.random_ratio(1, 2),
-        token: match rng.random_ratio(1, 2) {
-            true => defaults.token.clone(),
-            false => "another".to_owned(),
+        token: if rng.random_ratio(1, 2) {
+            defaults.token.clone()
+        } else {
+            "another".to_owned()
         },
         settings,
         ..defaults

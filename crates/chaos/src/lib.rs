@@ -39,7 +39,7 @@ mod shrink;
 pub use campaign::{Campaign, CampaignResults, Finding};
 pub use case::Case;
 pub use certainty::CertaintyViolation;
-#[expect(deprecated, reason = "released names, for programs that use them")]
+#[expect(deprecated, reason = "re-exports the deprecated aliases")]
 pub use deprecated::*;
 pub use failure::{Failure, Stuck};
 pub use play::{

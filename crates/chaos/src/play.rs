@@ -126,7 +126,7 @@ mod tests {
                 replay(schedule, |events| trace.extend_from_slice(events))
             });
             assert_eq!(first, again, "seed {seed}");
-            let recorded = outcome.recording.replay().expect("it is a run");
+            let recorded = outcome.recording.replay().expect("the recording is valid");
             assert_eq!(recorded.trace_hash(), first, "seed {seed}");
         }
     }

@@ -28,10 +28,16 @@ pub(super) struct CheckedRun<'a> {
     actions: Vec<RecordedAction>,
     /// The ID of the most recently invoked client operation.
     last_invoked_op: OperationId,
-    /// The first client operation that must not time out, and the number of timeouts from that operation on. `None`
-    /// until the recovery phase starts counting.
-    timeouts_since_op: Option<(OperationId, usize)>,
+    /// The count of request timeouts, or `None` until the recovery phase starts counting.
+    timeouts: Option<TimeoutCounter>,
     on_step: &'a mut dyn FnMut(&[TraceEvent]),
+}
+
+/// A count of client operations that timed out although all faults were healed.
+struct TimeoutCounter {
+    /// The first operation to count. Earlier operations are allowed to time out.
+    first_op: OperationId,
+    count: usize,
 }
 
 impl<'a> CheckedRun<'a> {
@@ -41,7 +47,7 @@ impl<'a> CheckedRun<'a> {
         fails_when: Option<FailurePredicate<'a>>,
         on_step: &'a mut dyn FnMut(&[TraceEvent]),
     ) -> Self {
-        let world = World::new(options.clone(), seed).expect("a case has options that make sense");
+        let world = World::new(options.clone(), seed).expect("the world options are valid");
         let mut run = CheckedRun {
             world,
             failure: None,
@@ -56,7 +62,7 @@ impl<'a> CheckedRun<'a> {
             },
             actions: Vec::new(),
             last_invoked_op: OperationId::default(),
-            timeouts_since_op: None,
+            timeouts: None,
             on_step,
         };
         run.check_last_step();
@@ -116,9 +122,11 @@ impl<'a> CheckedRun<'a> {
                 self.last_invoked_op = operation;
             }
         }
-        if let Some((from, timeout_count)) = &mut self.timeouts_since_op {
-            let timeouts = events.iter().filter(|event| is_timeout(&event.fact, *from));
-            *timeout_count += timeouts.count();
+        if let Some(counter) = &mut self.timeouts {
+            let timeouts = events
+                .iter()
+                .filter(|event| is_timeout(&event.fact, counter.first_op));
+            counter.count += timeouts.count();
         }
         let violations = self.checker.observe(&events, &self.world);
         if let Some(first) = violations.first() {
@@ -162,8 +170,8 @@ impl<'a> CheckedRun<'a> {
     /// Starts counting timeouts of client requests sent after this call. Requests that are already pending may have
     /// been affected by faults, so they are allowed to time out.
     pub fn start_counting_timeouts(&mut self) {
-        let next = OperationId(self.last_invoked_op.0 + 1);
-        self.timeouts_since_op = Some((next, 0));
+        let first_op = OperationId(self.last_invoked_op.0 + 1);
+        self.timeouts = Some(TimeoutCounter { first_op, count: 0 });
     }
 
     /// Returns the number of watches that have not yet received all events for their keys.
@@ -173,7 +181,7 @@ impl<'a> CheckedRun<'a> {
 
     /// Returns the number of requests that were sent after [`Self::start_counting_timeouts`] and timed out.
     pub fn timeout_count(&self) -> usize {
-        self.timeouts_since_op.map_or(0, |(_, count)| count)
+        self.timeouts.as_ref().map_or(0, |counter| counter.count)
     }
 
     /// Runs the simulation until `condition` holds, for at most `timeout_us`. Returns `false` on timeout. Returns

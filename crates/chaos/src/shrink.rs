@@ -169,10 +169,10 @@ mod tests {
         let is_late =
             |outcome: &Outcome| outcome.failure.is_some() && outcome.story.end.0 > 1_000_000;
         let found = outcomes.find(is_late);
-        let found = found.expect("half of the members is no majority");
-        let failure = found.failure.expect("it failed");
+        let found = found.expect("some seed fails without majority quorums");
+        let failure = found.failure.expect("the run failed");
         let shrunk = shrink(&found.story, &failure, |schedule| replay(schedule, |_| ()))
-            .expect("it fails again");
+            .expect("the failure reproduces");
         assert!(
             shrunk
                 .failure
@@ -181,6 +181,9 @@ mod tests {
         let (before, after) = (found.story.deeds.len(), shrunk.story.deeds.len());
         assert!(after <= before / 4, "{before} actions became {after}");
         assert!(shrunk.story.end < found.story.end);
-        assert!(shrunk.story.options.members < 4, "two are enough");
+        assert!(
+            shrunk.story.options.members < 4,
+            "the cluster should shrink"
+        );
     }
 }
