@@ -1,52 +1,61 @@
-//! Numbers of members, and how scripts compare them.
+//! Numeric predicates, such as `term >= 2`, which compare a member's metric with a constant.
 
 use std::fmt;
 
-/// Compares a number of a member with a given one.
+/// A comparison of a member's metric with a constant, such as `commit >= 3`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct NumericPredicate {
+    /// The metric on the left-hand side, such as the commit index.
+    #[doc(alias = "metric")]
     pub quantity: MemberMetric,
+    /// The comparison operator.
     pub comparison: Comparison,
+    /// The constant on the right-hand side.
     pub number: u64,
 }
 
-/// A number that each member has. A crashed member has what is on its disk; it has applied
-/// nothing and has no revision.
+/// A numeric part of a member's state that a script can compare, such as its term.
+///
+/// For a crashed member, the term and log indexes come from its disk. It has no applied index and no revision, so
+/// comparisons of those two metrics are false.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum MemberMetric {
-    /// The current term.
+    /// `term`: the member's current term.
     Term,
-    /// The commit index.
+    /// `commit`: the member's commit index.
     Commit,
-    /// The last index applied to the store.
+    /// `applied`: the index of the last entry that the member has applied to its key-value store.
     Applied,
-    /// The last index of the log.
+    /// `last`: the index of the last entry in the member's log.
     Last,
-    /// The last index that is durable on the disk.
+    /// `synced`: the index of the last entry that is persisted on the member's disk.
     Synced,
-    /// The revision of the store.
+    /// `revision`: the current revision of the member's key-value store.
     Revision,
 }
 
-/// How two numbers are compared.
+/// A comparison operator in a script condition.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Comparison {
-    /// `=`
+    /// The operator `=`.
     Equal,
-    /// `!=`
+    /// The operator `!=`.
+    #[doc(alias = "NotEqual")]
     Different,
-    /// `<`
+    /// The operator `<`.
     Less,
-    /// `<=`
+    /// The operator `<=`.
+    #[doc(alias = "LessOrEqual")]
     AtMost,
-    /// `>`
+    /// The operator `>`.
     Greater,
-    /// `>=`
+    /// The operator `>=`.
+    #[doc(alias = "GreaterOrEqual")]
     AtLeast,
 }
 
 impl Comparison {
-    /// All of them, as scripts write them.
+    /// The script symbol of each operator.
     const SYMBOLS: [(&str, Comparison); 6] = [
         ("=", Comparison::Equal),
         ("!=", Comparison::Different),
@@ -56,12 +65,13 @@ impl Comparison {
         (">=", Comparison::AtLeast),
     ];
 
-    /// Reads a comparison as scripts write it.
+    /// Returns the operator for a symbol such as `>=`, or `None` if the symbol is unknown.
     pub(super) fn from_symbol(symbol: &str) -> Option<Comparison> {
         let mut known = Comparison::SYMBOLS.into_iter();
         known.find_map(|(known, comparison)| (known == symbol).then_some(comparison))
     }
 
+    /// Applies the operator to `left` and `right`. For example, `Less` returns `left < right`.
     pub fn holds(self, left: u64, right: u64) -> bool {
         match self {
             Comparison::Equal => left == right,
@@ -75,7 +85,7 @@ impl Comparison {
 }
 
 impl MemberMetric {
-    /// All of them, as scripts write them.
+    /// The script keyword of each metric.
     pub(super) const KEYWORDS: [(&str, MemberMetric); 6] = [
         ("term", MemberMetric::Term),
         ("commit", MemberMetric::Commit),

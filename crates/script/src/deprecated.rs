@@ -1,4 +1,4 @@
-//! Deprecated aliases of released names. The project itself uses none of them.
+//! Deprecated aliases for renamed public items, kept for backward compatibility. Quorum itself doesn't use them.
 
 use crate::comparison::NumericPredicate;
 use crate::error::{ScriptError, ScriptErrors, SourcePosition, closest_match};

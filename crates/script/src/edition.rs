@@ -1,16 +1,20 @@
-//! By which rules a script plays that names no edition.
+//! Selects the edition for a script that doesn't specify one. An edition is a numbered version of the simulated etcd
+//! behaviour, which lets old scripts keep passing when that behaviour changes.
 
 use super::lexer::{TokenKind, tokenize};
 use super::runner::{Runner, Verdict};
 use super::syntax::Script;
 use quorum_cluster::EDITION;
 
-/// The edition of scripts before they could name one.
+/// The oldest edition (version of the simulated etcd behaviour) to try for a script. Scripts ran under this edition
+/// before the `edition` option existed.
 const FIRST_EDITION: u64 = 1;
 
 impl Script {
-    /// The editions before today's, newest first, that may explain why the story of a script fails. There are none if the
-    /// script names its edition. `text` is what the script was read from.
+    /// Returns the older editions (versions of the simulated etcd behaviour) to try if the script fails under the
+    /// current edition, newest first.
+    ///
+    /// `text` is the script's source. The iterator is empty if the `start` statement specifies an edition.
     pub fn older_editions(&self, text: &str) -> impl Iterator<Item = u64> + use<> {
         let start = text.lines().nth(self.start.line.saturating_sub(1));
         let start_tokens = tokenize(self.start.line, start.unwrap_or_default()).unwrap_or_default();
@@ -22,8 +26,11 @@ impl Script {
         (FIRST_EDITION..EDITION).rev().filter(move |_| !has_edition)
     }
 
-    /// Chooses the rules for a script that names no edition: today's, unless its story succeeds by older ones only.
-    /// Returns the edition if it is an older one.
+    /// Switches the script to an older edition (version of the simulated etcd behaviour) if it fails under the current
+    /// edition but passes under the older one. Returns the newest such edition.
+    ///
+    /// Returns `None` and changes nothing if the script specifies an edition, passes under the current edition, or
+    /// fails under all editions. `text` is the script's source. This method may run the whole script once per edition.
     pub fn select_edition(&mut self, text: &str) -> Option<u64> {
         let succeeds = |edition: u64| {
             let mut script = self.clone();
@@ -43,7 +50,8 @@ impl Script {
     }
 }
 
-/// What to write into a script that succeeds by the rules of an older edition only.
+/// Returns a hint for the author of a script that passes only under an older edition (version of the simulated etcd
+/// behaviour). The hint explains how to pin `edition` in the `start` statement.
 pub fn edition_advice(edition: u64) -> String {
     format!(
         "this passes only in an older edition; to pin it, add `edition {edition}` to the `start` options: with edition {edition}"
@@ -54,7 +62,7 @@ pub fn edition_advice(edition: u64) -> String {
 mod tests {
     use super::*;
 
-    /// Before edition 2, a member with an empty disk started as if nothing had happened.
+    /// A script that passes only before edition 2, when a member could still restart with a wiped disk.
     const WIPED_DISK_SCRIPT: &str = "start 3 members
 wait until leader
 let one be follower:1

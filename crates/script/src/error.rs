@@ -1,20 +1,22 @@
-//! Errors in scripts, worded so that the author can fix them.
+//! Parse errors, and their compiler-style rendering with a source excerpt and a suggested fix.
 
 use std::fmt::{self, Write as _};
 use strsim::osa_distance;
 
-/// A place in a script. Lines and columns count from 1, columns in characters.
+/// A span of characters within one line of a script.
+#[doc(alias = "Span")]
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct SourcePosition {
+    /// The line number, starting at 1.
     pub line: usize,
-    /// The column of the first character.
+    /// The column of the span's first character, starting at 1 and counted in characters.
     pub column: usize,
-    /// How many characters, at least 1.
+    /// The length of the span in characters, at least 1.
     pub length: usize,
 }
 
 impl SourcePosition {
-    /// From the start of this place to the end of another one of the same line.
+    /// Returns the span from the start of `self` to the end of `last`, which must be on the same line.
     pub(super) fn extend_to(self, last: SourcePosition) -> SourcePosition {
         let end = (last.column + last.length).max(self.column + 1);
         SourcePosition {
@@ -24,23 +26,25 @@ impl SourcePosition {
     }
 }
 
-/// An error in a script.
+/// A parse error in a script, with its position and an optional suggested fix.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ScriptError {
+    /// The span of source text that caused the error.
+    #[doc(alias = "span")]
     pub place: SourcePosition,
-    /// The line as it was written.
+    /// The source line that contains the error; empty if the error applies to the script as a whole.
     pub source: String,
-    /// What is wrong, as a sentence without a full stop.
+    /// The error message, without a trailing full stop.
     pub message: String,
-    /// What to write instead, if there is a good guess.
+    /// A suggested fix, such as "did you mean `crash`?"; `None` if there is no good suggestion.
     pub help: Option<String>,
 }
 
-/// The widest excerpt of a line that is shown, in characters.
+/// The maximum number of characters of a source line to show in a rendered error.
 const MAX_EXCERPT_CHARS: usize = 96;
 
 impl ScriptError {
-    /// The same error, with what to write instead.
+    /// Returns the error with `help` as its suggested fix.
     pub fn with_help(self, help: impl Into<String>) -> ScriptError {
         ScriptError {
             help: Some(help.into()),
@@ -48,8 +52,8 @@ impl ScriptError {
         }
     }
 
-    /// The error as a person reads it, with the line and a caret below the place. `name` is what
-    /// the script is called, usually its file name.
+    /// Formats the error like a compiler diagnostic, with the source line and carets under the error's span. `name`
+    /// identifies the script, usually by its file name.
     pub fn render(&self, name: &str) -> String {
         let SourcePosition { line, column, .. } = self.place;
         if self.source.is_empty() {
@@ -77,8 +81,8 @@ impl ScriptError {
         text
     }
 
-    /// The part of the line around the place, and where in it the place begins. Control characters become spaces, which
-    /// keeps the caret aligned.
+    /// Returns the part of the source line around the error, and the error's offset in that excerpt. Control characters
+    /// are replaced by spaces to keep the carets aligned.
     fn excerpt(&self) -> (String, usize) {
         let before = self.place.column - 1;
         let skipped = before.saturating_sub(MAX_EXCERPT_CHARS / 2);
@@ -111,18 +115,19 @@ impl fmt::Display for ScriptError {
 
 impl std::error::Error for ScriptError {}
 
-/// All errors in a script: at most one for each line, in the order of the lines, and never empty. (A line of a lesson
-/// can be a whole paragraph, and have several.)
+/// All parse errors in a script.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ScriptErrors {
+    /// The errors in line order; never empty. A script has at most one error per line. A line of a lesson can be a
+    /// whole paragraph, and may have several.
     pub errors: Vec<ScriptError>,
 }
 
-/// How many errors are shown. The others can wait until these are fixed.
+/// The maximum number of errors that [`ScriptErrors::render`] prints in full. It only counts the rest.
 const MAX_RENDERED_ERRORS: usize = 20;
 
 impl ScriptErrors {
-    /// An error of the whole text, at none of its lines.
+    /// Creates a single error that applies to the script as a whole rather than to one line.
     pub fn from_message(message: String) -> ScriptErrors {
         let span = SourcePosition {
             line: 1,
@@ -139,7 +144,8 @@ impl ScriptErrors {
         }
     }
 
-    /// All errors as a person reads them. `name` is what the script is called.
+    /// Formats the first 20 errors like compiler diagnostics, followed by the number of remaining errors, if any.
+    /// `name` identifies the script, usually by its file name.
     pub fn render(&self, name: &str) -> String {
         let mut blocks: Vec<String> = self
             .errors
@@ -163,7 +169,8 @@ impl fmt::Display for ScriptErrors {
 
 impl std::error::Error for ScriptErrors {}
 
-/// `a, b and c`, with another word before the last item if that is not `and`.
+/// Joins `items` into an English list, such as `a, b and c`, with `conjunction` before the last item. Returns
+/// `if_empty` if there are no items.
 pub(super) fn format_list(items: &[String], conjunction: &str, if_empty: &str) -> String {
     match items {
         [] => if_empty.to_owned(),
@@ -172,7 +179,11 @@ pub(super) fn format_list(items: &[String], conjunction: &str, if_empty: &str) -
     }
 }
 
-/// The candidate that `word` was most probably meant to be, if one is near enough.
+/// Returns the candidate most similar to `word`, for a "did you mean" suggestion, or `None` if no candidate is close
+/// enough.
+///
+/// The comparison ignores ASCII case. The allowed edit distance is 0 for words of up to 2 characters, 1 for up to 5,
+/// and 2 for up to 32. Longer words never match.
 pub fn closest_match<'a>(
     word: &str,
     candidates: impl IntoIterator<Item = &'a str>,

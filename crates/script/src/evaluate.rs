@@ -1,4 +1,4 @@
-//! Judges whether a condition holds, and says what is the case instead.
+//! Evaluates script conditions, and describes the actual state when a condition is false.
 
 use super::comparison::MemberMetric;
 use super::kubernetes;
@@ -17,15 +17,19 @@ use quorum_raft::quorum::majority;
 use quorum_raft::{Entry, Index, Node, NodeId, Payload, Role, Term};
 use quorum_timeline::Moment;
 
-/// A moment to be judged.
+/// An evaluator of script conditions against the simulation's state at one point in time.
 pub(super) struct Evaluator<'a> {
     pub(super) resolver: MemberResolver<'a>,
-    /// The world with the requests of clients, and with what the checker has found.
+    /// The simulation's state, including the clients' operation history and the safety checker's results.
     pub(super) moment: Moment<'a>,
 }
 
 impl Condition {
-    /// Whether it holds at a moment.
+    /// Returns whether the condition is true in the simulation state `moment`. `names` holds the script's `let`
+    /// bindings.
+    ///
+    /// Returns `false` if a predicate refers to a member that can't be resolved (such as `leader` while there is no
+    /// leader), even if the predicate is negated.
     pub fn holds(&self, moment: Moment<'_>, names: &NameBindings) -> bool {
         let world = moment.world();
         let resolver = MemberResolver { world, names };
@@ -33,18 +37,18 @@ impl Condition {
     }
 }
 
-/// Whether a test holds, or why it cannot be judged: it refers to a member that does not exist.
+/// The truth value of a predicate, or the reason why it can't be evaluated, such as "there is no leader".
 type EvalResult = Result<bool, String>;
 
 impl Evaluator<'_> {
-    /// Whether all tests of a condition hold. If a test refers to nobody (the leader while there is none), neither it
-    /// nor its negation holds.
+    /// Returns whether all predicates of `condition` hold. A predicate that can't be evaluated, such as one about
+    /// `leader` while there is no leader, fails even if it is negated.
     pub(super) fn is_satisfied(&self, condition: &Condition) -> bool {
         let mut predicates = condition.tests.iter();
         predicates.all(|(negated, predicate)| self.evaluate_predicate(predicate) == Ok(!negated))
     }
 
-    /// What is the case instead, for each test that does not hold.
+    /// Describes the actual state for each predicate of `condition` that doesn't hold, separated by semicolons.
     pub(super) fn describe_failures(&self, condition: &Condition) -> String {
         let failed = condition.tests.iter().filter_map(|(negated, predicate)| {
             match self.evaluate_predicate(predicate) {
@@ -112,7 +116,7 @@ impl Evaluator<'_> {
         }
     }
 
-    /// Describes what is the case, about the same members as the test.
+    /// Describes the part of the current state that `predicate` checks, for a failure message.
     fn describe_actual(&self, predicate: &Predicate) -> String {
         match predicate {
             Predicate::LeaderKnown => self.describe_roles(),
@@ -137,7 +141,7 @@ impl Evaluator<'_> {
                     .unwrap_or_default();
                 let descriptions = ids.iter().filter_map(|id| {
                     let member_state = self.member_state(*id).ok()?;
-                    // Of many members, only those are named for which the test fails.
+                    // For `all` and `none`, list only the members that make the predicate false.
                     let is_relevant = match (
                         selection.quantifier,
                         self.evaluate_at_member(member_state, subject),
@@ -150,7 +154,7 @@ impl Evaluator<'_> {
                 });
                 let descriptions: Vec<String> = descriptions.collect();
                 if descriptions.is_empty() {
-                    // A negated test: it holds for everybody.
+                    // The predicate is true, so the failed condition must have negated it.
                     format!("it is true at {}", format_member_names(&ids))
                 } else {
                     descriptions.join(", ")
@@ -205,8 +209,8 @@ impl Evaluator<'_> {
         roles.join(", ")
     }
 
-    /// Whether a running member leads and a majority of the voters, itself included, run, know
-    /// it as the leader of its term, and are not cut off from it.
+    /// Returns whether there is a running leader that a majority of the voters, counting the leader, recognize in its
+    /// current term and are connected to in both directions.
     fn has_established_leader(&self) -> bool {
         let Some(leader) = self.resolver.world.leader() else {
             return false;
@@ -245,7 +249,7 @@ impl Evaluator<'_> {
             .max_by_key(|(number, id)| (*number, std::cmp::Reverse(*id)))
     }
 
-    /// Whether a trait applies to a member.
+    /// Evaluates `predicate` on a single member.
     fn evaluate_at_member(
         &self,
         member_state: MemberState<'_>,
@@ -286,7 +290,7 @@ impl Evaluator<'_> {
         })
     }
 
-    /// Describes what is the case at a member.
+    /// Describes the part of a member's state that `predicate` checks, for a failure message.
     fn describe_actual_at_member(
         &self,
         member_state: MemberState<'_>,
@@ -344,7 +348,7 @@ impl Evaluator<'_> {
         }
     }
 
-    /// The first difference between members; `None` if they are equal.
+    /// Describes the first difference between the logs or stores of `members`. Returns `None` if they are all equal.
     fn first_difference(
         &self,
         compared: ComparedState,
@@ -371,7 +375,8 @@ impl Evaluator<'_> {
         operations.find(|operation| operation.client == client)
     }
 
-    /// Whether a command of the client is running. It may not have sent its request yet.
+    /// Returns whether `client` is running a command, which may not have sent its request yet. Always false before
+    /// edition 2.
     fn has_running_command(&self, client: ClientId) -> bool {
         let world = self.resolver.world;
         world.options().behaviour().running_commands_are_pending()
@@ -402,15 +407,18 @@ impl Evaluator<'_> {
         }
     }
 
-    /// Whether a client waits for the answer to this request.
+    /// Returns whether any client has sent `request` and is still waiting for the response.
     fn is_request_pending(&self, request: &Request) -> bool {
         let mut operations = self.moment.operations().iter();
         operations
             .any(|operation| operation.returned.is_none() && operation.request() == Some(request))
     }
 
-    /// Whether the latest read of a client, or without one that of any client, was stale: a newer write had been acknowledged before the
-    /// client asked. `own`: only the client's own writes count.
+    /// Returns whether the latest operation of `client` was a stale read: one that missed a write acknowledged before
+    /// the read was sent.
+    ///
+    /// If `client` is `None`, checks all clients. If `own_writes_only` is set, only the reading client's own writes
+    /// count.
     fn is_last_read_stale(&self, client: Option<ClientId>, own_writes_only: bool) -> bool {
         let Some(client) = client else {
             let mut clients = (0..ClientId::COUNT).map(ClientId);
@@ -441,7 +449,8 @@ impl Evaluator<'_> {
         })
     }
 
-    /// A write in a member's log that is lost, since another member has committed a different entry at its index.
+    /// Finds a write in the member's log that can never commit, because another member has committed a different entry
+    /// at the same index.
     fn find_lost_write<'b>(&self, member_state: MemberState<'b>) -> Option<&'b Entry> {
         let is_lost = |entry: &&Entry| {
             let is_write = matches!(entry.payload, Payload::Command(_));
@@ -472,14 +481,15 @@ impl Evaluator<'_> {
     }
 }
 
-/// Describes the first violation of a safety property.
+/// Describes the first safety violation of the run, or returns `None` if there has been none.
 pub(super) fn describe_first_violation(moment: Moment<'_>) -> Option<String> {
     let message = moment.violations().first().map(ToString::to_string);
     let is_violated = moment.checker().is_violated();
     is_violated.then(|| message.unwrap_or_else(|| "a safety property was violated".to_owned()))
 }
 
-/// The revision of the store in an answer.
+/// Returns the store revision in the operation's response, or `None` if the operation has no successful key-value
+/// response.
 fn response_revision(operation: &Operation) -> Option<Revision> {
     match &operation.returned {
         Some((_, Outcome::Answered(call_response))) => Some(call_response.response()?.revision),
@@ -487,10 +497,11 @@ fn response_revision(operation: &Operation) -> Option<Revision> {
     }
 }
 
-/// The text that stands for an answer; `None` for a key without value.
+/// Returns the text that `answer is TEXT` compares with: the value for a get, the number of deleted keys for a delete,
+/// and otherwise `OK`. Returns `None` for a get that found no key.
 fn response_text(call_response: &cluster::CallResponse) -> Option<Vec<u8>> {
     let Some(response) = call_response.response() else {
-        // Answers about maintenance and the membership have no response of the store.
+        // Maintenance and membership responses have no key-value body.
         return Some(b"OK".to_vec());
     };
     match &response.body {

@@ -1,57 +1,68 @@
-//! Statements about faults, and the actions that they stand for.
+//! The syntax tree of fault injection statements, and their translation into simulation actions.
 
 use super::members::Members;
 use super::resolver::{MemberResolver, ResolveError, member_name};
 use quorum_cluster::{Action, Address, ClientId, LinkFault, Links, MemberFault, MessageFault};
 use quorum_sim::{HeldBy, SimTime};
 
-/// A fault in a script.
+/// A script statement that injects or ends a fault.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Fault {
+    /// A fault in the process, disk, clock or connectivity of each given member, as in `pause leader`.
     Members(MemberFault, Members),
+    /// A fault on network links, as in `lose 10% infra1 -> infra2`.
     Links(LinkFault, LinkEndpoints),
-    /// Something is done to each message that is on its way over these links.
+    /// A fault applied to each message currently in flight on the given links, as in `drop messages leader -> all`.
     Messages(MessageFault, LinkEndpoints),
-    /// `network reset`
+    /// `network reset`: restores every link to its initial settings.
     ResetNetwork,
 }
 
-/// Directed links: from everybody on one side to everybody on the other one.
+/// A set of directed network links, written `FROM -> TO` or `FROM <-> TO`. It contains a link from every sender in
+/// `from` to every receiver in `to`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct LinkEndpoints {
+    /// The senders, to the left of the arrow.
     pub from: Side,
+    /// The receivers, to the right of the arrow.
     pub to: Side,
-    /// Whether the links back are meant as well: `<->`.
+    /// Whether the reverse links are included too (`<->` instead of `->`).
+    #[doc(alias = "bidirectional")]
     pub both: bool,
 }
 
-/// One end of a link.
+/// The senders or the receivers in a link expression such as `client A -> infra1`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Side {
+    /// One or more cluster members.
     Members(Members),
-    /// `client A`
+    /// A single client, written as `client A`.
     Client(ClientId),
 }
 
-/// When an action is done, and for how long.
+/// The optional start time and duration of a statement, as in `after 300ms crash leader for 2s`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Timing {
-    /// `for 2s`: undone after this many microseconds.
+    /// The duration from the `for` clause, in microseconds, after which the statement's effect is undone. `None` if the
+    /// effect doesn't end automatically.
+    #[doc(alias = "duration_us")]
     pub for_us: Option<u64>,
-    /// When it is done; `None` for at once.
+    /// The time at which the statement takes effect; `None` means immediately.
+    #[doc(alias = "start_time")]
     pub when: Option<StartTime>,
 }
 
+/// The virtual time at which a scheduled statement takes effect.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum StartTime {
-    /// `at 3s`: this many microseconds after the start of the run.
+    /// `at 3s`: an absolute time, in microseconds since the start of the run.
     At(u64),
-    /// `after 500ms`: this many microseconds from now.
+    /// `after 500ms`: a delay, in microseconds from the time when the script reaches the statement.
     After(u64),
 }
 
 impl Timing {
-    /// Adds the timing to an action.
+    /// Wraps `action` so that it starts at this timing's start time and is undone after its duration.
     pub(super) fn apply_to(self, action: Action, now: SimTime) -> Action {
         let action = match self.for_us {
             Some(us) => action.during(us),
@@ -66,7 +77,8 @@ impl Timing {
 }
 
 impl Fault {
-    /// The actions that it stands for now: `leader`, for example, is the member that is leader now.
+    /// Translates the fault into simulation actions. Expressions such as `leader` are resolved against the current
+    /// state.
     pub(super) fn to_actions(
         &self,
         resolver: &MemberResolver<'_>,
@@ -94,7 +106,8 @@ impl Fault {
     }
 }
 
-/// Whether a fault makes sense for a message. `held`: whether the message is held by hand.
+/// Returns whether `fault` can be applied to an in-flight message. `held` is true if the message is held individually
+/// (`hold messages`) rather than by its link.
 fn is_applicable_to_message(fault: MessageFault, held: bool) -> bool {
     match fault {
         MessageFault::Hold => !held,
@@ -104,7 +117,8 @@ fn is_applicable_to_message(fault: MessageFault, held: bool) -> bool {
 }
 
 impl LinkEndpoints {
-    /// All links that are meant, each once, in the order in which they are named.
+    /// Expands the endpoints into `(sender, receiver)` links, in source order and without duplicates. Fails if there
+    /// are no such links.
     fn resolve_links(
         &self,
         resolver: &MemberResolver<'_>,

@@ -1,11 +1,12 @@
-//! Carries out the statements about a shop, and judges its tests.
+//! Translates the Kubernetes demo's statements into simulation actions, and evaluates the demo's predicates.
 
 use super::error::format_list;
 use super::syntax::KubernetesPredicate;
 use quorum_cluster::kubernetes::{Controllers, Kubectl, KubernetesStatus};
 use quorum_cluster::{Action, ClientId, Signal, World};
 
-/// A `shop` that is planned for later has not opened yet.
+/// The error for a predicate that is evaluated before the Kubernetes demo has started, which can happen if the `shop`
+/// statement is scheduled for later.
 const NOT_RUNNING_MESSAGE: &str = "the Kubernetes demo is not running";
 
 pub(super) fn crash_worker_actions(workers: &[ClientId]) -> Vec<Action> {
@@ -27,7 +28,7 @@ pub(super) fn kubectl_action(world: &World, command: &Kubectl, command_line: &st
     }
 }
 
-/// Whether a test holds, or why it cannot be judged.
+/// Evaluates a predicate on the Kubernetes demo. Fails if the demo isn't running.
 pub(super) fn evaluate_predicate(
     world: &World,
     predicate: KubernetesPredicate,
@@ -47,7 +48,7 @@ pub(super) fn evaluate_predicate(
     })
 }
 
-/// How the shop is, in words.
+/// Describes the Kubernetes demo's Pods, customers, workers and controllers, for a failure message.
 pub(super) fn describe_status(world: &World) -> String {
     let Some(status) = world.kubernetes_status() else {
         return NOT_RUNNING_MESSAGE.to_owned();

@@ -5,21 +5,21 @@ use super::error::{ScriptError, SourcePosition};
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) enum TokenKind {
-    /// A word without quotes.
+    /// An unquoted word, such as a keyword, name, number or key.
     Word(String),
-    /// A word in quotes, with its escapes resolved. Never a keyword.
+    /// A string in double quotes, with its escape sequences resolved. It never matches a keyword.
     QuotedString(String),
-    /// `|`
+    /// The `|` that separates the groups of a partition.
     Pipe,
-    /// `=`, `<` and so on.
+    /// A comparison operator, such as `=` or `<`.
     Comparison(Comparison),
-    /// `->`
+    /// The `->` of a one-way link.
     Arrow,
-    /// `<->`
+    /// The `<->` of a two-way link.
     BidirectionalArrow,
 }
 
-/// A token and where it stands.
+/// A token and its position in the source.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub(super) struct Token {
     pub(super) kind: TokenKind,
@@ -27,7 +27,7 @@ pub(super) struct Token {
 }
 
 impl Token {
-    /// The token as the author of a script would recognise it.
+    /// Formats the token for an error message, delimited by backticks or quotes and truncated if it is long.
     pub(super) fn to_display_string(&self) -> String {
         match &self.kind {
             TokenKind::Word(word) => format!("`{}`", truncate(word)),
@@ -40,7 +40,7 @@ impl Token {
     }
 }
 
-/// The first characters of a long word.
+/// Truncates `text` to 40 characters, appending an ellipsis if it was longer.
 fn truncate(text: &str) -> String {
     match text.char_indices().nth(40) {
         Some((end, _)) => format!("{}…", &text[..end]),
@@ -48,7 +48,8 @@ fn truncate(text: &str) -> String {
     }
 }
 
-/// Cuts a line into tokens. A `#` where a token could begin starts a comment.
+/// Splits the line `source` into tokens. `line` is its line number. A `#` starts a comment, unless it is inside a word
+/// or string.
 pub(super) fn tokenize(line: usize, source: &str) -> Result<Vec<Token>, ScriptError> {
     let mut lexer = Lexer {
         line,
@@ -85,7 +86,7 @@ impl Lexer<'_> {
         self.characters.get(self.offset).copied()
     }
 
-    /// From the position `start` to the current one.
+    /// Returns the span from the character offset `start` to the current offset.
     fn span_since(&self, start: usize) -> SourcePosition {
         SourcePosition {
             line: self.line,
@@ -181,7 +182,7 @@ impl Lexer<'_> {
         Ok(TokenKind::QuotedString(text))
     }
 
-    /// Reads an escape and stays on its last character.
+    /// Lexes an escape sequence, leaving the offset on the sequence's last character.
     fn lex_escape(&mut self) -> Result<char, ScriptError> {
         let start = self.offset;
         self.offset += 1;

@@ -1,38 +1,66 @@
-//! Scripts: stories of a cluster that can be played and judged.
+//! Parser and interpreter for Quorum's script language.
 //!
-//! A script is plain text, one statement per line. It starts a cluster, does things to it, lets
-//! time pass and says what must be true:
+//! A script is plain text with one statement per line. It starts a simulated etcd cluster, sends client requests,
+//! injects faults, advances virtual time and asserts conditions. Tests, `quorum-headless run`, and the web app's
+//! scenarios and lessons all use this language. `docs/script.md` is the language reference, including the grammar.
 //!
-//! ```text
-//! start 5 members seed 7
-//! wait until leader
-//! put name joe via follower:1
-//! wait until value name = joe at all
+//! # Example
 //!
-//! let old be leader
-//! crash old
-//! wait until leader within 2s       # the other four elect a new one
-//! expect not leader is old
-//! expect value name = joe at running
+//! ```
+//! use quorum_script::{FailureKind, Runner, Script, Verdict};
+//!
+//! // A replicated write survives a leader crash.
+//! let script = Script::parse(
+//!     "start 5 members seed 7
+//!      wait until leader
+//!      put name joe via follower:1
+//!      wait until value name = joe at all
+//!      let old be leader
+//!      crash old
+//!      wait until leader within 2s
+//!      expect value name = joe at leader",
+//! )?;
+//! let mut session = script.session(None)?;
+//! assert_eq!(Runner::new(script).run(&mut session), Verdict::Passed);
+//!
+//! // There is no leader at time 0, so this script fails in line 2.
+//! let script = Script::parse("start 3 members\nexpect leader")?;
+//! let mut session = script.session(None)?;
+//! let Verdict::Failed(failure) = Runner::new(script).run(&mut session) else {
+//!     panic!("the script should fail");
+//! };
+//! assert_eq!((failure.line, failure.kind), (2, FailureKind::Expectation));
+//! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!
-//! `docs/script.md` is the manual, with the grammar. The same language serves tests,
-//! `quorum-headless`, and the scenarios and lessons of the page.
+//! # Main types
 //!
-//! # The parts
-//! - `syntax`, `members`, `number` and `faults`: the content of a script, as typed values.
-//! - `token` and `parser`: turn text into those values, or into [`ScriptErrors`]: one readable error for each bad line,
-//!   with its place, what was expected there and a guess at what was meant.
-//! - `resolver`: who `leader`, `follower:1` or `minority` is at a given moment.
-//! - `judge`: judges whether a condition holds, and says what is the case instead.
-//! - `shop`: carries out the statements about a shop, and judges its tests.
-//! - `runner`: plays a script in a [`Session`](quorum_timeline::Session), one small step at a time and never further
-//!   than the caller allows, so that the page can play it as slowly as it likes.
+//! - [`Script`] is the syntax tree. [`Script::parse`] returns it, or [`ScriptErrors`] with one error for each invalid
+//!   line: the position, the expected tokens and, where possible, a suggested fix.
+//! - [`Runner`] executes a script in a [`Session`](quorum_timeline::Session) (a simulation run with its recorded
+//!   history) and returns a [`Verdict`]. It advances in small steps and never past the caller's time limit, so the web
+//!   app can animate a script at any speed.
+//! - [`Target`] and [`Members`] are member expressions, such as `leader`, `follower:1` or `minority`. They are resolved
+//!   to member IDs when their statement runs.
+//! - [`Condition`] is the argument of `expect` and `wait until`: one or more [`Predicate`]s joined by `and`.
+//! - [`LineParser`] parses a script that is embedded in another document, such as a lesson.
+//! - [`SCENARIOS`] lists the built-in example scripts.
 //!
-//! # What a script cannot do
-//! It has no branches, loops or arithmetic: a story that needs them is two stories. Whatever it
-//! does to the world is an [`Action`](quorum_cluster::Action), so that a recording of its run needs
-//! no script to be played again.
+//! # Reading order
+//!
+//! 1. `syntax`, `members`, `comparison` and `faults` define the syntax tree.
+//! 2. `lexer` and `parser` build the tree from text, and `error` formats parse errors.
+//! 3. `resolver` resolves member expressions.
+//! 4. `evaluate` evaluates conditions, and describes the actual state when a condition is false.
+//! 5. `runner` executes statements. `kubernetes` adds the statements and predicates of the Kubernetes demo.
+//!
+//! # Limits
+//!
+//! The language has no branches, loops or arithmetic: write one script for each case. A script changes the simulation
+//! only through [`Action`](quorum_cluster::Action)s, so a recorded run can be replayed without the script.
+//! [`MAX_SCRIPT_BYTES`] and [`MAX_STATEMENTS`] limit the size of a script.
+
+#![warn(missing_docs)]
 
 mod comparison;
 mod deprecated;

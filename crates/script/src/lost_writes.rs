@@ -1,4 +1,4 @@
-//! Finds writes that were confirmed and are lost.
+//! Detects acknowledged writes that have been lost.
 
 use super::member_state::MemberState;
 use quorum_cluster::{Command, Operation, Outcome};
@@ -6,9 +6,10 @@ use quorum_kv::Request;
 use quorum_raft::{Entry, Payload};
 use quorum_timeline::Moment;
 
-/// A write that a client was told is done, although some member has committed something else in its place.
+/// Finds an acknowledged write that has been lost: the write is in one member's log, but another member has committed a
+/// different entry at the same index. Returns the client operation, or `None` if there is no such write.
 pub fn lost_write(moment: Moment<'_>) -> Option<&Operation> {
-    // As long as no promise of Raft is broken, nothing is lost.
+    // An acknowledged write can only be lost if a safety property is violated.
     if !moment.checker().is_violated() {
         return None;
     }

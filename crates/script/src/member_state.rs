@@ -1,4 +1,4 @@
-//! The state of a member, whether it runs or has crashed.
+//! Read access to the state of a running or crashed member, and formatting of that state for failure messages.
 
 use super::resolver::member_name;
 use bytes::Bytes;
@@ -6,7 +6,7 @@ use quorum_cluster::{Command, Member};
 use quorum_kv::{Request, Store};
 use quorum_raft::{Entry, Index, Node, Payload, Role, Term};
 
-/// A look at a member. A crashed one shows what is on its disk.
+/// A read-only view of a member's state. For a crashed member, the view shows the state persisted on its disk.
 #[derive(Clone, Copy)]
 pub(super) struct MemberState<'a> {
     pub(super) member: &'a Member,
@@ -17,7 +17,7 @@ impl<'a> MemberState<'a> {
         Some(self.member.server()?.node())
     }
 
-    /// The store of a running member.
+    /// Returns the member's key-value store, or `None` if the member isn't running.
     pub(super) fn store(self) -> Option<&'a Store> {
         Some(self.member.server()?.store())
     }
@@ -36,13 +36,13 @@ impl<'a> MemberState<'a> {
         self.node().map_or(persisted, Node::commit_index)
     }
 
-    /// The last index of the log.
+    /// Returns the index of the last entry in the member's log.
     pub(super) fn last_index(self) -> Index {
         self.node()
             .map_or_else(|| self.synced_index(), Node::last_index)
     }
 
-    /// The last index that is durable.
+    /// Returns the index of the last entry that is persisted on the member's disk.
     pub(super) fn synced_index(self) -> Index {
         match self.node() {
             Some(node) => node.persisted_index(),
@@ -54,12 +54,12 @@ impl<'a> MemberState<'a> {
         }
     }
 
-    /// The last index applied to the store.
+    /// Returns the index of the last applied entry, or `None` if the member isn't running.
     pub(super) fn applied_index(self) -> Option<Index> {
         Some(self.node()?.applied_index())
     }
 
-    /// The entry at this index; `None` if the log has none there.
+    /// Returns the log entry at `index`, or `None` if the member's log doesn't contain that index.
     pub(super) fn entry(self, index: Index) -> Option<&'a Entry> {
         match self.node() {
             Some(node) => node.entry(index),
@@ -67,14 +67,14 @@ impl<'a> MemberState<'a> {
         }
     }
 
-    /// Returns whether the member has committed another entry in the place of this one.
+    /// Returns whether the member has committed an entry with the same index as `entry` but a different term.
     pub(super) fn has_committed_conflict(self, entry: &Entry) -> bool {
         let own_entry = self.entry(entry.index);
         let own_entry = own_entry.filter(|_| entry.index <= self.commit_index());
         own_entry.is_some_and(|own_entry| own_entry.term != entry.term)
     }
 
-    /// All entries that the log still has, in order.
+    /// Returns the member's log entries in index order, excluding compacted entries.
     pub(super) fn entries(self) -> impl Iterator<Item = &'a Entry> {
         let first = match self.node() {
             Some(node) => node.first_index(),
@@ -86,7 +86,7 @@ impl<'a> MemberState<'a> {
         (first.0..=self.last_index().0).filter_map(move |index| self.entry(Index(index)))
     }
 
-    /// What the member does, in words: `infra1 leads term 2`.
+    /// Describes the member's role and term, such as `infra1 is the leader of term 2`.
     pub(super) fn describe_role(self) -> String {
         let Some(node) = self.node() else {
             return format!("{} is crashed", self.name());
@@ -104,7 +104,7 @@ impl<'a> MemberState<'a> {
         format!("{} {description}", self.name())
     }
 
-    /// Everything in a line: role, indexes, revision.
+    /// Returns a one-line summary of the member's role, log indexes and revision.
     pub(super) fn summary(self) -> String {
         let synced = match (self.last_index(), self.synced_index()) {
             (last, synced) if last == synced => String::new(),
@@ -125,7 +125,7 @@ impl<'a> MemberState<'a> {
     }
 }
 
-/// An entry in a few words: `term 2 put name joe`.
+/// Formats a log entry's term and payload, such as `term 2 put name joe`.
 pub(super) fn format_entry(entry: &Entry) -> String {
     let payload = match &entry.payload {
         Payload::Noop => "no-op".to_owned(),
@@ -138,7 +138,7 @@ pub(super) fn format_entry(entry: &Entry) -> String {
     format!("term {} {payload}", entry.term)
 }
 
-/// A request as a script writes it.
+/// Formats a request in script syntax, such as `put name joe`.
 pub(super) fn format_request(request: &Request) -> String {
     match request {
         Request::Put(put) => format!(
@@ -152,7 +152,7 @@ pub(super) fn format_request(request: &Request) -> String {
     }
 }
 
-/// A key or value as a script writes it, in quotes where it needs them, and clipped.
+/// Formats a key or value in script syntax, quoted if necessary and truncated to 60 characters.
 pub(super) fn format_bytes(text: &Bytes) -> String {
     const MAX_DISPLAY_CHARS: usize = 60;
     let text = String::from_utf8_lossy(text);

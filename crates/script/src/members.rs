@@ -1,43 +1,49 @@
-//! Members as scripts name them.
+//! Member expressions: the syntax with which a script selects cluster members, such as `leader` or `all except infra1`.
 
 use quorum_raft::{NodeId, Term};
 
-/// One member, by name or by description. It is looked up when the statement runs.
+/// An expression that selects one cluster member, by name or by role. It is resolved when its statement runs.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Target {
-    /// `infra2`
+    /// `infra2`: the member with the given ID.
     Member(NodeId),
-    /// `leader`: the running leader of the highest term.
+    /// `leader`: the running leader with the highest term.
     Leader,
-    /// `leader of term 3`: the running member that leads in this term.
+    /// `leader of term 3`: the running member that is the leader in the given term.
     LeaderOf(Term),
-    /// `follower:1`: the nth of a group in the order of the ids, from 1.
+    /// `follower:1`: the nth member of a group, ordered by ID and counting from 1.
     Nth(Group, usize),
-    /// A name that an earlier `let` gave.
+    /// A name that an earlier `let` statement bound to a member.
     Name(String),
 }
 
-/// Several members by what they have in common.
+/// A keyword that selects all cluster members in a given state, such as `running` or `followers`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Group {
-    /// Every member, running or not.
+    /// `all`: every member, running or not.
     All,
+    /// `running`: the members whose process is running.
     Running,
+    /// `crashed`: the members whose process isn't running, for whatever reason.
     Crashed,
-    /// All running members that are followers, as far as they know.
+    /// `followers`: the running members that are in the follower role.
     Followers,
-    /// All running candidates, pre-candidates included.
+    /// `candidates`: the running members that are candidates or pre-candidates.
     Candidates,
-    /// The side of the current partition that has a majority of the voters.
+    /// `majority`: the side of the current network partition that contains a majority of the voters. Resolving this
+    /// group fails if there is no partition, or if no side has a majority.
     Majority,
-    /// All members that are not on that side.
+    /// `minority`: the members outside the majority side of the current network partition. Resolving this group fails
+    /// if there is no majority side.
     Minority,
 }
 
-/// Several members.
+/// An expression that selects a set of cluster members, such as `infra1 infra2` or `all except leader`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Members {
+    /// The members and groups to include, in source order.
     pub items: Vec<MembersItem>,
+    /// The members and groups to exclude; empty if there is no `except` clause.
     pub except: Vec<MembersItem>,
 }
 
@@ -50,26 +56,33 @@ impl Members {
     }
 }
 
-/// A part of a list of members.
+/// An element of a member list in a script: a single member or a group.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum MembersItem {
+    /// A single member, such as `infra2` or `leader`.
     One(Target),
+    /// A group of members, such as `followers`.
     Group(Group),
 }
 
-/// The members that a test is about.
+/// The members to evaluate a predicate on, together with a quantifier, as in `any of minority` or `3 of running`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct MemberSelection {
-    /// For how many of them the test has to hold.
+    /// The number of selected members that must satisfy the predicate.
     pub quantifier: Quantifier,
+    /// The members to evaluate the predicate on.
     pub members: Members,
 }
 
-/// For how many members a test has to hold.
+/// The number of selected members that must satisfy a predicate.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Quantifier {
+    /// Every selected member must satisfy the predicate. This is the default.
     All,
+    /// `any`: at least one selected member must satisfy the predicate.
     Any,
+    /// `none`: no selected member may satisfy the predicate. An empty selection qualifies.
     None,
+    /// A number, as in `3 of running`: at least this many selected members must satisfy the predicate.
     AtLeast(usize),
 }

@@ -1,4 +1,4 @@
-//! Resolves targets and groups of members at a given moment.
+//! Resolves member expressions, such as `leader` or `minority`, to member IDs in the current simulation state.
 
 use super::error::format_list;
 use super::members::{Group, MemberSelection, Members, MembersItem, Quantifier, Target};
@@ -7,40 +7,44 @@ use quorum_raft::quorum::majority;
 use quorum_raft::{NodeId, Role};
 use std::collections::BTreeMap;
 
-/// The members that the names of a script stand for.
+/// A map from the names defined by `let` statements to the members that they are bound to.
 pub type NameBindings = BTreeMap<String, NodeId>;
 
-/// The members at a moment, and the names that the script has given them.
+/// A resolver of member expressions, such as `leader`, based on the current simulation state and the `let` bindings.
 pub(super) struct MemberResolver<'a> {
     pub(super) world: &'a World,
     pub(super) names: &'a NameBindings,
 }
 
 impl Target {
-    /// The member that is meant at this moment; `None` if there is none.
+    /// Returns the ID of the member that the target selects in `world`, or `None` if no member matches (for example,
+    /// `leader` while there is no leader).
     pub fn resolve(&self, world: &World, names: &NameBindings) -> Option<NodeId> {
         MemberResolver { world, names }.resolve_target(self).ok()
     }
 }
 
 impl Members {
-    /// The members that are meant at this moment, in the order in which they are named. Can be empty.
+    /// Returns the IDs of the members that the expression selects in `world`, in source order and without duplicates.
+    ///
+    /// The result is empty if no member matches, or if any part of the expression can't be resolved.
     pub fn resolve(&self, world: &World, names: &NameBindings) -> Vec<NodeId> {
         let resolver = MemberResolver { world, names };
         resolver.resolve_members(self).unwrap_or_default()
     }
 }
 
-/// Why no member is meant, as the end of a sentence.
+/// The reason why a member expression can't be resolved, such as "there is no leader". It is shown after "because".
 pub(super) type ResolveError = String;
 
 impl MemberResolver<'_> {
-    /// How many members are a majority of all that ever existed.
+    /// Returns the size of a majority of all members that have ever existed, including removed members and learners.
     pub(super) fn quorum_size(&self) -> usize {
         majority(self.world.members().count())
     }
 
-    /// The members that a partition can separate, and the voters.
+    /// Returns the current members and the current voters. Before edition 3, both lists hold every member that has ever
+    /// existed.
     fn members_and_voters(&self) -> (Vec<NodeId>, Vec<NodeId>) {
         let mut ids: Vec<NodeId> = self.world.members().map(Member::id).collect();
         if !self
@@ -56,7 +60,7 @@ impl MemberResolver<'_> {
         (ids, self.world.conf_state().voters)
     }
 
-    /// Resolves a target to a member.
+    /// Returns the ID of the member that `target` selects, or the reason why no member matches.
     pub(super) fn resolve_target(&self, target: &Target) -> Result<NodeId, ResolveError> {
         match target {
             Target::Member(id) => Ok(*id),
@@ -96,7 +100,7 @@ impl MemberResolver<'_> {
         }
     }
 
-    /// The members of a group, by id.
+    /// Returns the members of `group`, ordered by ID.
     pub(super) fn resolve_group(&self, group: Group) -> Result<Vec<NodeId>, ResolveError> {
         let members_where = |predicate: &dyn Fn(&Member) -> bool| {
             let members = self.world.members();
@@ -125,7 +129,8 @@ impl MemberResolver<'_> {
         })
     }
 
-    /// The side of the current partition that has a majority of the voters, running or not.
+    /// Returns the members, running or not, on the side of the current partition that has a majority of the voters.
+    /// Fails if there is no partition or no such side.
     fn majority_side(&self) -> Result<Vec<NodeId>, ResolveError> {
         let (ids, voters) = self.members_and_voters();
         let voter_count = |side: &Vec<NodeId>| side.iter().filter(|id| voters.contains(id)).count();
@@ -145,7 +150,7 @@ impl MemberResolver<'_> {
         }
     }
 
-    /// Several members, in the order in which the script names them, each once.
+    /// Returns the IDs that `members` selects, in source order and without duplicates. Fails if no member matches.
     pub(super) fn resolve_members(&self, members: &Members) -> Result<Vec<NodeId>, ResolveError> {
         let except = self.resolve_items(&members.except)?;
         let mut all = self.resolve_items(&members.items)?;
@@ -156,7 +161,7 @@ impl MemberResolver<'_> {
         Ok(all)
     }
 
-    /// The actions that do something to each of these members.
+    /// Returns one action per member in `targets`, each applying `fault` to that member.
     pub(super) fn fault_actions(
         &self,
         targets: &Members,
@@ -166,7 +171,8 @@ impl MemberResolver<'_> {
         Ok(members.map(|id| fault.action(id)).collect())
     }
 
-    /// The members that a test is about. There may be none if the test says something about `none`.
+    /// Returns the members to evaluate a predicate on. An empty or unresolvable selection is an error, except with the
+    /// quantifier `none`.
     pub(super) fn resolve_selection(
         &self,
         selection: &MemberSelection,
@@ -196,17 +202,17 @@ impl MemberResolver<'_> {
     }
 }
 
-/// What a member is doing; `None` while it is crashed.
+/// Returns the member's Raft role, or `None` if the member isn't running.
 pub(super) fn member_role(member: &Member) -> Option<Role> {
     Some(member.server()?.node().role())
 }
 
-/// `infra2`
+/// Returns the member's name in scripts, such as `infra2`.
 pub(super) fn member_name(id: NodeId) -> String {
     format!("infra{id}")
 }
 
-/// `infra1, infra2 and infra3`
+/// Formats member IDs as a list of names, such as `infra1, infra2 and infra3`.
 pub(super) fn format_member_names(ids: &[NodeId]) -> String {
     let all: Vec<String> = ids.iter().copied().map(member_name).collect();
     format_list(&all, "and", "nobody")

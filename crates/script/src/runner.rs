@@ -1,4 +1,4 @@
-//! Plays a script in a session.
+//! The interpreter, which executes a script's statements in a simulation session.
 
 use super::evaluate::{Evaluator, describe_first_violation};
 use super::kubernetes;
@@ -17,103 +17,112 @@ use quorum_sim::SimTime;
 use quorum_timeline::Session;
 use std::fmt;
 
-/// A script being played.
+/// An interpreter that executes a script step by step.
 ///
-/// The runner owns no world and no clock: [`Runner::next`] is handed the session and a limit in
-/// virtual time, and does the next small thing within it. Between two calls others may look at the
-/// session, draw it, even act on it.
+/// The runner doesn't own the simulation or its clock. Each call to [`Runner::next`] takes the session and a limit in
+/// virtual time, and performs one small step within that limit. Between calls, the caller may inspect, draw or even
+/// modify the session. [`Runner::run`] executes the whole script at once.
 #[derive(Clone, Debug)]
 pub struct Runner {
     script: Script,
-    /// The place of the statement to be played next, or being played.
+    /// The index of the statement that is executing or will execute next.
     statement_index: usize,
-    /// How far that statement has come; `None` before it has begun.
+    /// The progress of the current statement; `None` until the statement has begun.
     statement_state: Option<StatementState>,
     names: NameBindings,
     verdict: Option<Verdict>,
 }
 
-/// How far a statement has come.
+/// The progress of the statement that is currently executing.
 #[derive(Clone, Copy, Debug)]
 enum StatementState {
-    /// The statement takes no time, and has not been carried out yet.
+    /// The statement takes no virtual time, and hasn't been executed yet.
     Immediate,
-    /// The statement takes until this moment at most.
+    /// A `wait` or `wait until` statement that ends at this time at the latest.
     WaitingUntil(SimTime),
-    /// The statement takes this many more events.
+    /// A `step` statement that still has this many simulation events to run.
     EventsRemaining(u64),
 }
 
-/// The result of a step of a statement.
+/// The outcome of executing one step of a statement.
 enum StepOutcome {
-    /// An event happened, and there is more to do.
+    /// One simulation event ran, and the statement isn't finished yet.
     Advanced,
-    /// The limit is reached.
+    /// The clock reached the caller's time limit before the statement finished.
     TimeLimitReached,
-    /// The statement has been played.
+    /// The statement has finished.
     StatementDone,
 }
 
-/// How a statement failed, and what was found.
+/// The reason why a statement failed.
 type StatementError = (FailureKind, String);
 
-/// What a call of [`Runner::next`] did.
+/// The outcome of one call to [`Runner::next`].
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Progress {
-    /// The statement of this line is about to be played: nothing has happened yet.
+    /// The runner has reached a new statement, but hasn't executed any of it yet.
+    #[doc(alias = "Started")]
     Began {
-        /// The line.
+        /// The statement's line number, starting at 1.
         line: usize,
     },
-    /// The session has moved on: an event happened, an action was carried out, or the clock was
-    /// moved.
+    /// The script made progress: one simulation event ran, or the current statement finished.
+    #[doc(alias = "Advanced")]
     Moved,
-    /// The limit is reached: nothing more can happen until it is raised.
+    /// The clock has reached the time limit. The script can't continue until the caller passes a later limit.
+    #[doc(alias = "TimeLimitReached")]
     Paused,
-    /// The script is at its end. Further calls change nothing.
+    /// The script has passed or failed. Further calls return the same verdict and change nothing.
     Finished(Verdict),
 }
 
-/// How a script ended.
+/// The final result of running a script.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Verdict {
-    /// Everything was done, and every expectation held.
+    /// Every statement was executed, and every expectation held.
     Passed,
-    /// A statement could not be played, or demanded what was not the case.
+    /// The script stopped at a statement that failed or couldn't be executed, or at a safety violation.
     Failed(Box<Failure>),
 }
 
-/// The statement at which a script failed.
+/// A report on a failed script: the failing statement, the cause, and the cluster's state at that time.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Failure {
+    /// The line number of the failing statement, starting at 1; 0 if the script has no statements after `start`.
     pub line: usize,
-    /// The statement as it was written.
+    /// The source text of the failing statement.
     pub statement: String,
+    /// The category of the failure, such as a false `expect` or a timeout.
     pub kind: FailureKind,
-    /// What was the case instead, or why it was impossible.
+    /// A description of the actual state, or of the reason why the statement couldn't be executed.
+    #[doc(alias = "actual")]
     pub found: String,
+    /// The virtual time of the failure.
     pub time: SimTime,
-    /// The state of the members at that moment, one line each.
+    /// A one-line summary of each member's state (role, log indexes, revision) at the time of the failure.
     pub state: Vec<String>,
 }
 
-/// How a statement can fail.
+/// The category of a script failure.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum FailureKind {
-    /// An `expect` did not hold.
+    /// The condition of an `expect` statement was false.
     Expectation,
-    /// A `wait until` did not come true in time.
+    /// The condition of a `wait until` statement didn't become true before the timeout.
     Timeout {
-        /// How long it could take, in microseconds.
+        /// The timeout that expired, in microseconds of virtual time.
         within_us: u64,
     },
-    /// What the statement asks for is impossible now.
+    /// The statement couldn't be executed in the current state, such as `crash leader` while there is no leader.
+    #[doc(alias = "CannotExecute")]
     Impossible,
-    /// A safety property of Raft was violated, and the script does not say that this would happen.
+    /// A safety property was violated. Scripts that use the `safe` predicate never fail this way, because they check
+    /// safety themselves.
+    #[doc(alias = "SafetyViolation")]
     Violation,
 }
 
-/// A failure in several lines, without the script's name.
+/// Formats the failure as a multi-line report, without the script's file name.
 impl fmt::Display for Failure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (headline, label) = match self.kind {
@@ -136,17 +145,20 @@ impl fmt::Display for Failure {
 }
 
 impl Script {
-    /// The session in which this script plays, at time 0. `seed` replaces the script's own.
+    /// Creates a simulation session at time 0 with the options of the script's `start` statement. `seed`, if given,
+    /// overrides the script's seed.
     ///
     /// # Errors
-    /// None for a script that was parsed: its options have been validated.
+    /// Returns an error if the options are invalid. This can't happen for an unmodified parsed script, because the
+    /// parser validates the options.
     pub fn session(&self, seed: Option<u64>) -> Result<Session, WorldOptionsError> {
         Session::new(self.start.options.clone(), seed.unwrap_or(self.start.seed))
     }
 }
 
 impl Runner {
-    /// A runner at the beginning of a script.
+    /// Creates a runner positioned at the first statement after `start`. Use [`Script::session`] to create the session
+    /// for it.
     pub fn new(script: Script) -> Runner {
         Runner {
             script,
@@ -157,7 +169,8 @@ impl Runner {
         }
     }
 
-    /// A runner at a later statement, by its place. `names` are those that the statements before it have given.
+    /// Creates a runner positioned at `script.statements[statement_index]`. `names` holds the `let` bindings made by
+    /// the earlier statements.
     pub fn resume(script: Script, statement_index: usize, names: NameBindings) -> Runner {
         Runner {
             statement_index,
@@ -166,26 +179,28 @@ impl Runner {
         }
     }
 
+    /// Returns the script that the runner executes.
     pub fn script(&self) -> &Script {
         &self.script
     }
 
-    /// The place of the statement that is played next or being played, from 0; at the end, the number of statements.
+    /// Returns the zero-based index of the statement that is executing or will execute next. After the last statement,
+    /// returns the number of statements.
     pub fn statement_index(&self) -> usize {
         self.statement_index
     }
 
-    /// The members that the names of the script stand for so far.
+    /// Returns the names that `let` statements have bound so far.
     pub fn names(&self) -> &NameBindings {
         &self.names
     }
 
-    /// The statement that is played next or being played; `None` at the end.
+    /// Returns the statement that is executing or will execute next, or `None` after the last statement.
     pub fn statement(&self) -> Option<&Statement> {
         self.script.statements.get(self.statement_index)
     }
 
-    /// Plays the whole script.
+    /// Executes all remaining statements, stopping at the first failure, and returns the verdict.
     pub fn run(&mut self, session: &mut Session) -> Verdict {
         loop {
             if let Progress::Finished(verdict) = self.next(session, SimTime(u64::MAX)) {
@@ -194,8 +209,8 @@ impl Runner {
         }
     }
 
-    /// Does the next small thing: begins a statement, carries it out, or lets one event happen
-    /// that it waits for. The session's clock never passes `limit`.
+    /// Performs one step of the script: begins a statement, executes it, or runs one simulation event while the
+    /// statement waits. The session's clock never advances past `limit`.
     pub fn next(&mut self, session: &mut Session, limit: SimTime) -> Progress {
         if let Some(verdict) = &self.verdict {
             return Progress::Finished(verdict.clone());
@@ -251,7 +266,7 @@ impl Runner {
         self.finish(Verdict::Failed(Box::new(failure)))
     }
 
-    /// Plays a step of the current statement.
+    /// Executes one step of the current statement, without advancing the clock past `limit`.
     fn step_statement(
         &mut self,
         session: &mut Session,
@@ -344,7 +359,7 @@ impl Runner {
         }
     }
 
-    /// The actions of a statement. Its members are resolved now.
+    /// Translates a statement into simulation actions, resolving its member expressions against the current state.
     fn statement_actions(
         &self,
         session: &Session,
@@ -448,7 +463,7 @@ fn initial_statement_state(kind: &StatementKind, now: SimTime) -> StatementState
     }
 }
 
-/// The command with which a client asks for a change of the membership, and how it is typed.
+/// Returns the etcdctl subcommand that requests a membership change, and the command line to display for it.
 fn membership_subcommand(
     resolver: &MemberResolver<'_>,
     change: &MembershipChange,
@@ -477,7 +492,7 @@ fn membership_subcommand(
     Ok((ClientSubcommand::Call(call), command_line))
 }
 
-/// The same for maintenance.
+/// Returns the etcdctl subcommand that requests a maintenance operation, and the command line to display for it.
 fn maintenance_subcommand(
     resolver: &MemberResolver<'_>,
     operation: &Maintenance,
@@ -506,7 +521,7 @@ fn maintenance_subcommand(
     })
 }
 
-/// A client runs a command that talks to a member.
+/// Returns the action in which `client` runs an etcdctl subcommand with the member `via` as its endpoint.
 fn client_command_action(
     resolver: &MemberResolver<'_>,
     client: ClientId,
@@ -515,7 +530,7 @@ fn client_command_action(
     command_line: String,
 ) -> Result<Action, ResolveError> {
     let via_member = resolver.world.member(resolver.resolve_target(via)?);
-    // A client that asks has the right certificates, if it needs any.
+    // If the member uses TLS, give the client trusted certificates.
     let endpoints = via_member.map(|member| match member.client_url() {
         url if url.starts_with("https") => with_tls_prefix(url, Security::Trusted),
         url => url.to_owned(),
@@ -528,7 +543,7 @@ fn client_command_action(
     })
 }
 
-/// Creates the data directories of a new cluster from the copy that was kept of a member's data.
+/// Returns the actions that restore `members` as a new cluster, from the backup that `keep` made of the member `from`.
 fn restore_actions(
     resolver: &MemberResolver<'_>,
     members: &Members,
@@ -566,7 +581,7 @@ fn restore_actions(
     Ok(actions.collect())
 }
 
-/// The groups of a cut, with `others` spelled out.
+/// Returns the action that partitions the network into `groups`. A `None` group (`others`) gets all unlisted members.
 fn partition_action(
     resolver: &MemberResolver<'_>,
     groups: &[Option<Members>],
@@ -589,8 +604,8 @@ fn partition_action(
     Ok(Action::Partition { groups: sides })
 }
 
-/// Lets the next event happen if it is due until `end`, and moves the clock there otherwise; but
-/// never past `limit`.
+/// Runs the next simulation event if it is due by `end`, and otherwise advances the clock to `end`. The clock never
+/// advances past `limit`.
 fn step_simulation(session: &mut Session, end: SimTime, limit: SimTime) -> StepOutcome {
     let bound = end.min(limit);
     let next = session.world().next_time();
@@ -598,7 +613,7 @@ fn step_simulation(session: &mut Session, end: SimTime, limit: SimTime) -> StepO
         session.step();
         return StepOutcome::Advanced;
     }
-    // Without an event there is no reason to go to the end of time.
+    // `u64::MAX` means "no bound", so don't advance the clock to it.
     if bound < SimTime(u64::MAX) {
         session.advance(bound.since(session.now()));
     }

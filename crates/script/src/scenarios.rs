@@ -1,22 +1,24 @@
-//! The scenarios of the page: ready-made scripts, each with a title, a paragraph and words to find it by in the catalogue.
+//! Scenarios: the built-in example scripts of the web app, each with a title, a description and search keywords.
 
 use quorum_words::{Key, key};
 
-/// What a scenario is about.
+/// The category under which the web app lists a [`Scenario`] (a built-in example script).
+#[doc(alias = "Category")]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Theme {
-    /// Who leads, and how that is decided.
+    /// Scenarios about leader election.
     Elections,
-    /// What becomes of a write, and of a read.
+    /// Scenarios about log replication, writes and reads.
     Writes,
-    /// What a cut network can do.
+    /// Scenarios about network partitions.
+    #[doc(alias = "Partitions")]
     Cuts,
-    /// Problems that operators meet.
+    /// Scenarios about operational problems, such as lost disks and expired certificates.
     Operators,
 }
 
 impl Theme {
-    /// All of them, in the order in which they are shown.
+    /// All themes, in display order.
     pub const ALL: [Theme; 4] = [
         Theme::Elections,
         Theme::Writes,
@@ -24,7 +26,7 @@ impl Theme {
         Theme::Operators,
     ];
 
-    /// The key of its name in the catalogue.
+    /// Returns the message catalogue key of the theme's display name.
     pub const fn name(self) -> Key {
         match self {
             Theme::Elections => key!("scenario.theme.elections"),
@@ -35,37 +37,47 @@ impl Theme {
     }
 }
 
-/// A ready-made script.
+/// A built-in example script, with the metadata that the web app needs to list and replay it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Scenario {
-    /// Its name, for links and tests.
+    /// The scenario's identifier in URLs and tests, such as `leader-crash`.
     pub name: &'static str,
+    /// The category under which the scenario is listed.
     pub theme: Theme,
-    /// Its title in the catalogue.
+    /// The message catalogue key of the scenario's title.
     pub title: Key,
-    /// Its paragraph in the catalogue.
+    /// The message catalogue key of the scenario's one-paragraph description.
+    #[doc(alias = "description")]
     pub text: Key,
-    /// Other words by which people look for it, in the catalogue. They are not shown.
+    /// The message catalogue key of the scenario's search keywords, which aren't displayed.
+    #[doc(alias = "keywords")]
     pub words: Key,
+    /// The source text of the scenario's script.
     pub script: &'static str,
-    /// The recorded run: its code, and for each statement and the end, how many steps and microseconds after the
-    /// previous one it begins. `view::scenarios` reads this, and its tests write it.
+    /// A recording of the script's run, which the web app replays instead of executing the script.
+    ///
+    /// The first line is the encoded session. The second line has a pair of numbers for the start of each statement and
+    /// for the end of the run: the simulation steps and the microseconds since the previous pair. `view::scenarios`
+    /// reads this format, and its tests regenerate the files.
+    #[doc(alias = "recording")]
     pub played: &'static str,
 }
 
 impl Scenario {
+    /// Returns the source text of the script. Use the `script` field instead.
     #[deprecated(note = "the field says the same")]
     pub fn script(&self) -> &'static str {
         self.script
     }
 
+    /// Returns the recording of the script's run. Use the `played` field instead.
     #[deprecated(note = "the field says the same")]
     pub fn played(&self) -> &'static str {
         self.played
     }
 }
 
-/// A file of a scenario.
+/// Embeds the file `scenarios/<name><ending>` as a string.
 macro_rules! include_scenario_file {
     ($name:literal, $ending:literal) => {
         include_str!(concat!("scenarios/", $name, $ending))
@@ -74,7 +86,7 @@ macro_rules! include_scenario_file {
 
 macro_rules! define_scenarios {
     ($($theme:ident { $($name:literal, $title:literal, $text:literal, $words:literal;)* })*) => {
-        /// All scenarios, by theme, and in the order in which a course would show them.
+        /// All built-in example scripts, grouped by theme and in teaching order.
         pub const SCENARIOS: &[Scenario] = &[$($(Scenario {
             name: $name,
             theme: Theme::$theme,

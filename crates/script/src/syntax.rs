@@ -1,5 +1,5 @@
-//! The content of a script, as typed values. Whatever can be checked without running it has been checked: member names
-//! exist, keys and values keep etcd's limits, options fit together.
+//! The syntax tree of a script. The parser has already checked everything that can be checked without running the
+//! script: member names exist, keys and values are within etcd's limits, and the options are consistent.
 
 use super::comparison::NumericPredicate;
 use super::faults::{Fault, Timing};
@@ -10,16 +10,20 @@ use quorum_cluster::{ClientId, Signal, WorldOptions};
 use quorum_kv::Request;
 use quorum_raft::{Index, NodeId, Term};
 
+/// A parsed script: the cluster to start, and the statements to run against it.
+///
+/// Create a script with [`Script::parse`], and execute it with a [`Runner`](crate::Runner).
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Script {
-    /// The cluster that it starts.
+    /// The initial `start` statement, which configures the cluster.
     pub start: Start,
-    /// Everything after that, in order.
+    /// The statements after `start`, in source order.
     pub statements: Vec<Statement>,
 }
 
 impl Script {
-    /// Whether the script itself tests for `safe`. If it does, a violated safety property alone does not fail it.
+    /// Returns whether any condition in the script uses the `safe` predicate. Such a script checks safety itself, so a
+    /// safety violation doesn't fail it automatically.
     pub(super) fn has_safety_predicate(&self) -> bool {
         self.statements
             .iter()
@@ -33,266 +37,322 @@ impl Script {
     }
 }
 
-/// The first statement: `start 5 members seed 7`.
+/// A `start` statement, such as `start 5 members seed 7`, which creates the simulated cluster.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Start {
-    /// Its line, from 1.
+    /// The statement's line number, starting at 1.
     pub line: usize,
-    /// The options of the world; they have been validated.
+    /// The simulation options (cluster size, timeouts, latencies), already validated.
     pub options: WorldOptions,
-    /// The seed; 1 if none is given.
+    /// The seed of the simulation's random number generator; 1 if the statement has no `seed`.
     pub seed: u64,
 }
 
+/// A parsed statement, together with its line number and source text.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Statement {
-    /// Its line, from 1.
+    /// The statement's line number, starting at 1.
     pub line: usize,
-    /// As it was written, without comment and surrounding space.
+    /// The statement's source text, without any comment or surrounding whitespace.
     pub text: String,
+    /// The statement's type and parsed arguments.
     pub kind: StatementKind,
 }
 
-/// What a statement does.
+/// The type of a script statement, with its parsed arguments.
 ///
 /// Later versions may add variants, so match it with a `_` arm.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum StatementKind {
-    /// `put`, `get`, `delete`: a client sends a request.
+    /// `put`, `get` or `delete`: a client sends a key-value request. The script doesn't wait for the response.
     Request {
+        /// The key-value request to send.
         request: Request,
-        /// The member that is asked.
+        /// The member that receives the request.
         via: Target,
+        /// The client that sends the request; client A unless the statement has an `as` clause.
         client: ClientId,
     },
-    /// `add`, `remove`, `promote`: a client asks for a change of the membership.
+    /// `add`, `remove` or `promote`: a client requests a membership change.
     Membership {
+        /// The membership change to request.
         change: MembershipChange,
-        /// The member that is asked.
+        /// The member that receives the request.
         via: Target,
+        /// The client that sends the request; client A unless the statement has an `as` clause.
         client: ClientId,
     },
-    /// `compact`, `defrag`, `disarm`, `move-leader`: a client asks for maintenance.
+    /// `compact`, `defrag`, `disarm` or `move-leader`: a client requests a maintenance operation.
     Maintenance {
+        /// The maintenance operation to request.
+        #[doc(alias = "operation")]
         work: Maintenance,
-        /// The member that is asked.
+        /// The member that receives the request. For `move-leader`, this is always the leader.
         via: Target,
+        /// The client that sends the request; client A unless the statement has an `as` clause.
         client: ClientId,
     },
-    /// `pause client A`, `resume client A`, `kill client A`
+    /// `pause client A`, `resume client A` or `kill client A`: sends a signal to a client's process.
+    #[doc(alias = "SignalClient")]
     Client(Signal, ClientId),
-    /// `restore`: creates data directories from the copy that `keep` has made of a member's.
+    /// `restore TARGET at MEMBERS`: creates new data directories for the members from a backup of the target member. An
+    /// earlier `keep` statement must have made the backup.
     Restore(Members, Target),
-    /// `join`: members that were added start for the first time.
+    /// `join`: starts newly added members for the first time.
     Join(Members),
-    /// `crash`
+    /// `crash`: kills the members' processes. Writes that aren't yet synced to disk are lost.
     Crash(Members),
-    /// `restart`
+    /// `restart`: starts crashed members again from their persisted state.
     Restart(Members),
-    /// `cut`: at least two groups; `None` stands for `others`, all members not named.
+    /// `partition` or `cut`: partitions the network into two or more groups of members. A `None` group stands for the
+    /// keyword `others`: all members that no other group lists.
+    #[doc(alias = "Partition")]
     Cut(Vec<Option<Members>>),
-    /// `heal`
+    /// `heal`: restores all cut links, which ends any network partition.
     Heal,
-    /// `time-out`
+    /// `time-out`: makes the member's election timer expire immediately.
+    #[doc(alias = "ElectionTimeout")]
     TimeOut(Target),
-    /// A fault begins or ends.
+    /// A statement that injects or ends a fault and has no variant of its own, such as `pause`, `delay` or `mend`.
     Fault(Fault),
-    /// A statement that is done later, or undone later.
+    /// A statement that is scheduled for later (`at`, `after`), undone after a duration (`for`), or both.
     Timed(Box<StatementKind>, Timing),
-    /// `let`: gives a name to the member that the target means now.
+    /// `let NAME be TARGET`: binds a name to the member that the target resolves to when the statement runs.
     Let {
+        /// The name to bind.
         name: String,
-        /// The member that gets the name.
+        /// The expression that selects the member, such as `leader`.
         target: Target,
     },
-    /// `wait`: time passes, in microseconds.
+    /// `wait`: advances virtual time by the given number of microseconds.
     Wait(u64),
-    /// `wait until`
+    /// `wait until`: runs the simulation until a condition holds. The script fails if the timeout expires first.
     WaitUntil {
+        /// The condition to wait for.
         condition: Condition,
-        /// How long it may take, in microseconds.
+        /// The timeout, in microseconds of virtual time; 5 seconds if the statement has no `within`.
         within_us: u64,
     },
-    /// `step`: lets this many events happen.
+    /// `step`: runs the given number of simulation events.
     Step(u64),
-    /// `expect`
+    /// `expect`: fails the script unless the condition holds at the current time.
     Expect(Condition),
-    /// `start` in a step of a lesson: another cluster takes the place of the session, and all names are forgotten.
+    /// A second or later `start`, which only lessons may contain. It replaces the session with a new cluster and clears
+    /// all `let` bindings.
     Start(Box<Start>),
-    /// `shop 3 workers 6 pods`
-    Shop { workers: u8, pods: u8 },
-    /// `crash worker3`
+    /// `shop 3 workers 6 pods`: starts the Kubernetes demo, a simulated Kubernetes cluster that stores its state in the
+    /// etcd cluster.
+    #[doc(alias = "StartKubernetesDemo")]
+    Shop {
+        /// The number of Kubernetes worker nodes, at least 1.
+        workers: u8,
+        /// The number of Pods to deploy on the worker nodes.
+        pods: u8,
+    },
+    /// `crash worker3`: crashes worker nodes of the Kubernetes demo. Each node is identified by its etcd client ID.
     CrashWorkers(Vec<ClientId>),
-    /// `restart worker3`
+    /// `restart worker3`: restarts crashed worker nodes of the Kubernetes demo.
     RestartWorkers(Vec<ClientId>),
-    /// `kubectl get pods`, and the line as it was written.
+    /// `kubectl get pods`: runs a kubectl command in the Kubernetes demo. Holds the parsed command and its source text.
     Kubectl(Kubectl, String),
 }
 
-/// Maintenance that a client asks for.
+/// An etcd maintenance operation that a client can request in a script.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Maintenance {
-    /// `compact 5`: discards the history before this revision.
+    /// `compact 5`: discards the key-value history before the given revision.
     Compact(u64),
-    /// `defrag`: releases the free space in the member's database.
+    /// `defrag`: defragments the member's database, which releases its free space.
     Defrag,
-    /// `disarm`: clears all alarms.
+    /// `disarm`: clears all etcd alarms, such as `NOSPACE`.
     Disarm,
-    /// `move-leader`: transfers the leadership.
+    /// `move-leader`: transfers leadership to the given member.
     MoveLeader(Target),
 }
 
-/// A change of the membership.
+/// A cluster membership change that a client can request in a script.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum MembershipChange {
-    /// `add`
+    /// `add`: adds a member to the cluster's membership. The member's process doesn't start until a `join` statement.
     Add {
-        /// The number that the new member will have.
+        /// The new member's ID, such as 6 for `infra6`. IDs are assigned consecutively.
         member: NodeId,
-        /// Whether it is a learner at first.
+        /// Whether the member is added as a learner (a non-voting member).
         learner: bool,
-        /// The peer URL that the others will use, if that is not the real one.
+        /// The peer URL to register for the member; `None` for its default URL. A script can give a wrong URL to
+        /// simulate an operator's mistake.
+        #[doc(alias = "peer_url")]
         at: Option<String>,
     },
-    /// `remove`
+    /// `remove`: removes the given member from the cluster.
     Remove(Target),
-    /// `promote`
+    /// `promote`: promotes the given learner to a voting member.
     Promote(Target),
 }
 
-/// Something that is true or false at a moment: all of its tests hold, joined by `and`.
+/// The condition of an `expect` or `wait until` statement: one or more predicates joined by `and`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Condition {
-    /// As it was written.
+    /// The condition's source text.
     pub text: String,
-    /// The tests, and whether `not` stands before each of them.
+    /// The predicates, as `(negated, predicate)` pairs. `negated` is true if the predicate must be false, as in `not
+    /// leader`, `no leader` or `nobody can write`.
+    #[doc(alias = "predicates")]
     pub tests: Vec<(bool, Predicate)>,
 }
 
-/// A single test.
+/// A single true-or-false check of the simulation's state, as part of a [`Condition`].
 ///
 /// Later versions may add variants, so match it with a `_` arm.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Predicate {
-    /// `leader`: a running member leads, and a majority of the voters, itself included, know it as the leader of its
-    /// term and are not cut off from it.
+    /// `leader`: the cluster has an established leader. A majority of the voters, counting the leader, recognize the
+    /// leader in its current term and are connected to it in both directions.
     LeaderKnown,
-    /// `leader is infra2`: both are the same member.
+    /// `leader is infra2`: both targets resolve to the same member.
     Same(Target, Target),
-    /// Whether something is true of these members.
+    /// A per-member predicate holds for the required number of the selected members, as in `any is candidate` or `value
+    /// name = joe at all`.
     Members(MemberSelection, MemberPredicate),
-    /// `term >= 2` without `at`: the highest number that any member has.
+    /// A comparison without an `at` clause, such as `term >= 2`. It compares the metric's maximum across all members.
     Highest(NumericPredicate),
-    /// `logs equal`, `stores equal`
+    /// `logs equal` or `stores equal`: the given members have identical Raft logs or key-value stores.
     Equal(ComparedState, Members),
-    /// `safe`: the checkers have found no violated safety property so far.
+    /// `safe`: no safety property has been violated so far in the run.
     Safe,
-    /// `answer of client A …`: the client's latest request.
+    /// `answer of client A …`: the response to the client's latest request matches the expectation.
+    #[doc(alias = "Response")]
     Answer(ClientId, ExpectedResponse),
-    /// `answer of any …`: the latest request of at least one client.
+    /// `answer of any …`: for at least one client, the response to its latest request matches the expectation.
+    #[doc(alias = "AnyResponse")]
     AnyAnswer(ExpectedResponse),
-    /// `answer of client A was stale`: it was the answer to a read, and a newer write had been acknowledged before the
-    /// client asked. Without a client, the latest answer of any client.
+    /// `answer of client A was stale`: the client's latest request was a stale read. The read missed a write to the
+    /// same key that had been acknowledged before the read was sent. `None` means at least one client (`of any`).
+    #[doc(alias = "StaleRead")]
     Stale(Option<ClientId>),
-    /// `answer of client A lacks own write`: the same, and the newer write was the client's own.
+    /// `answer of client A lacks own write`: the client's latest request was a read that missed one of the client's own
+    /// acknowledged writes (a read-your-writes violation). `None` means at least one client (`of any`).
     LacksOwnWrite(Option<ClientId>),
-    /// `answer to put name joe is pending`: a client has asked for this write, and still waits.
+    /// `answer to put name joe is pending`: a client has sent the given write and is still waiting for the response.
+    #[doc(alias = "RequestPending")]
     Awaited(Request),
-    /// `somebody can write`: a write that is sent now would be confirmed, although no fault ended.
+    /// `somebody can write`: the cluster is available for writes. A write sent now would be acknowledged without a new
+    /// election and without any fault ending.
+    #[doc(alias = "WriteAvailable")]
     CanWrite,
-    /// Whether something is true of the shop.
+    /// A predicate on the Kubernetes demo, such as `6 pods run`.
+    #[doc(alias = "Kubernetes")]
     Shop(KubernetesPredicate),
 }
 
-/// Something that can be true of a shop. Numbers are exact.
+/// A predicate on the Kubernetes demo, whose Pods run an example shop with one customer for each Service endpoint.
+/// Counts must match exactly.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum KubernetesPredicate {
-    /// `6 pods run`: they really do, whatever etcd says.
+    /// `6 pods run`: exactly this many Pods are actually running, regardless of their status in etcd.
+    #[doc(alias = "PodsRunning")]
     PodsRun(usize),
-    /// `6 customers are served`
+    /// `6 customers are served`: exactly this many of the demo's simulated customers are routed to a running Pod.
     CustomersAreServed(usize),
-    /// `2 customers wait`: they are sent to pods that do not run.
+    /// `2 customers wait`: exactly this many of the demo's simulated customers are routed to a Pod that isn't running.
     CustomersWait(usize),
-    /// `worker3 is running`
+    /// `worker3 is running`: the given worker node hasn't crashed, or has been restarted since.
+    #[doc(alias = "WorkerRunning")]
     WorkerRuns(ClientId),
-    /// `controllers have given up`: they could not write their lease.
+    /// `controllers have given up`: the Kubernetes controllers have lost their leader election Lease, because etcd
+    /// doesn't respond or rejects their writes.
     ControllersHaveGivenUp,
 }
 
-/// Something that can be true of a single member.
+/// A predicate on the state of a single cluster member.
 ///
 /// Later versions may add variants, so match it with a `_` arm.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum MemberPredicate {
-    /// `leads`, `is crashed`, …
+    /// `leads`, `is follower`, `is crashed` and so on: the member has the given Raft role or process state.
     Role(ExpectedRole),
-    /// `follows infra2`, or just `follows`: it is a follower and knows its leader.
+    /// `follows` or `follows infra2`: the member is a follower with a known leader. If a target is given, the leader
+    /// must be that member.
     Follows(Option<Target>),
-    /// `reaches infra2`: messages to all of these would arrive now.
+    /// `reaches infra2`: none of the links from the member to the given members is cut.
     Reaches(Members),
-    /// `commit >= 3`
+    /// `commit >= 3`: a metric of the member, such as its term or commit index, satisfies a comparison.
     Number(NumericPredicate),
-    /// `value name = joe`: its store has this value under the key; with `None`, no value.
+    /// `value name = joe`: the member's key-value store maps the key to the value. `None` means that the key is absent
+    /// (`no value name`). Both forms are false for a crashed member, which has no store.
     Value(Bytes, Option<Bytes>),
-    /// `entry 4 of term 2 is committed`
+    /// `entry 4 of term 2 is committed`: the member's log entry at the index is in the given state. If a term is given,
+    /// an entry with a different term counts as missing.
     Entry(Index, Option<Term>, EntryState),
-    /// `log has put name joe`: an entry with this command is in its log.
+    /// `log has put name joe`: the member's Raft log contains an entry for the given write.
     LogHas(Request),
-    /// `log has lost write`: the member's log has a write that can never commit, since another member has committed a
-    /// different entry at its index.
+    /// `log has lost write`: the member's log contains a write that can never commit, because another member has
+    /// committed a different entry at the same index.
     LostWrite,
 }
 
-/// The state of a member as it sees itself.
+/// The Raft role or process state that a predicate expects a member to have. Roles reflect the member's own view, so a
+/// stale leader still counts as a leader.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ExpectedRole {
+    /// `leads`: the member considers itself the leader.
     Leader,
+    /// `is follower`: the member is a follower, whether or not it knows a leader.
     Follower,
-    /// Asks for votes.
+    /// `is candidate`: the member is requesting votes.
     Candidate,
-    /// Asks for pre-votes.
+    /// `is pre-candidate`: the member is requesting pre-votes.
     PreCandidate,
+    /// `is running`: the member's process is running, in any role.
     Running,
-    /// The process does not run.
+    /// `is crashed`: the member's process isn't running, for whatever reason.
     Crashed,
 }
 
-/// The state of an entry at a member.
+/// The state that a predicate expects a log entry to have on one member. An entry can match several states: for
+/// example, an applied entry is also committed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum EntryState {
-    /// In the log, on the disk or on its way there.
+    /// `stored`: the entry is appended to the member's log, but not necessarily persisted.
+    #[doc(alias = "Appended")]
     Stored,
-    /// Durable on the disk.
+    /// `synced`: the entry is persisted on the member's disk.
+    #[doc(alias = "Persisted")]
     Synced,
-    /// The member knows that it is committed.
+    /// `committed`: the entry is at or below the member's commit index.
     Committed,
-    /// Applied to the member's store.
+    /// `applied`: the entry has been applied to the member's key-value store.
     Applied,
-    /// Not in the log.
+    /// `missing`: the entry isn't in the member's log.
     Missing,
 }
 
-/// What is compared between members.
+/// The part of the members' state that an `equal` predicate compares.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ComparedState {
-    /// Their logs, entry by entry.
+    /// `logs equal`: compares the members' Raft logs, entry by entry.
     Logs,
-    /// Their stores, with all revisions. A crashed member has none.
+    /// `stores equal`: compares the members' key-value stores, including all revisions. The predicate is false if one
+    /// of the members is crashed.
     Stores,
 }
 
-/// The answer to a client's request.
+/// The response that an `answer` predicate expects for a client's latest request.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ExpectedResponse {
-    /// Any answer, even an error.
+    /// Plain `answer`: the request has completed, with a result or an error.
+    #[doc(alias = "Completed")]
     Given,
-    /// No answer yet.
+    /// `is pending`: the client is still waiting for the response.
     Pending,
-    /// This text: `OK` for a put, the value for a get, the number of deleted keys for a delete.
+    /// `is TEXT`: the request succeeded with this result. The result is the value for a get, the number of deleted keys
+    /// for a delete, and `OK` for any other request.
     Is(String),
-    /// The key has no value.
+    /// `is nothing`: the request was a get, and the key doesn't exist.
+    #[doc(alias = "NotFound")]
     Nothing,
-    /// An error; with this text, if one is given.
+    /// `fails [with TEXT]`: the request failed. If a text is given, it must equal the error message.
+    #[doc(alias = "Error")]
     Fails(Option<String>),
 }

@@ -23,8 +23,8 @@ fn numeric_quantifier_means_at_least() {
     );
 }
 
-/// Five members become three. Then a partition separates one of these, together with the removed members, from the
-/// others.
+/// Statements that remove two of five members, then partition one remaining member and the two removed members from the
+/// other two.
 const REMOVE_THEN_PARTITION_SCRIPT: &str = "wait until leader\n\
     wait 6s\n\
     let one be follower:1\n\

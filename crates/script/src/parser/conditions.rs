@@ -1,4 +1,4 @@
-//! Conditions: what `wait until` waits for and `expect` demands.
+//! Parses the conditions of `expect` and `wait until` statements.
 
 use super::super::comparison::{Comparison, MemberMetric, NumericPredicate};
 use super::super::members::{Members, MembersItem};
@@ -29,7 +29,7 @@ const ENTRY_STATE_KEYWORDS: [(&str, EntryState); 5] = [
     ("missing", EntryState::Missing),
 ];
 
-/// `[not] TEST { and [not] TEST }`
+/// Parses a condition: `[not] PREDICATE { and [not] PREDICATE }`.
 pub(super) fn parse_condition(
     cursor: &mut Cursor<'_>,
     context: &ParseContext,
@@ -50,7 +50,7 @@ pub(super) fn parse_condition(
     })
 }
 
-/// A test, and whether it has to fail.
+/// Parses one predicate of a condition, after any leading `not`.
 fn parse_predicate(
     cursor: &mut Cursor<'_>,
     context: &ParseContext,
@@ -85,7 +85,7 @@ fn parse_predicate(
     Ok((false, predicate))
 }
 
-/// `no leader`, `no value KEY at WHO`
+/// Parses the rest of `no leader` or `no value KEY at SELECTION`.
 fn parse_absence_predicate(
     cursor: &mut Cursor<'_>,
     context: &ParseContext,
@@ -109,7 +109,7 @@ fn parse_key(cursor: &mut Cursor<'_>) -> ParseResult<bytes::Bytes> {
     Ok(key)
 }
 
-/// `at WHO`, which completes a test of members
+/// Parses an `at SELECTION` clause, such as `at any of minority`, and applies `predicate` to the selected members.
 fn parse_at_members(
     cursor: &mut Cursor<'_>,
     context: &ParseContext,
@@ -122,7 +122,8 @@ fn parse_at_members(
     ))
 }
 
-/// `QUANTITY [COMPARISON] NUMBER [at WHO]`
+/// Parses the rest of `METRIC [COMPARISON] NUMBER [at SELECTION]`, as in `term >= 2 at all`. The operator defaults to
+/// `=`.
 fn parse_numeric_predicate(
     cursor: &mut Cursor<'_>,
     context: &ParseContext,
@@ -141,7 +142,7 @@ fn parse_numeric_predicate(
     })
 }
 
-/// `value KEY = VALUE at WHO`
+/// Parses the rest of `value KEY = VALUE at SELECTION`.
 fn parse_value_predicate(
     cursor: &mut Cursor<'_>,
     context: &ParseContext,
@@ -159,7 +160,7 @@ fn parse_value_predicate(
     parse_at_members(cursor, context, MemberPredicate::Value(key, Some(value)))
 }
 
-/// `entry INDEX [of term TERM] is STATE at WHO`
+/// Parses the rest of `entry INDEX [of term TERM] is STATE at SELECTION`.
 fn parse_entry_predicate(
     cursor: &mut Cursor<'_>,
     context: &ParseContext,
@@ -176,7 +177,7 @@ fn parse_entry_predicate(
     parse_at_members(cursor, context, MemberPredicate::Entry(index, term, state))
 }
 
-/// `log has put KEY VALUE at WHO`, `log has delete KEY at WHO`, `log has lost write at WHO`
+/// Parses the rest of `log has ( put KEY VALUE | delete KEY | lost write ) at SELECTION`.
 fn parse_log_predicate(cursor: &mut Cursor<'_>, context: &ParseContext) -> ParseResult<Predicate> {
     cursor.expect_keyword("has")?;
     if cursor.eat_keyword("lost") {
@@ -187,7 +188,7 @@ fn parse_log_predicate(cursor: &mut Cursor<'_>, context: &ParseContext) -> Parse
     parse_at_members(cursor, context, MemberPredicate::LogHas(request))
 }
 
-/// `put KEY VALUE`, `delete KEY`
+/// Parses `put KEY VALUE` or `delete KEY` inside a predicate.
 fn parse_write_request(cursor: &mut Cursor<'_>) -> ParseResult<Request> {
     if cursor.eat_keyword("put") {
         let key = parse_key(cursor)?;
@@ -198,7 +199,7 @@ fn parse_write_request(cursor: &mut Cursor<'_>) -> ParseResult<Request> {
     Ok(Request::delete(parse_key(cursor)?))
 }
 
-/// `logs equal [at MEMBERS]`, `stores equal [at MEMBERS]`
+/// Parses the rest of `logs equal [at MEMBERS]` or `stores equal [at MEMBERS]`.
 fn parse_equality_predicate(
     cursor: &mut Cursor<'_>,
     context: &ParseContext,
@@ -212,9 +213,11 @@ fn parse_equality_predicate(
     ))
 }
 
-/// `answer [of CLIENT | of kubectl | of any]`, and then nothing, `is OK`, `is pending`, `is nothing`, `is TEXT`, `fails [with TEXT]`,
-/// `was stale` or `lacks own write`;
-/// `answer to put KEY VALUE is pending`
+/// Parses the rest of an `answer` predicate, which checks the response to a client's request. There are two forms:
+///
+/// - `answer [of CLIENT | of kubectl | of any]`, optionally followed by `is TEXT`, `is pending`, `is nothing`, `fails
+///   [with TEXT]`, `was stale` or `lacks own write`
+/// - `answer to ( put KEY VALUE | delete KEY ) is pending`
 fn parse_response_predicate(
     cursor: &mut Cursor<'_>,
     context: &ParseContext,
@@ -269,13 +272,13 @@ fn parse_response_predicate(
     })
 }
 
-/// Whether the test ends here.
+/// Returns whether the current predicate is complete: the line ends, or the next word is `and` or `within`.
 fn is_at_predicate_end(cursor: &Cursor<'_>) -> bool {
     cursor.at_end() || matches!(cursor.peek_word(), Some("and" | "within"))
 }
 
-/// `leader`, `leader is infra2`, `WHO leads`, `WHO follows [TARGET]`, `WHO is ROLE`,
-/// `WHO reaches MEMBERS`
+/// Parses a predicate that begins with a member expression: `leader`, `TARGET is TARGET`, `SELECTION leads`, `SELECTION
+/// follows [TARGET]`, `SELECTION is ROLE` or `SELECTION reaches MEMBERS`.
 fn parse_member_predicate(
     cursor: &mut Cursor<'_>,
     context: &ParseContext,

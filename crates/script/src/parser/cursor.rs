@@ -1,14 +1,13 @@
-//! Reading one line, token by token, and remembering what could have stood where.
+//! The token cursor, which steps through one line and tracks the expected tokens for error messages.
 
 use super::super::comparison::Comparison;
 use super::super::error::{ScriptError, SourcePosition, closest_match, format_list};
 use super::super::lexer::{Token, TokenKind};
 
-/// A line being read.
+/// A cursor over the tokens of one line.
 ///
-/// Each question that is answered with "no" (`is there the word via?`) is remembered until the
-/// next token is taken. When none is left to ask, [`Cursor::unexpected_token`] knows everything that
-/// could have stood there.
+/// Each failed attempt to match a token records the token that was expected, and consuming a token clears that record.
+/// When no alternative matches, [`Cursor::unexpected_token`] can therefore list every token that would have been valid.
 pub(super) struct Cursor<'a> {
     line: usize,
     source: &'a str,
@@ -32,17 +31,17 @@ impl<'a> Cursor<'a> {
         }
     }
 
-    /// The next token.
+    /// Returns the next token without consuming it.
     pub(super) fn peek(&self) -> Option<&'a Token> {
         self.tokens.get(self.token_index)
     }
 
-    /// The next token's text if it is a word without quotes.
+    /// Returns the text of the next token if it is an unquoted word, without consuming it.
     pub(super) fn peek_word(&self) -> Option<&'a str> {
         self.word_at(self.token_index)
     }
 
-    /// The same for the token after the next one.
+    /// Returns the text of the token after the next one, if it is an unquoted word.
     pub(super) fn peek_second_word(&self) -> Option<&'a str> {
         self.word_at(self.token_index + 1)
     }
@@ -54,17 +53,17 @@ impl<'a> Cursor<'a> {
         }
     }
 
-    /// Whether the line is at its end.
+    /// Returns whether all tokens of the line have been consumed.
     pub(super) fn at_end(&self) -> bool {
         self.token_index >= self.tokens.len()
     }
 
-    /// The number of tokens read so far.
+    /// Returns the index of the next token, which equals the number of tokens consumed.
     pub(super) fn token_index(&self) -> usize {
         self.token_index
     }
 
-    /// Where the next token stands; behind the last one at the end of the line.
+    /// Returns the span of the next token. At the end of the line, returns a span just past the last token.
     pub(super) fn peek_span(&self) -> SourcePosition {
         let last = self.tokens.last().map(|token| token.span);
         let end = SourcePosition {
@@ -75,14 +74,14 @@ impl<'a> Cursor<'a> {
         self.peek().map_or(end, |token| token.span)
     }
 
-    /// Where the token at this position stands.
+    /// Returns the span of the token at `index`, or [`Cursor::peek_span`] if there is no such token.
     pub(super) fn span_at(&self, index: usize) -> SourcePosition {
         self.tokens
             .get(index)
             .map_or_else(|| self.peek_span(), |token| token.span)
     }
 
-    /// From the token at `start` to the last one read.
+    /// Returns the span from the token at index `start` through the last consumed token.
     pub(super) fn span_since(&self, start: usize) -> SourcePosition {
         let last = self.token_index.max(start + 1) - 1;
         match (self.tokens.get(start), self.tokens.get(last)) {
@@ -91,7 +90,7 @@ impl<'a> Cursor<'a> {
         }
     }
 
-    /// What the next token looks like to the author of the line.
+    /// Describes the next token, or the end of the line, for an error message.
     pub(super) fn describe_next_token(&self) -> String {
         match self.peek() {
             Some(token) => token.to_display_string(),
@@ -99,14 +98,14 @@ impl<'a> Cursor<'a> {
         }
     }
 
-    /// What was written from the token at `start` to the last one read.
+    /// Returns the source text from the token at index `start` through the last consumed token.
     pub(super) fn text_since(&self, start: usize) -> String {
         let span = self.span_since(start);
         let from = self.source.chars().skip(span.column - 1);
         from.take(span.length).collect()
     }
 
-    /// Takes the next token.
+    /// Consumes and returns the next token, and clears the record of expected tokens.
     pub(super) fn advance(&mut self) -> Option<&'a Token> {
         let token = self.peek();
         self.token_index += usize::from(token.is_some());
@@ -115,7 +114,7 @@ impl<'a> Cursor<'a> {
         token
     }
 
-    /// Takes the next token if it is this word.
+    /// Consumes the next token if it is the keyword `word`, and returns whether it was.
     pub(super) fn eat_keyword(&mut self, word: &'static str) -> bool {
         let found = self.peek_word() == Some(word);
         if found {
@@ -126,7 +125,7 @@ impl<'a> Cursor<'a> {
         found
     }
 
-    /// Takes the next token if it is one of these words, and says what that word stands for.
+    /// Consumes the next token if it is one of the keywords in `words`, and returns the value paired with that keyword.
     pub(super) fn eat_one_of<T: Copy>(&mut self, words: &[(&'static str, T)]) -> Option<T> {
         words
             .iter()
@@ -134,7 +133,8 @@ impl<'a> Cursor<'a> {
             .map(|(_, value)| *value)
     }
 
-    /// Reads what follows this word with a rule, if the word is next.
+    /// Parses an optional clause: if the next token is the keyword `word`, consumes it and calls `parse`. Otherwise
+    /// returns `Ok(None)`.
     pub(super) fn parse_after_keyword<T>(
         &mut self,
         word: &'static str,
@@ -146,7 +146,7 @@ impl<'a> Cursor<'a> {
         }
     }
 
-    /// Takes the next token, which has to be this word.
+    /// Consumes the keyword `word`, or returns an error if the next token is anything else.
     pub(super) fn expect_keyword(&mut self, word: &'static str) -> ParseResult<()> {
         if self.eat_keyword(word) {
             Ok(())
@@ -155,7 +155,7 @@ impl<'a> Cursor<'a> {
         }
     }
 
-    /// Takes the next token if it is a comparison.
+    /// Consumes and returns the next token if it is a comparison operator.
     pub(super) fn eat_comparison(&mut self) -> Option<Comparison> {
         if let TokenKind::Comparison(comparison) = self.peek()?.kind {
             self.advance();
@@ -165,8 +165,8 @@ impl<'a> Cursor<'a> {
         None
     }
 
-    /// Takes the next token, which has to be a word or a text in quotes: a key, a value, a name.
-    /// Says whether it was in quotes.
+    /// Consumes a word or a quoted string, such as a key, value or name. Otherwise returns an error saying that
+    /// `description` was expected.
     pub(super) fn expect_text(
         &mut self,
         description: &'static str,
@@ -183,7 +183,7 @@ impl<'a> Cursor<'a> {
         Ok(parsed)
     }
 
-    /// Takes the next token, which has to be a number from `min` to `max`.
+    /// Consumes an integer in `min..=max`. Otherwise returns an error that refers to the number as `description`.
     pub(super) fn expect_number(
         &mut self,
         description: &'static str,
@@ -205,12 +205,12 @@ impl<'a> Cursor<'a> {
         }
     }
 
-    /// Remembers that something other than a keyword could stand here.
+    /// Records that a non-keyword token, such as "a duration", would be valid at the current position.
     pub(super) fn record_expected(&mut self, description: &'static str) {
         self.expected_descriptions.push(description);
     }
 
-    /// Fails unless the line is at its end.
+    /// Returns an error if the line has unconsumed tokens.
     pub(super) fn expect_end(&mut self) -> ParseResult<()> {
         if self.at_end() {
             return Ok(());
@@ -219,12 +219,12 @@ impl<'a> Cursor<'a> {
         Err(self.unexpected_token())
     }
 
-    /// An error at the next token.
+    /// Creates an error that points at the next token.
     pub(super) fn error_here(&self, message: impl Into<String>) -> ScriptError {
         self.error_at(self.peek_span(), message)
     }
 
-    /// An error somewhere in this line.
+    /// Creates an error that points at `span` in the current line.
     pub(super) fn error_at(&self, span: SourcePosition, message: impl Into<String>) -> ScriptError {
         ScriptError {
             place: span,
@@ -234,7 +234,8 @@ impl<'a> Cursor<'a> {
         }
     }
 
-    /// The error for a token, or an end of the line, that nothing expected.
+    /// Creates an "expected …, found …" error for the next token or the end of the line, listing all recorded
+    /// alternatives.
     pub(super) fn unexpected_token(&self) -> ScriptError {
         let found = self.describe_next_token();
         let mut expected: Vec<String> = self
@@ -257,7 +258,7 @@ impl<'a> Cursor<'a> {
         }
     }
 
-    /// What the author of an unexpected token probably meant.
+    /// Suggests a fix for an unexpected next token: a similarly spelled keyword, or quotes around special characters.
     fn suggest_correction(&self) -> Option<String> {
         match &self.peek()?.kind {
             TokenKind::Word(word) => {
@@ -276,13 +277,13 @@ pub(super) fn is_digits(word: &str) -> bool {
     !word.is_empty() && word.bytes().all(|b| b.is_ascii_digit())
 }
 
-/// The next word without the comma that may stand behind a member.
+/// Returns the next word without its trailing comma, if any. Member lists may use commas: `infra1, infra2`.
 pub(super) fn peek_word_without_comma<'a>(cursor: &Cursor<'a>) -> Option<&'a str> {
     let word = cursor.peek_word()?;
     Some(word.strip_suffix(',').unwrap_or(word))
 }
 
-/// A number without sign and leading zeros.
+/// Parses a positive decimal integer. Returns `None` if it has a sign or a leading zero.
 pub(super) fn parse_positive_number(digits: &str) -> Option<u64> {
     let plain = digits.bytes().all(|b| b.is_ascii_digit()) && !digits.starts_with('0');
     if plain { digits.parse().ok() } else { None }

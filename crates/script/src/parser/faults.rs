@@ -1,4 +1,4 @@
-//! Statements about faults.
+//! Parses fault injection statements, and the timing clauses `at`, `after` and `for`.
 
 use super::super::faults::{Fault, LinkEndpoints, Side, StartTime, Timing};
 use super::super::lexer::TokenKind;
@@ -10,7 +10,7 @@ use quorum_cluster::{LinkFault, Links, MemberFault, MessageFault};
 use quorum_raft::NodeId;
 use quorum_sim::{ClockRate, DiskOptions, FlightId, PPM};
 
-/// The words that begin a statement about a fault, besides those that only members follow.
+/// The keywords that begin a fault statement, in addition to those in [`MemberFault::SCRIPT_KEYWORDS`].
 const FAULT_KEYWORDS: [&str; 11] = [
     "slow",
     "clock",
@@ -25,7 +25,7 @@ const FAULT_KEYWORDS: [&str; 11] = [
     "drop",
 ];
 
-/// What can be done to messages, by the word before `messages`.
+/// The keywords that can precede `messages`, as in `drop messages`, each paired with its fault.
 const MESSAGE_FAULT_KEYWORDS: [(&str, MessageFault); 5] = [
     ("hold", MessageFault::Hold),
     ("release", MessageFault::Release),
@@ -34,7 +34,7 @@ const MESSAGE_FAULT_KEYWORDS: [(&str, MessageFault); 5] = [
     ("deliver", MessageFault::Deliver),
 ];
 
-/// All words that begin a statement about a fault.
+/// Returns all keywords that begin a fault statement.
 pub(super) fn fault_keywords() -> impl Iterator<Item = &'static str> {
     let member_faults = MemberFault::SCRIPT_KEYWORDS
         .into_iter()
@@ -42,10 +42,10 @@ pub(super) fn fault_keywords() -> impl Iterator<Item = &'static str> {
     member_faults.chain(FAULT_KEYWORDS)
 }
 
-/// What error messages call a percentage.
+/// The description of a percentage in "expected …" error messages.
 const PERCENTAGE_DESCRIPTION: &str = "a percentage (10%, 0.5%)";
 
-/// Reads a statement about a fault from behind its verb.
+/// Parses the rest of a fault statement, whose first keyword is `verb`.
 pub(super) fn parse_fault(
     cursor: &mut Cursor<'_>,
     context: &ParseContext,
@@ -92,13 +92,13 @@ pub(super) fn parse_fault(
     Ok(StatementKind::Fault(Fault::Links(fault, endpoints)))
 }
 
-/// `SIDE -> SIDE` or `SIDE <-> SIDE`
+/// Parses a set of links: `SIDE -> SIDE` or `SIDE <-> SIDE`.
 fn parse_links(cursor: &mut Cursor<'_>, context: &ParseContext) -> ParseResult<LinkEndpoints> {
     let from = parse_link_side(cursor, context)?;
     parse_link_destination(cursor, context, from)
 }
 
-/// `MEMBERS` or `client LETTER`
+/// Parses the senders or receivers of a link expression: `MEMBERS` or `client LETTER`.
 pub(super) fn parse_link_side(
     cursor: &mut Cursor<'_>,
     context: &ParseContext,
@@ -110,7 +110,7 @@ pub(super) fn parse_link_side(
     }
 }
 
-/// `-> SIDE` or `<-> SIDE`, after the first side
+/// Parses the second half of a link expression, `-> SIDE` or `<-> SIDE`. `from` is the already parsed first side.
 pub(super) fn parse_link_destination(
     cursor: &mut Cursor<'_>,
     context: &ParseContext,
@@ -132,7 +132,8 @@ pub(super) fn parse_link_destination(
     })
 }
 
-/// Takes the next token if it is an arrow, and says whether it points both ways.
+/// Consumes the next token if it is an arrow. Returns `Some(true)` for `<->`, `Some(false)` for `->`, and otherwise
+/// `None`.
 pub(super) fn eat_arrow(cursor: &mut Cursor<'_>) -> Option<bool> {
     let bidirectional = match cursor.peek()?.kind {
         TokenKind::Arrow => false,
@@ -143,7 +144,8 @@ pub(super) fn eat_arrow(cursor: &mut Cursor<'_>) -> Option<bool> {
     Some(bidirectional)
 }
 
-/// `PERCENTAGE ( fast | slow )`, `right`, `forward DURATION`, `back DURATION`
+/// Parses the fault in a `clock` statement: `PERCENTAGE ( fast | slow )`, `right`, `forward DURATION` or `back
+/// DURATION`.
 fn parse_clock_fault(cursor: &mut Cursor<'_>) -> ParseResult<MemberFault> {
     if cursor.eat_keyword("right") {
         return Ok(MemberFault::ClockRate(ClockRate(0)));
@@ -164,7 +166,7 @@ fn parse_clock_fault(cursor: &mut Cursor<'_>) -> ParseResult<MemberFault> {
     Err(cursor.error_at(span, "a clock can be at most 90% slow or 900% fast"))
 }
 
-/// `sync DURATION [jitter DURATION] [write DURATION]`
+/// Parses the latencies in a `disk` statement: `sync DURATION [jitter DURATION] [write DURATION]`.
 fn parse_disk_options(cursor: &mut Cursor<'_>) -> ParseResult<DiskOptions> {
     let mut disk = DiskOptions::default();
     cursor.expect_keyword("sync")?;
@@ -175,7 +177,7 @@ fn parse_disk_options(cursor: &mut Cursor<'_>) -> ParseResult<DiskOptions> {
     Ok(disk)
 }
 
-/// A probability as parts per million.
+/// Parses a percentage of at most 100% and returns it in parts per million.
 fn parse_probability_ppm(cursor: &mut Cursor<'_>) -> ParseResult<u32> {
     let span = cursor.peek_span();
     let ppm = parse_percentage_ppm(cursor)?;
@@ -185,7 +187,7 @@ fn parse_probability_ppm(cursor: &mut Cursor<'_>) -> ParseResult<u32> {
     Ok(ppm)
 }
 
-/// A number with `%`, with up to four decimals, as parts per million.
+/// Parses a percentage with up to four decimals, such as `0.5%`, and returns it in parts per million.
 fn parse_percentage_ppm(cursor: &mut Cursor<'_>) -> ParseResult<u32> {
     let ppm = cursor.peek_word().and_then(percentage_to_ppm);
     let Some(ppm) = ppm else {
@@ -204,7 +206,7 @@ fn percentage_to_ppm(word: &str) -> Option<u32> {
     integer.checked_mul(10_000)?.checked_add(fraction_ppm)
 }
 
-/// `at DURATION` or `after DURATION`, before a statement
+/// Parses the optional `at DURATION` or `after DURATION` prefix of a statement.
 pub(super) fn parse_start_time(cursor: &mut Cursor<'_>) -> ParseResult<Option<StartTime>> {
     if let Some(us) = cursor.parse_after_keyword("at", parse_duration)? {
         return Ok(Some(StartTime::At(us)));
@@ -214,7 +216,8 @@ pub(super) fn parse_start_time(cursor: &mut Cursor<'_>) -> ParseResult<Option<St
         .map(StartTime::After))
 }
 
-/// `[for DURATION]`, after a statement. Returns the statement with its timing.
+/// Parses the optional `for DURATION` suffix of a statement. Wraps `kind` in [`StatementKind::Timed`] if the statement
+/// has a duration or a start time (`when`).
 pub(super) fn parse_timing_suffix(
     cursor: &mut Cursor<'_>,
     kind: StatementKind,
@@ -231,7 +234,7 @@ pub(super) fn parse_timing_suffix(
     Ok(StatementKind::Timed(Box::new(kind), timing))
 }
 
-/// Whether a fault can end by itself after a duration.
+/// Returns whether the statement's effect can be undone automatically, so that it accepts a `for DURATION` suffix.
 fn can_have_duration(kind: &StatementKind) -> bool {
     match kind {
         StatementKind::Crash(_) | StatementKind::CrashWorkers(_) | StatementKind::Cut(_) => true,
@@ -244,7 +247,7 @@ fn can_have_duration(kind: &StatementKind) -> bool {
     }
 }
 
-/// Whether a statement is an action, so that it can be done later.
+/// Returns whether the statement accepts an `at` or `after` prefix. Only statements that act on the simulation do.
 pub(super) fn can_be_scheduled(kind: &StatementKind) -> bool {
     !matches!(
         kind,

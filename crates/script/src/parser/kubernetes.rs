@@ -1,4 +1,5 @@
-//! Statements and tests about a shop. Their words mean something only after `shop`, and a name that `let` has given comes first.
+//! Parses the statements and predicates of the Kubernetes demo. Their keywords are valid only after a `shop` statement
+//! has started the demo, and `let` names shadow them.
 
 use super::super::error::ScriptError;
 use super::super::syntax::{KubernetesPredicate, Predicate, StatementKind};
@@ -12,12 +13,12 @@ use quorum_etcdctl::read_kubectl;
 
 const START_DEMO_HELP: &str = "start it first: shop 3 workers 6 pods";
 
-/// `shop NUMBER workers NUMBER pods`
+/// Parses the rest of `shop NUMBER workers NUMBER pods`, which starts the Kubernetes demo.
 pub(super) fn parse_start_demo(
     cursor: &mut Cursor<'_>,
     context: &mut ParseContext,
 ) -> ParseResult<StatementKind> {
-    // After a bad line, the next ones are read as if the shop were there.
+    // Mark the demo as started first, so that an error in this line doesn't cause follow-on errors.
     if context.worker_count.replace(MAX_WORKERS).is_some() {
         let span = cursor.span_at(cursor.token_index() - 1);
         return Err(cursor.error_at(span, "the Kubernetes demo is already running"));
@@ -30,7 +31,7 @@ pub(super) fn parse_start_demo(
     Ok(StatementKind::Shop { workers, pods })
 }
 
-/// Takes the next word, which has to be one of the two.
+/// Consumes either the `plural` or the `singular` keyword, or returns an error.
 fn expect_plural_or_singular(
     cursor: &mut Cursor<'_>,
     plural: &'static str,
@@ -43,7 +44,7 @@ fn expect_plural_or_singular(
     cursor.expect_keyword(plural)
 }
 
-/// `kubectl`, and the rest of the line as in the console
+/// Parses the rest of the line as the arguments of `kubectl`, with the same syntax as in the web app's console.
 pub(super) fn parse_kubectl(
     cursor: &mut Cursor<'_>,
     context: &ParseContext,
@@ -60,7 +61,7 @@ pub(super) fn parse_kubectl(
     Ok(StatementKind::Kubectl(command, command_line))
 }
 
-/// The number in `worker3`.
+/// Returns the number in a worker name, such as 3 for `worker3`, or `None` if `word` isn't a worker name.
 fn parse_worker_number(word: &str) -> Option<u64> {
     parse_positive_number(word.strip_prefix("worker")?)
 }
@@ -71,7 +72,7 @@ pub(super) fn is_worker_next(cursor: &Cursor<'_>, context: &ParseContext) -> boo
     context.worker_count.is_some() && peek_word_without_comma(cursor).is_some_and(is_worker)
 }
 
-/// `worker3`, which has to be next
+/// Parses a worker node's name, such as `worker3`, and returns the node's client ID. Fails if there is no such worker.
 pub(super) fn parse_worker(
     cursor: &mut Cursor<'_>,
     context: &ParseContext,
@@ -89,7 +90,7 @@ pub(super) fn parse_worker(
     Ok(ClientId::worker(number))
 }
 
-/// `WORKER { WORKER }`
+/// Parses a list of worker node names, dropping duplicates.
 pub(super) fn parse_workers(
     cursor: &mut Cursor<'_>,
     context: &ParseContext,
@@ -111,7 +112,8 @@ pub(super) fn parse_workers(
     Ok(workers)
 }
 
-/// The error for a word of a shop where a member has to stand.
+/// Returns a specific error if `word` is a Kubernetes name, such as `worker1` or `pods`, used in place of an etcd
+/// member. Returns `None` for any other word.
 pub(super) fn not_a_member_error(
     cursor: &Cursor<'_>,
     word: &str,
@@ -133,8 +135,13 @@ pub(super) fn not_a_member_error(
     Some(cursor.error_here(message).with_help(help))
 }
 
-/// `NUMBER pods run`, `NUMBER customers are served`, `NUMBER customers wait`, `WORKER is crashed`, `WORKER is running`,
-/// `controllers have given up`; and whether the test has to fail. `None` if another test begins here.
+/// Parses a predicate on the Kubernetes demo. Returns `None` and consumes nothing for any other predicate. The forms
+/// are:
+///
+/// - `NUMBER pods run`
+/// - `NUMBER customers are served` and `NUMBER customers wait`
+/// - `WORKER is running` and its negation, `WORKER is crashed`
+/// - `controllers have given up`
 pub(super) fn maybe_parse_predicate(
     cursor: &mut Cursor<'_>,
     context: &ParseContext,

@@ -1,4 +1,4 @@
-//! Reads a script whose lines are mixed with other text, as in a lesson.
+//! Incremental parsing, for scripts that are embedded in another document, such as a lesson.
 
 use super::super::error::{ScriptError, SourcePosition};
 use super::super::lexer::tokenize;
@@ -10,8 +10,11 @@ use quorum_cluster::{ClientId, MAX_MEMBERS};
 use quorum_raft::rules::Rule;
 use std::collections::BTreeSet;
 
-/// Reads a script line by line, and between the lines other text that refers to members in the same way. That text can
-/// use the names from the lines before it.
+/// An incremental parser that builds a [`Script`] one line at a time.
+///
+/// Use it for a script that is embedded in another document, such as a lesson. Between lines,
+/// [`LineParser::parse_fragment`] can parse member expressions and conditions in the surrounding text, using the `let`
+/// names defined so far.
 #[derive(Debug)]
 pub struct LineParser {
     context: ParseContext,
@@ -20,7 +23,8 @@ pub struct LineParser {
 }
 
 impl LineParser {
-    /// Reads a script of this [`WorldOptions::edition`](quorum_cluster::WorldOptions), unless it names another.
+    /// Creates a parser. `edition` is the version of the simulated etcd behaviour to use if the script's `start`
+    /// statement doesn't specify one (see [`WorldOptions::edition`](quorum_cluster::WorldOptions::edition)).
     pub fn new(edition: u64) -> LineParser {
         LineParser {
             context: ParseContext {
@@ -36,14 +40,18 @@ impl LineParser {
         }
     }
 
-    /// Reads the next line of the script. `number` counts from 1.
+    /// Parses the line `source` and appends its statement to the script. `number` is the line number, starting at 1.
+    /// Blank lines and comments are skipped.
+    ///
+    /// # Errors
+    /// Returns the first error in the line. The parser can still continue with the next line.
     pub fn parse_line(&mut self, number: usize, source: &str) -> Result<(), ScriptError> {
         let context = &mut self.context;
         let tokens = tokenize(number, source);
         if matches!(&tokens, Ok(tokens) if tokens.is_empty()) {
             return Ok(());
         }
-        // A first line that cannot be read counts, too.
+        // Set the flag before any error is returned, so that an invalid first line causes only one error.
         let is_first = !std::mem::replace(&mut context.has_start_statement, true);
         let tokens = tokens?;
         let mut cursor = Cursor::new(number, source, &tokens);
@@ -76,30 +84,39 @@ impl LineParser {
         Ok(())
     }
 
-    /// Has the next line start a cluster, even if there is one already.
+    /// Requires the next statement to be a new `start`, which replaces the current cluster. Also forgets all `let`
+    /// names and the Kubernetes demo.
     pub fn reset_for_new_cluster(&mut self) {
         self.context.has_start_statement = false;
         self.context.defined_names.clear();
         (self.context.worker_count, self.context.default_client) = (None, ClientId(0));
     }
 
-    /// Whether there was a `start`, good or bad.
+    /// Returns whether the parser has seen the first statement (which must be `start`) of the current cluster, even if
+    /// that statement was invalid.
     pub fn has_started(&self) -> bool {
         self.context.has_start_statement
     }
 
-    /// How many statements there were after `start`.
+    /// Returns the number of statements parsed so far, not counting the initial `start`.
     pub fn statement_count(&self) -> usize {
         self.statements.len()
     }
 
-    /// The script; `None` if it has no `start`.
+    /// Returns the parsed script, or `None` if there was no valid `start` statement.
     pub fn finish(self) -> Option<Script> {
         let statements = self.statements;
         self.start.map(|start| Script { start, statements })
     }
 
-    /// Parses `text` with a rule. It is a part of the line `source` and begins at this place (line and column, from 1).
+    /// Parses a fragment of script syntax, such as a condition in a lesson's text, by calling `parse`.
+    ///
+    /// `text` is the fragment, and `source` is the whole line that contains it. The fragment begins at `(line,
+    /// column)`, both counted from 1.
+    ///
+    /// # Errors
+    /// Returns an error if `text` can't be tokenized, if `parse` fails, or if tokens are left over. Error positions
+    /// refer to `source`.
     pub fn parse_fragment<T>(
         &self,
         (line, column): (usize, usize),
@@ -125,7 +142,7 @@ impl LineParser {
     }
 }
 
-/// Converts a place in a part of a line to the place in the whole line. The part begins at `column`.
+/// Converts a span within a fragment to a span within the whole line. The fragment begins at `column`.
 fn offset_by_column(span: SourcePosition, column: usize) -> SourcePosition {
     SourcePosition {
         column: span.column + column - 1,
@@ -133,15 +150,18 @@ fn offset_by_column(span: SourcePosition, column: usize) -> SourcePosition {
     }
 }
 
-/// The words of a piece of a line, one after the other.
+/// A parser for a fragment of script syntax, such as a member expression or condition in a lesson's text.
+///
+/// [`LineParser::parse_fragment`] passes this parser to its callback. The parsing methods consume tokens from left to
+/// right, and return a [`ScriptError`] if the tokens don't match.
 pub struct FragmentParser<'a> {
     cursor: Cursor<'a>,
     context: &'a ParseContext,
 }
 
 impl FragmentParser<'_> {
-    /// Takes the next word if it is one of these, and says what it stands for. Names that the script has given come
-    /// first.
+    /// Consumes the next word if it is one of `keywords`, and returns the value paired with it. A `let` name shadows a
+    /// keyword with the same spelling, so the result is then `None`.
     pub fn one_of<T: Copy>(&mut self, keywords: &[(&'static str, T)]) -> Option<T> {
         let word = self.cursor.peek_word();
         if word.is_some_and(|word| self.context.defined_names.contains(word)) {
@@ -150,30 +170,31 @@ impl FragmentParser<'_> {
         self.cursor.eat_one_of(keywords)
     }
 
-    /// The next word.
+    /// Returns the next token if it is an unquoted word, without consuming it.
     pub fn peek(&self) -> Option<&str> {
         self.cursor.peek_word()
     }
 
-    /// A number of at least `min`.
+    /// Parses an integer that is at least `min`. `description` names the number in error messages, such as "the term".
     pub fn number(&mut self, description: &'static str, min: u64) -> ParseResult<u64> {
         self.cursor.expect_number(description, min, u64::MAX)
     }
 
-    /// One member.
+    /// Parses an expression that selects one member, such as `leader` or `infra2`.
     pub fn target(&mut self) -> ParseResult<Target> {
         members::parse_target(&mut self.cursor, self.context)
     }
 
-    /// Whether there is a shop.
+    /// Returns whether an earlier `shop` statement has started the Kubernetes demo.
     pub fn has_kubernetes_demo(&self) -> bool {
         self.context.worker_count.is_some()
     }
 
-    /// Takes the next word if it is the name of a worker, and says which.
+    /// Parses the name of a Kubernetes worker node, such as `worker3`, and returns the node's client ID. Returns
+    /// `Ok(None)` and consumes nothing if the next word isn't a worker name.
     ///
     /// # Errors
-    /// The shop has no such worker.
+    /// Returns an error if the Kubernetes demo has no worker with that number.
     pub fn worker(&mut self) -> ParseResult<Option<ClientId>> {
         let is_next = kubernetes::is_worker_next(&self.cursor, self.context);
         is_next
@@ -181,30 +202,32 @@ impl FragmentParser<'_> {
             .transpose()
     }
 
-    /// The name of a rule of Raft.
+    /// Parses the name of a Raft rule that can be switched off, such as `one-vote-per-term`.
     pub fn rule(&mut self) -> ParseResult<Rule> {
         start::parse_raft_rule(&mut self.cursor)
     }
 
-    /// Several members.
+    /// Parses an expression that selects a set of members, such as `all except leader`.
     pub fn members(&mut self) -> ParseResult<Members> {
         members::parse_members(&mut self.cursor, self.context)
     }
 
+    /// Parses a condition, such as `term >= 2 and no leader`.
     pub fn condition(&mut self) -> ParseResult<Condition> {
         conditions::parse_condition(&mut self.cursor, self.context)
     }
 
-    /// `until CONDITION`
+    /// Parses the keyword `until` followed by a condition.
     ///
     /// # Errors
-    /// What is wrong with it.
+    /// Returns an error if `until` is missing or the condition is invalid.
     pub fn parse_until_condition(&mut self) -> ParseResult<Condition> {
         self.cursor.expect_keyword("until")?;
         self.condition()
     }
 
-    /// The error for a word that nothing expected.
+    /// Creates an "expected …, found …" error for the next token, listing the alternatives that were tried at this
+    /// position.
     pub fn unexpected_token(&self) -> ScriptError {
         self.cursor.unexpected_token()
     }

@@ -1,4 +1,4 @@
-//! Statements about the maintenance of a cluster, and about the processes of clients.
+//! Parses cluster maintenance statements, and statements that send a signal to a client's process.
 
 use super::super::members::Target;
 use super::super::syntax::{Maintenance, StatementKind};
@@ -6,15 +6,20 @@ use super::cursor::{Cursor, ParseResult};
 use super::{ParseContext, members, parse_as_client, parse_client};
 use quorum_cluster::Signal;
 
-/// Words before `client`, and the signal that each sends to the client's process.
+/// The keywords that can precede `client`, as in `pause client A`, each paired with the signal that it sends.
 const SIGNAL_KEYWORDS: [(&str, Signal); 3] = [
     ("pause", Signal::Stop),
     ("resume", Signal::Continue),
     ("kill", Signal::Kill),
 ];
 
-/// `compact REVISION via MEMBER [as CLIENT]`, `defrag via MEMBER [as CLIENT]`, `disarm via MEMBER [as CLIENT]`,
-/// `move-leader MEMBER [as CLIENT]`, `restore MEMBER at MEMBERS`
+/// Parses the rest of a maintenance statement, whose first keyword is `verb`:
+///
+/// - `compact REVISION via MEMBER [as CLIENT]`
+/// - `defrag via MEMBER [as CLIENT]`
+/// - `disarm via MEMBER [as CLIENT]`
+/// - `move-leader MEMBER [as CLIENT]`
+/// - `restore MEMBER at MEMBERS`
 pub(super) fn parse_maintenance_statement(
     cursor: &mut Cursor<'_>,
     context: &ParseContext,
@@ -35,7 +40,7 @@ pub(super) fn parse_maintenance_statement(
         _ => Maintenance::MoveLeader(members::parse_target(cursor, context)?),
     };
     let via = match &operation {
-        // Only the leader can transfer the leadership.
+        // Only the leader can transfer leadership.
         Maintenance::MoveLeader(_) => Target::Leader,
         _ => {
             cursor.expect_keyword("via")?;
@@ -50,7 +55,8 @@ pub(super) fn parse_maintenance_statement(
     })
 }
 
-/// `pause client A`, `resume client A`, `kill client A`; `None` if another statement begins here.
+/// Parses a whole `pause client A`, `resume client A` or `kill client A` statement. Returns `None` and consumes nothing
+/// for any other statement.
 pub(super) fn maybe_parse_client_signal(
     cursor: &mut Cursor<'_>,
 ) -> ParseResult<Option<StatementKind>> {

@@ -1,4 +1,4 @@
-//! Members by name or by description.
+//! Parses member expressions, such as `leader`, `follower:1` or `all except infra1`.
 
 use super::super::error::{ScriptError, closest_match};
 use super::super::members::{Group, MemberSelection, Members, MembersItem, Quantifier, Target};
@@ -6,7 +6,7 @@ use super::cursor::{Cursor, ParseResult, parse_positive_number, peek_word_withou
 use super::{ParseContext, kubernetes};
 use quorum_raft::{NodeId, Term};
 
-/// The groups, each with the word that stands for one of its members before a colon.
+/// The keywords for each group of members.
 const GROUP_KEYWORDS: [(&str, &str, Group); 7] = [
     ("all", "member", Group::All),
     ("running", "running", Group::Running),
@@ -17,7 +17,8 @@ const GROUP_KEYWORDS: [(&str, &str, Group); 7] = [
     ("minority", "minority", Group::Minority),
 ];
 
-/// Words that end a list of members. Neither they nor the words of [`GROUP_KEYWORDS`] can be names.
+/// Keywords that can't be used as `let` names, in addition to [`GROUP_KEYWORDS`]. All except `leader` end a member
+/// list.
 const RESERVED_WORDS: [&str; 37] = [
     "leader", "of", "term", "except", "any", "none", "others", "at", "and", "not", "no", "is",
     "are", "lead", "leads", "follow", "follows", "reach", "reaches", "within", "until", "via",
@@ -25,13 +26,13 @@ const RESERVED_WORDS: [&str; 37] = [
     "client", "safe", "or", "for",
 ];
 
-/// Whether a word has a meaning of its own among members and conditions.
+/// Returns whether `word` is a reserved keyword, and so can't be used as a `let` name.
 pub(super) fn is_reserved(word: &str) -> bool {
     let group = |(plural, singular, _): &(&str, &str, Group)| word == *plural || word == *singular;
     RESERVED_WORDS.contains(&word) || GROUP_KEYWORDS.iter().any(group)
 }
 
-/// `leader [of term NUMBER]`, `infra2`, `follower:1`, or a name
+/// Parses an expression that selects one member: `leader [of term NUMBER]`, `infra2`, `follower:1` or a `let` name.
 pub(super) fn parse_target(cursor: &mut Cursor<'_>, context: &ParseContext) -> ParseResult<Target> {
     let word = match peek_word_without_comma(cursor) {
         Some(word) if can_be_target(word) => word,
@@ -69,7 +70,8 @@ fn can_be_target(word: &str) -> bool {
     word == "leader" || !is_reserved(word)
 }
 
-/// Any target but `leader`.
+/// Interprets `word` as a `let` name, a member name (`infra2`) or a position in a group (`follower:1`). Consumes no
+/// token.
 fn parse_named_target(
     cursor: &Cursor<'_>,
     word: &str,
@@ -137,7 +139,7 @@ fn unknown_member_error(cursor: &Cursor<'_>, word: &str, context: &ParseContext)
     error.with_help(help)
 }
 
-/// `MEMBER { MEMBER } [except MEMBER { MEMBER }]`, where a member can be a whole group
+/// Parses a member list: `ITEM { ITEM } [except ITEM { ITEM }]`, where each item is a member or a group.
 pub(super) fn parse_members(
     cursor: &mut Cursor<'_>,
     context: &ParseContext,
@@ -181,12 +183,13 @@ fn group_from_keyword(word: &str) -> Option<Group> {
     Some(found.2)
 }
 
-/// Whether a word can begin what [`parse_selection`] reads.
+/// Returns whether `word` can be the first token of a member selection (see [`parse_selection`]).
 pub(super) fn can_start_selection(word: &str) -> bool {
     matches!(word, "any" | "none") || can_be_target(word) || group_from_keyword(word).is_some()
 }
 
-/// `MEMBERS`, `any [of MEMBERS]`, `none [of MEMBERS]`, `2 [of MEMBERS]`
+/// Parses the members that a predicate applies to, with an optional quantifier: `MEMBERS`, `any [of MEMBERS]`, `none
+/// [of MEMBERS]` or `NUMBER [of MEMBERS]`.
 pub(super) fn parse_selection(
     cursor: &mut Cursor<'_>,
     context: &ParseContext,

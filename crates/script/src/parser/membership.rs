@@ -1,4 +1,4 @@
-//! Changes of the membership, which a client asks for.
+//! Parses membership change statements.
 
 use super::super::syntax::{MembershipChange, StatementKind};
 use super::cursor::{Cursor, ParseResult};
@@ -6,8 +6,12 @@ use super::{ParseContext, members, parse_as_client};
 use quorum_cluster::{MAX_MEMBERS, check_url};
 use quorum_raft::NodeId;
 
-/// `add NEW [learner] [at URL] via MEMBER [as CLIENT]`, `remove MEMBER via MEMBER [as CLIENT]`,
-/// `promote MEMBER via MEMBER [as CLIENT]`, `join MEMBERS`
+/// Parses the rest of a membership statement, whose first keyword is `verb`:
+///
+/// - `add NAME [learner] [at URL] via MEMBER [as CLIENT]`
+/// - `remove MEMBER via MEMBER [as CLIENT]`
+/// - `promote MEMBER via MEMBER [as CLIENT]`
+/// - `join MEMBERS`
 pub(super) fn parse_membership_statement(
     cursor: &mut Cursor<'_>,
     context: &mut ParseContext,
@@ -42,7 +46,7 @@ pub(super) fn parse_membership_statement(
     })
 }
 
-/// A peer URL, by etcd's rules.
+/// Parses a peer URL and validates it as etcd does.
 fn parse_peer_url(cursor: &mut Cursor<'_>) -> ParseResult<String> {
     let span = cursor.peek_span();
     let (url, _) = cursor.expect_text("a URL in quotes")?;
@@ -52,7 +56,8 @@ fn parse_peer_url(cursor: &mut Cursor<'_>) -> ParseResult<String> {
     }
 }
 
-/// The name of a member that is added. It has the next number.
+/// Parses the name of a member being added, and increments the member count. The name must use the next free number,
+/// such as `infra6` in a five-member cluster.
 fn parse_new_member(cursor: &mut Cursor<'_>, context: &mut ParseContext) -> ParseResult<NodeId> {
     let next = context.member_count + 1;
     if next > MAX_MEMBERS as u64 {

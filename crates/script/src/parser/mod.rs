@@ -1,8 +1,8 @@
-//! Parses text into a [`Script`] by recursive descent over the tokens of each line. The grammar is in `docs/script.md`;
-//! each function here reads the rule of its name.
+//! A recursive descent parser that turns text into a [`Script`]. The grammar is in `docs/script.md`.
 //!
-//! A bad line does not hide another one: every line is read on its own, and each can contribute
-//! one error.
+//! Each line is tokenized and parsed separately and yields at most one error, so an invalid line doesn't hide errors in
+//! later lines. Unless noted otherwise, the function for a statement is called after the statement's first keyword has
+//! been consumed.
 
 mod conditions;
 mod cursor;
@@ -30,25 +30,25 @@ use std::collections::BTreeSet;
 
 pub use line_parser::{FragmentParser, LineParser};
 
-/// The largest script, in bytes: room for some values of etcd's limit.
+/// The maximum size of a script, in bytes (4 MiB). This leaves room for a few values near etcd's 1.5 MiB request limit.
 pub const MAX_SCRIPT_BYTES: usize = 4 * 1024 * 1024;
 
-/// The most statements that a script can have.
+/// The maximum number of statements in a script, not counting `start`.
 pub const MAX_STATEMENTS: usize = 10_000;
 
-/// The longest time that can be written, in microseconds: one hour.
+/// The maximum duration that a script can specify, in microseconds (one hour).
 const MAX_DURATION_US: u64 = 3_600_000_000;
 
-/// What error messages call a duration.
+/// The description of a duration in "expected …" error messages.
 const DURATION_DESCRIPTION: &str = "a duration (200ms, 1.5s)";
 
-/// The most events of one `step`.
+/// The maximum number of simulation events that one `step` statement can run.
 const MAX_EVENTS_PER_STEP: u64 = 1_000_000;
 
-/// How long `wait until` waits if the script does not say, in microseconds.
+/// The timeout of a `wait until` statement without a `within` clause, in microseconds.
 const DEFAULT_WAIT_TIMEOUT_US: u64 = 5_000_000;
 
-/// The words that begin a statement, besides `start` and those below.
+/// The keywords that begin a statement, except for `start` and the maintenance and fault keywords.
 const STATEMENT_KEYWORDS: [&str; 21] = [
     "put",
     "get",
@@ -73,37 +73,42 @@ const STATEMENT_KEYWORDS: [&str; 21] = [
     "kubectl",
 ];
 
-/// The words that begin a statement about maintenance.
+/// The keywords that begin a maintenance statement.
 const MAINTENANCE_KEYWORDS: [&str; 5] = ["compact", "defrag", "disarm", "move-leader", "restore"];
 
-/// All words that begin a statement, besides `start`.
+/// Returns all keywords that begin a statement, except for `start`.
 fn statement_keywords() -> impl Iterator<Item = &'static str> {
     let verbs = STATEMENT_KEYWORDS.into_iter().chain(MAINTENANCE_KEYWORDS);
     verbs.chain(faults::fault_keywords())
 }
 
-/// What is known from the lines above.
+/// Parser state that carries over from earlier lines of the script.
 #[derive(Debug)]
 struct ParseContext {
-    /// The edition of etcd's rules, if the script names none.
+    /// The edition (version of the simulated etcd behaviour) to use if `start` doesn't specify one.
     edition: u64,
-    /// How many members the cluster has; the most there can be if `start` is bad.
+    /// The number of members, including added ones. If `start` was invalid, this is the maximum cluster size, which
+    /// avoids follow-on errors.
     member_count: u64,
-    /// The names that were given.
+    /// The names that `let` statements have defined so far.
     defined_names: BTreeSet<String>,
-    /// Whether there was a `start`, good or bad.
+    /// Whether the first statement, which must be `start`, has been seen, even if it was invalid.
     has_start_statement: bool,
-    /// How many workers the shop has; `None` without a shop.
+    /// The number of worker nodes in the Kubernetes demo; `None` until a `shop` statement starts the demo.
     worker_count: Option<u8>,
-    /// The client that `answer` is about: client A, or kubectl if it has asked since client A did.
+    /// The client that an `answer` predicate without `of` refers to: client A or kubectl, whichever sent a request
+    /// last.
     default_client: ClientId,
 }
 
 impl Script {
-    /// Reads a script, also in a Markdown fence or with the spaces and quotes of a web page.
+    /// Parses a script.
+    ///
+    /// If parsing fails, the text is parsed again without common copy-and-paste artifacts: a Markdown fence, a margin,
+    /// terminal colours, non-breaking spaces and curly quotes.
     ///
     /// # Errors
-    /// Everything that is wrong with it.
+    /// Returns one error for each invalid line, or a single error if the script is empty, too large, or a saved run.
     pub fn parse(text: &str) -> Result<Script, ScriptErrors> {
         let (_, script) = pasted::parse_with_cleanup(text, parse_script);
         script.map_err(|errors| match is_recording(text) {
@@ -116,17 +121,19 @@ impl Script {
 }
 
 impl Condition {
-    /// Reads a condition that stands alone.
+    /// Parses a condition outside of any script, such as `term >= 2 and no leader`. The condition can't use `let` names
+    /// or the predicates of the Kubernetes demo.
     ///
     /// # Errors
-    /// What is wrong with it.
+    /// Returns the first syntax error, with a position in line 1.
     pub fn parse(text: &str) -> Result<Condition, ScriptError> {
         let parser = LineParser::new(EDITION);
         parser.parse_fragment((1, 1), text, text, |fragment| fragment.condition())
     }
 }
 
-/// Lets errors show the lines of `text`, which may have had a margin that was not read.
+/// Rewrites the errors' source lines and columns to refer to the original `text`. The parser may have seen a cleaned-up
+/// copy without the left margin.
 fn remap_errors_to_source(mut errors: ScriptErrors, text: &str) -> ScriptErrors {
     let lines: Vec<&str> = text.lines().collect();
     for error in errors
@@ -172,7 +179,7 @@ fn parse_script(text: &str) -> Result<Script, ScriptErrors> {
     })
 }
 
-/// `[when] STATEMENT [for DURATION]`
+/// Parses a whole statement: `[at DURATION | after DURATION] STATEMENT [for DURATION]`.
 fn parse_statement(
     cursor: &mut Cursor<'_>,
     context: &mut ParseContext,
@@ -244,7 +251,7 @@ fn parse_untimed_statement(
     })
 }
 
-/// Words that other programs use, and the word for the same thing here.
+/// Commands from other tools, each paired with the equivalent script keyword, for "did you mean" suggestions.
 const KEYWORD_SUGGESTIONS: [(&str, &str); 9] = [
     ("kill", "crash"),
     ("stop", "crash"),
@@ -278,8 +285,11 @@ fn unknown_statement_error(cursor: &Cursor<'_>) -> ScriptError {
     }
 }
 
-/// `put KEY VALUE via TARGET [as CLIENT]`, `get KEY via TARGET [serializable | local] [as CLIENT]`,
-/// `delete KEY via TARGET [as CLIENT]`
+/// Parses the rest of a key-value statement, whose first keyword is `verb`:
+///
+/// - `put KEY VALUE via TARGET [as CLIENT]`
+/// - `get KEY via TARGET [serializable | local] [as CLIENT]`
+/// - `delete KEY via TARGET [as CLIENT]`
 fn parse_request(
     cursor: &mut Cursor<'_>,
     context: &ParseContext,
@@ -296,7 +306,7 @@ fn parse_request(
     cursor.expect_keyword("via")?;
     let via = members::parse_target(cursor, context)?;
     if let Request::Range(range) = &mut request {
-        // `serializable` is not reserved, since released scripts may use it as a name.
+        // `serializable` isn't a reserved word, because existing scripts may use it as a `let` name.
         range.serializable = cursor.eat_keyword("serializable") || cursor.eat_keyword("local");
     }
     let client = parse_as_client(cursor)?;
@@ -307,7 +317,7 @@ fn parse_request(
     })
 }
 
-/// A value: a text, or `bytes NUMBER` for any value of that length.
+/// Parses the value of a `put`: a word, a quoted string, or `bytes NUMBER` for a filler value of that length.
 fn parse_value(cursor: &mut Cursor<'_>) -> ParseResult<Bytes> {
     let is_length = |word: &str| word.parse::<usize>().is_ok();
     if cursor.peek_word() == Some("bytes") && cursor.peek_second_word().is_some_and(is_length) {
@@ -324,7 +334,8 @@ fn parse_bytes(cursor: &mut Cursor<'_>, description: &'static str) -> ParseResul
     Ok(Bytes::copy_from_slice(text.as_bytes()))
 }
 
-/// Checks etcd's limits. The key was read at `start`.
+/// Checks `request` against etcd's limits on keys and sizes. `start` is the index of the key's token, for the error
+/// span.
 fn validate_request(cursor: &Cursor<'_>, start: usize, request: &Request) -> ParseResult<()> {
     let Err(kv_error) = request.validate() else {
         return Ok(());
@@ -344,14 +355,14 @@ fn validate_request(cursor: &Cursor<'_>, start: usize, request: &Request) -> Par
     Err(error.with_help(help))
 }
 
-/// `[as CLIENT]`: by default it is client A.
+/// Parses an optional `as CLIENT` clause. Returns client A if the clause is absent.
 fn parse_as_client(cursor: &mut Cursor<'_>) -> ParseResult<ClientId> {
     Ok(cursor
         .parse_after_keyword("as", parse_client)?
         .unwrap_or(ClientId(0)))
 }
 
-/// `[client] LETTER`
+/// Parses a client name: `[client] LETTER`, with a letter from A to Z.
 fn parse_client(cursor: &mut Cursor<'_>) -> ParseResult<ClientId> {
     if cursor.peek_word() == Some("client") {
         cursor.advance();
@@ -374,7 +385,8 @@ fn parse_client(cursor: &mut Cursor<'_>) -> ParseResult<ClientId> {
     }
 }
 
-/// `( partition | cut ) MEMBERS | MEMBERS { | MEMBERS }`, where one group may be `others`, or `cut LINKS`
+/// Parses the rest of a `partition` or `cut` statement: `MEMBERS | MEMBERS { | MEMBERS }`, where one group may be
+/// `others`. `cut` also accepts links, as in `cut infra1 -> infra2`.
 fn parse_partition(
     cursor: &mut Cursor<'_>,
     context: &ParseContext,
@@ -431,7 +443,7 @@ fn parse_partition(
     }
 }
 
-/// `let NAME be TARGET`
+/// Parses the rest of `let NAME be TARGET`, and records the name in `context`.
 fn parse_let(cursor: &mut Cursor<'_>, context: &mut ParseContext) -> ParseResult<StatementKind> {
     let span = cursor.peek_span();
     let (name, quoted) = cursor.expect_text("a name")?;
@@ -458,7 +470,7 @@ fn parse_let(cursor: &mut Cursor<'_>, context: &mut ParseContext) -> ParseResult
     })
 }
 
-/// `wait DURATION` or `wait until CONDITION [within DURATION]`
+/// Parses the rest of `wait DURATION` or `wait until CONDITION [within DURATION]`.
 fn parse_wait(cursor: &mut Cursor<'_>, context: &ParseContext) -> ParseResult<StatementKind> {
     if !cursor.eat_keyword("until") {
         return Ok(StatementKind::Wait(parse_duration(cursor)?));
@@ -471,7 +483,7 @@ fn parse_wait(cursor: &mut Cursor<'_>, context: &ParseContext) -> ParseResult<St
     })
 }
 
-/// `step [NUMBER]`
+/// Parses the rest of `step [NUMBER]`.
 fn parse_step(cursor: &mut Cursor<'_>) -> ParseResult<StatementKind> {
     let events = if cursor.at_end() {
         1
@@ -481,7 +493,8 @@ fn parse_step(cursor: &mut Cursor<'_>) -> ParseResult<StatementKind> {
     Ok(StatementKind::Step(events))
 }
 
-/// A number with `us`, `ms` or `s`, with up to three decimals.
+/// Parses a duration, such as `1.5s`, into microseconds. The unit is `us`, `ms` or `s`, and the number has at most
+/// three decimals.
 fn parse_duration(cursor: &mut Cursor<'_>) -> ParseResult<u64> {
     let word = cursor.peek_word().unwrap_or_default();
     match duration_us_from_str(word) {
@@ -503,13 +516,14 @@ fn parse_duration(cursor: &mut Cursor<'_>) -> ParseResult<u64> {
     }
 }
 
-/// The digits of a number before and behind its point; `None` if it is none.
+/// Splits a decimal number into its integer and fraction digits. Returns `None` if `number` isn't a decimal number.
 fn split_decimal(number: &str) -> Option<(&str, &str)> {
     let (integer, fraction) = number.split_once('.').unwrap_or((number, "0"));
     (is_digits(integer) && is_digits(fraction)).then_some((integer, fraction))
 }
 
-/// The microseconds of a duration. An error has a message if the word is a duration, but not an allowed one.
+/// Converts a duration, such as `200ms`, to microseconds. Returns `Err(None)` if `word` isn't a duration, and an error
+/// message if the duration is too long or too precise.
 fn duration_us_from_str(word: &str) -> Result<u64, Option<String>> {
     let digits = word
         .find(|c: char| !c.is_ascii_digit() && c != '.')

@@ -1,4 +1,4 @@
-//! The statement `start`.
+//! Parses the `start` statement and its options.
 
 use super::super::error::closest_match;
 use super::super::syntax::Start;
@@ -8,7 +8,7 @@ use quorum_cluster::{EDITION, MAX_MEMBERS, WorldOptions, WorldOptionsError};
 use quorum_raft::ReadMode;
 use quorum_raft::rules::Rule;
 
-/// `start NUMBER members [seed NUMBER] [with OPTION { OPTION }]`
+/// Parses the rest of `start NUMBER members [seed NUMBER] [with OPTION { OPTION }]`, and validates the options.
 pub(super) fn parse_start(
     cursor: &mut Cursor<'_>,
     line: usize,
@@ -104,7 +104,7 @@ fn parse_option(cursor: &mut Cursor<'_>, options: &mut WorldOptions) -> ParseRes
     Ok(())
 }
 
-/// The name of a rule.
+/// Parses the name of a Raft rule that can be switched off, such as `one-vote-per-term`.
 pub(super) fn parse_raft_rule(cursor: &mut Cursor<'_>) -> ParseResult<Rule> {
     let span = cursor.peek_span();
     let (name, _) = cursor.expect_text("a Raft rule")?;
@@ -120,7 +120,7 @@ pub(super) fn parse_raft_rule(cursor: &mut Cursor<'_>) -> ParseResult<Rule> {
     Ok(rule)
 }
 
-/// `DURATION [jitter DURATION]`. Without the second one it is 0.
+/// Parses `DURATION [jitter DURATION]` and returns the delay and the jitter in microseconds. The jitter defaults to 0.
 pub(super) fn parse_delay_and_jitter(cursor: &mut Cursor<'_>) -> ParseResult<(u64, u64)> {
     let base_us = parse_duration(cursor)?;
     Ok((
@@ -137,7 +137,8 @@ fn parse_on_off(cursor: &mut Cursor<'_>) -> ParseResult<bool> {
         .ok_or_else(|| cursor.unexpected_token())
 }
 
-/// A duration in whole milliseconds, which are the ticks of the members' clocks.
+/// Parses a duration into Raft ticks. A tick is one millisecond, so the duration must be a whole number of
+/// milliseconds.
 fn parse_duration_ticks(cursor: &mut Cursor<'_>) -> ParseResult<u64> {
     let span = cursor.peek_span();
     let us = parse_duration(cursor)?;
@@ -147,7 +148,7 @@ fn parse_duration_ticks(cursor: &mut Cursor<'_>) -> ParseResult<u64> {
     }
 }
 
-/// `150ms..300ms`
+/// Parses a range, such as `150ms..300ms`, and returns its lower and upper bounds in milliseconds.
 fn parse_duration_range(cursor: &mut Cursor<'_>) -> ParseResult<(u64, u64)> {
     let parsed = cursor.peek_word().and_then(|word| {
         let (low, high) = word.split_once("..")?;

@@ -1,10 +1,10 @@
-//! The standard spellings `partition` and `serializable`, and the released ones, `cut` and `local`.
+//! Tests that `partition` and `serializable` are synonyms for `cut` and `local`, and remain usable as names.
 
 use super::super::{Runner, Script, ScriptError, Verdict};
 
 const SCRIPT_PRELUDE: &str = "start 5 members seed 7\nwait until leader\n";
 
-/// Runs the statements, which must pass, and returns the trace hash.
+/// Runs `statements` in a five-member cluster, asserts that they pass, and returns the hash of the run's trace.
 fn run_and_hash_trace(statements: &str) -> u64 {
     let script = Script::parse(&format!("{SCRIPT_PRELUDE}{statements}")).unwrap();
     let mut session = script.session(None).unwrap();
