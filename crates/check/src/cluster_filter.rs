@@ -46,9 +46,10 @@ impl ClusterFilter {
         let is_restored = member.persistent_state().snapshot.index > Index(0);
         let mut data = world.data_dirs().into_iter();
         let coexists = !is_restored && data.any(|(_, _, data)| is_original(data.owner.cluster));
-        match coexists {
-            true => self.coexisting_ids.push(cluster),
-            false => self.successor_ids.push(cluster),
+        if coexists {
+            self.coexisting_ids.push(cluster);
+        } else {
+            self.successor_ids.push(cluster);
         }
         coexists.then_some(cluster)
     }

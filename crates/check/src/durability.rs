@@ -8,6 +8,13 @@ use super::report::Report;
 use quorum_cluster::{Evidence, Observation, Property};
 use quorum_raft::{ConfState, Entry, Index, NodeId, PersistentState, Term};
 
+/// The index and term that identify a log entry.
+#[derive(Clone, Copy)]
+pub(super) struct EntryId {
+    pub index: Index,
+    pub term: Term,
+}
+
 /// Returns the persisted log entry at `index`, if any.
 pub(super) fn persisted_entry(disk: &PersistentState, index: Index) -> Option<&Entry> {
     // Count from the end of the log, because most lookups are for recent entries.
@@ -59,7 +66,7 @@ pub(super) fn check_persisted_on_member(
     property: Property,
     observation: Observation,
     member: NodeId,
-    (index, term): (Index, Term),
+    EntryId { index, term }: EntryId,
     disk: &PersistentState,
 ) {
     let now = report.now();
@@ -111,9 +118,10 @@ fn durable_on_observation(
 /// Skips the check if the member has moved on to a later term, because a newer leader may have overwritten the entry.
 pub(super) fn check_match_index_persisted(
     report: &mut Report,
-    (leader, term): (NodeId, Term),
+    leader: NodeId,
+    term: Term,
     member: NodeId,
-    (index, entry_term): (Index, Term),
+    entry: EntryId,
     disk: &PersistentState,
 ) {
     if disk.hard_state.term <= term {
@@ -121,9 +129,9 @@ pub(super) fn check_match_index_persisted(
             leader,
             term,
             member,
-            index,
+            index: entry.index,
         };
-        let (property, entry) = (Property::MatchIsTrue, (index, entry_term));
+        let property = Property::MatchIsTrue;
         check_persisted_on_member(report, property, observation, member, entry, disk);
     }
 }
@@ -202,18 +210,24 @@ mod tests {
     fn match_index_is_checked_against_disk() {
         let violations_for = |index, disk: &PersistentState| {
             let mut report = Report::default();
-            let leader = (NodeId(1), Term(3));
-            let matched = (Index(index), Term(2));
-            check_match_index_persisted(&mut report, leader, NodeId(2), matched, disk);
+            let matched = EntryId {
+                index: Index(index),
+                term: Term(2),
+            };
+            check_match_index_persisted(&mut report, NodeId(1), Term(3), NodeId(2), matched, disk);
             report.take_violated_properties()
         };
         assert_eq!(violations_for(2, &disk(3, &[1, 2])), []);
         let untrue = [Property::MatchIsTrue];
-        assert_eq!(violations_for(3, &disk(3, &[1, 2])), untrue, "too short");
+        assert_eq!(
+            violations_for(3, &disk(3, &[1, 2])),
+            untrue,
+            "log too short"
+        );
         assert_eq!(
             violations_for(2, &disk(3, &[1, 1])),
             untrue,
-            "another entry"
+            "entry has a different term"
         );
         assert_eq!(
             violations_for(2, &disk(4, &[1])),
@@ -226,7 +240,11 @@ mod tests {
     fn applied_entry_must_be_persisted_locally() {
         let violations_for = |entries: &[u64]| {
             let mut report = Report::default();
-            let (observation, entry_id) = (commit_evidence().claim, (Index(2), Term(2)));
+            let observation = commit_evidence().claim;
+            let entry_id = EntryId {
+                index: Index(2),
+                term: Term(2),
+            };
             let (property, disk) = (Property::CommittedIsDurable, disk(2, entries));
             check_persisted_on_member(
                 &mut report,

@@ -22,7 +22,9 @@ impl<T: Clone + Default> LogIndexVec<T> {
         while self.slots.len() <= slot {
             self.slots.push(T::default());
         }
-        self.slots.get_mut(slot).expect("it was just made")
+        self.slots
+            .get_mut(slot)
+            .expect("the vector was grown to include this slot")
     }
 }
 

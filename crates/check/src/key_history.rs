@@ -132,9 +132,13 @@ impl KeyHistory {
         };
         let before = self.current_revision;
         let succeeded = self.apply_input(now, index, revision.0, input.as_ref(), compact_revision);
-        match revision.0 > before {
-            true => LogOutcome::CreatedRevision(revision.0, succeeded),
-            false => LogOutcome::NoEffect,
+        if revision.0 > before {
+            LogOutcome::CreatedRevision {
+                revision: revision.0,
+                succeeded,
+            }
+        } else {
+            LogOutcome::NoEffect
         }
     }
 

@@ -38,6 +38,13 @@ pub(super) struct LogEnd {
     pub term: Term,
 }
 
+/// The end of a member's log, and the step in which it was observed.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct ObservedLogEnd {
+    pub end: LogEnd,
+    pub observed_at: StepTime,
+}
+
 impl LogMatchingChecker {
     /// Checks Log Matching for `entry` in `member`'s log, where the preceding entry has term `prev_term`.
     pub fn check_entry(
@@ -91,15 +98,15 @@ impl ObservedEntry {
 
 /// Checks Leader Append-Only: a leader must still have the entry that ended its log earlier in the same term.
 ///
-/// `old_end` identifies that entry, and `term_at_old_end` is the term now found at its index.
+/// `old` identifies that entry, and `term_at_old_end` is the term now found at its index.
 pub(super) fn check_leader_append_only(
     report: &mut Report,
     leader: NodeId,
     term: Term,
-    (old_end, observed_at): (LogEnd, StepTime),
+    old: ObservedLogEnd,
     term_at_old_end: Option<Term>,
 ) {
-    let kept = term_at_old_end == Some(old_end.term);
+    let kept = term_at_old_end == Some(old.end.term);
     report.check(Property::LeaderAppendOnly, kept, || {
         let leads = Observation::Leads {
             member: leader,
@@ -108,10 +115,10 @@ pub(super) fn check_leader_append_only(
         let lacks = Observation::Lacks {
             member: leader,
             term,
-            index: old_end.index,
+            index: old.end.index,
             instead: term_at_old_end,
         };
-        (observed_at.to_evidence(leads), lacks)
+        (old.observed_at.to_evidence(leads), lacks)
     });
 }
 
@@ -121,7 +128,8 @@ pub(super) fn payload_digest(payload: &Payload) -> u64 {
         Payload::Noop => 0,
         Payload::Command(data) => xxh3_64(data),
         Payload::ConfChange(change) => {
-            let bytes = postcard::to_stdvec(change).expect("a change is plain data");
+            let bytes =
+                postcard::to_stdvec(change).expect("a configuration change is serializable");
             xxh3_64_with_seed(&bytes, 1)
         }
     }
@@ -198,7 +206,10 @@ mod tests {
                 report.at_step(2),
                 NodeId(1),
                 Term(2),
-                (old_end, observed_at),
+                ObservedLogEnd {
+                    end: old_end,
+                    observed_at,
+                },
                 term_at_old_end,
             );
             report.take_violated_properties()

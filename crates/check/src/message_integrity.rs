@@ -31,13 +31,14 @@ impl MessageIntegrityChecker {
         &mut self,
         report: &mut Report,
         id: FlightId,
-        endpoints: (Address, Address),
+        from: Address,
+        to: Address,
         packet: &Arc<Packet>,
     ) {
         let sent = self.in_flight.remove(&id);
         let same = sent
             .as_ref()
-            .is_some_and(|sent| sent.matches(endpoints, packet));
+            .is_some_and(|sent| sent.matches(from, to, packet));
         let now = report.now();
         report.check(Property::NothingUnsent, same, || {
             let earlier = match sent {
@@ -53,9 +54,9 @@ impl MessageIntegrityChecker {
 }
 
 impl SentMessage {
-    fn matches(&self, endpoints: (Address, Address), packet: &Arc<Packet>) -> bool {
+    fn matches(&self, from: Address, to: Address, packet: &Arc<Packet>) -> bool {
         let same_packet = Arc::ptr_eq(&self.packet, packet) || self.packet == *packet;
-        (self.from, self.to) == endpoints && same_packet
+        self.from == from && self.to == to && same_packet
     }
 }
 
@@ -85,8 +86,13 @@ mod tests {
         id: u64,
         message: &SentMessage,
     ) {
-        let endpoints = (message.from, message.to);
-        messages.on_delivered_or_lost(report, FlightId(id), endpoints, &message.packet);
+        messages.on_delivered_or_lost(
+            report,
+            FlightId(id),
+            message.from,
+            message.to,
+            &message.packet,
+        );
     }
 
     fn violations(act: impl FnOnce(&mut MessageIntegrityChecker, &mut Report)) -> Vec<Property> {

@@ -49,7 +49,10 @@ mod tests {
         assert!(is_quorum(&four, |id| id.0 <= 3));
         assert!(!is_quorum(&conf(&[], &[]), |_| true));
         let joint = conf(&[1, 2, 3], &[3, 4, 5]);
-        assert!(!is_quorum(&joint, |id| id.0 <= 3), "one of the old voters");
+        assert!(
+            !is_quorum(&joint, |id| id.0 <= 3),
+            "only one outgoing voter"
+        );
         assert!(is_quorum(&joint, |id| id.0 != 1 && id.0 != 5));
     }
 

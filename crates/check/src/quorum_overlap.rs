@@ -18,8 +18,16 @@ use quorum_raft::{ConfState, Index, NodeId};
 #[derive(Clone, Debug, Default)]
 pub(super) struct QuorumOverlapChecker {
     observed_configs: Vec<ObservedConfig>,
-    /// The newest configuration's position in `observed_configs`, and the highest applied index at which it was seen.
-    newest_config: (usize, Index),
+    newest_config: NewestConfig,
+}
+
+/// A reference to the newest configuration, in log order, that any member has applied.
+#[derive(Clone, Debug, Default)]
+struct NewestConfig {
+    /// The configuration's position in `QuorumOverlapChecker::observed_configs`.
+    position: usize,
+    /// The highest applied index at which the configuration was seen.
+    applied_index: Index,
 }
 
 #[derive(Clone, Debug)]
@@ -55,15 +63,18 @@ impl QuorumOverlapChecker {
             });
             self.observed_configs.len() - 1
         });
-        if applied >= self.newest_config.1 {
-            self.newest_config = (position, applied);
+        if applied >= self.newest_config.applied_index {
+            self.newest_config = NewestConfig {
+                position,
+                applied_index: applied,
+            };
         }
     }
 
     /// Returns the newest configuration, in log order, that any member has applied.
     pub fn newest_config(&self) -> Option<&ConfState> {
         self.observed_configs
-            .get(self.newest_config.0)
+            .get(self.newest_config.position)
             .map(|known| &known.conf)
     }
 
@@ -74,7 +85,7 @@ impl QuorumOverlapChecker {
     }
 
     fn check_overlap(&self, report: &mut Report, member: NodeId, conf: &ConfState) {
-        let Some(newest) = self.observed_configs.get(self.newest_config.0) else {
+        let Some(newest) = self.observed_configs.get(self.newest_config.position) else {
             return;
         };
         let overlaps = newest.conf == *conf || quorums_overlap(&newest.conf, conf);
@@ -126,7 +137,11 @@ mod tests {
             conf(&[1, 2, 3, 4, 5]),
         ];
         assert_eq!(violations(&steps, &steps[2]), []);
-        assert_eq!(violations(&steps, &steps[1]), [], "one step behind");
+        assert_eq!(
+            violations(&steps, &steps[1]),
+            [],
+            "one configuration behind"
+        );
     }
 
     #[test]
@@ -155,7 +170,7 @@ mod tests {
             checker.on_config_applied(report.at_step(*applied), NodeId(1), conf, Index(*applied));
             checker
                 .newest_config()
-                .expect("one is in force")
+                .expect("a configuration was applied")
                 .voters
                 .len()
         });

@@ -46,9 +46,18 @@ struct MemberProcess {
 struct PendingRead {
     operation: OperationId,
     request: RangeRequest,
-    /// For a serializable read: the member, its start count, and the highest revision it had served when the read was
-    /// invoked.
-    monotonic_read_bound: Option<(NodeId, u64, Option<ObservedRevision>)>,
+    /// The lowest revision that a serializable read may return, or `None` for other reads.
+    monotonic_read_bound: Option<MonotonicReadBound>,
+}
+
+/// A lower bound on the revision of a serializable read. It applies only if the member doesn't restart during the read.
+#[derive(Clone, Copy, Debug)]
+struct MonotonicReadBound {
+    member: NodeId,
+    /// The number of times the member had started when the read was invoked.
+    starts: u64,
+    /// The highest revision that the member had served since its last start, if any.
+    min_revision: Option<ObservedRevision>,
 }
 
 impl ReadAtomicityChecker {
@@ -78,7 +87,11 @@ impl ReadAtomicityChecker {
             let process = self
                 .member_processes
                 .get_or_insert(member, MemberProcess::default());
-            (member, process.starts, process.highest_served_revision)
+            MonotonicReadBound {
+                member,
+                starts: process.starts,
+                min_revision: process.highest_served_revision,
+            }
         });
         self.pending_reads.push(PendingRead {
             operation,
@@ -107,11 +120,11 @@ impl ReadAtomicityChecker {
         if !history.is_incomplete {
             check_against_history(report, history, &pending, revision, response);
         }
-        let Some((member, starts, bound)) = pending.monotonic_read_bound else {
+        let Some(bound) = pending.monotonic_read_bound else {
             return;
         };
-        if let Some(process) = self.member_processes.get_mut(&member)
-            && process.starts == starts
+        if let Some(process) = self.member_processes.get_mut(&bound.member)
+            && process.starts == bound.starts
         {
             let observed = ObservedRevision {
                 operation,
@@ -121,7 +134,7 @@ impl ReadAtomicityChecker {
             observed.check_not_stale(
                 report,
                 Property::OneRevision,
-                bound,
+                bound.min_revision,
                 &mut process.highest_served_revision,
             );
         }
@@ -144,10 +157,11 @@ fn check_against_history(
     };
     let span = Span::range(&range.key, &range.range_end);
     let expected = history.range_at_revision(&span, read_revision);
-    let mismatch = match () {
+    let mismatch = if header_revision.0 > history.current_revision {
         // The response claims a revision that doesn't exist yet.
-        () if header_revision.0 > history.current_revision => Some(Bytes::new()),
-        () => first_mismatched_key(range, &expected, response),
+        Some(Bytes::new())
+    } else {
+        first_mismatched_key(range, &expected, response)
     };
     report.check(Property::OneRevision, mismatch.is_none(), || {
         let key = mismatch.unwrap_or_default();

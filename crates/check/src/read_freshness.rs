@@ -39,7 +39,7 @@ impl ObservedRevision {
     ) {
         let fresh = before.is_none_or(|before| self.revision >= before.revision);
         report.check(property, fresh, || {
-            let before = before.expect("a stale answer is older than another one");
+            let before = before.expect("a stale response has an earlier one to compare with");
             (
                 before.observed_at.to_evidence(before.to_observation()),
                 self.to_observation(),
@@ -149,7 +149,7 @@ mod tests {
         checker.on_response(&mut report, OperationId(1), Revision(5));
         assert!(
             checker.highest_observed.is_none(),
-            "the client never saw it"
+            "a failed operation's revision is ignored"
         );
     }
 

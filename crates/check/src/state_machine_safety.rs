@@ -16,7 +16,7 @@ use xxhash_rust::xxh3::{xxh3_64, xxh3_64_with_seed};
 #[derive(Clone, Debug, Default)]
 pub(super) struct ApplyChecker {
     first_applied: LogIndexVec<Option<AppliedEntry>>,
-    snapshots: SmallMap<Index, (SnapshotDigest, NodeId, StepTime)>,
+    snapshots: SmallMap<Index, ObservedSnapshot>,
     /// The store in each member's last snapshot, and the hash of its keys. The member's next snapshot shares most keys,
     /// so it is hashed incrementally.
     last_snapshot_keys: SmallMap<NodeId, (Store, u64)>,
@@ -27,6 +27,14 @@ pub(super) struct ApplyChecker {
 struct AppliedEntry {
     prefix_hash: u64,
     revision: Revision,
+    member: NodeId,
+    observed_at: StepTime,
+}
+
+/// A snapshot's digest, with the member and step where it was seen.
+#[derive(Clone, Copy, Debug)]
+struct ObservedSnapshot {
+    digest: SnapshotDigest,
     member: NodeId,
     observed_at: StepTime,
 }
@@ -83,19 +91,28 @@ impl ApplyChecker {
 
     /// Checks that `member`'s snapshot equals the first snapshot seen at the same index.
     pub fn check_snapshot(&mut self, report: &mut Report, member: NodeId, snapshot: &Snapshot) {
-        let conf = postcard::to_stdvec(&snapshot.conf).expect("a configuration is plain data");
+        let conf = postcard::to_stdvec(&snapshot.conf).expect("a configuration is serializable");
         let current = SnapshotDigest {
             term: snapshot.term,
             digest: self.hash_snapshot(member, &snapshot.data, xxh3_64(&conf)),
         };
         let index = snapshot.index;
-        let now = report.now();
-        let known = *self.snapshots.get_or_insert(index, (current, member, now));
-        report.check(Property::StateMachineSafety, known.0 == current, || {
-            let (first, first_member, observed_at) = known;
-            let earlier = observed_at.to_evidence(first.observation(first_member, index));
-            (earlier, current.observation(member, index))
-        });
+        let observed = ObservedSnapshot {
+            digest: current,
+            member,
+            observed_at: report.now(),
+        };
+        let first = *self.snapshots.get_or_insert(index, observed);
+        report.check(
+            Property::StateMachineSafety,
+            first.digest == current,
+            || {
+                let earlier = first
+                    .observed_at
+                    .to_evidence(first.digest.observation(first.member, index));
+                (earlier, current.observation(member, index))
+            },
+        );
     }
 
     /// Returns a hash of a member's snapshot data. Reads only the key versions added since the member's previous
@@ -250,7 +267,9 @@ mod tests {
     fn snapshot_hash_covers_keys_shared_with_previous_snapshot() {
         let put = |store: &mut Store, number: u8| {
             let request = Request::put(vec![number % 7], vec![number]);
-            store.apply(&request).expect("there is room");
+            store
+                .apply(&request)
+                .expect("the store is within its quota");
         };
         let image =
             |store: &Store| SnapshotData::new(StateSnapshot::new(store.clone(), Arc::default()));

@@ -36,8 +36,17 @@ struct TrackedWatch {
     next_revision: Option<u64>,
     /// The step in which `next_revision` was last updated or confirmed.
     last_progress_at: StepTime,
-    /// The operation of the watch's open stream, if any, and the number of messages accepted on it.
-    current_stream: Option<(OperationId, u64)>,
+    /// The watch's open stream, or `None` while the client is disconnected.
+    current_stream: Option<WatchStream>,
+}
+
+/// An open stream on which a client receives watch responses.
+#[derive(Clone, Copy, Debug)]
+struct WatchStream {
+    /// The client operation that opened the stream.
+    operation: OperationId,
+    /// The number of messages that the client has accepted on the stream.
+    received_count: u64,
 }
 
 impl WatchChecker {
@@ -50,7 +59,10 @@ impl WatchChecker {
         request: &WatchRequest,
         prints_events: bool,
     ) {
-        let stream = Some((operation, 0));
+        let stream = Some(WatchStream {
+            operation,
+            received_count: 0,
+        });
         let known = |watch: &&mut TrackedWatch| watch.rpc_id == rpc_id;
         if let Some(watch) = self.active_watches.iter_mut().find(known) {
             watch.current_stream = stream;
@@ -104,22 +116,23 @@ impl WatchChecker {
         &mut self,
         report: &mut Report,
         history: &KeyHistory,
-        (operation, number): (OperationId, u64),
+        operation: OperationId,
+        number: u64,
         response: &Arc<CallResponse>,
     ) {
         let Some(position) = self.find_by_stream(operation) else {
             return;
         };
         let watch = &mut self.active_watches[position];
-        let (Some((_, received_count)), CallResponseBody::Watch(watch_response)) =
+        let (Some(stream), CallResponseBody::Watch(watch_response)) =
             (&mut watch.current_stream, &response.body)
         else {
             return;
         };
-        if number != *received_count + 1 {
+        if number != stream.received_count + 1 {
             return;
         }
-        *received_count = number;
+        stream.received_count = number;
         if watch_response.created {
             let start_revision = u64::try_from(watch.request.start_revision).unwrap_or(0);
             let from_now = response.header.revision + 1;
@@ -201,7 +214,7 @@ impl WatchChecker {
         let is_on_stream = |watch: &TrackedWatch| {
             watch
                 .current_stream
-                .is_some_and(|(stream_id, _)| stream_id == operation)
+                .is_some_and(|stream| stream.operation == operation)
         };
         self.active_watches.iter().position(is_on_stream)
     }
@@ -219,7 +232,7 @@ impl WatchChecker {
             let watch = self.active_watches.iter().find(is_of_process);
             let (operation, next, last_progress_at) =
                 watch.map_or_else(Default::default, |watch| {
-                    let operation = watch.current_stream.map(|(operation, _)| operation);
+                    let operation = watch.current_stream.map(|stream| stream.operation);
                     (
                         operation.unwrap_or_default(),
                         watch.next_revision,

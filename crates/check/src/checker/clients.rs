@@ -93,11 +93,11 @@ impl Checker {
             answer: call_response,
         } = packet
         {
-            let message_id = (*operation, *number);
             self.watches.on_stream_message(
                 &mut self.report,
                 &self.key_history,
-                message_id,
+                *operation,
+                *number,
                 call_response,
             );
         }

@@ -4,7 +4,7 @@ use super::super::cluster_filter::ClusterFilter;
 use super::super::durability::{
     check_entry_not_lost, is_persisted, persisted_entry, persisted_term,
 };
-use super::super::log_matching::LogEnd;
+use super::super::log_matching::{LogEnd, ObservedLogEnd};
 use super::Checker;
 use quorum_cluster::{CLUSTER_ID, Counter, Member, World};
 use quorum_raft::{Index, NodeId, PersistentState, Term};
@@ -26,10 +26,13 @@ impl Checker {
         observed.last_persisted_index = last_persisted_index(disk);
         let end = observed.last_persisted_index;
         let term = persisted_term(disk, end).unwrap_or_default();
-        observed.log_end = (LogEnd { index: end, term }, now);
+        observed.log_end = ObservedLogEnd {
+            end: LogEnd { index: end, term },
+            observed_at: now,
+        };
         observed.checked_commit_index = disk.snapshot.index;
         let applied = disk.applied.max(disk.snapshot.index);
-        observed.applied_prefix_hash = (applied, self.applied_entries.prefix_hash_at(applied));
+        observed.applied_prefix_hash = self.applied_entries.prefix_hash_at(applied);
         // The disk may have been wiped or replaced with an older copy.
         let is_first = member.data_dir_owner().cluster == CLUSTER_ID;
         if is_first && world.options().behaviour().checks_durability_on_start() {

@@ -19,7 +19,7 @@ use super::election_safety::ElectionSafetyChecker;
 use super::key_history::KeyHistory;
 use super::leader_completeness::CommitChecker;
 use super::linearizability::LinearizabilityChecker;
-use super::log_matching::{LogEnd, LogMatchingChecker};
+use super::log_matching::{LogMatchingChecker, ObservedLogEnd};
 use super::message_integrity::{MessageIntegrityChecker, SentMessage};
 use super::monotonicity::MonotonicCounter;
 use super::quorum_overlap::QuorumOverlapChecker;
@@ -73,21 +73,43 @@ struct ObservedMember {
     applied_index: MonotonicCounter,
     persisted_term: MonotonicCounter,
     persisted_snapshot_index: MonotonicCounter,
-    /// The term and candidate of the member's most recently checked vote.
-    last_checked_vote: Option<(Term, NodeId)>,
+    /// The member's most recent vote that was checked for One Vote per Term.
+    last_checked_vote: Option<Vote>,
     /// The most recent term in which the member sent a message that only a leader sends.
     last_sent_as_leader: Option<Term>,
-    /// The member's term and last observed match index for each member, if it is the leader.
-    leadership: Option<(Term, SmallMap<NodeId, MonotonicCounter>)>,
+    /// The member's leader state, or `None` if it isn't a leader.
+    leadership: Option<Leadership>,
     /// The last entry of the member's log, and the step in which that entry was observed.
-    log_end: (LogEnd, StepTime),
+    log_end: ObservedLogEnd,
     /// The last log index on the member's disk.
     last_persisted_index: Index,
     /// The index up to which the member's committed entries have been compared with those of other members.
     checked_commit_index: Index,
     conf: Arc<ConfState>,
-    /// The member's last applied index, and the hash of all entries up to that index.
-    applied_prefix_hash: (Index, u64),
+    /// The hash of all entries that the member has applied.
+    applied_prefix_hash: u64,
+}
+
+/// A member's vote for a candidate in one term.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+struct Vote {
+    term: Term,
+    candidate: NodeId,
+}
+
+/// The state that the checker remembers about a leader during its term.
+#[derive(Clone, Debug)]
+struct Leadership {
+    term: Term,
+    /// The leader's last observed match index for each member.
+    match_indexes: SmallMap<NodeId, MonotonicCounter>,
+}
+
+/// The delivery of a Raft message from one member to another.
+#[derive(Clone, Copy)]
+struct Delivery {
+    receiver: NodeId,
+    sender: NodeId,
 }
 
 /// A summary of the current step, used to decide which members to check at its end.
@@ -97,8 +119,8 @@ struct StepActivity {
     touched_members: u64,
     /// A cache of the most recent member lookup: the ID and its position in `Checker::members`.
     last_member_lookup: Option<(NodeId, usize)>,
-    /// The receiver and the sender of the Raft message delivered in this step, if any.
-    delivered_message: Option<(NodeId, NodeId)>,
+    /// The Raft message delivery that happened in this step, if any.
+    delivered_message: Option<Delivery>,
     disk_synced: bool,
 }
 
@@ -184,7 +206,7 @@ impl Checker {
                 packet,
                 ..
             } => {
-                self.on_message_sent(*flight, (*from, *to), packet);
+                self.on_message_sent(*flight, *from, *to, packet);
                 if let Address::Member(member) = from
                     && let Some(slot) = self.touch_member(*member, world, step)
                     && let Packet::Raft(envelope) = &**packet
@@ -199,11 +221,14 @@ impl Checker {
                 packet,
                 ..
             } => {
-                self.on_delivered_or_lost(*flight, (*from, *to), packet);
+                self.on_delivered_or_lost(*flight, *from, *to, packet);
                 match (from, to) {
                     (Address::Member(sender), Address::Member(member)) => {
                         if self.touch_member(*member, world, step).is_some() {
-                            step.delivered_message = Some((*member, *sender));
+                            step.delivered_message = Some(Delivery {
+                                receiver: *member,
+                                sender: *sender,
+                            });
                         }
                     }
                     (Address::Client(_), Address::Member(member)) => {
@@ -230,7 +255,7 @@ impl Checker {
                 revision,
             } => {
                 if let Some(slot) = self.touch_member(*member, world, step) {
-                    self.on_entry_applied(slot, (*index, *operation), *revision, world);
+                    self.on_entry_applied(slot, *index, *operation, *revision, world);
                 }
             }
             TraceEventKind::Wrote { member, .. } | TraceEventKind::Held { member, .. } => {
@@ -254,14 +279,14 @@ impl Checker {
                 to,
                 packet,
                 ..
-            } => self.on_message_sent(*flight, (*from, *to), packet),
+            } => self.on_message_sent(*flight, *from, *to, packet),
             TraceEventKind::Lost {
                 flight,
                 from,
                 to,
                 packet,
                 ..
-            } => self.on_delivered_or_lost(*flight, (*from, *to), packet),
+            } => self.on_delivered_or_lost(*flight, *from, *to, packet),
             TraceEventKind::Started { member } => {
                 if let Some(cluster) = self.cluster_filter.detect_new_cluster(*member, world) {
                     self.other_cluster_checkers.push(Checker {
@@ -303,12 +328,7 @@ impl Checker {
 
     /// Records a sent message for the Message Integrity check. All clusters share one network, so only the original
     /// cluster's checker does this.
-    fn on_message_sent(
-        &mut self,
-        id: FlightId,
-        (from, to): (Address, Address),
-        packet: &Arc<Packet>,
-    ) {
+    fn on_message_sent(&mut self, id: FlightId, from: Address, to: Address, packet: &Arc<Packet>) {
         if self.cluster_filter.is_original_cluster() {
             let packet = packet.clone();
             self.message_integrity
@@ -320,12 +340,13 @@ impl Checker {
     fn on_delivered_or_lost(
         &mut self,
         id: FlightId,
-        endpoints: (Address, Address),
+        from: Address,
+        to: Address,
         packet: &Arc<Packet>,
     ) {
         if self.cluster_filter.is_original_cluster() {
             self.message_integrity
-                .on_delivered_or_lost(&mut self.report, id, endpoints, packet);
+                .on_delivered_or_lost(&mut self.report, id, from, to, packet);
         }
     }
 

@@ -1,6 +1,6 @@
 //! Checks the Raft messages that members send and the events that their Raft nodes emit.
 
-use super::Checker;
+use super::{Checker, Vote};
 use quorum_raft::{Envelope, Event, Message, NodeId, Role, Term, VoteVerdict};
 
 impl Checker {
@@ -35,8 +35,8 @@ impl Checker {
     /// Checks One Vote per Term for a member's vote, unless it repeats the member's last checked vote.
     pub(super) fn check_vote(&mut self, slot: usize, term: Term, candidate: NodeId) {
         let observed = &mut self.members[slot];
-        if observed.last_checked_vote != Some((term, candidate)) {
-            observed.last_checked_vote = Some((term, candidate));
+        if observed.last_checked_vote != Some(Vote { term, candidate }) {
+            observed.last_checked_vote = Some(Vote { term, candidate });
             self.votes
                 .check_vote(&mut self.report, observed.id, term, candidate);
         }
@@ -55,8 +55,7 @@ impl Checker {
                 .election_safety
                 .check_leader(&mut self.report, observed.id, *term),
             Event::SnapshotRestored { index, .. } => {
-                observed.applied_prefix_hash =
-                    (*index, self.applied_entries.prefix_hash_at(*index));
+                observed.applied_prefix_hash = self.applied_entries.prefix_hash_at(*index);
             }
             _ => {}
         }

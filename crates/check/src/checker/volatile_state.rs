@@ -1,14 +1,16 @@
 //! Checks a member's in-memory Raft state.
 
 use super::super::durability::{
-    check_match_index_persisted, check_persisted_on_member, check_persisted_on_quorum,
+    EntryId, check_match_index_persisted, check_persisted_on_member, check_persisted_on_quorum,
     persisted_entry,
 };
-use super::super::log_matching::{LogEnd, check_leader_append_only, payload_digest};
+use super::super::log_matching::{
+    LogEnd, ObservedLogEnd, check_leader_append_only, payload_digest,
+};
 use super::super::monotonicity::MonotonicCounter;
 use super::super::state_machine_safety::extend_prefix_hash;
 use super::disks::{is_persisted_on, is_wiped_or_foreign};
-use super::{Checker, StepActivity};
+use super::{Checker, Leadership, StepActivity};
 use quorum_cluster::{Counter, OperationId, Property, World};
 use quorum_kv::Revision;
 use quorum_raft::{Index, Node, NodeId, Role};
@@ -56,16 +58,16 @@ impl Checker {
     /// Checks Log Matching for a member's new entries and, if the member is still leader, Leader Append-Only.
     fn check_log(&mut self, slot: usize, node: &Node) {
         let (observed, report) = (&mut self.members[slot], &mut self.report);
-        let (old_end, observed_at) = observed.log_end;
+        let old_end = observed.log_end.end;
         let term_at_old_end = node.term_at(old_end.index);
-        if let Some((term, _)) = &observed.leadership
+        if let Some(Leadership { term, .. }) = &observed.leadership
             && (*term, Role::Leader) == (node.term(), node.role())
         {
             check_leader_append_only(
                 report,
                 observed.id,
                 *term,
-                (old_end, observed_at),
+                observed.log_end,
                 term_at_old_end,
             );
         }
@@ -89,7 +91,10 @@ impl Checker {
             prev_term = Some(entry.term);
         }
         let term = node.term_at(last).unwrap_or_default();
-        observed.log_end = (LogEnd { index: last, term }, report.now());
+        observed.log_end = ObservedLogEnd {
+            end: LogEnd { index: last, term },
+            observed_at: report.now(),
+        };
     }
 
     /// Checks Election Safety, Quorums Overlap and Leader Completeness if the member has just become leader.
@@ -103,11 +108,14 @@ impl Checker {
         if observed
             .leadership
             .as_ref()
-            .is_some_and(|(known, _)| *known == term)
+            .is_some_and(|leadership| leadership.term == term)
         {
             return;
         }
-        observed.leadership = Some((term, SmallMap::default()));
+        observed.leadership = Some(Leadership {
+            term,
+            match_indexes: SmallMap::default(),
+        });
         self.election_safety.check_leader(report, id, term);
         self.quorum_overlap
             .on_quorum_decision(report, id, &observed.conf);
@@ -165,10 +173,10 @@ impl Checker {
         step: &StepActivity,
     ) {
         let id = self.members[slot].id;
-        if let Some((to, from)) = step.delivered_message
-            && to == id
+        if let Some(delivery) = step.delivered_message
+            && delivery.receiver == id
         {
-            self.check_match_index(slot, node, from, world);
+            self.check_match_index(slot, node, delivery.sender, world);
         }
         if step.disk_synced {
             self.check_match_index(slot, node, id, world);
@@ -178,13 +186,17 @@ impl Checker {
     /// Checks that the leader's match index for `member` hasn't decreased, and that `member` has persisted that entry.
     fn check_match_index(&mut self, slot: usize, node: &Node, member: NodeId, world: &World) {
         let (observed, report) = (&mut self.members[slot], &mut self.report);
-        let Some((term, matches)) = &mut observed.leadership else {
+        let Some(Leadership {
+            term,
+            match_indexes,
+        }) = &mut observed.leadership
+        else {
             return;
         };
         let Some(index) = node.progress(member).map(|progress| progress.match_index) else {
             return;
         };
-        let known = matches.get_or_insert(member, MonotonicCounter::default());
+        let known = match_indexes.get_or_insert(member, MonotonicCounter::default());
         if known.value() == index.0 {
             return;
         }
@@ -194,8 +206,11 @@ impl Checker {
             .filter(|member| !is_wiped_or_foreign(&self.cluster_filter, member));
         let disk = disk.map(|member| member.persistent_state());
         if let (Some(disk), Some(entry_term)) = (disk, node.term_at(index)) {
-            let leader = (observed.id, *term);
-            check_match_index_persisted(report, leader, member, (index, entry_term), disk);
+            let entry = EntryId {
+                index,
+                term: entry_term,
+            };
+            check_match_index_persisted(report, observed.id, *term, member, entry, disk);
         }
     }
 
@@ -205,7 +220,8 @@ impl Checker {
     pub(super) fn on_entry_applied(
         &mut self,
         slot: usize,
-        (index, operation): (Index, Option<OperationId>),
+        index: Index,
+        operation: Option<OperationId>,
         revision: Revision,
         world: &World,
     ) {
@@ -226,20 +242,24 @@ impl Checker {
         }
         let Some(entry) = entry else {
             // The entry is already compacted, so reuse the hash recorded for another member.
-            observed.applied_prefix_hash = (index, self.applied_entries.prefix_hash_at(index));
+            observed.applied_prefix_hash = self.applied_entries.prefix_hash_at(index);
             return;
         };
         let prefix_hash = extend_prefix_hash(
-            observed.applied_prefix_hash.1,
+            observed.applied_prefix_hash,
             entry.term,
             payload_digest(&entry.payload),
         );
-        observed.applied_prefix_hash = (index, prefix_hash);
+        observed.applied_prefix_hash = prefix_hash;
         let (id, report) = (observed.id, &mut self.report);
         let observation =
             self.applied_entries
                 .check_applied_entry(report, id, index, prefix_hash, revision);
         let (property, disk) = (Property::CommittedIsDurable, member.persistent_state());
-        check_persisted_on_member(report, property, observation, id, (index, entry.term), disk);
+        let entry_id = EntryId {
+            index,
+            term: entry.term,
+        };
+        check_persisted_on_member(report, property, observation, id, entry_id, disk);
     }
 }

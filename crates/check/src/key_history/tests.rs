@@ -33,7 +33,9 @@ fn history_of(entries: &[(u64, Input)]) -> KeyHistory {
 }
 
 fn changed_keys(history: &KeyHistory, revision: u64) -> Vec<(String, bool)> {
-    let changes = history.changes_at(revision).expect("it was seen");
+    let changes = history
+        .changes_at(revision)
+        .expect("the revision was recorded");
     let text = |change: &KeyChange| String::from_utf8_lossy(&change.key).into_owned();
     let list = changes.key_changes.iter();
     list.map(|change| (text(change), change.new_record.is_some()))

@@ -8,7 +8,21 @@ pub(super) const NO_ENTRY: u32 = u32::MAX;
 pub(super) struct EntryList {
     /// The previous and next position of each entry. The last element is a sentinel that links to both ends of the
     /// list.
-    links: Vec<(u32, u32)>,
+    links: Vec<Links>,
+}
+
+/// The positions of an entry's neighbours in the linked list.
+#[derive(Clone, Copy)]
+struct Links {
+    prev: u32,
+    next: u32,
+}
+
+/// The positions of one operation's call and return in the history. Either is [`NO_ENTRY`] if it isn't in the list.
+#[derive(Clone, Copy)]
+pub(super) struct EntryPair {
+    pub call: u32,
+    pub ret: u32,
 }
 
 impl EntryList {
@@ -17,7 +31,12 @@ impl EntryList {
         let before = |at: u32| at.checked_sub(1).unwrap_or(len);
         let after = |at: u32| if at == len { 0 } else { at + 1 };
         EntryList {
-            links: (0..=len).map(|at| (before(at), after(at))).collect(),
+            links: (0..=len)
+                .map(|at| Links {
+                    prev: before(at),
+                    next: after(at),
+                })
+                .collect(),
         }
     }
 
@@ -26,18 +45,18 @@ impl EntryList {
     }
 
     pub fn next(&self, at: u32) -> u32 {
-        self.links[at as usize].1
+        self.links[at as usize].next
     }
 
     /// Removes an operation's call and return from the list. Returns the number of return entries removed (0 or 1).
-    pub fn lift(&mut self, (call, ret): (u32, u32)) -> usize {
+    pub fn lift(&mut self, EntryPair { call, ret }: EntryPair) -> usize {
         self.unlink(call);
         self.unlink(ret);
         usize::from(ret != NO_ENTRY)
     }
 
     /// Undoes the most recent [`EntryList::lift`]. Returns the number of return entries restored (0 or 1).
-    pub fn unlift(&mut self, (call, ret): (u32, u32)) -> usize {
+    pub fn unlift(&mut self, EntryPair { call, ret }: EntryPair) -> usize {
         self.link(ret);
         self.link(call);
         usize::from(ret != NO_ENTRY)
@@ -45,17 +64,17 @@ impl EntryList {
 
     fn unlink(&mut self, at: u32) {
         if at != NO_ENTRY {
-            let (before, after) = self.links[at as usize];
-            self.links[before as usize].1 = after;
-            self.links[after as usize].0 = before;
+            let Links { prev, next } = self.links[at as usize];
+            self.links[prev as usize].next = next;
+            self.links[next as usize].prev = prev;
         }
     }
 
     fn link(&mut self, at: u32) {
         if at != NO_ENTRY {
-            let (before, after) = self.links[at as usize];
-            self.links[before as usize].1 = at;
-            self.links[after as usize].0 = at;
+            let Links { prev, next } = self.links[at as usize];
+            self.links[prev as usize].next = at;
+            self.links[next as usize].prev = at;
         }
     }
 }

@@ -3,8 +3,7 @@
 use super::super::spec::{Input, Output, Reply};
 use super::Operation;
 use super::fast_path::linearize_by_revision;
-use super::problem::SearchProblem;
-use super::search::Search;
+use super::search::{Search, SearchProblem};
 use super::search_state::SearchState;
 use super::shrink::minimal_counterexample;
 use super::verdict::{BUDGET, Contradiction};
@@ -36,7 +35,7 @@ pub(in super::super) struct KeyGroupHistory {
     /// The operations that ended without a response. Each may have taken effect, may do so later, or never will.
     indeterminate_ops: Vec<Operation>,
     /// The operations waiting for a response, sorted by call time.
-    #[expect(clippy::vec_box, reason = "those behind one that is answered move up")]
+    #[expect(clippy::vec_box, reason = "boxing makes removal from the middle cheap")]
     pending_ops: Vec<Box<PendingOperation>>,
     /// The length of `completed_ops` when [`KeyGroupHistory::check_suffix`] last checked it.
     completed_at_last_check: usize,
@@ -62,8 +61,12 @@ struct PendingOperation {
 pub(in super::super) enum LogOutcome {
     /// The operation was rejected or changed nothing.
     NoEffect,
-    /// The operation created the given revision. For a transaction, the flag is whether its comparisons succeeded.
-    CreatedRevision(u64, Option<bool>),
+    /// The operation changed at least one key, creating a new revision.
+    CreatedRevision {
+        revision: u64,
+        /// Whether the transaction's comparisons held, or `None` if unknown or not a transaction.
+        succeeded: Option<bool>,
+    },
 }
 
 impl PendingOperation {
@@ -75,7 +78,11 @@ impl PendingOperation {
 
 /// Returns `operation` with a reply derived from `outcome`, or `None` if it had no effect.
 fn with_log_outcome(operation: Operation, outcome: LogOutcome) -> Option<Operation> {
-    let LogOutcome::CreatedRevision(revision, succeeded) = outcome else {
+    let LogOutcome::CreatedRevision {
+        revision,
+        succeeded,
+    } = outcome
+    else {
         return None;
     };
     let outputs = None;

@@ -65,7 +65,6 @@ mod entry_list;
 mod fast_path;
 mod key_group;
 mod key_partition;
-mod problem;
 mod pruning;
 mod search;
 mod search_state;
@@ -135,9 +134,10 @@ impl Operation {
             then, otherwise, ..
         } = &input
         else {
-            return match input.is_write() {
-                true => vec![operation_with(input, None)],
-                false => Vec::new(),
+            return if input.is_write() {
+                vec![operation_with(input, None)]
+            } else {
+                Vec::new()
             };
         };
         let branches = [(true, then), (false, otherwise)];

@@ -3,12 +3,24 @@
 use super::super::spec::State;
 use super::Operation;
 use super::bitset::BitSet;
-use super::entry_list::{EntryList, NO_ENTRY};
-use super::problem::SearchProblem;
+use super::entry_list::{EntryList, EntryPair, NO_ENTRY};
 use super::pruning::WritePruner;
 use super::search_state::SearchState;
 use super::visited::VisitedStates;
 use rustc_hash::FxHashMap;
+
+/// The input of a linearizability search: the operations to linearize, and a cutoff time.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct SearchProblem<'a> {
+    /// The operations known to have taken effect, sorted by call time. Each must be linearized between its call and its
+    /// return.
+    pub completed_ops: &'a [Operation],
+    /// The operations that may or may not have taken effect, in any order.
+    pub indeterminate_ops: &'a [Operation],
+    /// The exclusive end of the history to check. An operation that returns at or after this time needn't be linearized
+    /// yet.
+    pub cutoff_time: u64,
+}
 
 /// A backtracking search for a linearization of a history. Its search methods return `None` if they exhaust the step
 /// budget.
@@ -17,7 +29,7 @@ pub(super) struct Search<'a> {
     /// The calls and returns before the cutoff time, sorted by time.
     entries: Vec<HistoryEntry>,
     /// For each completed operation, the positions of its call and its return in `entries`.
-    call_return_positions: Vec<(u32, u32)>,
+    call_return_positions: Vec<EntryPair>,
     /// For each indeterminate operation, the index of the latest identical one called before it, if any.
     earlier_duplicates: Vec<Option<u32>>,
     pruner: WritePruner,
@@ -64,14 +76,29 @@ impl OpIndex {
 /// the variants.
 #[derive(Clone, Copy)]
 enum CandidateCursor {
-    /// Scanning the entry list, from the given position, for a read that is legal and leaves the model unchanged. Such
-    /// a read can go first, so no alternative needs trying. The flag is whether a legal read was skipped because it
-    /// refines the model.
-    ReadOnly(u32, bool),
-    /// Scanning the completed operations from the given position. The flag is whether to include read-only operations.
-    Completed(u32, bool),
-    /// Scanning the indeterminate operations from the given index, for those called before the given time.
-    Indeterminate(u32, u64),
+    /// Looking for a read that is legal and leaves the model unchanged. Such a read can go first, so no alternative
+    /// needs trying.
+    ReadOnly {
+        /// The next position to examine in the entry list.
+        at: u32,
+        /// Whether a legal read was skipped because it would reveal unknown metadata and so change the model.
+        refines_model: bool,
+    },
+    /// Trying the completed operations.
+    Completed {
+        /// The next position to examine: in `Search::ops_by_revision` if all operations have revisions, otherwise in
+        /// the entry list.
+        at: u32,
+        /// Whether to try read-only operations as well as writes.
+        retry_reads: bool,
+    },
+    /// Trying the indeterminate operations.
+    Indeterminate {
+        /// The index of the next indeterminate operation to examine.
+        index: u32,
+        /// The time of the earliest remaining return. Only operations called before this time are candidates.
+        called_before: u64,
+    },
     /// No candidates remain.
     Exhausted,
 }
@@ -116,12 +143,19 @@ impl<'a> Search<'a> {
             add(operation.returned.unwrap_or(u64::MAX), true);
         }
         entries.sort_unstable_by_key(|entry| entry.time);
-        let mut positions = vec![(NO_ENTRY, NO_ENTRY); problem.completed_ops.len()];
+        let mut positions = vec![
+            EntryPair {
+                call: NO_ENTRY,
+                ret: NO_ENTRY
+            };
+            problem.completed_ops.len()
+        ];
         for (at, entry) in (0..).zip(&entries) {
-            let index = &mut positions[entry.op_index as usize];
-            match entry.is_return {
-                false => index.0 = at,
-                true => index.1 = at,
+            let pair = &mut positions[entry.op_index as usize];
+            if entry.is_return {
+                pair.ret = at;
+            } else {
+                pair.call = at;
             }
         }
         let with_revision = (0..)
@@ -250,7 +284,7 @@ impl<'a> Search<'a> {
                     frame.resume_cursor,
                     frame.min_revision_index,
                 );
-                if matches!(cursor, CandidateCursor::Indeterminate(..)) {
+                if matches!(cursor, CandidateCursor::Indeterminate { .. }) {
                     self.collect_candidate_reads(&list, &state.linearized, min_revision_index);
                 }
                 continue;
@@ -272,7 +306,7 @@ impl<'a> Search<'a> {
             // follow it.
             let is_noop_read =
                 operation.returned.is_some() && operation.is_read_only() && after == state.model;
-            if let CandidateCursor::ReadOnly(_, refines_model) = &mut cursor
+            if let CandidateCursor::ReadOnly { refines_model, .. } = &mut cursor
                 && !is_noop_read
             {
                 *refines_model = true;
@@ -324,9 +358,16 @@ impl<'a> Search<'a> {
 
     /// Returns a cursor at the first candidate for the next operation to linearize.
     fn initial_cursor(&self, list: &EntryList, min_revision_index: usize) -> CandidateCursor {
-        match self.all_have_revisions {
-            true => CandidateCursor::Completed(min_revision_index as u32, true),
-            false => CandidateCursor::ReadOnly(list.first(), false),
+        if self.all_have_revisions {
+            CandidateCursor::Completed {
+                at: min_revision_index as u32,
+                retry_reads: true,
+            }
+        } else {
+            CandidateCursor::ReadOnly {
+                at: list.first(),
+                refines_model: false,
+            }
         }
     }
 
@@ -339,24 +380,24 @@ impl<'a> Search<'a> {
     ) -> Option<OpIndex> {
         loop {
             match *cursor {
-                CandidateCursor::ReadOnly(at, refines_model) => match self.call_at(at) {
+                CandidateCursor::ReadOnly { at, refines_model } => match self.call_at(at) {
                     Some(operation) => {
-                        *cursor = CandidateCursor::ReadOnly(
-                            position.remaining_entries.next(at),
+                        *cursor = CandidateCursor::ReadOnly {
+                            at: position.remaining_entries.next(at),
                             refines_model,
-                        );
+                        };
                         if self.problem.completed_ops[operation as usize].is_read_only() {
                             return Some(OpIndex::Completed(operation));
                         }
                     }
                     None => {
-                        *cursor = CandidateCursor::Completed(
-                            position.remaining_entries.first(),
-                            refines_model,
-                        )
+                        *cursor = CandidateCursor::Completed {
+                            at: position.remaining_entries.first(),
+                            retry_reads: refines_model,
+                        }
                     }
                 },
-                CandidateCursor::Completed(at, retry_reads) => {
+                CandidateCursor::Completed { at, retry_reads } => {
                     let (next, operation) =
                         self.next_completed_candidate(position, at, retry_reads)?;
                     *cursor = next;
@@ -370,10 +411,16 @@ impl<'a> Search<'a> {
                     );
                 }
                 CandidateCursor::Exhausted => return None,
-                CandidateCursor::Indeterminate(index, before) => {
+                CandidateCursor::Indeterminate {
+                    index,
+                    called_before,
+                } => {
                     let operation = self.problem.indeterminate_ops.get(index as usize)?;
-                    *cursor = CandidateCursor::Indeterminate(index + 1, before);
-                    let called = operation.called < before;
+                    *cursor = CandidateCursor::Indeterminate {
+                        index: index + 1,
+                        called_before,
+                    };
+                    let called = operation.called < called_before;
                     if called && self.is_worth_trying(position, index, operation) {
                         return Some(OpIndex::Indeterminate(index));
                     }
@@ -398,44 +445,52 @@ impl<'a> Search<'a> {
         mut at: u32,
         retry_reads: bool,
     ) -> Option<(CandidateCursor, Option<u32>)> {
-        let at = match self.all_have_revisions {
-            false => {
-                while let Some(operation) = self.call_at(at) {
-                    let next = position.remaining_entries.next(at);
-                    if retry_reads || !self.problem.completed_ops[operation as usize].is_read_only()
-                    {
-                        return Some((
-                            CandidateCursor::Completed(next, retry_reads),
-                            Some(operation),
-                        ));
-                    }
-                    at = next;
-                }
-                at
+        let at = if self.all_have_revisions {
+            let first = position.remaining_entries.first();
+            let returned = self.entries.get(first as usize)?.time;
+            let next = self
+                .min_revision_candidates(
+                    &position.state.linearized,
+                    position.min_revision_index,
+                    at as usize,
+                    returned,
+                )
+                .next();
+            if let Some((at, index)) = next {
+                return Some((
+                    CandidateCursor::Completed {
+                        at: at as u32 + 1,
+                        retry_reads,
+                    },
+                    Some(index),
+                ));
             }
-            true => {
-                let first = position.remaining_entries.first();
-                let returned = self.entries.get(first as usize)?.time;
-                let next = self
-                    .min_revision_candidates(
-                        &position.state.linearized,
-                        position.min_revision_index,
-                        at as usize,
-                        returned,
-                    )
-                    .next();
-                if let Some((at, index)) = next {
+            first
+        } else {
+            while let Some(operation) = self.call_at(at) {
+                let next = position.remaining_entries.next(at);
+                if retry_reads || !self.problem.completed_ops[operation as usize].is_read_only() {
                     return Some((
-                        CandidateCursor::Completed(at as u32 + 1, retry_reads),
-                        Some(index),
+                        CandidateCursor::Completed {
+                            at: next,
+                            retry_reads,
+                        },
+                        Some(operation),
                     ));
                 }
-                first
+                at = next;
             }
+            at
         };
         let returned = self.entries[at as usize].time;
         self.blocking_return_time = self.blocking_return_time.max(returned);
-        Some((CandidateCursor::Indeterminate(0, returned), None))
+        Some((
+            CandidateCursor::Indeterminate {
+                index: 0,
+                called_before: returned,
+            },
+            None,
+        ))
     }
 
     /// Returns the unlinearized operations that have the lowest remaining revision and were called before the time

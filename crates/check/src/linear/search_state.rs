@@ -22,9 +22,7 @@ impl SearchState {
             ..SearchState::default()
         }
     }
-}
 
-impl SearchState {
     /// Returns a copy whose model allows for unobserved writes (see [`State::set_hidden_writes`]).
     pub fn with_hidden_writes(&self) -> SearchState {
         let mut search_state = self.clone();

@@ -1,8 +1,7 @@
 //! Shrinks a non-linearizable history to a minimal counterexample.
 
 use super::Operation;
-use super::problem::SearchProblem;
-use super::search::Search;
+use super::search::{Search, SearchProblem};
 use super::search_state::SearchState;
 use quorum_base::SharedSort;
 

@@ -3,8 +3,7 @@
 use super::super::spec::{Span, State};
 use super::Operation;
 use super::key_partition::KeyPartition;
-use super::problem::SearchProblem;
-use super::search::Search;
+use super::search::{Search, SearchProblem};
 use super::search_state::SearchState;
 use super::shrink::minimal_counterexample;
 

@@ -33,8 +33,7 @@ pub(super) struct LinearizabilityChecker {
     key_groups: Vec<Arc<KeyGroupHistory>>,
     /// For each key group, the index of the group it was merged into, or its own index if it wasn't merged.
     merged_into: Vec<usize>,
-    /// The key group and the request of each operation that is waiting for a response.
-    pending_calls: SmallMap<OperationId, (usize, Arc<Call>)>,
+    pending_calls: SmallMap<OperationId, PendingCall>,
     /// The number of calls and returns so far, used to timestamp them.
     logical_clock: u64,
     recent_responses: VecDeque<(u64, StepTime)>,
@@ -45,12 +44,20 @@ pub(super) struct LinearizabilityChecker {
     pub use_log_hints: bool,
 }
 
+/// A client's call that is waiting for its response.
+#[derive(Clone, Debug)]
+struct PendingCall {
+    /// The index of the call's key group at invocation. The group may since have been merged into another.
+    group: usize,
+    call: Arc<Call>,
+}
+
 impl LinearizabilityChecker {
     /// Passes an operation's outcome according to the Raft log to the operation's key group.
     pub fn on_log_outcome(&mut self, operation: OperationId, outcome: LogOutcome) {
         let is_indeterminate = |group: &Arc<KeyGroupHistory>| group.is_indeterminate(operation.0);
         let group = match self.pending_calls.get(&operation) {
-            Some((group, _)) => Some(*group),
+            Some(pending) => Some(pending.group),
             None => self.key_groups.iter().position(is_indeterminate),
         };
         if let Some(group) = group {
@@ -80,8 +87,13 @@ impl LinearizabilityChecker {
             input,
             self.logical_clock,
         );
-        self.pending_calls
-            .get_or_insert(operation, (group, call.clone()));
+        self.pending_calls.get_or_insert(
+            operation,
+            PendingCall {
+                group,
+                call: call.clone(),
+            },
+        );
     }
 
     /// Adds a response to the history of its key group, and checks that history.
@@ -91,7 +103,7 @@ impl LinearizabilityChecker {
         operation: OperationId,
         response: &Response,
     ) {
-        let Some((group, call)) = self.pending_calls.remove(&operation) else {
+        let Some(PendingCall { group, call }) = self.pending_calls.remove(&operation) else {
             return;
         };
         let Call::Store(request) = &*call else {
@@ -118,7 +130,7 @@ impl LinearizabilityChecker {
         operation: OperationId,
         definite_failure: bool,
     ) {
-        if let Some((group, _)) = self.pending_calls.remove(&operation) {
+        if let Some(PendingCall { group, .. }) = self.pending_calls.remove(&operation) {
             let result = self
                 .resolve_group_mut(group)
                 .on_failure(operation.0, definite_failure);
@@ -165,7 +177,9 @@ impl LinearizabilityChecker {
     ) {
         match result {
             Err(CheckError::Undecided) => self.undecided_groups += 1,
-            Ok(()) => report.check(Property::Linearizability, true, || unreachable!("it holds")),
+            Ok(()) => report.check(Property::Linearizability, true, || {
+                unreachable!("a passed check needs no evidence")
+            }),
             Err(CheckError::Contradiction(result)) => {
                 let (mut operations, mut longest) = (result.operations, result.longest);
                 longest.drain(..longest.len().saturating_sub(MAX_REPORTED_OPERATIONS));

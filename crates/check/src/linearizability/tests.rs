@@ -184,7 +184,7 @@ fn pending_write_stays_visible_once_read() {
     fixture.invoke_and_respond(3, get("a"), 2, range_response(&[]));
     assert!(
         fixture.has_violation(),
-        "before the open write has returned"
+        "reported while the write is still pending"
     );
 }
 

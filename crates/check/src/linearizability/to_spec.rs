@@ -124,9 +124,10 @@ fn response_to_output(request: &RequestOp, body: &ResponseBody) -> Option<Output
             }),
         },
         (RequestOp::Txn(txn), ResponseBody::Txn(result)) => {
-            let branch = match result.succeeded {
-                true => &txn.success,
-                false => &txn.failure,
+            let branch = if result.succeeded {
+                &txn.success
+            } else {
+                &txn.failure
             };
             let parts = branch.iter().zip(&result.responses);
             let outputs = parts.map(|(op, response)| response_to_output(op, &response.body));

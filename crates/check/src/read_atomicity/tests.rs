@@ -104,18 +104,18 @@ fn state_that_never_existed_is_reported() {
         assert_eq!(
             read_violations(&range_all_keys(), 4, range_response(kvs)),
             1,
-            "spoilt in way {number}"
+            "corruption {number}"
         );
     }
     assert_eq!(
         read_violations(&range_all_keys(), 5, range_response(kvs_at_revision_4())),
         1,
-        "of another revision"
+        "keys from another revision"
     );
     assert_eq!(
         read_violations(&range_all_keys(), 7, range_response(kvs_at_revision_4())),
         1,
-        "from the future"
+        "revision does not exist yet"
     );
 }
 
@@ -153,7 +153,11 @@ fn range_options_are_respected() {
         count: 2,
         more: true,
     };
-    assert_eq!(read_violations(&one, 4, second), 1, "not the first one");
+    assert_eq!(
+        read_violations(&one, 4, second),
+        1,
+        "limit must keep the first key"
+    );
     let late = RangeRequest {
         min_mod_revision: 4,
         ..range_all_keys()
@@ -251,13 +255,13 @@ fn serializable_reads_are_monotonic_per_process() {
     assert_eq!(
         count_violations(&again),
         0,
-        "so may the same one when it starts again"
+        "a restarted member may be behind"
     );
     let overlap = [Invoke(1, 1), Invoke(2, 1), Respond(1, 4), Respond(2, 3)];
     assert_eq!(
         count_violations(&overlap),
         0,
-        "answers may overtake each other"
+        "concurrent reads may complete in any order"
     );
 }
 

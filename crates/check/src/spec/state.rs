@@ -176,7 +176,7 @@ impl RequestExecutor<'_> {
                     filtered,
                 },
                 Some(Output::Got { records, count }),
-            ) => self.get(span, (*limit, *filtered), records, *count),
+            ) => self.get(span, *limit, *filtered, records, *count),
             (Input::Put { key, value, lease }, output) => {
                 let before = match output {
                     None => None,
@@ -208,7 +208,8 @@ impl RequestExecutor<'_> {
     fn get(
         &mut self,
         span: &Span,
-        (limit, filtered): (u64, bool),
+        limit: u64,
+        filtered: bool,
         observed: &[(Bytes, ObservedRecord)],
         count: Option<u64>,
     ) -> Result<(), ImpossibleReply> {
@@ -325,7 +326,7 @@ impl RequestExecutor<'_> {
         before: Option<&[(Bytes, ObservedRecord)]>,
     ) -> Result<(), ImpossibleReply> {
         if let Some(before) = before {
-            self.get(span, (0, false), before, None)?;
+            self.get(span, 0, false, before, None)?;
         }
         let indexes = self.state.index_range(span);
         let found = indexes.len() as u64;

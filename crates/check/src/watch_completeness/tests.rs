@@ -134,12 +134,17 @@ impl Fixture {
     fn deliver(&mut self, watch_response: WatchResponse, revision: u64, printed: bool) {
         self.message_count += 1;
         let call_response = Arc::new(Fixture::response(watch_response, revision));
-        let number = (OperationId(self.operation), self.message_count);
+        let operation = OperationId(self.operation);
         let report = self
             .report
             .at_step(self.operation * 100 + self.message_count);
-        self.watches
-            .on_stream_message(report, &self.history, number, &call_response);
+        self.watches.on_stream_message(
+            report,
+            &self.history,
+            operation,
+            self.message_count,
+            &call_response,
+        );
         if printed {
             self.watches
                 .check_printed_response(report, PROCESS, &call_response);
@@ -180,7 +185,7 @@ fn ordered_events_are_accepted_in_any_batching() {
     assert_eq!(
         count_violations(0, events_by_revision()[2..].to_vec()),
         0,
-        "set up at revision 3"
+        "watch created at revision 3"
     );
 }
 
@@ -189,15 +194,15 @@ fn missing_duplicate_or_reordered_event_is_reported() {
     for index in 0..4 {
         let mut missing = events_by_revision();
         missing.remove(index);
-        assert_eq!(count_violations(2, missing), 1, "without part {index}");
+        assert_eq!(count_violations(2, missing), 1, "batch {index} missing");
         let mut twice = events_by_revision();
         twice.insert(index, twice[index].clone());
-        assert_eq!(count_violations(2, twice), 1, "part {index} twice");
+        assert_eq!(count_violations(2, twice), 1, "batch {index} duplicated");
         let mut swapped = events_by_revision();
         swapped.swap(index, index + 1);
         assert!(
             count_violations(2, swapped) > 0,
-            "part {index} after the next"
+            "batch {index} swapped with the next"
         );
     }
 }
@@ -227,7 +232,7 @@ fn event_with_wrong_content_is_reported() {
     for (number, corrupt) in (0..).zip(corrupt) {
         let mut batches = events_by_revision();
         corrupt(&mut batches[2][1]);
-        assert_eq!(count_violations(2, batches), 1, "spoilt in way {number}");
+        assert_eq!(count_violations(2, batches), 1, "corruption {number}");
     }
 }
 
@@ -248,8 +253,8 @@ fn requested_prev_kv_must_be_correct() {
         fixture.violation_count()
     };
     assert_eq!(watch(Some(kv("a", (2, 4, 2)))), 0);
-    assert_eq!(watch(Some(kv("a", (2, 2, 1)))), 1, "older than that");
-    assert_eq!(watch(None), 1, "nothing");
+    assert_eq!(watch(Some(kv("a", (2, 2, 1)))), 1, "outdated prev_kv");
+    assert_eq!(watch(None), 1, "missing prev_kv");
 }
 
 #[test]
@@ -266,11 +271,15 @@ fn event_outside_range_or_filter_is_reported() {
     assert_eq!(fixture.violation_count(), 0);
     let mut fixture = Fixture::new(single_key.clone());
     fixture.deliver_events(vec![put_event("a", (2, 2, 1)), put_event("b", (3, 3, 1))]);
-    assert_eq!(fixture.violation_count(), 1, "somebody else's key");
+    assert_eq!(
+        fixture.violation_count(),
+        1,
+        "key outside the watched range"
+    );
     let mut fixture = Fixture::new(single_key);
     fixture.deliver_events(vec![put_event("a", (2, 2, 1))]);
     fixture.deliver_events(vec![put_event("a", (2, 4, 2)), delete_event("a", 5)]);
-    assert_eq!(fixture.violation_count(), 1, "a kind that is not wanted");
+    assert_eq!(fixture.violation_count(), 1, "filtered event type");
 }
 
 #[test]
@@ -293,12 +302,12 @@ fn resumed_watch_must_continue_at_next_revision() {
     assert_eq!(
         resume(5, &events_by_revision()[3..]),
         1,
-        "one is never told"
+        "revision 4 is skipped"
     );
     assert_eq!(
         resume(3, &events_by_revision()[1..]),
         1,
-        "one is told twice"
+        "revision 3 is delivered twice"
     );
 }
 
@@ -322,7 +331,7 @@ fn client_must_print_exactly_what_it_receives() {
         ..WatchResponse::default()
     };
     fixture.deliver(watch_response(0), 6, false);
-    assert_eq!(fixture.violation_count(), 1, "it is silent");
+    assert_eq!(fixture.violation_count(), 1, "response not printed");
     fixture.deliver(watch_response(1), 6, true);
     assert_eq!(fixture.violation_count(), 0);
     let report = fixture.report.at_step(500);
@@ -330,7 +339,7 @@ fn client_must_print_exactly_what_it_receives() {
     fixture
         .watches
         .check_printed_response(report, PROCESS, &call_response);
-    assert_eq!(fixture.violation_count(), 1, "it says a thing twice");
+    assert_eq!(fixture.violation_count(), 1, "response printed twice");
 }
 
 #[test]
@@ -341,12 +350,12 @@ fn duplicated_message_is_ignored() {
         events: events_by_revision()[0].clone(),
         ..WatchResponse::default()
     };
-    let number = (OperationId(fixture.operation), fixture.message_count);
     let call_response = Arc::new(Fixture::response(copy, 6));
     fixture.watches.on_stream_message(
         fixture.report.at_step(300),
         &fixture.history,
-        number,
+        OperationId(fixture.operation),
+        fixture.message_count,
         &call_response,
     );
     fixture.watches.end_step(&mut fixture.report);
@@ -373,8 +382,8 @@ fn compaction_cancel_requires_compacted_revision() {
         fixture.violation_count()
     };
     assert_eq!(canceled(2, 4), 0);
-    assert_eq!(canceled(4, 4), 1, "all of it is there");
-    assert_eq!(canceled(2, 5), 1, "nobody forgot so much");
+    assert_eq!(canceled(4, 4), 1, "start revision is not compacted");
+    assert_eq!(canceled(2, 5), 1, "revision 5 was never compacted");
 }
 
 #[test]
