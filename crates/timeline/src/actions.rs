@@ -34,7 +34,10 @@ impl ActionRecord {
                 Action::Request {
                     client: operation.client,
                     member: operation.member,
-                    request: operation.request().expect("it was a request").clone(),
+                    request: operation
+                        .request()
+                        .expect("the operation is a request")
+                        .clone(),
                 }
             }
         };

@@ -182,9 +182,10 @@ impl Certainty {
             // Two of four voters are enough, because the other two cannot elect a leader. During a configuration change
             // this need not hold for both the old and the new configuration, so require a majority: their majorities
             // still overlap.
-            let needed = match self.is_conf_stable {
-                true => voters.len() + 1 - majority(voters.len()),
-                false => majority(voters.len()),
+            let needed = if self.is_conf_stable {
+                voters.len() + 1 - majority(voters.len())
+            } else {
+                majority(voters.len())
             };
             persisted.get(needed - 1).copied().unwrap_or_default()
         });

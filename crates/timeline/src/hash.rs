@@ -18,7 +18,7 @@ pub(super) struct TraceHasher(Xxh3);
 
 impl TraceHasher {
     pub fn add(&mut self, event: &TraceEvent) {
-        let bytes = postcard::to_stdvec(event).expect("facts have no part that cannot be encoded");
+        let bytes = postcard::to_stdvec(event).expect("trace events are serializable");
         self.0.update(&bytes);
     }
 

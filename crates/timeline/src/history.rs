@@ -205,7 +205,7 @@ impl BranchHistory {
         }
         let (options, seed) = (start.world.options().clone(), start.world.seed());
         let state = RunState::new(options, seed, &mut |event| events.push(event));
-        (state.expect("the options were possible before"), events)
+        (state.expect("options were already validated"), events)
     }
 
     /// Replays `state` forward to `target`, stopping early at the end of the branch or after `budget` steps. Returns
@@ -246,14 +246,17 @@ impl BranchHistory {
                 Some(next) => {
                     assert!(
                         state.world.wait_until(next.time),
-                        "the past has no surprises"
+                        "replay diverged: cannot reach the action's time"
                     );
                     state
                         .apply_action(next.action, on_event)
-                        .expect("what was possible is possible again");
+                        .expect("replay diverged: recorded action was rejected");
                     action += 1;
                 }
-                None => assert!(state.step(on_event), "what happened happens again"),
+                None => assert!(
+                    state.step(on_event),
+                    "replay diverged: no event is scheduled"
+                ),
             }
             on_step(state);
         }
@@ -327,9 +330,10 @@ impl BranchHistory {
                 self.segments[1..].partition_point(|later| begins(later.checkpoint.event_count));
             later + 1
         };
-        match from < to {
-            true => count(&|first| first <= from) - 1..count(&|first| first < to),
-            false => 0..0,
+        if from < to {
+            count(&|first| first <= from) - 1..count(&|first| first < to)
+        } else {
+            0..0
         }
     }
 
@@ -355,12 +359,11 @@ impl BranchHistory {
         let mut hasher = TraceHasher::default();
         for segment in self.segments_for_events(0, count) {
             let replayed;
-            let events = match self.has_cached_events(segment) {
-                true => self.segment_events(segment),
-                false => {
-                    replayed = self.replay_segment(segment);
-                    &replayed
-                }
+            let events = if self.has_cached_events(segment) {
+                self.segment_events(segment)
+            } else {
+                replayed = self.replay_segment(segment);
+                &replayed
             };
             let count = count - self.first_event_index(segment);
             events
@@ -396,9 +399,10 @@ impl BranchHistory {
         filter: StepFilter,
     ) -> impl DoubleEndedIterator<Item = u64> {
         let ended = segment + 1 < self.segments.len();
-        let events = match ended && !self.segments[segment].matched_filters.contains(filter) {
-            true => &[],
-            false => self.segment_events(segment),
+        let events = if ended && !self.segments[segment].matched_filters.contains(filter) {
+            &[]
+        } else {
+            self.segment_events(segment)
         };
         group_by_step(events)
             .filter(move |events| filter.matches(events))

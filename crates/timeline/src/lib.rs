@@ -53,6 +53,8 @@
 //! - A saved session is bounded by [`MAX_BRANCHES`], [`MAX_ACTIONS`], [`MAX_STEPS`] and [`MAX_TIME`], and a link by
 //!   [`MAX_LINK`].
 
+#![warn(missing_docs)]
+
 mod actions;
 mod certainty;
 mod deprecated;
@@ -85,7 +87,7 @@ pub use session::{
     TraceCursor,
 };
 pub use step_filter::StepFilter;
-#[expect(deprecated, reason = "a released name")]
+#[expect(deprecated, reason = "kept for backward compatibility")]
 pub use summary::Vacancy;
 pub use summary::{
     EntryOutcome, LatencyBucket, LatencyDistribution, Marker, MarkerKind, MemberStatus,

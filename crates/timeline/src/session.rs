@@ -15,7 +15,7 @@ use super::position::Position;
 use super::recording::Recording;
 use super::run_state::{Operations, RunState};
 use super::summary::RunSummary;
-use super::trace::Trace;
+use super::trace::{SegmentPrefix, Trace};
 use branches::Branches;
 use nearby_checkpoints::NearbyCheckpoints;
 use quorum_check::Checker;
@@ -111,11 +111,13 @@ impl Session {
 
     /// Returns the trace events up to the playhead.
     pub fn trace(&self) -> Trace<'_> {
-        let window = self.rewound.as_ref().and_then(|rewound| {
-            let events = rewound.segment_events.as_ref()?;
-            Some((rewound.segment_index, &events[..]))
+        let prefix = self.rewound.as_ref().and_then(|rewound| {
+            Some(SegmentPrefix {
+                segment: rewound.segment_index,
+                events: rewound.segment_events.as_deref()?,
+            })
         });
-        Trace::new(self.history(), self.playhead_state().event_count, window)
+        Trace::new(self.history(), self.playhead_state().event_count, prefix)
     }
 
     /// Returns all trace events of the current branch, including those after the playhead.

@@ -18,7 +18,11 @@ pub struct Trace<'a> {
 }
 
 /// The index of a segment and a prefix of its trace events.
-pub(super) type SegmentPrefix<'a> = (usize, &'a [TraceEvent]);
+#[derive(Clone, Copy, Debug)]
+pub(super) struct SegmentPrefix<'a> {
+    pub segment: usize,
+    pub events: &'a [TraceEvent],
+}
 
 impl<'a> Trace<'a> {
     pub(super) fn new(
@@ -105,7 +109,7 @@ impl<'a> TraceIter<'a> {
     fn segment_events(&self, segment: usize) -> Iter<'a, TraceEvent> {
         let history = self.trace.history;
         let events = match self.trace.partial_segment {
-            Some((index, events)) if index == segment => events,
+            Some(prefix) if prefix.segment == segment => prefix.events,
             _ => history.segment_events(segment),
         };
         let first = history.first_event_index(segment);

@@ -108,8 +108,11 @@ fn disabled_majority_quorum_violates_election_safety() {
         Some((session, violation))
     });
     let (session, violation) = found.expect("four members elect two leaders in one term");
-    assert!(violation.later.step < session.steps(), "the run goes on");
-    assert!(session.checker().is_violated(), "the verdict stays");
+    assert!(violation.later.step < session.steps(), "the run continues");
+    assert!(
+        session.checker().is_violated(),
+        "the violation is remembered"
+    );
     let reported = session.trace().iter().find(|event| match &event.fact {
         TraceEventKind::Violated(found) => **found == violation,
         _ => false,

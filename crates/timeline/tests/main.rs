@@ -9,7 +9,7 @@ mod timeline;
 mod world;
 
 #[path = "../../../tests/support"]
-#[allow(dead_code, reason = "each program needs some of it")]
+#[allow(dead_code, reason = "each test binary uses only some helpers")]
 mod support {
     pub mod files;
     pub mod sessions;

@@ -25,8 +25,8 @@ fn data_dir(session: &Session, id: NodeId) -> String {
 
 /// Returns the value of the key `name` in a member's store.
 fn stored_value(session: &Session, id: NodeId) -> String {
-    let server = member(session, id).server().expect("it runs");
-    let found = server.store().get(b"name").expect("it was put");
+    let server = member(session, id).server().expect("the member is running");
+    let found = server.store().get(b"name").expect("the key exists");
     String::from_utf8_lossy(&found.value).into_owned()
 }
 
@@ -133,7 +133,10 @@ fn two_stale_disks_of_three_lose_acknowledged_write() {
     assert_eq!(stored_value(&session, leader_id), "joe");
     put(&mut session, leader_id, "ann");
     session.advance(SECOND);
-    assert!(session.checker().is_violated(), "a confirmed write is gone");
+    assert!(
+        session.checker().is_violated(),
+        "an acknowledged write is lost"
+    );
 }
 
 /// A member that was down is restarted as a single-member cluster, without the writes acknowledged in the meantime.
@@ -161,7 +164,7 @@ fn violation_names_force_new_cluster_as_cause() {
     get(&mut session, survivor, false);
     session.advance(SECOND);
     let violations = session.branch_violations();
-    assert!(!violations.is_empty(), "a confirmed write is gone");
+    assert!(!violations.is_empty(), "an acknowledged write is lost");
     for violation in violations {
         let message = violation.later.claim.to_string();
         let cause = " (an operator has used --force-new-cluster; as in real etcd, this discards writes that only the other members had)";
@@ -249,7 +252,10 @@ fn paused_client_loses_lock_without_noticing() {
     let signal = |client, signal| Action::Signal { client, signal };
     act(&mut session, signal(first, Signal::Stop));
     session.advance(10 * SECOND);
-    assert!(holds(&session, second), "its lease has run out");
+    assert!(
+        holds(&session, second),
+        "the first client's lease has expired"
+    );
     assert!(
         session
             .world()
@@ -295,7 +301,7 @@ fn expired_certificates_block_new_connections() {
     assert_eq!(
         stored_value(&session, follower),
         "joe",
-        "the connection is older"
+        "existing connections keep working"
     );
     act(&mut session, Action::Crash { member: follower });
     act(&mut session, Action::Restart { member: follower });
@@ -307,9 +313,12 @@ fn expired_certificates_block_new_connections() {
     let known = store.and_then(|store| store.get(b"name"));
     assert!(
         known.is_none_or(|kv| kv.value != "ann"),
-        "nobody talks to it"
+        "peers reject new connections"
     );
-    assert!(session.act(expire(true)).is_err(), "they are old already");
+    assert!(
+        session.act(expire(true)).is_err(),
+        "the certificates have already expired"
+    );
     act(&mut session, expire(false));
     session.advance(2 * SECOND);
     assert_eq!(stored_value(&session, follower), "ann");
@@ -331,7 +340,7 @@ fn rejoining_with_wiped_disk_is_violation() {
     let is_violated = |session: &Session| session.checker().is_violated();
     assert!(
         !is_violated(&session),
-        "nothing is lost while it stays away"
+        "no violation while the member is down"
     );
     let launch = Box::new(Launch {
         existing: true,
@@ -341,13 +350,13 @@ fn rejoining_with_wiped_disk_is_violation() {
     assert!(member(&session, machine).server().is_some());
     assert!(
         is_violated(&session),
-        "the leader alone has what was confirmed"
+        "only the leader has the acknowledged write"
     );
 }
 
 /// Returns the snapshot backup that `etcdctl snapshot save` would fetch from a member.
 fn save_snapshot(session: &Session, id: NodeId) -> Bytes {
-    let server = member(session, id).server().expect("it runs");
+    let server = member(session, id).server().expect("the member is running");
     server.store().save()
 }
 
@@ -398,7 +407,10 @@ fn violation_names_snapshot_restore_as_cause() {
         put(&mut session, leader_id, "jane");
         session.advance(SECOND);
         bootstrap_cluster(&mut session, token, Some(snapshot));
-        assert!(!session.checker().is_violated(), "nobody has asked yet");
+        assert!(
+            !session.checker().is_violated(),
+            "no read has observed the loss yet"
+        );
         let leader_id = leader(&session);
         get(&mut session, leader_id, false);
         session.advance(SECOND);
@@ -408,7 +420,7 @@ fn violation_names_snapshot_restore_as_cause() {
                 .to_string()
                 .contains("an operator has restored a snapshot")
         };
-        assert!(!found.is_empty(), "a confirmed write is gone");
+        assert!(!found.is_empty(), "an acknowledged write is lost");
         assert!(
             found.iter().all(|it| is_named(it) == (edition == 3)),
             "{found:?}"

@@ -133,33 +133,36 @@ impl SafetyMonitor {
             let node = server.node();
             assert!(
                 node.commit_index() <= node.last_index(),
-                "commits what it has"
+                "commit index exceeds last index"
             );
             assert!(
                 node.applied_index() <= node.commit_index(),
-                "applies what is committed"
+                "applied index exceeds commit index"
             );
             let from = self
                 .compared_index
                 .get(&member.id())
                 .copied()
                 .unwrap_or_default();
-            assert!(
-                from <= node.commit_index(),
-                "the commit index never goes back"
-            );
+            assert!(from <= node.commit_index(), "commit index decreased");
             for index in from.0 + 1..=node.commit_index().0 {
-                let entry = node.entry(Index(index)).expect("it is in the log");
+                let entry = node
+                    .entry(Index(index))
+                    .expect("committed entries are in the log");
                 let slot = usize::try_from(index - 1).unwrap();
                 match self.committed_entries.get(slot) {
-                    Some(known) => assert_eq!(entry, known, "one log (state machine safety)"),
+                    Some(known) => assert_eq!(entry, known, "State Machine Safety violated"),
                     None => self.committed_entries.push(entry.clone()),
                 }
             }
             self.compared_index.insert(member.id(), node.commit_index());
             let known = self.store_by_applied_index.entry(node.applied_index());
             let store = known.or_insert_with(|| server.store().clone());
-            assert_eq!(store, server.store(), "one store for one applied index");
+            assert_eq!(
+                store,
+                server.store(),
+                "stores differ at the same applied index"
+            );
         }
     }
 
@@ -178,7 +181,7 @@ impl SafetyMonitor {
                     let first = *self.leaders.entry(*term).or_insert(*member);
                     assert_eq!(
                         first, *member,
-                        "one leader in term {term} (election safety)"
+                        "two leaders in term {term} (Election Safety)"
                     );
                     self.check_leader_completeness(session, *member);
                 }
@@ -190,7 +193,7 @@ impl SafetyMonitor {
                     {
                         let vote = self.votes.entry((envelope.from, term));
                         let first = *vote.or_insert(envelope.to);
-                        assert_eq!(first, envelope.to, "one vote in term {term}");
+                        assert_eq!(first, envelope.to, "two votes in term {term}");
                     }
                 }
                 _ => {}
@@ -201,7 +204,10 @@ impl SafetyMonitor {
 
     /// Checks Leader Completeness: a new leader has all committed entries.
     fn check_leader_completeness(&self, session: &Session, leader: NodeId) {
-        let member = session.world().member(leader).expect("it exists");
+        let member = session
+            .world()
+            .member(leader)
+            .expect("the leader is a member");
         if let Some(server) = member.server() {
             for entry in &self.committed_entries {
                 let leader_entry = server.node().entry(entry.index);
@@ -229,7 +235,7 @@ fn execute(session: &mut Session, monitor: &mut SafetyMonitor, step: &RandomActi
                 session.trace().len(),
                 session.recording().clone(),
             );
-            assert_eq!(before, after, "a refused action changes nothing");
+            assert_eq!(before, after, "a rejected action changes nothing");
         }
     }
     monitor.check(session);
@@ -267,14 +273,14 @@ fn heal_and_check_convergence(session: &mut Session, monitor: &mut SafetyMonitor
     let member = session
         .world()
         .leader()
-        .expect("somebody leads in the end")
+        .expect("a leader is elected after healing")
         .id();
     let last = Action::Request {
         client: ClientId(25),
         member,
         request: put,
     };
-    session.act(last).expect("a leader takes requests");
+    session.act(last).expect("the request is valid");
     advance(session, monitor, 3_000_000);
     let (first, others) = {
         let mut servers = session
@@ -282,13 +288,13 @@ fn heal_and_check_convergence(session: &mut Session, monitor: &mut SafetyMonitor
             .members()
             .filter_map(|member| member.server());
         (
-            servers.next().expect("all run"),
+            servers.next().expect("all members are running"),
             servers.collect::<Vec<_>>(),
         )
     };
     assert!(
         first.store().get(b"last").is_some(),
-        "the last write is there"
+        "the final write is applied"
     );
     for other in others {
         assert_eq!(first.store(), other.store(), "all stores are equal");
@@ -298,7 +304,7 @@ fn heal_and_check_convergence(session: &mut Session, monitor: &mut SafetyMonitor
     let waiting: Vec<_> = session.world().pending_operations().collect();
     assert!(
         waiting.is_empty(),
-        "every client was told something: {waiting:?}"
+        "requests are still pending: {waiting:?}"
     );
 }
 
@@ -332,7 +338,9 @@ fn disabled_rule_causes_violation() {
         let mut runner = TestRunner::new(proptest_config());
         let strategy = (random_options(), any::<u64>(), vec(random_action(), 1..60));
         let violated = (0..400).any(|_| {
-            let tree = strategy.new_tree(&mut runner).expect("there are worlds");
+            let tree = strategy
+                .new_tree(&mut runner)
+                .expect("the strategy generates a case");
             let (mut options, seed, steps) = tree.current();
             options.raft.rules = Rules::all().without(rule);
             let played = std::panic::catch_unwind(|| {
@@ -344,7 +352,7 @@ fn disabled_rule_causes_violation() {
             });
             played.is_err()
         });
-        assert!(violated, "nobody misses {rule:?}");
+        assert!(violated, "no violation with {rule:?} disabled");
     }
 }
 

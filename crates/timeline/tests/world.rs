@@ -12,15 +12,15 @@ use quorum_timeline::Session;
 fn read_value(session: &Session, id: OperationId) -> Option<String> {
     match outcome(session, id) {
         Some(Outcome::Answered(response)) => {
-            match &response.response().expect("the store answered").body {
+            match &response.response().expect("a store response").body {
                 ResponseBody::Range(range) => range
                     .kvs
                     .first()
                     .map(|kv| String::from_utf8_lossy(&kv.value).into_owned()),
-                other => panic!("no answer to a read: {other:?}"),
+                other => panic!("not a range response: {other:?}"),
             }
         }
-        other => panic!("no answer: {other:?}"),
+        other => panic!("no response: {other:?}"),
     }
 }
 
@@ -29,7 +29,7 @@ fn logs(session: &Session) -> Vec<Vec<(Index, u64)>> {
         .world()
         .members()
         .map(|member| {
-            let node = member.server().expect("all run").node();
+            let node = member.server().expect("all members are running").node();
             node.entries(..).map(|e| (e.index, e.term.0)).collect()
         })
         .collect()
@@ -149,7 +149,7 @@ fn only_majority_side_of_partition_commits() {
     assert_eq!(
         outcome(&session, lost),
         Some(Outcome::Failed(ClientError::DeadlineExceeded)),
-        "the minority's client is told after its time-out"
+        "a write on the minority side times out"
     );
     let new = leader(&session);
     assert!(
@@ -173,7 +173,7 @@ fn only_majority_side_of_partition_commits() {
         assert_eq!(
             read_value(&session, read).as_deref(),
             Some("joe"),
-            "john is gone"
+            "the uncommitted write is discarded"
         );
     }
 }
@@ -263,7 +263,7 @@ fn invalid_actions_change_nothing() {
             request: Request::put("", "x"),
         },
     ] {
-        let error = session.act(action).expect_err("impossible");
+        let error = session.act(action).expect_err("the action is invalid");
         assert!(!error.to_string().is_empty());
     }
     assert_eq!((session.steps(), session.trace_hash()), before);

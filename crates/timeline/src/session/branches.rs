@@ -115,7 +115,7 @@ impl Branches {
         let mut names = numbers.map(|number| format!("branch {number}"));
         names
             .find(|name| !self.is_name_taken(name))
-            .expect("there are more numbers than branches")
+            .expect("some branch number is unused")
     }
 
     fn is_name_taken(&self, name: &str) -> bool {

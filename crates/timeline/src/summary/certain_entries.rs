@@ -55,9 +55,10 @@ impl CertainLog {
         let batch = batches
             .get(deciding)
             .filter(|batch| batch.first_index <= index)?;
-        Some(match batch.term == term {
-            true => EntryOutcome::Certain(batch.certain_at),
-            false => EntryOutcome::Gone(batch.certain_at),
+        Some(if batch.term == term {
+            EntryOutcome::Certain(batch.certain_at)
+        } else {
+            EntryOutcome::Gone(batch.certain_at)
         })
     }
 }

@@ -7,6 +7,14 @@ use crate::position::Position;
 #[deprecated(note = "use `Outage`")]
 pub type Vacancy = Outage;
 
+/// A change in one member's term or status.
+struct StatusChange {
+    at: Position,
+    /// The member's index in `RunSummary::member_timelines`.
+    slot: usize,
+    is_leader: bool,
+}
+
 impl RunSummary {
     /// Returns all intervals without a leader, oldest first. A stale leader, which doesn't yet know that it was
     /// replaced, counts as a leader.
@@ -15,26 +23,25 @@ impl RunSummary {
     )]
     pub fn vacancies(&self) -> &[Outage] {
         self.vacancies.get_or_init(|| {
-            let stretches = self
-                .member_timelines
-                .iter()
-                .enumerate()
-                .flat_map(|(lane, it)| {
-                    let changes = it.stretches.iter();
-                    changes.map(move |it| (it.from, lane, it.standing == MemberStatus::Leader))
-                });
-            let mut changes: Vec<(Position, usize, bool)> = stretches.collect();
-            changes.sort_by_key(|(at, ..)| *at);
+            let mut changes = Vec::new();
+            for (slot, timeline) in self.member_timelines.iter().enumerate() {
+                changes.extend(timeline.stretches.iter().map(|interval| StatusChange {
+                    at: interval.from,
+                    slot,
+                    is_leader: interval.standing == MemberStatus::Leader,
+                }));
+            }
+            changes.sort_by_key(|change| change.at);
             let mut leads = vec![false; self.member_timelines.len()];
             let mut vacancies: Vec<Outage> = Vec::new();
-            for step in changes.chunk_by(|(one, ..), (other, ..)| one == other) {
-                for (_, lane, is_leader) in step {
-                    leads[*lane] = *is_leader;
+            for step in changes.chunk_by(|a, b| a.at == b.at) {
+                for change in step {
+                    leads[change.slot] = change.is_leader;
                 }
-                let (from, is_led) = (step[0].0, leads.contains(&true));
+                let (from, has_leader) = (step[0].at, leads.contains(&true));
                 match vacancies.last_mut().filter(|last| last.to.is_none()) {
-                    Some(last) if is_led => last.to = Some(from),
-                    None if !is_led => vacancies.push(Outage { from, to: None }),
+                    Some(last) if has_leader => last.to = Some(from),
+                    None if !has_leader => vacancies.push(Outage { from, to: None }),
                     _ => {}
                 }
             }

@@ -206,6 +206,6 @@ mod tests {
             [0, 10_000, 100_000, 1_000_000, 10_000_000, u64::MAX].map(LatencyBucket::from_micros);
         assert_eq!(buckets, [0, 0, 21, 42, 63, 63].map(LatencyBucket));
         let all = (0..2_000).map(|n| LatencyBucket::from_micros(n * 6_000));
-        assert!(all.is_sorted(), "longer is never lower");
+        assert!(all.is_sorted(), "buckets must be monotonic");
     }
 }

@@ -8,7 +8,7 @@ mod outage;
 mod request;
 
 pub use certain_entries::EntryOutcome;
-#[expect(deprecated, reason = "a released name")]
+#[expect(deprecated, reason = "kept for backward compatibility")]
 pub use deprecated::Vacancy;
 pub use latency::{LatencyBucket, LatencyDistribution, RequestClass};
 pub use outage::Outage;

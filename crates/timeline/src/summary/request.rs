@@ -22,9 +22,18 @@ pub struct Request {
     #[doc(alias = "outcome")]
     pub end: RequestEnd,
     /// The log entry for a write and the position at which a leader appended it; `None` until then.
-    log_entry: Option<(Index, Term, Position)>,
+    log_entry: Option<AppendedEntry>,
     previous_attempt: Option<OperationId>,
     next_attempt: Option<OperationId>,
+}
+
+/// The log entry that contains a client write.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+struct AppendedEntry {
+    index: Index,
+    term: Term,
+    /// The position in the run at which a leader appended the entry.
+    appended_at: Position,
 }
 
 /// The kind of a client request.
@@ -121,8 +130,8 @@ impl RunSummary {
     /// Returns the index and term of a write's log entry, or `None` if no leader has appended the write. The result
     /// remains available after the entry has been removed from every log.
     pub fn entry_for_write(&self, write: OperationId) -> Option<(Index, Term)> {
-        let (index, term, _) = self.request(write)?.log_entry?;
-        Some((index, term))
+        let entry = self.request(write)?.log_entry?;
+        Some((entry.index, entry.term))
     }
 
     /// Returns the client write that the given log entry contains, or `None` if the entry did not come from a client.
@@ -130,9 +139,7 @@ impl RunSummary {
         let has_entry = |request: &Request| {
             request
                 .log_entry
-                .is_some_and(|(entry_index, entry_term, _)| {
-                    (entry_index, entry_term) == (index, term)
-                })
+                .is_some_and(|entry| (entry.index, entry.term) == (index, term))
         };
         let slot = self.requests.iter().rposition(has_entry)?;
         Some(OperationId(slot as u64 + 1))
@@ -152,7 +159,11 @@ impl RunSummary {
     /// Returns the outcome of a write's log entry as of `now`, or `None` if no leader had appended the write by then.
     /// See [`RunSummary::entry_outcome`].
     pub fn write_outcome(&self, write: OperationId, now: Position) -> Option<EntryOutcome> {
-        let (index, term, appended_at) = self.request(write)?.log_entry?;
+        let AppendedEntry {
+            index,
+            term,
+            appended_at,
+        } = self.request(write)?.log_entry?;
         (appended_at <= now).then(|| self.entry_outcome((index, term), appended_at, now))
     }
 
@@ -207,7 +218,11 @@ impl RunSummary {
         for entry in entries.into_iter().flatten() {
             let write = OperationId::from_payload(&entry.payload);
             if let Some(request) = write.and_then(|id| self.requests.get_mut(request_index(id))) {
-                request.log_entry = Some((entry.index, entry.term, at));
+                request.log_entry = Some(AppendedEntry {
+                    index: entry.index,
+                    term: entry.term,
+                    appended_at: at,
+                });
             }
         }
     }
@@ -220,7 +235,7 @@ impl RunSummary {
             let mut request = *request;
             request.log_entry = request
                 .log_entry
-                .filter(|(.., appended_at)| appended_at.step <= step);
+                .filter(|entry| entry.appended_at.step <= step);
             request.next_attempt = request
                 .next_attempt
                 .filter(|next| request_index(*next) < operations.len());

@@ -1,7 +1,7 @@
 //! Encoding of actions as numbered fields. The field number of an action, its *tag*, identifies its kind.
 
 use super::error::OpenError;
-use super::field_codec::FieldCodec;
+use super::field_codec::{FieldCodec, ListLimit};
 use super::network_links::{visit_client_id, visit_links};
 use bytes::Bytes;
 use quorum_base::codec::{Codec, decode, encode};
@@ -23,7 +23,10 @@ const GENERIC_REQUEST_TAG: u32 = 37;
 const SIGNALS: [Signal; 3] = [Signal::Stop, Signal::Continue, Signal::Kill];
 
 /// The maximum length of a list of members, and the error message for a longer list.
-const MEMBER_LIMIT: (usize, &str) = (MAX_MEMBERS, "a list of members is too long");
+const MEMBER_LIMIT: ListLimit = ListLimit {
+    max_len: MAX_MEMBERS,
+    error: "a list of members is too long",
+};
 
 /// Defines the tag (field number) of each non-fault action, and the empty action that decoding fills in. The tags of
 /// faults are in the fault table of `quorum_cluster`.
@@ -33,7 +36,7 @@ macro_rules! action_tags {
             match action {
                 Action::Request { request, .. } => request_tag(request),
                 $(Action::$variant { .. } => $number,)*
-                fault => fault.fault_row().expect("what is no fault has its number here").0,
+                fault => fault.fault_row().expect("non-fault actions need a tag in action_tags!").0,
             }
         }
 
@@ -233,9 +236,10 @@ fn visit_action_fields(coder: &mut FieldCodec<'_>, number: u32, target: &mut Act
 
 /// Reads or writes a value in its own [`Codec`] encoding, as the bytes of field 2.
 fn visit_encoded<T: Codec + Clone + Default>(coder: &mut FieldCodec<'_>, value: &mut T) {
-    let mut bytes = match coder.is_reading() {
-        true => Bytes::new(),
-        false => encode(value).into(),
+    let mut bytes = if coder.is_reading() {
+        Bytes::new()
+    } else {
+        encode(value).into()
     };
     coder.visit_bytes(2, &mut bytes);
     if coder.is_reading() {

@@ -18,6 +18,14 @@ const MAX_DEPTH: usize = 100;
 const WIRE_TYPE_VARINT: u64 = 0;
 const WIRE_TYPE_LEN: u64 = 2;
 
+/// A limit on the length of a decoded list.
+#[derive(Clone, Copy)]
+pub(super) struct ListLimit {
+    pub max_len: usize,
+    /// The message of the [`OpenError::Value`] that is reported for a longer list.
+    pub error: &'static str,
+}
+
 /// A Protocol Buffers writer or reader. Each `visit_*` method encodes its argument when writing, and overwrites it with
 /// the decoded value when reading.
 #[derive(Default)]
@@ -244,13 +252,13 @@ impl<'a> FieldCodec<'a> {
         field: u32,
         list: &mut Vec<T>,
         blank: T,
-        (max_len, description): (usize, &'static str),
+        limit: ListLimit,
         visit: fn(&mut Self, &mut T),
     ) {
         if self.is_reading {
             while self.visit_field_key(field, WIRE_TYPE_LEN, true) {
-                if list.len() == max_len {
-                    return self.fail(OpenError::Value(description));
+                if list.len() == limit.max_len {
+                    return self.fail(OpenError::Value(limit.error));
                 }
                 let mut item = blank.clone();
                 self.visit_length_prefixed(&mut |coder| visit(coder, &mut item));
@@ -265,12 +273,7 @@ impl<'a> FieldCodec<'a> {
     }
 
     /// Reads or writes a packed list of integers. Reading fails if the list exceeds the given limit.
-    pub fn visit_packed_u64(
-        &mut self,
-        field: u32,
-        list: &mut Vec<u64>,
-        (max_len, description): (usize, &'static str),
-    ) {
+    pub fn visit_packed_u64(&mut self, field: u32, list: &mut Vec<u64>, limit: ListLimit) {
         if !self.visit_field_key(field, WIRE_TYPE_LEN, !list.is_empty()) {
             return;
         }
@@ -279,8 +282,8 @@ impl<'a> FieldCodec<'a> {
                 coder.visit_varint(*value);
             }
             while !coder.remaining_input.is_empty() {
-                if list.len() == max_len {
-                    return coder.fail(OpenError::Value(description));
+                if list.len() == limit.max_len {
+                    return coder.fail(OpenError::Value(limit.error));
                 }
                 let value = coder.visit_varint(0);
                 list.push(value);

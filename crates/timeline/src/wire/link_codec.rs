@@ -22,7 +22,7 @@ const CHECKSUM_BYTES: usize = 4;
 pub fn write(body: &[u8]) -> String {
     let compressed = compress_to_vec(body, COMPRESSION_LEVEL);
     let is_compressed = compressed.len() < body.len();
-    let version = u8::try_from(FORMAT_VERSION).expect("there are few versions");
+    let version = u8::try_from(FORMAT_VERSION).expect("the format version fits in a byte");
     let mut bytes = vec![version * 2 + u8::from(is_compressed)];
     bytes.extend(if is_compressed { &compressed } else { body });
     let checksum = xxh3_64(&bytes).to_le_bytes();

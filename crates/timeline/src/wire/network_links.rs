@@ -1,7 +1,7 @@
 //! Encoding of simulated network links and addresses as numbered fields.
 
 use super::error::OpenError;
-use super::field_codec::FieldCodec;
+use super::field_codec::{FieldCodec, ListLimit};
 use quorum_cluster::{Address, ClientId, Links, MAX_MEMBERS};
 use quorum_raft::NodeId;
 
@@ -39,7 +39,10 @@ pub(super) fn visit_links(coder: &mut FieldCodec<'_>, links: &mut Links) {
         }
         Links::List(list) => coder.visit_message(number, &mut |coder| {
             let placeholder = Address::Member(NodeId(0));
-            let limit = (MAX_LINKS, "a list of links is too long");
+            let limit = ListLimit {
+                max_len: MAX_LINKS,
+                error: "a list of links is too long",
+            };
             coder.visit_repeated_message(
                 1,
                 list,

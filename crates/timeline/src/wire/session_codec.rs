@@ -57,7 +57,7 @@ fn checked_position(step: Option<u64>, time: Option<u64>) -> Option<Position> {
 pub(super) fn encode_session(saved: &Saved) -> String {
     let mut coder = FieldCodec::writer();
     let written = visit_session(&mut coder, &mut saved.clone());
-    written.expect("only what is read can be wrong");
+    written.expect("encoding never fails");
     link_codec::write(&coder.into_bytes())
 }
 

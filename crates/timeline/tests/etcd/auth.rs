@@ -171,7 +171,7 @@ fn user_detail_fetches_user_then_each_role() {
         );
     }
     let (events, _) = etcd.run(&[1], ClientSubcommand::UserDetail(name));
-    assert_eq!(events.len(), 4, "the user, two roles, the end");
+    assert_eq!(events.len(), 4, "one user, two roles and the exit event");
 }
 
 /// The client fetches a new auth token whenever it opens a stream, as etcd's clientv3 does.

@@ -153,7 +153,7 @@ fn keep_alive_waits_for_pending_revoke() {
     assert_eq!(
         keep_alive_ttls(&etcd, process),
         [],
-        "the leader has asked for the end"
+        "the revoke is still pending"
     );
     heal_links(&mut etcd);
     etcd.advance(SECOND);
@@ -171,7 +171,7 @@ fn lease_survives_uncommitted_revoke_under_new_leader() {
     assert_eq!(
         keep_alive_ttls(&etcd, process),
         [],
-        "who is cut off cannot tell"
+        "an isolated member cannot respond"
     );
     heal_links(&mut etcd);
     etcd.advance(SECOND);
@@ -229,7 +229,7 @@ fn new_leader_defers_keep_alive_until_grants_are_applied() {
     assert_eq!(
         keep_alive_ttls(&etcd, process),
         [None],
-        "as runs were that were recorded before"
+        "edition 0 reports the lease as gone"
     );
 }
 

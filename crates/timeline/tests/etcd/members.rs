@@ -80,7 +80,7 @@ fn learner_joins_is_promoted_and_votes() {
     etcd.crash(2);
     etcd.crash(1);
     etcd.advance(5 * SECOND);
-    assert_eq!(etcd.leader(), None, "two of four are no quorum");
+    assert_eq!(etcd.leader(), None, "two of four voters are not a quorum");
 }
 
 #[test]

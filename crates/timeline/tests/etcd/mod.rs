@@ -103,7 +103,7 @@ impl TestCluster {
         ) {
             assert!(
                 self.world.now() < deadline,
-                "it does not end: {:?}",
+                "the program did not exit: {:?}",
                 self.program_events(process)
             );
             self.world.step();

@@ -51,7 +51,7 @@ impl FaultInjector {
                 TraceEventKind::Ran { run, event, .. } => {
                     assert!(
                         !self.exited_processes.contains(&run),
-                        "{run:?} speaks after its end"
+                        "{run:?} emitted an event after exiting"
                     );
                     if matches!(*event, ProgramEvent::Ended(_)) {
                         self.exited_processes.insert(run);

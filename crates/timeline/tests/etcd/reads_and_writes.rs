@@ -151,7 +151,7 @@ fn program_with_too_many_endpoints_is_rejected() {
 fn member_with_5000_unapplied_entries_rejects_writes() {
     let mut etcd = TestCluster::new();
     let leader = etcd.world.leader().unwrap().id();
-    assert_ne!(leader, NodeId(2), "one that follows is to fall behind");
+    assert_ne!(leader, NodeId(2), "the lagging member must be a follower");
     etcd.act(Action::StallDisk { member: NodeId(2) });
     // The leader stops sending after 512 unacknowledged messages. A slow disk makes it batch many entries per message.
     etcd.act(Action::SetDisk {

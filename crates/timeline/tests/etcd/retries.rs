@@ -139,7 +139,7 @@ fn write_awaiting_retry_is_unaffected_by_member_crash() {
     etcd.advance(SECOND / 10);
     etcd.crash(3);
     etcd.advance(SECOND / 10);
-    assert_eq!(completion(&etcd, id), None, "it was not under way");
+    assert_eq!(completion(&etcd, id), None, "the write was not in flight");
     etcd.restart(3);
     etcd.advance(4 * SECOND);
     assert!(matches!(
@@ -188,7 +188,7 @@ fn in_flight_read_is_retried_after_restart() {
     let calls = etcd.trace.iter();
     let calls =
         calls.filter(|event| matches!(event.fact, TraceEventKind::Called { client: CLIENT, .. }));
-    assert_eq!(calls.count(), 1, "for the person it is one request");
+    assert_eq!(calls.count(), 1, "retries count as one operation");
 }
 
 #[test]

@@ -179,7 +179,7 @@ fn watch_survives_election_but_not_3s_without_leader() {
         ["k=1@2", "etcdserver: no leader (0)"]
     );
     let (events, took) = etcd.run(&[2], ClientSubcommand::Watch(vec![watch_request("k", 0)]));
-    assert_eq!(took, 0, "a new one is refused at once");
+    assert_eq!(took, 0, "a new watch is rejected immediately");
     let failed = ProgramEvent::Ended(ProgramExit::Failed(ProgramError::WatchCanceled));
     assert_eq!(events.last(), Some(&failed));
 }

@@ -194,7 +194,11 @@ fn workload_sends_stale_reads_and_leased_puts() {
     });
     etcd.advance(10 * SECOND);
     let server = etcd.world.leader().and_then(|leader| leader.server());
-    let left = server.expect("somebody leads").store().leases().len();
+    let left = server
+        .expect("the cluster has a leader")
+        .store()
+        .leases()
+        .len();
     assert_eq!(left, 0);
 }
 
@@ -225,8 +229,17 @@ fn workload_targets_members_round_robin() {
     assert_eq!(members, [1, 2, 3, 1, 2, 3]);
 }
 
-/// Returns the target member, kind and outcome of each operation in the trace.
-fn operations(etcd: &TestCluster) -> Vec<(u64, bool, Option<Outcome>)> {
+/// One call made by a workload.
+#[derive(Debug)]
+struct WorkloadOperation {
+    member: u64,
+    is_write: bool,
+    /// The outcome of the call; `None` while it is pending.
+    outcome: Option<Outcome>,
+}
+
+/// Returns the operations in the trace, in the order in which they were invoked.
+fn operations(etcd: &TestCluster) -> Vec<WorkloadOperation> {
     let mut operations = BTreeMap::new();
     for event in &etcd.trace {
         match &event.fact {
@@ -236,11 +249,16 @@ fn operations(etcd: &TestCluster) -> Vec<(u64, bool, Option<Outcome>)> {
                 call,
                 ..
             } => {
-                operations.insert(*operation, (member.0, call.is_write(), None));
+                let pending = WorkloadOperation {
+                    member: member.0,
+                    is_write: call.is_write(),
+                    outcome: None,
+                };
+                operations.insert(*operation, pending);
             }
             TraceEventKind::Returned {
                 operation, outcome, ..
-            } => operations.get_mut(operation).unwrap().2 = Some(outcome.clone()),
+            } => operations.get_mut(operation).unwrap().outcome = Some(outcome.clone()),
             _ => {}
         }
     }
@@ -264,24 +282,24 @@ fn workload_skips_crashed_member_until_restart() {
     let all = operations(&etcd);
     let failed: Vec<_> = all
         .iter()
-        .filter(|(_, _, outcome)| matches!(outcome, Some(Outcome::Failed(_))))
+        .filter(|op| matches!(op.outcome, Some(Outcome::Failed(_))))
         .collect();
-    let to_crashed: Vec<_> = all.iter().filter(|(member, ..)| *member == 3).collect();
+    let to_crashed: Vec<_> = all.iter().filter(|op| op.member == 3).collect();
     // The workload sends about 200 requests. Only a few go to the crashed infra3: one at once, one after a second, and
     // one 1.6 seconds later.
     assert!(all.len() > 150, "{}", all.len());
     assert!((1..=12).contains(&to_crashed.len()), "{to_crashed:?}");
-    assert!(failed.iter().all(|(member, ..)| *member == 3), "{failed:?}");
-    let reads_lost = to_crashed.iter().filter(|(_, write, _)| !write).count();
-    let writes_lost = to_crashed.iter().filter(|(_, write, _)| *write).count();
+    assert!(failed.iter().all(|op| op.member == 3), "{failed:?}");
+    let reads_lost = to_crashed.iter().filter(|op| !op.is_write).count();
+    let writes_lost = to_crashed.iter().filter(|op| op.is_write).count();
     assert!(reads_lost + writes_lost == to_crashed.len());
     // After its restart, the member receives requests again.
     etcd.trace.clear();
     etcd.restart(3);
     etcd.advance(6 * SECOND);
     let all = operations(&etcd);
-    let answered = |(member, _, outcome): &&(u64, bool, Option<Outcome>)| {
-        *member == 3 && matches!(outcome, Some(Outcome::Answered(_)))
+    let answered = |op: &&WorkloadOperation| {
+        op.member == 3 && matches!(op.outcome, Some(Outcome::Answered(_)))
     };
     assert!(all.iter().filter(answered).count() > 40);
 }
@@ -311,7 +329,7 @@ fn workload_retries_reads_but_not_writes_after_crash() {
         let all = operations(&etcd);
         let unanswered = all
             .iter()
-            .filter(|(_, _, outcome)| !matches!(outcome, Some(Outcome::Answered(_))))
+            .filter(|op| !matches!(op.outcome, Some(Outcome::Answered(_))))
             .count();
         let sent = all.len();
         if reads == 100 {

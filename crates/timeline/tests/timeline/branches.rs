@@ -69,7 +69,7 @@ fn branch_can_be_rewound_past_fork() {
     assert_eq!(
         playhead_snapshot(&session),
         early,
-        "one history until the fork"
+        "branches are identical before the fork"
     );
     session.seek(SimTime(700_000));
     assert_eq!(playhead_snapshot(&session), early);
@@ -165,7 +165,7 @@ fn children_of_deleted_branch_are_reparented() {
     assert_eq!(branch_info(&session, early).parent, Some(child));
     session.delete_branch(branch).unwrap();
     let fork = branch_info(&session, child).fork.time;
-    assert_eq!(fork, SimTime(900_000), "where the deleted one left main");
+    assert_eq!(fork, SimTime(900_000), "inherits the deleted branch's fork");
     assert_eq!(branch_info(&session, child).parent, Some(main));
     session.delete_branch(child).unwrap();
     assert_eq!(branch_info(&session, early).parent, Some(main));
@@ -191,7 +191,7 @@ fn comparison_reports_divergence_and_member_differences() {
     let running = compared.differences.iter().find(|difference| {
         (difference.member, difference.aspect) == (NodeId(1), MemberAttribute::Running)
     });
-    let running = running.expect("member 1 crashed in one of them");
+    let running = running.expect("member 1 crashed in one branch");
     assert_eq!(running.first.as_deref(), Some("running"));
     assert_eq!(running.second.as_deref(), Some("crashed"));
     let early = SimTime(800_000);

@@ -90,12 +90,25 @@ fn open_and_replay(text: &str) -> Result<(), TestCaseError> {
     Ok(())
 }
 
+/// A valid recording in both of its text forms.
+struct CorpusEntry {
+    base64url: String,
+    file: String,
+}
+
 /// Returns each link in `tests/links`, both as base64url text and as a file.
-fn corpus() -> Vec<(String, String)> {
+fn corpus() -> Vec<CorpusEntry> {
     let parts = golden_links().into_iter().map(|(_, text)| {
-        let (link, _) = text.split_once('\n').expect("a link and more");
-        let file = Saved::from_text(link).expect("a good link").to_file();
-        (link["#r=".len()..].to_owned(), file)
+        let (link, _) = text
+            .split_once('\n')
+            .expect("the link is on the first line");
+        let file = Saved::from_text(link)
+            .expect("the golden link is valid")
+            .to_file();
+        CorpusEntry {
+            base64url: link["#r=".len()..].to_owned(),
+            file,
+        }
     });
     parts.collect()
 }
@@ -119,7 +132,7 @@ proptest! {
 
     #[test]
     fn mutated_link_text_does_not_panic(which: Index, changes in random_mutations()) {
-        let mut text = which.get(&corpus()).0.clone().into_bytes();
+        let mut text = which.get(&corpus()).base64url.clone().into_bytes();
         apply_mutations(&changes, &mut text);
         open_and_replay(&String::from_utf8_lossy(&text))?;
     }
@@ -127,7 +140,7 @@ proptest! {
     /// The checksum is recomputed so that the mutated fields reach the decoder.
     #[test]
     fn mutated_link_fields_do_not_panic(which: Index, changes in random_mutations()) {
-        let mut fields = decode_body(&which.get(&corpus()).0);
+        let mut fields = decode_body(&which.get(&corpus()).base64url);
         apply_mutations(&changes, &mut fields);
         open_and_replay(&encode_body(2, &fields))?;
         open_and_replay(&encode_body(3, &fields))?;
@@ -135,7 +148,7 @@ proptest! {
 
     #[test]
     fn mutated_file_does_not_panic(which: Index, changes in random_mutations()) {
-        let mut text = which.get(&corpus()).1.clone().into_bytes();
+        let mut text = which.get(&corpus()).file.clone().into_bytes();
         apply_mutations(&changes, &mut text);
         open_and_replay(&String::from_utf8_lossy(&text))?;
     }

@@ -54,7 +54,7 @@ fn truncated_link_is_rejected() {
     let code = session_with_faults(1).save().to_base64url();
     for length in 1..code.len() {
         let rejected = Saved::from_text(&code[..length]);
-        assert_eq!(rejected, Err(OpenError::Damaged), "{length} letters");
+        assert_eq!(rejected, Err(OpenError::Damaged), "{length} characters");
     }
 }
 

@@ -398,7 +398,7 @@ fn flatten_options(saved: &Saved) -> Vec<String> {
 #[test]
 fn golden_links_still_open() {
     let links = golden_links();
-    assert!(links.len() >= 4, "{} links are kept", links.len());
+    assert!(links.len() >= 4, "only {} golden links", links.len());
     for (path, text) in links {
         let (link, rest) = text.split_once('\n').unwrap_or((&text, ""));
         let output = golden_text(link);

@@ -33,7 +33,7 @@ fn revisited_step_has_same_state() {
     let expected = snapshot_every_step(&session);
     assert!(
         expected.len() > 300,
-        "enough to be rewound: {}",
+        "too few steps to test rewinding: {}",
         expected.len()
     );
     for (step, expected) in expected.iter().enumerate().rev() {
@@ -46,7 +46,11 @@ fn revisited_step_has_same_state() {
     }
     for (step, expected) in expected.iter().enumerate().skip(1) {
         session.step();
-        assert_eq!(playhead_snapshot(&session), *expected, "on to step {step}");
+        assert_eq!(
+            playhead_snapshot(&session),
+            *expected,
+            "forward to step {step}"
+        );
     }
     assert!(!session.is_live(), "time has passed since the last step");
     session.go_live();
@@ -77,7 +81,7 @@ fn seek_result_is_independent_of_origin() {
         for at in 0..times.len() {
             let at = at * jump % times.len();
             session.seek(times[at]);
-            assert_eq!(playhead_snapshot(&session), forwards[at], "moment {at}");
+            assert_eq!(playhead_snapshot(&session), forwards[at], "time index {at}");
         }
     }
 }
@@ -87,7 +91,10 @@ fn seek_to_time_includes_all_events_at_that_time() {
     let mut session = session_with_faults(4);
     let action = session.recording().actions[1].clone();
     session.seek(action.time);
-    assert!(session.steps() > action.step, "also the second action");
+    assert!(
+        session.steps() > action.step,
+        "includes the next action at the same time"
+    );
     session.seek(SimTime(action.time.0 - 1));
     assert!(session.steps() < action.step);
 }
@@ -185,7 +192,11 @@ fn old_events_are_found_by_time() {
     let mut session = session(5, 1);
     session.advance(60 * SECOND);
     let all: Vec<_> = session.trace().iter().cloned().collect();
-    assert!(all.len() > 10_000, "more than one chunk: {}", all.len());
+    assert!(
+        all.len() > 10_000,
+        "must span several segments: {}",
+        all.len()
+    );
     for (from, to) in [(0, 1), (0, 2), (7, 11), (20, 29), (59, 80), (9, 3)] {
         let (from, to) = (SimTime(from * SECOND), SimTime(to * SECOND));
         let expected = all
@@ -220,7 +231,7 @@ fn matching_steps(session: &mut Session, filter: StepFilter) -> Vec<u64> {
     while session.step_forward(filter) && session.end() == end {
         again.push(session.steps());
     }
-    assert_eq!(again, steps, "{filter:?}: there and back");
+    assert_eq!(again, steps, "{filter:?}: directions disagree");
     steps
 }
 
@@ -252,7 +263,7 @@ fn step_filters_match_in_both_directions() {
     let mut run = session_with_faults(7);
     let elected = steps_with(&run, &is_election);
     assert_eq!(matching_steps(&mut run, StepFilter::Election), elected);
-    assert!(elected.len() > 1, "the cut deposes a leader");
+    assert!(elected.len() > 1, "the partition deposes a leader");
 }
 
 #[test]
@@ -267,14 +278,17 @@ fn violation_filter_finds_violating_steps() {
     });
     let mut run = { runs }
         .find(|run| run.trace().iter().any(|event| is_violated(&event.fact)))
-        .expect("two sides elect a leader each in one term");
+        .expect("both sides elect a leader in the same term");
     let events = run.branch_trace();
     let violated = events.iter().filter(|event| is_violated(&event.fact));
     let mut steps: Vec<u64> = violated.map(|event| event.step).collect();
     steps.dedup();
     assert_eq!(matching_steps(&mut run, StepFilter::Violation), steps);
     run.seek_step(steps[0] - 1);
-    assert!(!run.checker().is_violated(), "not yet");
+    assert!(
+        !run.checker().is_violated(),
+        "no violation before that step"
+    );
     run.step();
     assert!(run.checker().is_violated());
 }
@@ -300,7 +314,7 @@ fn commit_filter_matches_only_leader_commit() {
     let at = session.position();
     session.advance(SECOND);
     assert!(session.step_back(StepFilter::Commit));
-    assert_eq!(session.position(), at, "what followers learn is no commit");
+    assert_eq!(session.position(), at, "follower commits must not match");
 }
 
 #[test]
@@ -313,8 +327,11 @@ fn step_back_between_steps_goes_to_preceding_step() {
     assert_eq!(session.steps(), acted.step);
     assert!(session.step_back(StepFilter::Action));
     assert_eq!(session.position(), acted);
-    assert!(!session.step_back(StepFilter::Action), "there was only one");
-    assert_eq!(session.position(), acted, "nothing has moved");
+    assert!(
+        !session.step_back(StepFilter::Action),
+        "there is only one action"
+    );
+    assert_eq!(session.position(), acted, "the playhead must not move");
 }
 
 #[test]
@@ -329,7 +346,10 @@ fn step_forward_without_match_changes_nothing() {
         session.act(crash(member)).unwrap();
     }
     session.advance(SECOND);
-    assert!(!session.step_forward(StepFilter::Step), "all are crashed");
+    assert!(
+        !session.step_forward(StepFilter::Step),
+        "all members are down"
+    );
     assert!(!session.step());
 }
 
@@ -345,7 +365,7 @@ fn undo_and_redo_move_across_each_action() {
         assert_eq!(session.now(), action.time);
         assert_eq!(session.next_action().as_ref(), Some(action));
     }
-    assert!(!session.undo(), "nothing is left");
+    assert!(!session.undo(), "no action is left to undo");
     for action in &actions {
         assert!(session.redo());
         assert_eq!((session.steps(), session.now()), (action.step, action.time));

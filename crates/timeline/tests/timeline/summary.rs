@@ -89,7 +89,7 @@ fn branch_summary_equals_summary_of_replay() {
         assert_eq!(
             summary_contents(&session),
             summary_contents(&replayed),
-            "as it opens"
+            "right after the fork"
         );
         session.advance(400_000);
         let _ = session.act(Action::Heal);
@@ -98,7 +98,7 @@ fn branch_summary_equals_summary_of_replay() {
         assert_eq!(
             summary_contents(&session),
             summary_contents(&replayed),
-            "later"
+            "after advancing"
         );
     }
 }
@@ -122,7 +122,7 @@ fn fork_truncates_summary() {
 }
 
 #[test]
-#[expect(deprecated, reason = "programs ask for them")]
+#[expect(deprecated, reason = "tests the deprecated API")]
 fn deprecated_vacancies_report_leaderless_intervals() {
     let mut session = session_with_faults(7);
     let isolated = session.world().leader().unwrap().id();
