@@ -220,8 +220,8 @@ fn first_mismatched_key(
     for kv in &response.kvs {
         let same = |(key, digest): &&&(Bytes, RecordDigest)| {
             let returned = RecordDigest::from_key_value(kv);
-            let hidden = range.keys_only && kv.value.is_empty();
-            let value = if hidden {
+            let value_omitted = range.keys_only && kv.value.is_empty();
+            let value = if value_omitted {
                 digest.value_hash
             } else {
                 returned.value_hash

@@ -271,17 +271,17 @@ mod tests {
                 .apply(&request)
                 .expect("the store is within its quota");
         };
-        let image =
+        let snapshot_of =
             |store: &Store| SnapshotData::new(StateSnapshot::new(store.clone(), Arc::default()));
         let (mut right, mut wrong) = (Store::default(), Store::default());
         for number in 0..100 {
             put(&mut right, number);
             put(&mut wrong, if number == 3 { 10 } else { number });
         }
-        let (early, other_early) = (image(&right), image(&wrong));
+        let (early, other_early) = (snapshot_of(&right), snapshot_of(&wrong));
         (100..110).for_each(|number| put(&mut right, number));
         (100..110).for_each(|number| put(&mut wrong, number));
-        let (late, other_late) = (image(&right), image(&wrong));
+        let (late, other_late) = (snapshot_of(&right), snapshot_of(&wrong));
         let after = |member, data: &SnapshotData| {
             vec![
                 (1, 4, early.clone()),
@@ -312,7 +312,7 @@ mod tests {
         let mut counted = right;
         counted.advance_v2_index(1);
         assert_eq!(
-            snapshot_violations(after(2, &image(&counted))),
+            snapshot_violations(after(2, &snapshot_of(&counted))),
             [Property::StateMachineSafety]
         );
     }

@@ -34,8 +34,8 @@ impl Checker {
             Call::Watch(watch) => {
                 if let Some(rpc) = rpc {
                     let running = world.program(rpc.run);
-                    let prints_events =
-                        running.is_some_and(|it| matches!(it.job, ClientSubcommand::Watch(_)));
+                    let prints_events = running
+                        .is_some_and(|program| matches!(program.job, ClientSubcommand::Watch(_)));
                     self.watches.on_stream_opened(
                         &self.report,
                         operation,
@@ -53,7 +53,7 @@ impl Checker {
     #[inline(never)]
     pub(super) fn on_return(&mut self, operation: OperationId, outcome: &Outcome) {
         let report = &mut self.report;
-        let past = &self.key_history;
+        let history = &self.key_history;
         match outcome {
             Outcome::Answered(call_response) => {
                 self.freshness
@@ -66,9 +66,9 @@ impl Checker {
                     _ => None,
                 });
                 self.read_atomicity
-                    .on_return(report, past, operation, range_response);
+                    .on_return(report, history, operation, range_response);
                 self.watches
-                    .on_stream_closed(report, past, operation, Some(call_response));
+                    .on_stream_closed(report, history, operation, Some(call_response));
                 if let Some(response) = response {
                     self.linearizability
                         .on_response(report, operation, response);
@@ -76,8 +76,10 @@ impl Checker {
             }
             Outcome::Failed(error) => {
                 self.freshness.on_failure(operation);
-                self.read_atomicity.on_return(report, past, operation, None);
-                self.watches.on_stream_closed(report, past, operation, None);
+                self.read_atomicity
+                    .on_return(report, history, operation, None);
+                self.watches
+                    .on_stream_closed(report, history, operation, None);
                 let definite_failure = error.is_definite_failure();
                 self.linearizability
                     .on_failure(report, operation, definite_failure);

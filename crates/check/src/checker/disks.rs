@@ -34,8 +34,8 @@ impl Checker {
         let applied = disk.applied.max(disk.snapshot.index);
         observed.applied_prefix_hash = self.applied_entries.prefix_hash_at(applied);
         // The disk may have been wiped or replaced with an older copy.
-        let is_first = member.data_dir_owner().cluster == CLUSTER_ID;
-        if is_first && world.options().behaviour().checks_durability_on_start() {
+        let is_original_cluster = member.data_dir_owner().cluster == CLUSTER_ID;
+        if is_original_cluster && world.options().behaviour().checks_durability_on_start() {
             self.check_commit_not_lost(world);
         }
     }

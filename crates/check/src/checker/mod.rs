@@ -312,12 +312,12 @@ impl Checker {
             } => self.on_program_event(*process, event),
             TraceEventKind::Acted(action) => {
                 if let Some(recovery) = recovery_method(action) {
-                    let is_named = world
+                    let names_cause = world
                         .options()
                         .behaviour()
                         .attributes_data_loss_to_restore();
                     self.report
-                        .on_disaster_recovery(is_named.then_some(recovery));
+                        .on_disaster_recovery(names_cause.then_some(recovery));
                 }
             }
             // Held messages don't affect a member yet, and the remaining events only describe changes to the

@@ -66,21 +66,21 @@ mod tests {
         operation
     }
 
-    fn is_fast_path_taken(completed: &[Operation], until: u64) -> bool {
-        compare_with_search(&SearchState::new(State::default()), completed, until).is_some()
+    fn is_fast_path_taken(completed: &[Operation], cutoff_time: u64) -> bool {
+        compare_with_search(&SearchState::new(State::default()), completed, cutoff_time).is_some()
     }
 
     /// Runs the fast path, asserts that any result matches the full search, and returns the result.
     fn compare_with_search(
         from: &SearchState,
         completed: &[Operation],
-        until: u64,
+        cutoff_time: u64,
     ) -> Option<SearchState> {
         let from = [from.clone()];
         let problem = SearchProblem {
             completed_ops: completed,
             indeterminate_ops: &[],
-            cutoff_time: until,
+            cutoff_time,
         };
         let ends = Search::new(problem, BUDGET).all_end_states(&from).unwrap();
         let found = linearize_by_revision(problem, &from);

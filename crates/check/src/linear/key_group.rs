@@ -246,11 +246,11 @@ impl KeyGroupHistory {
             .pending_ops
             .iter()
             .position(|pending| pending.operation.id == id)?;
-        let closed = self.pending_ops.remove(index);
+        let removed = self.pending_ops.remove(index);
         if self.pending_ops.is_empty() {
             self.pending_ops = Vec::new();
         }
-        Some(closed)
+        Some(removed)
     }
 
     /// Renumbers the operations in `prefix_states` after an insertion into `completed_ops` at `index`.
@@ -303,15 +303,15 @@ impl KeyGroupHistory {
     /// end states.
     fn fold_stable_prefix(&mut self) -> Result<(), CheckError> {
         let oldest = self.pending_ops.first();
-        let until = oldest.map_or(u64::MAX, |pending| pending.operation.called);
-        let is_due = |o: &Operation| o.returned.is_some_and(|returned| returned < until);
-        let (due, completed) = (
-            self.completed_ops.iter().filter(|o| is_due(o)).count(),
+        let cutoff_time = oldest.map_or(u64::MAX, |pending| pending.operation.called);
+        let is_stable = |o: &Operation| o.returned.is_some_and(|returned| returned < cutoff_time);
+        let (stable_count, completed) = (
+            self.completed_ops.iter().filter(|o| is_stable(o)).count(),
             self.completed_ops.len(),
         );
         // With a large backlog, wait until at least half of it can be discarded. This keeps the amortized cost per
         // response constant.
-        if due == 0 || (completed > EAGER_CHECK_LIMIT && due * 2 < completed) {
+        if stable_count == 0 || (completed > EAGER_CHECK_LIMIT && stable_count * 2 < completed) {
             return Ok(());
         }
         let problem = SearchProblem {
@@ -321,7 +321,7 @@ impl KeyGroupHistory {
             } else {
                 &self.indeterminate_ops
             },
-            cutoff_time: until,
+            cutoff_time,
         };
         let end_states = match linearize_by_revision(problem, &self.prefix_states) {
             Some(end) => vec![end],
@@ -343,7 +343,7 @@ impl KeyGroupHistory {
         let is_folded = |index: usize| {
             let operation = &self.completed_ops[index];
             let done = || end_states.iter().all(|end| end.linearized.contains(index));
-            is_due(operation) || (operation.returned.is_none() && done())
+            is_stable(operation) || (operation.returned.is_none() && done())
         };
         let kept_completed: Vec<Option<usize>> = (0..self.completed_ops.len())
             .filter(|index| !is_folded(*index))

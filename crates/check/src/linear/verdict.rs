@@ -90,12 +90,15 @@ fn find_contradiction(
     search: &Search<'_>,
     budget: u64,
 ) -> Contradiction {
-    let until = search.blocking_return_time + 1;
-    let called = problem.completed_ops.iter().filter(|o| o.called < until);
+    let cutoff_time = search.blocking_return_time + 1;
+    let called = problem
+        .completed_ops
+        .iter()
+        .filter(|o| o.called < cutoff_time);
     let completed: Vec<Operation> = called.cloned().collect();
     let problem = SearchProblem {
         completed_ops: &completed,
-        cutoff_time: until,
+        cutoff_time,
         ..problem
     };
     Contradiction {
