@@ -1,37 +1,40 @@
-//! Leases: their keys are deleted unless somebody keeps renewing them. The store knows which leases
-//! there are. The members keep track of the time that is left, since they have clocks.
+//! Leases. A lease expires unless a client keeps renewing it, and its attached keys are then deleted.
+//!
+//! The store records only which leases exist. It has no clock, so the members track the remaining time.
 
 use quorum_base::codec::impl_struct_codec;
 use serde::{Deserialize, Serialize};
 use std::fmt;
 
-/// The id of a lease; 0 stands for none.
+/// The ID of a lease. 0 means no lease ([`LeaseId::NONE`]).
 #[derive(
     Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize,
 )]
 pub struct LeaseId(pub i64);
 
 impl LeaseId {
+    /// The ID 0, which stands for no lease.
     pub const NONE: LeaseId = LeaseId(0);
 
-    /// Returns whether this is the id of a lease, and not [`LeaseId::NONE`].
+    /// Returns whether the ID is not [`LeaseId::NONE`].
     pub fn is_some(self) -> bool {
         self != LeaseId::NONE
     }
 }
 
-/// Formats the id as etcdctl does: 16 hexadecimal digits.
+/// Formats the ID as etcdctl does: 16 hexadecimal digits.
 impl fmt::Display for LeaseId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{:016x}", self.0)
     }
 }
 
-/// A lease that was granted.
+/// A granted lease. Keys attached to a lease are deleted when the lease expires or is revoked.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Lease {
+    /// The lease's unique ID.
     pub id: LeaseId,
-    /// The time to live that was granted, in seconds.
+    /// The granted time to live, in seconds. It does not count down.
     pub ttl: i64,
 }
 

@@ -1,8 +1,58 @@
-//! etcd's data model: keys with values and revisions, as a pure state machine.
+//! etcd's key-value store as a pure, deterministic state machine.
 //!
-//! [`Store::apply`] is a function of the store and the request and nothing else, so every member
-//! that applies the same log reaches the same store. Limits that etcd checks before a request
-//! enters the log are in [`Request::validate`].
+//! This crate is the state machine to which a simulated etcd member applies its Raft log. The result of
+//! [`Store::apply`] depends only on the store and the request, so all members that apply the same log reach the same
+//! state. Requests, responses and error messages follow etcd 3.5.
+//!
+//! # Main types
+//!
+//! In reading order:
+//!
+//! - [`Request`], [`Response`] and [`KvError`] are the API: reads, puts, deletes, transactions, compaction, leases and
+//!   alarms. [`Request::validate`] checks the limits that etcd enforces before a request enters the log.
+//! - [`Store`] holds the state. Every request that changes keys creates a new [`Revision`], and earlier revisions stay
+//!   readable until they are compacted (multi-version concurrency control, MVCC).
+//! - [`Store::watch`] computes the [`Event`]s of a watch from that history.
+//! - [`Auth`] holds the users, roles and permissions.
+//! - [`V2Store`] is the separate store behind etcd's legacy v2 API.
+//!
+//! # Example
+//!
+//! ```
+//! use quorum_kv::{CompactionRequest, KvError, RangeRequest, Request, ResponseBody, Revision, Store};
+//!
+//! // A new store is at revision 1, and each put creates the next revision.
+//! let mut store = Store::default();
+//! store.apply(&Request::put("color", "red"))?;
+//! let response = store.apply(&Request::put("color", "blue"))?;
+//! assert_eq!(response.revision, Revision(3));
+//!
+//! // The old value is still readable at revision 2.
+//! let read_old = Request::Range(RangeRequest {
+//!     key: "color".into(),
+//!     revision: 2,
+//!     ..RangeRequest::default()
+//! });
+//! let ResponseBody::Range(range) = store.apply(&read_old)?.body else {
+//!     unreachable!("a range request has a range response");
+//! };
+//! assert_eq!(range.kvs[0].value, "red");
+//!
+//! // Compaction discards the history before revision 3.
+//! store.apply(&Request::Compaction(CompactionRequest { revision: 3, physical: false }))?;
+//! assert_eq!(store.apply(&read_old), Err(KvError::Compacted));
+//! # Ok::<(), KvError>(())
+//! ```
+//!
+//! # Limits
+//!
+//! - The store lives in memory and has no clock, network or disk. Lease expiry, open watch streams, auth tokens and the
+//!   space quota are left to the member that owns the store (see `quorum-cluster`).
+//! - Requests and snapshots use Quorum's own binary encoding, not etcd's protobuf messages or database file. Hashes
+//!   differ from etcd's, and database sizes are estimates.
+//! - Passwords are hashed with a fast, non-cryptographic hash. Don't use this crate to protect real data.
+
+#![warn(missing_docs)]
 
 mod auth;
 mod deprecated;

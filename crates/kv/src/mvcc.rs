@@ -1,4 +1,4 @@
-//! All versions of the keys (etcd's `mvcc`), in structures that clones share.
+//! Multi-version key storage (etcd's `mvcc` package), built on persistent data structures so that clones are cheap.
 
 use super::error::{KvError, require};
 use super::lease::LeaseId;
@@ -11,23 +11,24 @@ use rpds::RedBlackTreeMapSync;
 use std::sync::Arc;
 use xxhash_rust::xxh3::xxh3_64_with_seed;
 
-/// A key after a put or a delete. A delete has the version 0.
+/// One version of a key, created by a put or a delete. A delete creates a tombstone, whose `version` is 0.
 pub(super) type KeyVersion = Arc<KeyValue>;
 
-/// The bytes that are counted for a version beside its key and value: revisions and the like.
+/// The bytes counted for each key version in addition to its key and value, for metadata such as revisions.
 const VERSION_OVERHEAD: u64 = 40;
 
+/// All uncompacted versions of all keys, ordered by revision and indexed by key.
 #[derive(Clone, Debug)]
 pub(super) struct Mvcc {
-    /// The revision of the last change.
+    /// The store's current revision.
     pub revision: u64,
-    /// The lowest revision that can be read; -1 if nothing was ever compacted.
+    /// The revision of the latest compaction, which is the oldest readable revision, or -1 if there has been none.
     pub compact_revision: i64,
-    /// All puts and deletes, in order. Those of a transaction share a revision.
+    /// All uncompacted puts and deletes, oldest first. The changes of one transaction share a revision.
     change_log: SharedVec<KeyVersion>,
-    /// The versions of each key, in order: the same ones as in the log.
+    /// The versions in `change_log`, grouped by key, oldest first.
     key_index: RedBlackTreeMapSync<Bytes, SharedVec<KeyVersion>>,
-    /// The size of all versions.
+    /// The total size of all key versions, including `VERSION_OVERHEAD` for each.
     pub size_bytes: u64,
 }
 
@@ -53,29 +54,29 @@ impl PartialEq for Mvcc {
 impl Eq for Mvcc {}
 
 impl Mvcc {
-    /// The number of versions of all keys.
+    /// Returns the total number of versions of all keys, including tombstones.
     pub fn version_count(&self) -> usize {
         self.change_log.len()
     }
 
-    /// The current version of a key; `None` if it does not exist.
+    /// Returns the current version of `key`, or `None` if the key does not exist.
     pub fn get(&self, key: &[u8]) -> Option<&KeyVersion> {
         filter_tombstone(self.key_index.get(key)?.last())
     }
 
-    /// The version of a key at a revision; `None` if it did not exist then.
+    /// Returns the version of `key` as of `revision`, or `None` if the key did not exist then.
     pub fn get_at(&self, key: &[u8], revision: u64) -> Option<&KeyVersion> {
         live_version_at(self.key_index.get(key)?, revision)
     }
 
-    /// The current versions of all keys, in the order of the keys.
+    /// Returns the current version of every existing key, in key order.
     pub fn iter(&self) -> impl Iterator<Item = &KeyVersion> {
-        // Like `each`, so that the page needs the code to walk the tree only once.
+        // Uses `range`, as `for_each_in_range` does, so that the Wasm module needs only one copy of the tree traversal.
         let all = self.key_index.range::<[u8], _>(..);
         all.filter_map(|(_, versions)| filter_tombstone(versions.last()))
     }
 
-    /// Calls `see` for each key of a range that existed at a revision, in order.
+    /// Calls `visit`, in key order, with each key in `range` as of `revision`. Skips keys that did not exist then.
     pub fn for_each_in_range<'a>(
         &'a self,
         range: &KeyRange,
@@ -92,22 +93,22 @@ impl Mvcc {
         }
     }
 
-    /// The newest version of every key of which one is kept, in order. For a deleted key that is
-    /// the delete.
+    /// Returns the latest version of every key in the history, in key order. For a deleted key, that is its tombstone.
     pub fn latest_versions(&self) -> impl Iterator<Item = &KeyVersion> {
         let all = self.key_index.range::<[u8], _>(..);
         all.filter_map(|(_, versions)| versions.last())
     }
 
-    /// All versions that are kept of a key, oldest first. Deletes have the version 0.
+    /// Returns all uncompacted versions of `key`, including tombstones, oldest first.
     pub fn history(&self, key: &[u8]) -> Option<&SharedVec<KeyVersion>> {
         self.key_index.get(key)
     }
 
-    /// The revision at which a request for this one reads.
+    /// Converts the `revision` field of a read request to the revision to read at. 0 or less means the current
+    /// revision.
     ///
     /// # Errors
-    /// The revision does not exist yet, or is compacted.
+    /// Returns an error if the revision does not exist yet or has been compacted.
     pub fn resolve_read_revision(&self, revision: i64) -> Result<u64, KvError> {
         require(revision <= self.revision as i64, KvError::FutureRev)?;
         let read_at = match revision {
@@ -118,7 +119,8 @@ impl Mvcc {
         Ok(read_at)
     }
 
-    /// Puts a key. `revision` is the current one or the next.
+    /// Adds a new version of `key`. `revision` is the next revision, or the current one for a later write of the same
+    /// request.
     pub fn put(&mut self, revision: u64, key: &Bytes, value: &Bytes, lease: LeaseId) {
         let prev = self.get(key);
         let create_revision = prev.map_or(Revision(revision), |kv| kv.create_revision);
@@ -133,7 +135,8 @@ impl Mvcc {
         }));
     }
 
-    /// Deletes a key that exists. `revision` is the current one or the next.
+    /// Adds a tombstone for `key`, which must exist. `revision` is the next revision, or the current one for a later
+    /// write of the same request.
     pub fn delete(&mut self, revision: u64, key: &Bytes) {
         self.push_version(Arc::new(KeyValue {
             key: key.clone(),
@@ -156,11 +159,11 @@ impl Mvcc {
         }
     }
 
-    /// Drops the versions that cannot be read at this revision or a later one. Deletes of exactly
-    /// this revision stay, for watches that begin there.
+    /// Discards the key versions that no read at `revision` or later can return. Tombstones created at exactly
+    /// `revision` are kept, so that a watch starting there still sees those deletes.
     ///
     /// # Errors
-    /// The revision is compacted already, or does not exist yet.
+    /// Returns an error if the revision has already been compacted or does not exist yet.
     pub fn compact(&mut self, revision: i64) -> Result<(), KvError> {
         require(revision > self.compact_revision, KvError::Compacted)?;
         require(revision <= self.revision as i64, KvError::FutureRev)?;
@@ -186,16 +189,16 @@ impl Mvcc {
         Ok(())
     }
 
-    /// Raises the revision, and compacts everything before the new one.
+    /// Increases the revision by `by` and compacts the history before the new revision. Does nothing if `by` is 0.
     pub fn bump_revision(&mut self, by: u64) {
         if by > 0 {
             self.revision += by;
-            // This always succeeds: the revision exists, and is not compacted yet.
+            // Can't fail: the new revision exists and has not been compacted.
             let _ = self.compact(self.revision as i64);
         }
     }
 
-    /// All puts and deletes from a revision on, in order.
+    /// Returns all puts and deletes at `revision` or later, oldest first.
     pub fn changes_from_revision(&self, revision: u64) -> impl Iterator<Item = &KeyVersion> {
         let before = |version: &KeyVersion| version.mod_revision.0 < revision;
         self.change_log.range(
@@ -204,8 +207,8 @@ impl Mvcc {
         )
     }
 
-    /// All puts and deletes since an earlier copy was made, in order; `None` if the copy has
-    /// versions that are gone here. (What both share is not looked at.)
+    /// Returns the puts and deletes made since `earlier` was cloned, oldest first, or `None` if the history of
+    /// `earlier` is not a prefix of this history. The prefix comparison skips memory that the two share.
     pub fn changes_since(&self, earlier: &Mvcc) -> Option<impl Iterator<Item = &KeyVersion>> {
         let prefix_len = earlier.change_log.len();
         let mut prefix = self.change_log.clone();
@@ -214,7 +217,7 @@ impl Mvcc {
             .then(|| self.change_log.range(prefix_len, self.change_log.len()))
     }
 
-    /// Removes all keys, but keeps the revisions.
+    /// Removes all keys and their history, but keeps `revision` and `compact_revision`.
     pub fn clear(&mut self) {
         *self = Mvcc {
             revision: self.revision,
@@ -223,8 +226,8 @@ impl Mvcc {
         };
     }
 
-    /// A hash of all puts and deletes up to a revision. As in etcd, deletes of the compacted
-    /// revision do not count.
+    /// Returns a hash of all puts and deletes up to and including `revision`. As in etcd, tombstones at the compaction
+    /// revision are excluded.
     pub fn hash(&self, revision: i64) -> u32 {
         let is_included = |version: &&KeyVersion| {
             let mod_revision = version.mod_revision.0 as i64;
@@ -246,7 +249,7 @@ fn filter_tombstone(version: Option<&KeyVersion>) -> Option<&KeyVersion> {
     version.filter(|version| version.version > 0)
 }
 
-/// The last of the versions up to a revision.
+/// Returns the latest of a key's `versions` at or before `revision`, which may be a tombstone.
 fn last_version_at(versions: &SharedVec<KeyVersion>, revision: u64) -> Option<&KeyVersion> {
     let last = versions.last()?;
     if last.mod_revision.0 <= revision {
@@ -260,7 +263,7 @@ fn live_version_at(versions: &SharedVec<KeyVersion>, revision: u64) -> Option<&K
     filter_tombstone(last_version_at(versions, revision))
 }
 
-/// Only the log is written: everything else follows from it.
+/// Encodes only the two revisions and the change log. Decoding rebuilds the key index and the size from the log.
 impl Codec for Mvcc {
     fn code(&mut self, coder: &mut Coder<'_>) {
         self.revision.code(coder);
@@ -269,7 +272,7 @@ impl Codec for Mvcc {
         if !coder.is_decoding() {
             coder.reserve(self.size_bytes);
             for version in self.change_log.iter() {
-                // A copy shares the key and the value.
+                // The clone is cheap: it shares the bytes of the key and the value.
                 KeyValue::clone(version).code(coder);
             }
             return;

@@ -1,20 +1,23 @@
-//! Ranges of keys.
+//! Key ranges, in the `key` and `range_end` form that etcd's requests use.
 
 use bytes::Bytes;
 use std::ops::Bound;
 
+/// The lower and upper bound of a key range, in the form that ordered maps accept.
 pub type Bounds<'a> = (Bound<&'a [u8]>, Bound<&'a [u8]>);
 
-/// A range of keys, as etcd's requests describe it.
+/// A single key or a half-open range of keys, `[key, range_end)`, as in etcd's requests.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct KeyRange {
+    /// The first key of the range.
     pub key: Bytes,
-    /// The end of the range, excluded. Empty for the one key; a single zero byte for all keys from
-    /// `key` on.
+    /// The exclusive end of the range. If empty, the range is the single key `key`. If it is a single zero byte, the
+    /// range has no upper bound.
     pub range_end: Bytes,
 }
 
 impl KeyRange {
+    /// Creates the range `[key, range_end)`. See [`KeyRange::range_end`] for the two special values.
     pub fn new(key: &Bytes, range_end: &Bytes) -> KeyRange {
         KeyRange {
             key: key.clone(),
@@ -22,7 +25,7 @@ impl KeyRange {
         }
     }
 
-    /// All keys with this prefix; all keys if it is empty.
+    /// Returns the range of all keys that start with `prefix`. An empty prefix matches every key.
     pub fn prefix(prefix: impl Into<Bytes>) -> KeyRange {
         let prefix = prefix.into();
         if prefix.is_empty() {
@@ -35,16 +38,17 @@ impl KeyRange {
         }
     }
 
-    /// Returns whether the range is a single key.
+    /// Returns whether the range is a single key, that is, `range_end` is empty.
     pub fn is_point(&self) -> bool {
         self.range_end.is_empty()
     }
 
-    /// Returns whether the range has no end.
+    /// Returns whether the range has no upper bound, that is, `range_end` is a single zero byte.
     pub fn is_open(&self) -> bool {
         self.range_end[..] == [0]
     }
 
+    /// Returns whether `key` is in the range.
     pub fn contains(&self, key: &[u8]) -> bool {
         if self.is_point() {
             return self.key == key;
@@ -52,7 +56,8 @@ impl KeyRange {
         key >= &self.key[..] && (self.is_open() || key < &self.range_end[..])
     }
 
-    /// The bounds of the range, to search a tree; `None` if it ends before it begins.
+    /// Returns the range's lower and upper bound for a lookup in an ordered map, or `None` if the range is empty
+    /// because `range_end` is not greater than `key`.
     pub fn bounds(&self) -> Option<Bounds<'_>> {
         let end = match self {
             _ if self.is_point() => Bound::Included(&self.key[..]),
@@ -64,7 +69,10 @@ impl KeyRange {
     }
 }
 
-/// The end of the range of keys with a prefix: the prefix with its last byte one higher.
+/// Returns the `range_end` that selects all keys starting with `prefix`.
+///
+/// The result is the prefix without its trailing `0xff` bytes and with the last remaining byte incremented. If no byte
+/// remains, the result is a single zero byte, which means no upper bound.
 pub fn prefix_end(prefix: &[u8]) -> Bytes {
     match prefix.iter().rposition(|byte| *byte < 0xff) {
         Some(last) => {

@@ -1,4 +1,4 @@
-//! The answers to requests, and the events of watches.
+//! Responses and watch events.
 
 use super::auth::AuthResponse;
 use super::lease::{Lease, LeaseId};
@@ -8,104 +8,129 @@ use bytes::Bytes;
 use quorum_base::codec::{Codec, Coder, impl_enum_codec, impl_struct_codec, serde_as_bytes};
 use serde::{Deserialize, Serialize};
 
-/// The number of a change of the store. A new store is at revision 1, and every request that
-/// changes something creates the next one (etcd, "data model").
+/// A revision of the store: a store-wide counter of changes to keys.
+///
+/// A new store is at revision 1, and every request that changes at least one key increments the revision by one (etcd
+/// documentation, "Data model").
 #[derive(
     Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize,
 )]
 pub struct Revision(pub u64);
 
-/// A key with its value and its revisions.
+/// A key-value pair with its revisions, version and lease (etcd's `mvccpb.KeyValue`).
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct KeyValue {
+    /// The key, an arbitrary byte string.
     pub key: Bytes,
+    /// The value. It is empty in a tombstone (the record of a delete) and in the response to a `keys_only` read.
     pub value: Bytes,
-    /// The revision that created the key; after a delete, the one that created it again.
+    /// The revision at which the key was created, or most recently re-created after a delete.
     pub create_revision: Revision,
-    /// The revision of the last put.
+    /// The revision at which the key was last modified.
     pub mod_revision: Revision,
-    /// How many times the key was put since it was created.
+    /// The number of puts to the key since it was created, starting at 1. The value 0 marks a tombstone (the record of
+    /// a delete).
     pub version: u64,
-    /// The lease that the key is attached to, if any.
+    /// The lease that the key is attached to, or [`LeaseId::NONE`].
     pub lease: LeaseId,
 }
 
-/// The answer to a [`Request`](super::Request).
+/// The response to a successful [`Request`](super::Request).
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Response {
-    /// The revision of the store after the request, as in etcd's header. Each operation of a
-    /// transaction has its own.
+    /// The store's revision after the request, as in etcd's response header.
+    ///
+    /// Inside a transaction, each operation's response has the revision after that operation. The response to a nested
+    /// transaction has 0, as in etcd.
     pub revision: Revision,
+    /// The request-specific result.
     pub body: ResponseBody,
 }
 
-/// The content of an answer, by the request that it belongs to.
+/// The request-specific part of a [`Response`], with one variant for each variant of [`Request`](super::Request).
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub enum ResponseBody {
+    /// The result of a read.
     Range(RangeResponse),
-    /// The previous value, if the request asked for it and there was one.
+    /// The result of a put: the previous key-value pair, if the request set `prev_kv` and the key existed.
     Put(Option<Box<KeyValue>>),
+    /// The result of a delete.
     DeleteRange(DeleteRangeResponse),
+    /// The result of a transaction.
     Txn(TxnResponse),
+    /// Confirmation that the history was compacted.
     #[default]
     Compaction,
+    /// The lease that was granted.
     LeaseGrant(Lease),
-    /// The lease is deleted, and so are its keys.
+    /// Confirmation that the lease and its attached keys were deleted.
     LeaseRevoke,
-    /// The alarms that were listed, or the one that was raised or disarmed.
+    /// The alarms that the request listed, or the single alarm that it raised or disarmed. Empty if there was no such
+    /// alarm.
     Alarm(Vec<AlarmMember>),
+    /// The result of a request about authentication, users or roles.
     Auth(AuthResponse),
+    /// The result of a v2 API request, which may be a v2 error.
     V2(V2Response),
 }
 
+/// The response to a [`RangeRequest`](super::RangeRequest).
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct RangeResponse {
-    /// In the order that the request asked for.
+    /// The matching key-value pairs, in the requested sort order.
     pub kvs: Vec<KeyValue>,
-    /// Whether the limit has cut off some keys.
+    /// Whether more keys matched than the request's `limit` allowed.
     pub more: bool,
-    /// The number of keys in the range, whatever the limit and the bounds of revisions.
+    /// The total number of keys in the range, ignoring the request's `limit` and its minimum and maximum revisions.
     pub count: u64,
 }
 
+/// The response to a [`DeleteRangeRequest`](super::DeleteRangeRequest).
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct DeleteRangeResponse {
-    /// The number of keys.
+    /// The number of keys that were deleted.
     pub deleted: u64,
-    /// The previous values, if the request asked for them.
+    /// The deleted key-value pairs. Empty unless the request set `prev_kv`.
     pub prev_kvs: Vec<KeyValue>,
 }
 
+/// The response to a [`TxnRequest`](super::TxnRequest).
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct TxnResponse {
-    /// Whether all comparisons held.
+    /// Whether all comparisons were true, so that the `success` branch was executed instead of the `failure` branch.
     pub succeeded: bool,
-    /// The answers to the operations that were carried out, in order.
+    /// One response for each operation of the executed branch, in order.
     pub responses: Vec<Response>,
 }
 
+/// An alarm together with the member that it was raised for.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub struct AlarmMember {
-    /// The id by which clients know the member.
+    /// The member's ID in the client API, as shown by `etcdctl member list`.
     pub member: u64,
+    /// The type of the alarm.
     pub alarm: AlarmType,
 }
 
-/// A change of a key.
+/// A watch event: a put or delete of one key.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Event {
+    /// The type of the change: put or delete.
     pub kind: EventType,
-    /// The key after the change. After a delete, it has only its name and the revision.
+    /// The key-value pair after the change. For a delete, only `key` and `mod_revision` are set.
     pub kv: KeyValue,
-    /// The key before the change, if the watch asks for it and it is not compacted.
+    /// The key-value pair before the change. `None` if the watch did not set `prev_kv`, the key did not exist, or the
+    /// previous version has been compacted.
     pub prev_kv: Option<KeyValue>,
 }
 
+/// The type of a watch [`Event`].
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub enum EventType {
+    /// The key was created or updated.
     #[default]
     Put,
-    /// The key was deleted by a client, or because its lease ended.
+    /// The key was deleted, either by a client or because its lease expired or was revoked.
     Delete,
 }
 

@@ -1,4 +1,4 @@
-//! The store: the state machine to which the log is applied.
+//! The store: the state machine to which the Raft log is applied.
 
 use super::auth::{Auth, AuthStatus, Caller};
 use super::error::{KvError, require};
@@ -17,17 +17,19 @@ use std::sync::Arc;
 /// The size of an empty database in bytes, as in etcd.
 const EMPTY_DB_SIZE: u64 = 20_480;
 
-/// The unit in which the database grows, in bytes.
+/// The size of a database page in bytes. The database grows in whole pages.
 const PAGE_SIZE: u64 = 4_096;
 
-/// Everything that etcd stores. Clones share their contents, so that a checkpoint costs only what
-/// has changed since the last one.
+/// The replicated state of an etcd member: keys with their history, leases, alarms, users and roles, and the v2 store.
+///
+/// Cloning is cheap because clones share their contents. A simulation checkpoint therefore needs memory only for the
+/// changes since the previous checkpoint.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Store {
     pub(super) mvcc: Mvcc,
-    /// Sorted by id. The keys know which lease they are attached to.
+    /// The granted leases, sorted by ID. A lease does not list its keys; each key records its lease.
     leases: Arc<Vec<Lease>>,
-    /// Sorted.
+    /// The active alarms, sorted by member and then by type.
     alarms: Vec<AlarmMember>,
     auth: Arc<Auth>,
     v2: V2Store,
@@ -35,12 +37,12 @@ pub struct Store {
 
 impl_struct_codec! { Store { mvcc, leases, alarms, auth, v2 } }
 
-/// A hash of the keys with their versions (etcd's `HashKV`).
+/// A hash of the key history, used to compare members' data (the response to etcd's `HashKV`).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct HashKv {
-    /// Equal on members that have applied the same entries.
+    /// The hash. It is equal on members that have applied the same log entries.
     pub hash: u32,
-    /// The compacted revision; -1 if nothing was ever compacted.
+    /// The revision of the latest compaction, or -1 if the store has never been compacted.
     pub compact_revision: i64,
 }
 
@@ -50,10 +52,10 @@ impl Store {
         encode(self).into()
     }
 
-    /// Deserializes a store. No bytes give an empty one.
+    /// Deserializes a store from snapshot data. Empty data yields an empty store.
     ///
     /// # Errors
-    /// The bytes were not made by [`Store::save`].
+    /// Returns an error if `data` is not a valid output of [`Store::save`].
     pub fn restore(data: &[u8]) -> Result<Store, DecodeError> {
         if data.is_empty() {
             return Ok(Store::default());
@@ -61,85 +63,94 @@ impl Store {
         decode(data)
     }
 
-    /// The store that `snapshot restore` makes of this one: without the keys of version 2, and with
-    /// a revision that is higher by `bump`. Then nothing before the new revision can be read.
+    /// Converts the store as etcd's `snapshot restore` command does: drops the v2 store and increases the revision by
+    /// `revision_bump`.
+    ///
+    /// If `revision_bump` is not 0, the history before the new revision is also compacted.
     pub fn into_restored(mut self, revision_bump: u64) -> Store {
         self.v2 = V2Store::default();
         self.mvcc.bump_revision(revision_bump);
         self
     }
 
-    /// A copy without any keys.
+    /// Returns a copy of the store without its v3 keys and their history. The revisions and all other state are kept.
     pub fn without_keys(&self) -> Store {
         let mut store = self.clone();
         store.mvcc.clear();
         store
     }
 
-    /// All puts and deletes since an earlier copy of this store was made, oldest first; `None` if
-    /// the copy has versions that are gone here.
+    /// Returns the puts and deletes applied since `earlier` was cloned from this store, oldest first.
+    ///
+    /// Returns `None` if the history of `earlier` is not a prefix of this store's history, for example after a
+    /// compaction.
     pub fn changes_since(&self, earlier: &Store) -> Option<impl Iterator<Item = &KeyValue>> {
         let versions = self.mvcc.changes_since(&earlier.mvcc)?;
         Some(versions.map(|version| &**version))
     }
 
-    /// The revision of the last change; 1 for a new store.
+    /// Returns the current revision: that of the latest change to a key, or 1 for a new store.
     pub fn revision(&self) -> Revision {
         Revision(self.mvcc.revision)
     }
 
-    /// The lowest revision that can be read; -1 if nothing was ever compacted.
+    /// Returns the revision of the latest compaction, which is the oldest readable revision, or -1 if the store has
+    /// never been compacted.
     pub fn compact_revision(&self) -> i64 {
         self.mvcc.compact_revision
     }
 
-    /// The current state of a key; `None` if it does not exist.
+    /// Returns the current key-value pair for `key`, or `None` if the key does not exist.
     pub fn get(&self, key: &[u8]) -> Option<&KeyValue> {
         self.mvcc.get(key).map(|version| &**version)
     }
 
-    /// All current keys, in order.
+    /// Returns an iterator over the current key-value pairs, in key order.
     pub fn iter(&self) -> impl Iterator<Item = &KeyValue> {
         self.mvcc.iter().map(|version| &**version)
     }
 
-    /// The newest version of every key of which one is kept, in order. A deleted key has the
-    /// version 0.
+    /// Returns the latest version of every key in the uncompacted history, in key order. A deleted key appears as a
+    /// tombstone, whose `version` is 0.
     pub fn latest_versions(&self) -> impl Iterator<Item = &KeyValue> {
         self.mvcc.latest_versions().map(|version| &**version)
     }
 
-    /// All versions that are kept of a key, oldest first. Deletes have the version 0.
+    /// Returns all uncompacted versions of `key`, oldest first. A delete appears as a tombstone, whose `version` is 0.
     pub fn history(&self, key: &[u8]) -> impl DoubleEndedIterator<Item = &KeyValue> {
         let versions = self.mvcc.history(key);
         let indices = 0..versions.map_or(0, |versions| versions.len());
         indices.filter_map(move |index| versions?.get(index).map(|version| &**version))
     }
 
-    /// The bytes of the database that are in use. On a disk it may be larger, until a
-    /// defragmentation releases what compaction has freed.
+    /// Returns the estimated number of database bytes in use. The file on disk may be larger, because space freed by a
+    /// compaction is only released by a defragmentation.
     pub fn size_in_use(&self) -> u64 {
         EMPTY_DB_SIZE + self.mvcc.size_bytes.div_ceil(PAGE_SIZE) * PAGE_SIZE
     }
 
-    /// The number of puts and deletes that are kept, including those of the past.
+    /// Returns the number of key versions (puts and deletes) in the uncompacted history, including superseded versions.
     pub fn version_count(&self) -> usize {
         self.mvcc.version_count()
     }
 
-    /// How many records etcd's database has for all this: one for each put and delete that is kept, each lease, alarm, user and role,
-    /// and some in which it notes how far it is. Those of the members come on top.
+    /// Returns the number of records that a real etcd's database would hold for this store, excluding membership
+    /// records.
+    ///
+    /// There is one record for each key version, lease, alarm, user and role, plus a few metadata records.
     pub fn record_count(&self) -> u64 {
         let data_records = self.version_count() + self.leases.len() + self.alarms.len();
-        // Up to where the log is applied: index, term and configuration. And from where to where keys were compacted.
+        // etcd always has three metadata records: the applied index, term and configuration. Two more, for the
+        // scheduled and the finished compaction revision, exist after the first compaction.
         let compactions = if self.compact_revision() < 0 { 0 } else { 2 };
         data_records as u64 + self.auth.record_count() + 3 + compactions
     }
 
-    /// A hash of the keys with their versions, up to a revision; 0 for the current one.
+    /// Returns a hash of the key history up to and including `revision`. A `revision` of 0 means the current revision.
     ///
     /// # Errors
-    /// The revision is compacted, or does not exist yet.
+    /// Returns [`KvError::Compacted`] or [`KvError::FutureRev`] if the revision has been compacted or does not exist
+    /// yet.
     pub fn hash_kv(&self, revision: i64) -> Result<HashKv, KvError> {
         let compact_revision = self.mvcc.compact_revision;
         let current = self.mvcc.revision as i64;
@@ -153,18 +164,18 @@ impl Store {
         })
     }
 
-    /// `None` if the lease was never granted, or is gone.
+    /// Returns the lease with the given ID, or `None` if it was never granted or has been revoked.
     pub fn lease(&self, id: LeaseId) -> Option<&Lease> {
         let index = self.search_leases(id).ok()?;
         self.leases.get(index)
     }
 
-    /// All leases, sorted by id.
+    /// Returns all leases, sorted by ID.
     pub fn leases(&self) -> &[Lease] {
         &self.leases
     }
 
-    /// The keys that are attached to a lease, sorted.
+    /// Returns the keys attached to a lease, in key order.
     pub fn lease_keys(&self, id: LeaseId) -> Vec<Bytes> {
         let mut keys = Vec::new();
         for kv in self.mvcc.iter() {
@@ -175,42 +186,49 @@ impl Store {
         keys
     }
 
-    /// The alarms of all members, sorted.
+    /// Returns the active alarms of all members, sorted by member and then by type.
     pub fn alarms(&self) -> &[AlarmMember] {
         &self.alarms
     }
 
+    /// Returns whether authentication is enabled, together with the auth revision.
     pub fn auth_status(&self) -> AuthStatus {
         self.auth.status()
     }
 
+    /// Returns the authentication state: users, roles and permissions.
     pub fn auth(&self) -> &Auth {
         &self.auth
     }
 
+    /// Returns the separate store behind etcd's legacy v2 API.
     pub fn v2(&self) -> &V2Store {
         &self.v2
     }
 
-    /// Counts records of etcd's own in the index of version 2, where etcd keeps the members and the
-    /// version of the cluster. A new cluster has one for each member that is added, one for each
-    /// that announces its name, and one for its version.
+    /// Advances the v2 store's index by `count` to account for etcd's internal writes.
+    ///
+    /// etcd keeps the cluster's membership and version in the v2 store, so changes to them use up indexes. A new
+    /// cluster uses one index for adding each member, one for each member publishing its name, and one for setting the
+    /// cluster version.
     pub fn advance_v2_index(&mut self, count: u64) {
         self.v2.advance_index(count);
     }
 
-    /// Carries out a request that has no caller.
+    /// Applies a request as an anonymous caller. See [`Store::apply_as`].
     ///
     /// # Errors
-    /// Why the request is refused. Nothing has changed then.
+    /// Returns the reason if the request is rejected. The store is then unchanged.
     pub fn apply(&mut self, request: &Request) -> Result<Response, KvError> {
         self.apply_as(&Caller::default(), request)
     }
 
-    /// Carries out a request.
+    /// Applies a request on behalf of `caller`, after checking the caller's permissions and the active alarms.
+    ///
+    /// This method does not call [`Request::validate`]; do that before the request enters the log.
     ///
     /// # Errors
-    /// Why the request is refused. Nothing has changed then.
+    /// Returns the reason if the request is rejected. The store is then unchanged.
     pub fn apply_as(&mut self, caller: &Caller, request: &Request) -> Result<Response, KvError> {
         let before = self.revision();
         self.check_permission(caller, request)?;
@@ -248,13 +266,13 @@ impl Store {
         Ok(Response { revision, body })
     }
 
-    /// Answers a read: a range, or a transaction that only reads.
+    /// Executes a read-only request: a range request, or a transaction that contains only reads.
     ///
     /// # Errors
-    /// Why the request is refused.
+    /// Returns the reason if the request is rejected.
     ///
     /// # Panics
-    /// The request may change the store.
+    /// Panics if [`Request::is_write`] is true for the request.
     pub fn read(&self, caller: &Caller, request: &Request) -> Result<Response, KvError> {
         if let Request::Range(range) = request {
             self.check_permission(caller, request)?;
@@ -265,7 +283,7 @@ impl Store {
         self.clone().apply_as(caller, request)
     }
 
-    /// The revision of the next change.
+    /// Returns the revision that the next change to a key will have.
     pub(super) fn next_revision(&self) -> u64 {
         self.mvcc.revision + 1
     }
@@ -286,7 +304,7 @@ impl Store {
         Ok(lease)
     }
 
-    /// Deletes a lease, and all its keys in one revision.
+    /// Deletes a lease and its attached keys. All the deletes share one revision.
     fn revoke_lease(&mut self, id: LeaseId) -> Result<(), KvError> {
         let index = self.search_leases(id).map_err(|_| KvError::LeaseNotFound)?;
         let revision = self.next_revision();
@@ -318,8 +336,8 @@ impl Store {
         vec![target]
     }
 
-    /// Without space, nothing can be added. With data that differ from those of other members,
-    /// nothing can be changed.
+    /// Rejects a request that an active alarm forbids. `NOSPACE` forbids requests that need space, and `CORRUPT`
+    /// forbids changes to v3 keys and leases, and compactions.
     fn check_alarms(&self, request: &Request) -> Result<(), KvError> {
         let raised = |alarm| self.alarms.iter().any(|active| active.alarm == alarm);
         let touches_keys = !matches!(
@@ -335,27 +353,27 @@ impl Store {
         Ok(())
     }
 
-    /// Checks that the caller may make the request.
+    /// Checks that `caller` is authorized to make `request`. Always succeeds while authentication is disabled.
     ///
     /// # Errors
-    /// Why the caller must not.
+    /// Returns an error such as [`KvError::PermissionDenied`] if the caller is not authorized.
     pub fn check_permission(&self, caller: &Caller, request: &Request) -> Result<(), KvError> {
         let keys = |lease| self.lease_keys(lease);
         self.auth.check_request(caller, request, &keys)
     }
 
-    /// Checks that the caller may read, and so watch, a range.
+    /// Checks that `caller` has read permission on `range`, which is also required to watch the range.
     ///
     /// # Errors
-    /// Why the caller must not.
+    /// Returns an error such as [`KvError::PermissionDenied`] if the caller is not authorized.
     pub fn check_read_permission(&self, caller: &Caller, range: &KeyRange) -> Result<(), KvError> {
         self.auth.check_read(caller, range)
     }
 
-    /// Checks that the caller may see which keys are attached to a lease.
+    /// Checks that `caller` has read permission on every key attached to `lease`, which is required to list those keys.
     ///
     /// # Errors
-    /// Why the caller must not.
+    /// Returns an error such as [`KvError::PermissionDenied`] if the caller is not authorized.
     pub fn check_lease_permission(&self, caller: &Caller, lease: LeaseId) -> Result<(), KvError> {
         let keys = self.lease_keys(lease);
         let point = |key: &Bytes| KeyRange::new(key, &Bytes::new());

@@ -1,4 +1,4 @@
-//! Reads, puts, deletes, and transactions of them.
+//! Execution of reads, puts, deletes and transactions.
 
 use super::error::{KvError, require};
 use super::mvcc::KeyVersion;
@@ -13,11 +13,12 @@ use super::response::{
 use super::store::Store;
 use std::cmp::Ordering;
 
-/// A transaction after its comparisons were made. All of them, including those of nested
-/// transactions, look at the state before the transaction.
+/// A transaction whose comparisons have been evaluated, so that the operations to execute are known.
+///
+/// Planning comes first because all comparisons, even in nested transactions, must see the state before any write.
 struct TxnPlan<'a> {
     succeeded: bool,
-    /// The operations that will be carried out. A nested transaction comes with its own plan.
+    /// The operations of the selected branch. A nested transaction is paired with its own plan.
     ops: Vec<(&'a RequestOp, Option<TxnPlan<'a>>)>,
 }
 
@@ -29,13 +30,13 @@ impl Store {
             ..=0 => usize::MAX,
             limit => limit as usize,
         };
-        // An answer that is sorted by something other than the key is ascending if the request names no order.
+        // If the request has a sort target other than the key but no direction, sort in ascending order.
         let order = match request.sort_order {
             SortOrder::None if request.sort_target != SortTarget::Key => SortOrder::Ascend,
             order => order,
         };
-        // As in etcd: an answer that is sorted without a given direction is cut off before it is
-        // sorted.
+        // As in etcd, a request with no sort direction and no revision bounds is cut to `limit + 1` keys before
+        // sorting.
         let limit_before_sort =
             request.sort_order == SortOrder::None && revision_bounds(request) == [[0; 2]; 2];
         let (mut count, mut found) = (0, Vec::new());
@@ -46,8 +47,8 @@ impl Store {
                 if !wanted || limit_before_sort && found.len() > limit {
                     return;
                 }
-                // Equal ones stay in the order of their keys, in both directions. (Sorting with the
-                // standard library would add as much code to the page as all of this file.)
+                // Insertion sort. Ties stay in key order in both directions. The standard library's sort would add as
+                // much code to the Wasm module as this whole file.
                 let sorts_before = |other: &&KeyVersion| {
                     let ordering = cmp_by_sort_target(request.sort_target, other, version);
                     match order {
@@ -77,8 +78,7 @@ impl Store {
         })
     }
 
-    /// Checks that the lease of a put exists, and so does the key if the put is to keep something
-    /// of it.
+    /// Checks that a put's lease exists, and that its key exists if `ignore_value` or `ignore_lease` is set.
     pub(super) fn check_put(&self, put: &PutRequest) -> Result<(), KvError> {
         self.check_lease(put)?;
         self.check_prev_kv_exists(put)
@@ -97,8 +97,7 @@ impl Store {
         )
     }
 
-    /// Puts a key, which must have been checked. Returns the previous value if the request asks for
-    /// it.
+    /// Executes a put that has passed `check_put`. Returns the previous key-value pair if the request sets `prev_kv`.
     pub(super) fn put(&mut self, revision: u64, put: &PutRequest) -> Option<KeyValue> {
         let needs_prev = put.ignore_value || put.ignore_lease || put.prev_kv;
         let prev = needs_prev
@@ -139,7 +138,8 @@ impl Store {
         }
     }
 
-    /// Carries out a whole transaction, or nothing of it.
+    /// Executes a transaction atomically. All checks come before the first write, so an error leaves the store
+    /// unchanged.
     pub(super) fn txn(&mut self, txn: &TxnRequest) -> Result<TxnResponse, KvError> {
         let plan = self.plan_txn(txn);
         self.check_plan(&plan, &|op| match op {
@@ -176,7 +176,7 @@ impl Store {
         }
     }
 
-    /// Checks each operation that will be carried out, including those of nested transactions.
+    /// Calls `check` on each planned operation, including those of nested transactions, and returns the first error.
     fn check_plan(
         &self,
         plan: &TxnPlan<'_>,
@@ -188,8 +188,8 @@ impl Store {
         })
     }
 
-    /// Checks that a read in a transaction can be answered. Only here, a revision below 0 counts as
-    /// one of the past.
+    /// Checks that a read inside a transaction requests a readable revision. Unlike in a standalone read, a negative
+    /// revision counts as a past revision, and so may be rejected as compacted.
     fn check_revision(&self, revision: i64) -> Result<(), KvError> {
         match revision {
             0 => Ok(()),
@@ -217,7 +217,7 @@ impl Store {
                     ResponseBody::Txn(response.unwrap_or_default())
                 }
             };
-            // etcd leaves the header of a nested transaction empty.
+            // etcd leaves the response header of a nested transaction empty, so its revision is 0.
             let revision = match body {
                 ResponseBody::Txn(_) => Revision(0),
                 _ => self.revision(),
@@ -230,8 +230,8 @@ impl Store {
         }
     }
 
-    /// Returns whether a comparison holds for all keys of its range. An empty range counts as a key
-    /// whose numbers are all 0, and which has no value to compare.
+    /// Returns whether a comparison is true of every key in its range. If the range has no keys, numeric fields count
+    /// as 0 and a comparison of the value is false.
     fn evaluate_compare(&self, compare: &Compare) -> bool {
         let range = KeyRange::new(&compare.key, &compare.range_end);
         let (mut has_keys, mut all_match) = (false, true);
@@ -275,8 +275,7 @@ fn cmp_by_sort_target(target: SortTarget, a: &KeyValue, b: &KeyValue) -> Orderin
     }
 }
 
-/// The bounds of the revisions: the lowest and the highest one of the last put, and of the
-/// creation.
+/// Returns the request's `[min, max]` bounds for `mod_revision`, then those for `create_revision`. 0 means no bound.
 fn revision_bounds(request: &RangeRequest) -> [[i64; 2]; 2] {
     [
         [request.min_mod_revision, request.max_mod_revision],

@@ -1,37 +1,40 @@
-//! The checks that etcd makes before anything else (`v3rpc/key.go`).
+//! Request validation and classification, which don't need the store. The checks follow etcd's `v3rpc/key.go`.
 
 use super::error::{KvError, require};
 use super::range::KeyRange;
 use super::request::{MAX_REQUEST_BYTES, MAX_TXN_OPS, PutRequest, Request, RequestOp, TxnRequest};
 use bytes::Bytes;
 
-/// The bytes that etcd counts for a put in addition to its key and value (`kvOverhead`).
+/// The bytes that etcd charges against the quota for a put, in addition to its key and value (`kvOverhead`).
 const KV_OVERHEAD: u64 = 256;
 
-/// The bytes that etcd counts for a lease (`leaseOverhead`).
+/// The bytes that etcd charges against the quota for a lease grant (`leaseOverhead`).
 const LEASE_OVERHEAD: u64 = 64;
 
-/// The most names in a path of version 2. etcd has no limit.
+/// The maximum number of components in a v2 path. This limit is Quorum's own; etcd has none.
 const MAX_V2_DEPTH: usize = 256;
 
 impl Request {
-    /// Checks what can be checked without a store: etcd's limits, and that no transaction writes a
-    /// key twice.
+    /// Runs the checks that don't need the store: keys are not empty, put options don't conflict, etcd's size limits
+    /// are respected, and no transaction writes a key twice.
     ///
     /// # Errors
-    /// The first rule that is broken.
+    /// Returns the error for the first check that fails.
     pub fn validate(&self) -> Result<(), KvError> {
         self.validate_with(false)
     }
 
-    /// Like [`Request::validate`]. If `open_too` is set, a transaction must not put a key that it
-    /// also deletes by a range without an end: old recordings have that rule. etcd treats such a
-    /// range as empty when it looks for keys that are written twice, and carries out one operation
-    /// after the other. (A put that keeps the value or the lease of a key that was just deleted
-    /// would crash etcd's members, so that is refused here.)
+    /// Validates the request like [`Request::validate`], with an optional stricter check for duplicate keys.
+    ///
+    /// etcd's duplicate-key check ignores deletes of ranges without an upper bound. A transaction may therefore put a
+    /// key and delete such a range around it, and the operations execute in order. If `include_open_ranges` is true,
+    /// that transaction is rejected instead, as older Quorum recordings expect.
+    ///
+    /// The stricter check always applies if a put in the transaction sets `ignore_value` or `ignore_lease`, because
+    /// such a put crashes a real etcd member when its key has just been deleted.
     ///
     /// # Errors
-    /// The first rule that is broken.
+    /// Returns the error for the first check that fails.
     pub fn validate_with(&self, include_open_ranges: bool) -> Result<(), KvError> {
         match self {
             Request::Range(range) => require_key(&range.key)?,
@@ -51,8 +54,8 @@ impl Request {
         require(self.payload_size() <= MAX_REQUEST_BYTES, KvError::TooLarge)
     }
 
-    /// Returns whether the request goes through the log: it may change the store, or it needs the
-    /// order of the log.
+    /// Returns whether the request must go through the Raft log, because it may change the store or must be ordered
+    /// with the writes. Only range requests and read-only transactions bypass the log.
     pub fn is_write(&self) -> bool {
         match self {
             Request::Range(_) => false,
@@ -61,8 +64,8 @@ impl Request {
         }
     }
 
-    /// Returns whether the request is a read that a member may answer from its own store, without
-    /// asking the leader.
+    /// Returns whether the request is a serializable read, which a member may serve from its local store without
+    /// contacting the leader.
     pub fn is_serializable(&self) -> bool {
         match self {
             Request::Range(range) => range.serializable,
@@ -71,8 +74,8 @@ impl Request {
         }
     }
 
-    /// The bytes that etcd counts for the request when it checks the space that is left; 0 for
-    /// requests that need none.
+    /// Returns the bytes that etcd charges for the request when it checks the space quota, or 0 if the request needs no
+    /// space.
     pub fn quota_cost(&self) -> u64 {
         match self {
             Request::Put(put) => put_quota_cost(put),
@@ -82,7 +85,7 @@ impl Request {
         }
     }
 
-    /// The size of all keys and values, in bytes.
+    /// Returns the total size of the request's keys and values, in bytes.
     fn payload_size(&self) -> usize {
         match self {
             Request::Range(range) => range.key.len() + range.range_end.len(),
@@ -96,13 +99,12 @@ impl Request {
 }
 
 impl TxnRequest {
-    /// Returns whether the transaction only reads. As in etcd, one with nested transactions counts
-    /// as a write.
+    /// Returns whether both branches contain only reads. As in etcd, a nested transaction counts as a write.
     pub fn is_read_only(&self) -> bool {
         self.ops().all(|op| matches!(op, RequestOp::Range(_)))
     }
 
-    /// The operations of both branches.
+    /// Returns the operations of the `success` branch, then those of the `failure` branch.
     fn ops(&self) -> impl Iterator<Item = &RequestOp> {
         self.success.iter().chain(&self.failure)
     }
@@ -173,7 +175,7 @@ fn check_txn(txn: &TxnRequest, max_ops: usize) -> Result<(), KvError> {
     Ok(())
 }
 
-/// Returns whether a put keeps the current value or lease of its key.
+/// Returns whether any put in the transaction, at any nesting depth, sets `ignore_value` or `ignore_lease`.
 fn ignores_value_or_lease(txn: &TxnRequest) -> bool {
     txn.ops().any(|op| match op {
         RequestOp::Put(put) => put.ignore_value || put.ignore_lease,
@@ -182,7 +184,7 @@ fn ignores_value_or_lease(txn: &TxnRequest) -> bool {
     })
 }
 
-/// The keys that a branch writes.
+/// The keys that a transaction branch puts and the ranges that it deletes.
 #[derive(Default)]
 struct WriteSet {
     puts: Vec<Bytes>,
@@ -190,8 +192,8 @@ struct WriteSet {
 }
 
 impl WriteSet {
-    /// Notes that a key is put. It must not be deleted, and not be put before, unless it is one of
-    /// `exempt`.
+    /// Records a put of `key`. Fails with `DuplicateKey` if the key is in a deleted range, or was already put and is
+    /// not in `exempt`.
     fn add_put(&mut self, key: &Bytes, exempt: &[Bytes]) -> Result<(), KvError> {
         let already_put = self.puts.contains(key);
         let deleted = self.deletes.iter().any(|range| range.contains(key));
@@ -205,8 +207,9 @@ impl WriteSet {
     }
 }
 
-/// Checks that a branch writes no key twice. The branches of a nested transaction exclude each
-/// other, so both may put the same key. Deleting a key twice is allowed.
+/// Checks that a transaction branch writes no key twice, and returns the branch's writes.
+///
+/// Only one branch of a nested transaction executes, so both may put the same key. Deleting a key twice is allowed.
 fn check_duplicate_keys(ops: &[RequestOp], include_open_ranges: bool) -> Result<WriteSet, KvError> {
     let mut written = WriteSet::default();
     for op in ops {

@@ -1,37 +1,42 @@
-//! The events of watches: a function of the store's history.
+//! Watch events, computed from the store's key history.
 
 use super::range::KeyRange;
 use super::response::{Event, EventType, KeyValue, Revision};
 use super::store::Store;
 
-/// The most revisions in one batch of events (etcd's `watchBatchMaxRevs`).
+/// The maximum number of revisions in one batch of watch events (etcd's `watchBatchMaxRevs`).
 const MAX_BATCH_REVISIONS: u64 = 1_000;
 
-/// The events that a watch asks for.
+/// The options of a watch that select its events and their contents.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct WatchFilter {
+    /// The watched key or key range.
     pub range: KeyRange,
-    /// Include the previous value.
+    /// Whether each event includes the previous key-value pair.
     pub prev_kv: bool,
+    /// Whether to omit put events (etcd's `NOPUT` filter).
     pub no_put: bool,
+    /// Whether to omit delete events (etcd's `NODELETE` filter).
     pub no_delete: bool,
 }
 
-/// The next events of a watch.
+/// A batch of watch events, as returned by [`Store::watch`].
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct WatchBatch {
-    /// In order. Of a revision, it contains all events or none.
+    /// The events, oldest first. The events of one revision are never split across batches.
     pub events: Vec<Event>,
-    /// The revision at which the next batch begins.
+    /// The start revision to pass to [`Store::watch`] for the next batch.
     pub next: i64,
 }
 
 impl Store {
-    /// The events from a revision on that pass the filter. At most 1000 revisions with events come
-    /// at once; if there are more, `next` is not above the store's revision yet.
+    /// Returns the events at `start_revision` or later that match `filter`.
+    ///
+    /// A batch holds the events of at most 1,000 revisions. If more remain, [`WatchBatch::next`] is at most the store's
+    /// current revision.
     ///
     /// # Errors
-    /// The compacted revision, if the watch asks for events before it: the watch ends.
+    /// Returns the compaction revision if `start_revision` is older than that revision. The watch can't continue.
     pub fn watch(&self, filter: &WatchFilter, start_revision: i64) -> Result<WatchBatch, i64> {
         if start_revision < self.compact_revision() {
             return Err(self.compact_revision());
@@ -70,7 +75,7 @@ impl Store {
     }
 
     fn build_event(&self, filter: &WatchFilter, version: &KeyValue) -> Event {
-        // A previous version that is compacted is left out.
+        // `prev_kv` stays `None` if the previous version has been compacted.
         let prev_revision = version.mod_revision.0 - 1;
         let prev = match filter.prev_kv {
             true => self.mvcc.get_at(&version.key, prev_revision),

@@ -1,4 +1,4 @@
-//! Alarms (`alarm`).
+//! Tests of alarms. Transcript: `alarm`.
 
 use super::support::*;
 use quorum_kv::{

@@ -1,4 +1,4 @@
-//! Users, roles and permissions (`auth`).
+//! Tests of users, roles and permissions. Transcript: `auth`.
 
 use super::support::*;
 use bytes::Bytes;
@@ -52,8 +52,8 @@ fn list_names(store: &mut Store, request: AuthRequest) -> Vec<String> {
     }
 }
 
-/// The users root, alice, bob and carol. alice has the role `reader`, which may read `foo` and do
-/// everything with keys that begin with `/app/`. Authentication is disabled.
+/// Returns a store with authentication disabled and the users root, alice, bob and carol. alice has the role `reader`,
+/// which may read `foo` and read and write keys with the prefix `/app/`.
 fn store_with_users() -> Store {
     let mut store = Store::default();
     for request in [
@@ -103,7 +103,7 @@ fn auth_starts_disabled_and_changes_bump_its_revision() {
     );
     apply_auth(&mut store, add_user_request("root", "x")).unwrap();
     assert_eq!(store.auth_status().revision, 2);
-    // Requests that change nothing do not count, and none of these creates a revision of the keys.
+    // Requests that change nothing keep the auth revision, and no auth request changes the revision of the keys.
     apply_auth(&mut store, AuthRequest::UserList).unwrap();
     apply_auth(&mut store, AuthRequest::Disable).unwrap();
     assert_eq!(store.auth_status().revision, 2);
@@ -298,7 +298,7 @@ fn permissions_combine_across_roles_and_ranges() {
         apply_as_user(&mut store, "alice", to_the_end("v", false)),
         Err(DENIED.to_owned())
     );
-    // To return the deleted values, a delete needs the permission to read.
+    // A delete with `prev_kv` also requires read permission.
     assert_eq!(
         apply_as_user(&mut store, "alice", to_the_end("x", true)),
         Err(DENIED.to_owned())
@@ -443,7 +443,7 @@ fn stale_auth_revision_is_rejected() {
     let old = store.apply_as(&alice, &Request::get("foo", false));
     let message = old.unwrap_err().to_string();
     assert_eq!(message, "etcdserver: revision of auth store is old");
-    // The administrator's own requests about users still work.
+    // Admin requests don't check the auth revision, so root's outdated login still works for them.
     let list = Request::Auth(AuthRequest::UserList);
     assert!(store.apply_as(&root, &list).is_ok());
 }

@@ -1,4 +1,4 @@
-//! Compaction and fingerprints (`compaction`).
+//! Tests of compaction and `hash_kv`. Transcript: `compaction`.
 
 use super::support::*;
 use quorum_kv::{
@@ -15,7 +15,7 @@ pub fn compact(revision: i64) -> Request {
 const COMPACTED: &str = "etcdserver: mvcc: required revision has been compacted";
 const FUTURE_REVISION: &str = "etcdserver: mvcc: required revision is a future revision";
 
-/// Puts `c` at the revisions 2, 3, 5 and 7, and `d` at 4; deletes `d` at 6.
+/// Returns a store in which `c` was put at revisions 2, 3, 5 and 7, and `d` was put at 4 and deleted at 6.
 fn store_with_history() -> Store {
     let mut store = Store::default();
     put(&mut store, "c", "1");
@@ -141,7 +141,7 @@ fn watch_before_compaction_returns_compact_revision() {
         watch_events(&store, range("c", ""), 6, true),
         ["PUT c 4 [3]"]
     );
-    // The delete has exactly the compacted revision.
+    // The delete survives because it is at exactly the compaction revision.
     assert_eq!(watch_events(&store, range("d", ""), 6, true), ["DELETE d"]);
 }
 

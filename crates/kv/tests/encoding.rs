@@ -1,4 +1,4 @@
-//! Requests, answers and stores as bytes.
+//! Tests of the binary encoding of requests, responses and snapshots.
 
 use super::support::*;
 use bytes::Bytes;
@@ -9,7 +9,7 @@ use quorum_kv::{
 use rand::{RngExt, SeedableRng};
 use rand_pcg::Pcg64Mcg;
 
-/// A store that contains something of every kind.
+/// Returns a store with every kind of state: keys, a compaction, a lease, a user, an alarm and v2 nodes.
 fn populated_store() -> Store {
     let mut store = Store::default();
     let lease = grant_lease(&mut store, -7, 60);
@@ -81,7 +81,7 @@ fn any_change_makes_stores_unequal() {
     for change in changes {
         let mut other = store.clone();
         if other.apply(&change).is_err() {
-            continue; // There is no space for a put.
+            continue; // The NOSPACE alarm rejects the put.
         }
         assert_ne!(other, store, "{change:?}");
         assert_ne!(other.save(), store.save(), "{change:?}");
@@ -100,7 +100,7 @@ fn corrupt_snapshot_is_rejected_or_usable() {
             let at = random.random_range(0..corrupted.len());
             corrupted[at] = random.random();
         }
-        // The result is an error, or a store that can be used.
+        // Restoring must either fail or yield a store that doesn't panic.
         if let Ok(mut store) = Store::restore(&corrupted) {
             let _ = store.apply(&Request::put("a", "1"));
             let _ = store.apply(&Request::Range(all_keys()));
@@ -112,7 +112,7 @@ fn corrupt_snapshot_is_rejected_or_usable() {
     }
 }
 
-/// A store at this revision with one version of a key, and nothing else.
+/// Builds the snapshot bytes of a store at `revision` that holds only one version of one key. `version` is a varint.
 fn encode_single_version_store(revision: u8, mod_revision: u8, version: &[u8]) -> Vec<u8> {
     let (uncompacted, one_entry) = (1, 1);
     let start = [
@@ -190,7 +190,7 @@ fn decode_rejects_excessive_txn_nesting() {
     }
     let bytes = Request::Txn(request).encode();
     assert!(Request::decode(&bytes).is_ok());
-    // A transaction in a transaction, 100,000 times.
+    // Transactions nested 100,000 levels deep.
     let deep: Vec<u8> = [3].into_iter().chain([0, 1, 3].repeat(100_000)).collect();
     assert!(Request::decode(&deep).is_err());
 }

@@ -1,5 +1,5 @@
-//! Single keys, ranges, orders, the past (`put-get`, `get-ranges`, `get-order`, `del`,
-//! `output-json`).
+//! Tests of puts, deletes and reads, including ranges, sorting and past revisions. Transcripts: `put-get`,
+//! `get-ranges`, `get-order`, `del`, `output-json`.
 
 use super::support::*;
 use quorum_kv::{
@@ -202,7 +202,7 @@ fn keys_only_and_count_only_omit_data() {
     assert_eq!((count.kvs.len(), count.count, count.more), (0, 4, false));
 }
 
-/// n1 has two puts, n2 one, n3 three.
+/// Returns a store in which `n1` is at version 2, `n2` at version 1 and `n3` at version 3.
 fn store_with_fruit_values() -> Store {
     let mut store = Store::default();
     for (key, value) in [
@@ -259,7 +259,7 @@ fn explicit_sort_order_applies_before_limit() {
     let found = read(&mut store, newest.clone());
     assert_eq!(format_kvs(&found), ["n3=fig"]);
     assert_eq!((found.more, found.count), (true, 3));
-    // Without a direction etcd reads one more than the limit, and sorts those.
+    // Without a sort direction, etcd reads only `limit + 1` keys and then sorts them.
     put(&mut store, "n4", "aa");
     let found = read(
         &mut store,

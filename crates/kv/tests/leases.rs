@@ -1,4 +1,4 @@
-//! Leases (`lease`, `lease-expiry`). The store does not know how much time is left.
+//! Tests of leases, except for expiry times, which the store does not track. Transcripts: `lease`, `lease-expiry`.
 
 use super::support::*;
 use quorum_kv::{

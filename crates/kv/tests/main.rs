@@ -1,5 +1,6 @@
-//! Tests of the store: what each request does, with the words and numbers in transcripts of a real
-//! etcd; and random requests, compared with a naive store.
+//! Tests of the store. Most check one type of request against the messages and numbers in transcripts of a real etcd;
+//! module headers name those transcripts (`tests/etcdctl/transcripts` in the repository root). `model` compares the
+//! store with a naive reference implementation on random requests.
 
 mod alarms;
 mod auth;

@@ -1,4 +1,4 @@
-//! Random requests, to the store and to the naive one.
+//! A model-based test: applies the same random requests to the store and to a naive reference implementation.
 
 use super::naive::{KEYS, NaiveStore};
 use super::naive_validate::validate;
@@ -11,7 +11,7 @@ use quorum_kv::{
 use rand::{RngExt, SeedableRng};
 use rand_pcg::Pcg64Mcg;
 
-/// The number of stores, and of requests to each of them. `QUORUM_KV_RUNS` sets another number of stores.
+/// The default number of random request sequences, each on a new store. `QUORUM_KV_RUNS` overrides it.
 const DEFAULT_RUNS: u64 = 20_000;
 const REQUESTS_PER_RUN: usize = 50;
 
@@ -37,7 +37,7 @@ impl RequestGenerator {
         Bytes::from_static(self.pick(&KEYS).as_bytes())
     }
 
-    /// A key, and the end of a range: often none, sometimes one before the key.
+    /// Generates a `(key, range_end)` pair. `range_end` is often empty, and sometimes sorts before the key.
     fn range(&mut self) -> (Bytes, Bytes) {
         let end = match self.int_below(5) {
             0 => Bytes::from_static(&[0]),
@@ -58,7 +58,7 @@ impl RequestGenerator {
         }
     }
 
-    /// A revision around the existing ones; 0 most of the time.
+    /// Generates a revision. It is usually 0, and otherwise in or just outside the range of existing revisions.
     fn revision(&mut self, current_revision: i64) -> i64 {
         match self.int_below(4) {
             0 => i64::from(self.int_below(current_revision as u32 + 5)) - 3,
@@ -182,7 +182,7 @@ impl RequestGenerator {
     }
 }
 
-/// Sends both stores the same request, and compares the answers.
+/// Applies a request to both stores and asserts that their responses are equal.
 fn assert_same_response(store: &mut Store, naive: &mut NaiveStore, request: &Request) {
     let valid = validate(request);
     assert_eq!(request.validate(), valid, "{request:?}");
@@ -202,7 +202,7 @@ fn assert_same_response(store: &mut Store, naive: &mut NaiveStore, request: &Req
     }
 }
 
-/// Compares everything that can be read without a request.
+/// Asserts that both stores agree on the events of a random watch, the keys of each lease and the compaction revision.
 fn assert_same_state(store: &Store, naive: &mut NaiveStore, random: &mut RequestGenerator) {
     let (key, range_end) = random.range();
     let filter = WatchFilter {
@@ -218,7 +218,7 @@ fn assert_same_state(store: &Store, naive: &mut NaiveStore, random: &mut Request
         batch.events
     });
     let expected = naive.watch(&filter, from);
-    // Only the events since the last compaction must agree. What it leaves of those before is not defined.
+    // Compare only events at or after the compaction revision. It is unspecified which earlier events survive.
     let kept = |events: Vec<_>| -> Vec<_> {
         let events = events.into_iter();
         let since = naive.compact_revision();

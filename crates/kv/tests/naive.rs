@@ -1,6 +1,5 @@
-//! A naive store, written from etcd's documentation ("data model", "API guarantees", `rpc.proto`):
-//! it keeps a list of everything that ever happened, and reads it from the beginning for each
-//! answer.
+//! A naive reference implementation of the store, written from etcd's documentation ("Data model", "API guarantees",
+//! `rpc.proto`). It keeps a list of all changes and replays the list for each request.
 
 use bytes::Bytes;
 use quorum_kv::{
@@ -10,10 +9,10 @@ use quorum_kv::{
     TxnRequest, TxnResponse, WatchFilter,
 };
 
-/// All keys that the tests use.
+/// All keys that the model-based test uses, in sorted order.
 pub const KEYS: [&str; 6] = ["a", "a\0", "ab", "b", "ba", "c"];
 
-/// A key was put (with a value and a lease) or deleted.
+/// A put or delete of one key. `put` holds the value and lease of a put, and is `None` for a delete.
 #[derive(Clone, Debug)]
 struct Change {
     revision: i64,
@@ -57,7 +56,7 @@ impl NaiveStore {
         self.compact_revision
     }
 
-    /// The state of a key at a revision.
+    /// Returns the key-value pair as of `revision`, or `None` if the key did not exist then.
     fn key_at(&self, key: &[u8], revision: i64) -> Option<KeyValue> {
         NaiveStore::replay_key(&self.changes, key, revision)
     }
@@ -222,7 +221,7 @@ impl NaiveStore {
                 && (bounds[2] == 0 || created >= bounds[2])
                 && (bounds[3] == 0 || created <= bounds[3])
         });
-        // Descending is ascending with every comparison the other way round.
+        // Reverse the comparison instead of the result, so that ties stay in key order.
         kvs.sort_by(|a, b| {
             let order = match range.sort_target {
                 SortTarget::Key => a.key.cmp(&b.key),
@@ -244,7 +243,8 @@ impl NaiveStore {
         Ok(RangeResponse { kvs, more, count })
     }
 
-    /// A put of its own is first checked for its lease; in a transaction, for its key.
+    /// Checks that a put's lease exists and, if the put needs it, its key. If both are missing, a standalone put
+    /// reports the lease, and a put in a transaction reports the key.
     fn check_put(&self, put: &PutRequest, outside_txn: bool) -> Result<(), KvError> {
         let no_lease = put.lease != LeaseId(0) && !self.has_lease(put.lease);
         let needs_prev = put.ignore_value || put.ignore_lease;
@@ -296,7 +296,7 @@ impl NaiveStore {
         }
     }
 
-    /// Checks the puts of a transaction, or its reads. etcd checks all puts first.
+    /// Checks a transaction's puts if `puts` is true, and its reads otherwise. etcd checks all puts before any read.
     fn check_txn(&self, before: &NaiveStore, txn: &TxnRequest, puts: bool) -> Result<(), KvError> {
         for op in NaiveStore::select_branch(before, txn).1 {
             match op {
@@ -368,7 +368,7 @@ impl NaiveStore {
         })
     }
 
-    /// The events of a watch from a revision on.
+    /// Returns the watch events at revision `from` or later, or the compaction revision if `from` is older than that.
     pub fn watch(&self, filter: &WatchFilter, from: i64) -> Result<Vec<Event>, i64> {
         if from < self.compact_revision {
             return Err(self.compact_revision);
@@ -383,8 +383,8 @@ impl NaiveStore {
             if is_put && filter.no_put || !is_put && filter.no_delete {
                 continue;
             }
-            // After a compaction, the past only has what could be read at its revision, and the
-            // deletes of exactly that revision.
+            // Of the changes up to its revision, a compaction keeps only the versions readable at that revision and the
+            // deletes made at exactly that revision.
             let before = self.key_at(key, revision - 1);
             let prev_kv = before.filter(|_| filter.prev_kv && revision > self.compact_revision);
             let (kind, kv) = match self.version_created_by(change) {
@@ -406,8 +406,8 @@ impl NaiveStore {
         Ok(events)
     }
 
-    /// The version that a put created. (A transaction may put a key and delete it, in either order,
-    /// so the revision alone does not say which version that is.)
+    /// Returns the key version that `change` created, or `None` for a delete. The revision alone does not identify the
+    /// version, because one transaction may both put and delete a key.
     fn version_created_by(&self, change: &Change) -> Option<KeyValue> {
         change.put.as_ref()?;
         let index = self

@@ -1,10 +1,10 @@
-//! The checks that etcd's documentation describes, written for the naive store.
+//! Request validation for the naive reference store, written from etcd's documentation.
 
 use super::naive::{KEYS, is_in_range};
 use quorum_kv::{KvError, LeaseId, PutRequest, Request, RequestOp, TxnRequest};
 
-/// Refuses empty keys, puts that say both what to keep and what to write instead, and transactions
-/// that are too large or write a key twice.
+/// Rejects empty keys, puts with conflicting options, and transactions that have too many operations or write a key
+/// twice.
 pub fn validate(request: &Request) -> Result<(), KvError> {
     match request {
         Request::Range(range) if range.key.is_empty() => Err(KvError::EmptyKey),
@@ -58,7 +58,8 @@ fn ignores_value_or_lease(txn: &TxnRequest) -> bool {
     })
 }
 
-/// The keys that are put and those that are deleted, as sets of bits.
+/// Returns the keys that `ops` put and the keys that they delete, as bit sets over `KEYS`. Fails if a key is written
+/// twice.
 fn write_set(ops: &[RequestOp], include_open_ranges: bool) -> Result<(u32, u32), KvError> {
     let bits = |first: &[u8], end: &[u8]| {
         let inside = |(_, key): &(usize, &&str)| is_in_range(key.as_bytes(), first, end);
@@ -67,8 +68,8 @@ fn write_set(ops: &[RequestOp], include_open_ranges: bool) -> Result<(u32, u32),
     };
     let (mut puts, mut deletes) = (0, 0);
     for op in ops {
-        // etcd treats a range without an end as one that ends before it begins. Where it would then
-        // panic when it carries out the rest, Quorum refuses the request.
+        // etcd's duplicate-key check treats a range without an upper bound as empty. Quorum includes such ranges only
+        // if etcd could otherwise panic while applying the transaction.
         if let RequestOp::DeleteRange(delete) = op
             && (include_open_ranges || delete.range_end[..] != [0])
         {

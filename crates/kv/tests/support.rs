@@ -1,4 +1,4 @@
-//! Short forms of requests, and of the parts of answers that tests compare.
+//! Helpers that build requests and format responses for assertions.
 
 use quorum_kv::{
     Caller, DeleteRangeRequest, KeyRange, KeyValue, KvError, LeaseGrantRequest, LeaseId,
@@ -12,7 +12,7 @@ pub fn apply_ok(store: &mut Store, request: Request) -> Response {
     result.unwrap_or_else(|error| panic!("{request:?}: {error}"))
 }
 
-/// The error message of a request that must be refused.
+/// Asserts that a request is rejected and leaves the store unchanged, and returns the error message.
 pub fn apply_err(store: &mut Store, request: Request) -> String {
     let to_message = |error: KvError| error.to_string();
     if let Err(error) = request.validate() {
@@ -52,7 +52,7 @@ pub fn prefix(key: &'static str) -> RangeRequest {
     }
 }
 
-/// The range of `--prefix ""` and `--from-key ""`.
+/// Returns a request for all keys, as sent for `--prefix ""` or `--from-key ""`.
 pub fn all_keys() -> RangeRequest {
     range("\0", "\0")
 }
@@ -64,7 +64,7 @@ pub fn read(store: &mut Store, request: RangeRequest) -> RangeResponse {
     }
 }
 
-/// `key=value` for each key that was found.
+/// Formats each key-value pair in the response as `key=value`.
 pub fn format_kvs(range: &RangeResponse) -> Vec<String> {
     let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
     let pair = |kv: &KeyValue| format!("{}={}", text(&kv.key), text(&kv.value));
@@ -98,7 +98,8 @@ pub fn grant_lease(store: &mut Store, id: i64, ttl: i64) -> LeaseId {
     id
 }
 
-/// The events of a watch: `PUT key value` or `DELETE key`, with the previous value in brackets.
+/// Returns the watch events from revision `from` on, formatted as `PUT key value` or `DELETE key`, followed by any
+/// previous value in brackets.
 pub fn watch_events(store: &Store, keys: RangeRequest, from: i64, prev_kv: bool) -> Vec<String> {
     let filter = WatchFilter {
         range: KeyRange::new(&keys.key, &keys.range_end),

@@ -1,4 +1,4 @@
-//! Transactions (`txn`, `txn-interactive`).
+//! Tests of transactions. Transcripts: `txn`, `txn-interactive`.
 
 use super::support::*;
 use quorum_kv::{
@@ -144,7 +144,7 @@ fn ops_share_one_revision_and_see_earlier_writes() {
         .collect();
     let before = vec!["key1=overwrote-key1".to_owned()];
     let after = vec!["key3=three".to_owned()];
-    // Until something has changed, answers have the old revision.
+    // Responses before the transaction's first write have the old revision.
     assert_eq!(found, [(2, before), (3, vec![]), (3, after)]);
     assert_eq!(store.revision(), Revision(3));
 }
@@ -204,7 +204,7 @@ fn duplicate_key_is_rejected() {
             assert_eq!(message, "etcdserver: duplicate key given in txn request");
         }
     }
-    // Deleting twice is fine, and so is a key in branches that exclude each other.
+    // A transaction may delete a key twice, and may put the same key in mutually exclusive branches.
     put(&mut store, "k", "0");
     let either = nested(vec![put_op("x", "1")], vec![put_op("x", "2")]);
     let fine = vec![by_prefix(), RequestOp::DeleteRange(delete_request("k", ""))];
@@ -216,7 +216,7 @@ fn duplicate_key_is_rejected() {
     assert_eq!(store.get(b"x").unwrap().value, "1");
 }
 
-/// The delete of `del KEY --from-key`.
+/// Returns the operation for `del KEY --from-key`: a delete of a range without an upper bound.
 fn delete_from_key(key: &'static str) -> RequestOp {
     RequestOp::DeleteRange(DeleteRangeRequest {
         key: key.into(),
@@ -321,7 +321,7 @@ fn failing_op_rejects_txn_before_any_write() {
     put(&mut store, "k", "1");
     let message = apply_err(&mut store, with(at(1)));
     assert!(message.ends_with("has been compacted"), "{message}");
-    // Operations of the branch that is not taken do not matter.
+    // Operations in the branch that is not executed are not checked against the store.
     apply_txn(&mut store, txn(vec![], vec![], vec![at(99)]));
 }
 
@@ -333,7 +333,7 @@ fn txn_over_128_ops_is_rejected() {
     let too_many = "etcdserver: too many operations in txn request";
     let message = apply_err(&mut store, Request::Txn(txn(compares(129), vec![], vec![])));
     assert_eq!(message, too_many);
-    // A nested transaction shares the limit of the one around it.
+    // A nested transaction shares the limit with its parent.
     let around = |count| {
         let inner = RequestOp::Txn(txn(compares(count), vec![], vec![]));
         Request::Txn(txn(vec![], vec![inner], vec![]))

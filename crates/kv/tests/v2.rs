@@ -1,14 +1,14 @@
-//! The store of version 2 (`v2-keys`, `v2-directories`, `v2-watch`).
+//! Tests of the v2 store. Transcripts: `v2-keys`, `v2-directories`, `v2-watch`.
 
 use super::support::apply_ok;
 use quorum_kv::{
     Request, ResponseBody, Store, V2Action, V2Event, V2Method, V2Node, V2Request, V2Response,
 };
 
-/// In microseconds.
+/// One second, in microseconds.
 const SECOND: u64 = 1_000_000;
 
-/// The store of three members that have just started.
+/// Returns the store of a newly started three-member cluster, whose v2 index is 7.
 fn new_cluster_store() -> Store {
     let mut store = Store::default();
     store.advance_v2_index(7);
@@ -59,7 +59,8 @@ fn apply_v2_ok(store: &mut Store, request: V2Request) -> V2Event {
     }
 }
 
-/// The error message, such as `100: Key not found (/nope) [10]`.
+/// Asserts that a request fails and leaves the store unchanged, and returns the error message, such as `100: Key not
+/// found (/nope) [10]`.
 fn apply_v2_err(store: &mut Store, request: V2Request) -> String {
     let before = store.clone();
     let response = apply(store, request);
@@ -70,7 +71,7 @@ fn apply_v2_err(store: &mut Store, request: V2Request) -> String {
     }
 }
 
-/// The paths below `path`, with a slash after directories.
+/// Lists the paths below `path`, with a trailing slash for directories.
 fn list(store: &Store, path: &str, recursive: bool) -> Vec<String> {
     fn walk(nodes: &[V2Node], out: &mut Vec<String>) {
         for node in nodes {
@@ -175,7 +176,7 @@ fn conditional_swap_and_delete_check_value_and_index() {
     let event = apply_v2_ok(&mut store, swap("again", 8));
     assert_eq!(event.action, V2Action::CompareAndSwap);
     assert_eq!(created_and_modified(&event.node), (8, 9));
-    // The index is that of the last change, not of the creation.
+    // `prev_index` is compared with the modified index, not the created index.
     let message = apply_v2_err(&mut store, swap("", 8));
     assert_eq!(message, "101: Compare failed ([8 != 9]) [9]");
     let remove = |value: &str| V2Request {
@@ -434,7 +435,7 @@ fn update_replaces_or_clears_ttl() {
     );
 }
 
-/// The events of a watch that begins before the `story`, and waits for what comes.
+/// Applies `requests` to a new store and returns the events for a watch on `path` that started before them.
 fn watch_events(requests: &[V2Request], path: &str, recursive: bool) -> Vec<String> {
     let mut store = new_cluster_store();
     apply_v2_ok(&mut store, set("/w", "0"));
@@ -472,8 +473,7 @@ fn watch_sees_its_path_and_descendants_if_recursive() {
     let tree = ["set /tree/a", "set /tree/b/c", "delete /tree"];
     assert_eq!(watch_events(&requests, "/tree", true), tree);
     assert_eq!(watch_events(&requests, "/tree", false), ["delete /tree"]);
-    // A watch of a file sees that its directory is removed; a watch of a path that does not exist
-    // does not.
+    // Deleting a directory notifies a watch on a file in it, but not a watch on a path that does not exist.
     assert_eq!(
         watch_events(&requests, "/tree/a", false),
         ["set /tree/a", "delete /tree"]

@@ -1,11 +1,12 @@
-//! Watches (`watch`, `watch-history`, `watch-formats`).
+//! Tests of watches. Transcripts: `watch`, `watch-history`, `watch-formats`.
 
 use super::support::*;
 use quorum_kv::{
     EventType, KeyRange, KeyValue, Request, RequestOp, Revision, Store, TxnRequest, WatchFilter,
 };
 
-/// The changes in the transcript: foo, foo1, foo2, foo, goo, and then all foos are deleted.
+/// Returns a store with the changes from the etcd transcript: five puts, two deletes that remove all `foo*` keys, and a
+/// final put of `foo`.
 fn store_with_history() -> Store {
     let mut store = Store::default();
     put(&mut store, "foo", "bar");
@@ -63,7 +64,7 @@ fn watch_starts_at_revision_and_resumes_at_next() {
     put(&mut store, "goo", "y");
     let batch = store.watch(&filter, 10).unwrap();
     assert_eq!((batch.events.len(), batch.next), (0, 11));
-    // One that begins in the future waits for it.
+    // A watch that starts at a future revision keeps that start revision.
     assert_eq!(store.watch(&filter, 50).unwrap().next, 50);
 }
 

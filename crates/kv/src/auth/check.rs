@@ -1,4 +1,4 @@
-//! Checks of permissions.
+//! Authorization: checks a caller's permissions for each type of request.
 
 use super::request::{AuthRequest, Caller, PermissionType};
 use super::users::{Auth, User};
@@ -9,11 +9,13 @@ use crate::request::{DeleteRangeRequest, PutRequest, Request, RequestOp, TxnRequ
 use bytes::Bytes;
 
 impl Auth {
-    /// Checks that the caller may make the request. `keys` returns the keys of a lease: a caller
-    /// that revokes a lease, or attaches another key to it, must be allowed to write them.
+    /// Checks that `caller` is authorized to make `request`.
+    ///
+    /// `lease_keys` returns the keys attached to a lease. Revoking a lease, or attaching another key to it, requires
+    /// write permission on all those keys.
     ///
     /// # Errors
-    /// Why the caller must not.
+    /// Returns an error such as [`KvError::PermissionDenied`] if the caller is not authorized.
     pub(crate) fn check_request(
         &self,
         caller: &Caller,
@@ -39,10 +41,11 @@ impl Auth {
         }
     }
 
-    /// Checks that the caller may do everything.
+    /// Checks that `caller` has the `root` role, which allows everything. Always succeeds while authentication is
+    /// disabled.
     ///
     /// # Errors
-    /// Why the caller must not.
+    /// Returns an error if the caller is anonymous, does not exist or lacks the `root` role.
     pub fn check_admin(&self, caller: &Caller) -> Result<(), KvError> {
         if !self.status().enabled {
             return Ok(());
@@ -113,7 +116,8 @@ impl Auth {
         Ok(())
     }
 
-    /// Only the administrator manages users and roles, but everybody may ask about themselves.
+    /// Checks that `caller` may make an auth request. Any user may log in and look up their own user and roles;
+    /// everything else requires the `root` role.
     fn check_auth_request(&self, caller: &Caller, request: &AuthRequest) -> Result<(), KvError> {
         let is_about_caller = match request {
             AuthRequest::Authenticate(_) => true,
@@ -147,7 +151,7 @@ impl Auth {
         require(permitted, KvError::PermissionDenied)
     }
 
-    /// Returns whether the permissions of the user's roles, put together, cover the range.
+    /// Returns whether the combined permissions of the user's roles grant the `required` access to all of `range`.
     fn is_range_permitted(&self, user: &User, range: &KeyRange, required: PermissionType) -> bool {
         let mut permitted = Vec::new();
         for role in user.roles.iter().filter_map(|name| self.role(name)) {

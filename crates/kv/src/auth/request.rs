@@ -1,126 +1,155 @@
-//! Requests about users, roles and permissions, and the answers.
+//! Requests and responses for authentication and for managing users, roles and permissions.
 
 use bytes::Bytes;
 use quorum_base::codec::{impl_enum_codec, impl_struct_codec, serde_as_bytes};
 use xxhash_rust::xxh3::xxh3_64;
 
+/// The name of an etcd user.
 pub type UserName = String;
 
+/// The name of a role, which is a set of permissions that can be granted to users.
 pub type RoleName = String;
 
-/// The user in whose name a request is made: etcd's `AuthInfo`, which goes into the log with the
-/// request. While authentication is disabled, `Caller::default()` is enough, which stands for
-/// nobody.
+/// The user on whose behalf a request is made (etcd's `AuthInfo`). It goes into the Raft log with the request.
+///
+/// `Caller::default()` is the anonymous caller, which is sufficient while authentication is disabled.
+#[doc(alias = "AuthInfo")]
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Caller {
-    /// Empty for nobody.
+    /// The user's name, or an empty string for the anonymous caller.
     pub user: UserName,
-    /// The revision of users and roles when the user logged in; 0 for nobody.
+    /// The auth revision ([`AuthStatus::revision`]) at the time of the user's login, or 0 for the anonymous caller.
     pub revision: u64,
 }
 
-/// A request about users, roles and permissions. All of them go through the log, reads too.
+/// A request about authentication, users or roles. Every auth request goes through the Raft log, even a read.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub enum AuthRequest {
-    /// Enables authentication: from now on everybody has to log in.
+    /// Enables authentication, so that clients must log in. Requires a user `root` with the role `root`.
     Enable,
-    /// Disables authentication: from now on everybody may do everything.
+    /// Disables authentication, so that every client may make any request.
     Disable,
+    /// Returns the [`AuthStatus`].
     #[default]
     Status,
     /// Logs a user in.
     Authenticate(Credentials),
+    /// Creates a user without any roles.
     UserAdd(UserAddRequest),
-    /// Asks for the roles of a user.
+    /// Lists the roles of a user.
     UserGet(UserName),
+    /// Lists the names of all users.
     UserList,
+    /// Deletes a user.
     UserDelete(UserName),
+    /// Sets a user's password. A user who was created without a password stays without one.
     UserChangePassword(Credentials),
+    /// Grants a role to a user.
     UserGrantRole(UserRole),
+    /// Revokes a role from a user.
     UserRevokeRole(UserRole),
+    /// Creates a role without any permissions.
     RoleAdd(RoleName),
-    /// Asks for the permissions of a role.
+    /// Lists the permissions of a role.
     RoleGet(RoleName),
+    /// Lists the names of all roles.
     RoleList,
-    /// Deletes a role, and takes it from all users.
+    /// Deletes a role and revokes it from all users.
     RoleDelete(RoleName),
-    /// Gives a role a permission, or changes the one for the same keys.
+    /// Grants a permission to a role, replacing any permission that the role has for the same key range.
     RoleGrantPermission(RolePermission),
-    /// Takes the permission for exactly these keys from a role.
+    /// Revokes a role's permission for exactly the given key range.
     RoleRevokePermission(RolePermission),
 }
 
+/// A user name and a hashed password.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Credentials {
+    /// The user's name.
     pub name: UserName,
-    /// See [`password_digest`].
+    /// The password's hash, from [`password_digest`].
     pub password: u64,
 }
 
+/// A request to create a user (`etcdctl user add`).
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct UserAddRequest {
-    /// At least one character.
+    /// The new user's name. Must not be empty.
     pub name: UserName,
-    /// See [`password_digest`]; `None` for a user that cannot log in with a password
+    /// The password's hash, from [`password_digest`], or `None` for a user who can't log in with a password
     /// (`--no-password`).
     pub password: Option<u64>,
 }
 
+/// A user and a role to grant to, or revoke from, that user.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct UserRole {
+    /// The user whose roles change.
     pub user: UserName,
+    /// The role to grant or revoke.
     pub role: RoleName,
 }
 
+/// A role and a permission to grant to, or revoke from, that role.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct RolePermission {
+    /// The role whose permissions change.
     pub role: RoleName,
-    /// When a permission is revoked, its type does not matter.
+    /// The permission to grant or revoke. Revoking matches on the key range alone and ignores `kind`.
     pub permission: Permission,
 }
 
-/// What may be done to the keys from `key` to `range_end`.
+/// Permission to read or write a key or the keys in `[key, range_end)`.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Permission {
+    /// The type of access that is allowed (etcd's `permType`).
     pub kind: PermissionType,
-    /// The first key, at least one byte.
+    /// The key, or the first key of the range. Must not be empty.
     pub key: Bytes,
-    /// The end of the range, excluded. Empty for the one key; a single zero byte for all keys from
-    /// `key` on.
+    /// The exclusive end of the range. If empty, the permission covers only `key`. If it is a single zero byte, the
+    /// range has no upper bound.
     pub range_end: Bytes,
 }
 
+/// The type of access that a [`Permission`] allows.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub enum PermissionType {
+    /// Permission to read and watch keys.
     #[default]
     Read,
-    /// Put and delete keys.
+    /// Permission to put and delete keys.
     Write,
+    /// Both read and write permission.
     ReadWrite,
 }
 
-/// The answer to an [`AuthRequest`].
+/// The response to an [`AuthRequest`].
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub enum AuthResponse {
-    /// The request was carried out, and has no result.
+    /// Confirmation of a request that returns no data.
     #[default]
     Done,
+    /// The response to [`AuthRequest::Status`].
     Status(AuthStatus),
-    /// The roles of a user, in order; or all users, or all roles.
+    /// A sorted list of names: all users, all roles, or the roles of one user, depending on the request.
     Names(Vec<String>),
-    /// The permissions of a role, in the order of their keys.
+    /// The permissions of a role, sorted by key.
     Permissions(Vec<Permission>),
 }
 
+/// The state of authentication, as shown by `etcdctl auth status`.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct AuthStatus {
+    /// Whether authentication is enabled.
     pub enabled: bool,
-    /// The revision of users and roles, which rises with each change of them.
+    /// The auth revision: a counter, separate from the revision of the keys, that increases with each change to users
+    /// or roles.
     pub revision: u64,
 }
 
-/// The form in which the log and the store keep a password. etcd keeps a bcrypt hash; in a
-/// simulation there is nothing that would be worth its cost.
+/// Returns the hash of a password that the Raft log and the store keep in its place.
+///
+/// etcd uses bcrypt. A simulation has no secrets worth that cost, so this is a fast, non-cryptographic hash.
 pub fn password_digest(password: &str) -> u64 {
     xxh3_64(password.as_bytes())
 }

@@ -1,4 +1,4 @@
-//! Users and roles, and how they change.
+//! The users and roles, and the auth requests that read or change them.
 
 use super::request::{
     AuthRequest, AuthResponse, AuthStatus, Caller, Credentials, Permission, RoleName,
@@ -8,32 +8,32 @@ use crate::error::{KvError, require};
 use bytes::Bytes;
 use quorum_base::codec::impl_struct_codec;
 
-/// The user that must exist before authentication can be enabled, and the role that may do
-/// everything.
+/// The name of both the user who must exist before authentication can be enabled and the role that allows everything.
 const ROOT: &str = "root";
 
-/// All users and roles, and whether authentication is enabled.
+/// The authentication state of the store: all users and roles, and whether authentication is enabled.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Auth {
     status: AuthStatus,
-    /// Sorted by name, as are the roles.
+    /// All users, sorted by name.
     users: Vec<User>,
+    /// All roles, sorted by name.
     roles: Vec<Role>,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct User {
     name: UserName,
-    /// `None` for a user that cannot log in with a password.
+    /// The hash of the user's password, or `None` if the user can't log in with a password.
     password_hash: Option<u64>,
-    /// Sorted.
+    /// The names of the roles granted to the user, sorted.
     pub roles: Vec<RoleName>,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct Role {
     name: RoleName,
-    /// Sorted by key.
+    /// The role's permissions, sorted by key.
     pub permissions: Vec<Permission>,
 }
 
@@ -55,7 +55,7 @@ impl Default for Auth {
 }
 
 impl User {
-    /// Returns whether the user may do everything.
+    /// Returns whether the user has the `root` role, which allows everything.
     pub fn is_root(&self) -> bool {
         self.has_role(ROOT)
     }
@@ -66,21 +66,23 @@ impl User {
 }
 
 impl Auth {
+    /// Returns whether authentication is enabled, together with the auth revision.
     pub fn status(&self) -> AuthStatus {
         self.status
     }
 
-    /// How many records etcd's database has for them: each user and role, the revision, and that authentication is on.
+    /// Returns the number of auth records in a real etcd's database: one for each user and role, one for the auth
+    /// revision, and one more if authentication is enabled.
     pub(crate) fn record_count(&self) -> u64 {
         let count = self.users.len() + self.roles.len();
         count as u64 + 1 + u64::from(self.status.enabled)
     }
 
-    /// Checks a password, before a member lets the user log in. Returns the caller for the user's
-    /// requests from then on.
+    /// Verifies a user's password for a login, and returns the [`Caller`] to use for that user's later requests.
     ///
     /// # Errors
-    /// Authentication is disabled, or the password is wrong.
+    /// Returns an error if authentication is disabled, the user does not exist or has no password, or the password is
+    /// wrong.
     pub fn check_password(&self, credentials: &Credentials) -> Result<Caller, KvError> {
         require(self.status.enabled, KvError::AuthNotEnabled)?;
         let user = self.user(&credentials.name).ok_or(KvError::AuthFailed)?;
@@ -102,7 +104,7 @@ impl Auth {
         self.roles.get(search_roles(&self.roles, name).ok()?)
     }
 
-    /// Carries out a request. That its caller may make it was checked before.
+    /// Applies an auth request. The caller's permissions must already have been checked.
     pub(crate) fn apply(&mut self, request: &AuthRequest) -> Result<AuthResponse, KvError> {
         let revision = self.status.revision;
         let changed = match request {
@@ -153,7 +155,7 @@ impl Auth {
         Ok(AuthResponse::Done)
     }
 
-    /// Logs a user in. The member that took the request has checked the password.
+    /// Applies a login request. The member that received the request has already verified the password.
     fn authenticate(&self, credentials: &Credentials) -> Result<AuthResponse, KvError> {
         require(self.status.enabled, KvError::AuthNotEnabled)?;
         let user = self.user(&credentials.name).ok_or(KvError::AuthFailed)?;
@@ -161,8 +163,7 @@ impl Auth {
         Ok(AuthResponse::Done)
     }
 
-    /// While authentication is enabled, refuses changes after which nobody could manage anything
-    /// any more.
+    /// Rejects a change that would lock the administrator out (`locks_out` is true) while authentication is enabled.
     fn check_no_lockout(&self, locks_out: bool) -> Result<(), KvError> {
         require(!self.status.enabled || !locks_out, KvError::InvalidAuthMgmt)
     }
@@ -206,7 +207,7 @@ impl Auth {
         Ok(true)
     }
 
-    /// The role `root` need not exist to be granted.
+    /// Grants a role to a user, and returns whether anything changed. The role must exist, unless it is `root`.
     fn grant_role(&mut self, grant: &UserRole) -> Result<bool, KvError> {
         self.user_mut(&grant.user)?;
         if grant.role != ROOT {

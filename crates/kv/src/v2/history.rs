@@ -1,12 +1,13 @@
-//! The recent changes, for watches.
+//! The v2 store's recent changes, from which watches are served.
 
 use super::request::{V2Action, V2Error, V2Event};
 use quorum_base::codec::impl_struct_codec;
 use std::sync::Arc;
 
-/// The number of changes that are kept.
+/// The number of most recent changes that the history retains.
 const CAPACITY: u64 = 1_000;
 
+/// The most recent changes to the v2 store, oldest first.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct EventHistory {
     entries: Arc<Vec<Arc<HistoryEntry>>>,
@@ -15,7 +16,7 @@ pub(super) struct EventHistory {
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct HistoryEntry {
     event: V2Event,
-    /// The paths that were removed with it.
+    /// The paths that the event removed: a deleted node and all its descendants. Empty for other events.
     removed_paths: Vec<String>,
 }
 
@@ -37,8 +38,8 @@ impl EventHistory {
         }
     }
 
-    /// The first change from an index on, for a watch that begins now. `current` is the index of
-    /// the store.
+    /// Returns the first change at index `since` or later that matches a new watch. Fails if `since` is older than the
+    /// retained history. `current` is the store's index.
     pub fn scan(
         &self,
         (path, recursive): (&str, bool),
@@ -56,7 +57,8 @@ impl EventHistory {
         Ok(self.find_event(since, &|entry| entry.matches_history_scan(path, recursive)))
     }
 
-    /// The first change after an index, for a watch that was there before it happened.
+    /// Returns the first change after `after_index` that matches a watch which was already waiting when the change
+    /// happened.
     pub fn next_event(
         &self,
         (path, recursive): (&str, bool),
@@ -78,8 +80,8 @@ impl EventHistory {
     }
 }
 
-/// The oldest index that is kept when the store is at `current`. Every index belongs to a change,
-/// if only to one of etcd's own records.
+/// Returns the oldest index in the history when the store's index is `current`. Indexes used by etcd's internal writes
+/// also count towards `CAPACITY`.
 fn oldest_retained_index(current: u64) -> u64 {
     (current + 1).saturating_sub(CAPACITY).max(1)
 }
@@ -89,8 +91,8 @@ impl HistoryEntry {
         self.event.node.modified_index
     }
 
-    /// The rule by which etcd searches its history. It also finds the removal of a directory if the
-    /// watched path begins with that of the directory.
+    /// Returns whether the event matches a new watch on `path`, by the rule that etcd uses to scan its history. The
+    /// removal of a directory matches if the directory's path is a string prefix of `path`.
     fn matches_history_scan(&self, path: &str, recursive: bool) -> bool {
         let event = &self.event;
         let key = &event.node.key;
@@ -100,8 +102,9 @@ impl HistoryEntry {
         !event.refresh && (key == path || recursive && is_descendant(key, path) || is_below)
     }
 
-    /// The rule by which etcd notifies watches of a new change. A watch of a directory does not see
-    /// hidden files in it, but a watch sees when its path is removed with the directory.
+    /// Returns whether etcd would notify a waiting watch on `path` of the event. A recursive watch skips hidden
+    /// descendants (names starting with `_`). A watch is also notified if `path` is removed along with a parent
+    /// directory.
     fn should_notify_watcher(&self, path: &str, recursive: bool) -> bool {
         let key = &self.event.node.key;
         let below = recursive && is_descendant(key, path) && !key[path.len()..].contains("/_");

@@ -1,4 +1,4 @@
-//! The store of version 2 of etcd's interface: a tree of directories and files (`v2store`).
+//! The store behind etcd's legacy v2 API: a tree of directories and files (etcd's `v2store` package).
 
 mod history;
 mod request;

@@ -1,116 +1,135 @@
-//! The requests to the version 2 store, and the answers.
+//! Requests, responses and errors of the v2 API.
 
 use quorum_base::codec::{impl_enum_codec, impl_struct_codec, serde_as_bytes};
 use thiserror::Error;
 
-/// A request of the version 2 API (etcd's `RequestV2`). Paths are as clients write them, below `/`.
+/// A request of etcd's legacy v2 API (etcd's `RequestV2`), which treats keys as files in a directory tree.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct V2Request {
+    /// The operation to perform.
     pub method: V2Method,
+    /// The path of the file or directory, as the client wrote it, relative to the root `/`.
     pub path: String,
+    /// The value to write to the file.
     pub value: String,
-    /// Whether the path shall be a directory.
+    /// Whether the request creates or deletes a directory instead of a file.
     pub dir: bool,
-    /// Carry out the request only if the file has this value; empty for any.
+    /// The value that the file must have for the request to succeed. Empty means no condition.
     pub prev_value: String,
-    /// Carry out the request only if the file was last changed at this index; 0 for any.
+    /// The `modified_index` that the file must have for the request to succeed. 0 means no condition.
     pub prev_index: u64,
-    /// Carry out the request only if the path exists, or only if it does not.
+    /// Whether the path must already exist (`Some(true)`) or must not (`Some(false)`) for a put to succeed. `None`
+    /// means no condition.
     pub prev_exist: Option<bool>,
-    /// Include everything below the path.
+    /// Whether a get or delete includes all descendants of a directory.
     pub recursive: bool,
-    /// Sort the contents of directories by name.
+    /// Whether the client asked for directory listings sorted by name. The store always sorts them.
     pub sorted: bool,
-    /// Keep the value, and notify no watch.
+    /// Whether to update only the TTL, keeping the value and not notifying watches.
     pub refresh: bool,
-    /// When the node expires, in microseconds on the clock of `time`; 0 for never. (A client gives
-    /// the time to live, to which the member that takes the request adds `time`.)
+    /// The node's expiration time in microseconds since the Unix epoch, or 0 if it never expires. The receiving member
+    /// computes it by adding the client's TTL to `time`.
     pub expiration: u64,
-    /// The clock of the member that took the request, in microseconds since 1970. Times to live are
-    /// counted from it, and [`V2Method::Sync`] removes what has expired by then.
+    /// The current time on the member that received the request, in microseconds since the Unix epoch. TTLs are
+    /// measured from this time, and [`V2Method::Sync`] deletes the nodes that have expired by then.
     pub time: u64,
 }
 
+/// The operation of a [`V2Request`]. Except for `Sync`, the variants are named after HTTP methods.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub enum V2Method {
-    /// Read. Only a read with `--quorum` goes through the log.
+    /// Reads a file or directory. The read goes through the Raft log only if the client passes `--quorum`.
     #[default]
     Get,
-    /// Set, create, update, or compare and swap: the `prev_` fields say which.
+    /// Sets, creates, updates or compare-and-swaps a node, depending on the request's `prev_*` fields.
     Put,
-    /// Create a file, whose name is the next in order.
+    /// Creates an in-order key: a file in the given directory, named after the store's next index.
     Post,
-    /// Delete, or compare and delete.
+    /// Deletes a node. If `prev_value` or `prev_index` is set, this is a compare-and-delete.
     Delete,
-    /// Remove everything that has expired. The leader proposes this when something has.
+    /// Deletes all expired nodes. The leader proposes this request when a node has expired.
     Sync,
 }
 
+/// The response to a [`V2Request`].
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub enum V2Response {
+    /// The result of a successful read or write.
     Event(Box<V2Event>),
+    /// The reason why the request failed.
     Error(V2Error),
-    /// The answer to [`V2Method::Sync`].
+    /// The response to [`V2Method::Sync`].
     #[default]
     Synced,
 }
 
-/// A node that was read or changed.
+/// The result of a v2 read or write. Watches receive the same type for each change.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct V2Event {
+    /// The operation that was performed.
     pub action: V2Action,
-    /// The node afterwards.
+    /// The node that was read, or the node after the change.
     pub node: V2Node,
     /// The node before the change, if it existed.
     pub prev_node: Option<V2Node>,
-    /// The index of the store at that time.
+    /// The v2 store's index (a counter of changes), as reported in etcd's `X-Etcd-Index` response header.
     pub etcd_index: u64,
-    /// Only the time to live was changed.
+    /// Whether the change only refreshed the node's TTL.
     pub refresh: bool,
 }
 
+/// The operation that a [`V2Event`] reports.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub enum V2Action {
+    /// A node was read.
     #[default]
     Get,
+    /// A node was created by a request that requires a new path.
     Create,
+    /// A node was created or replaced unconditionally.
     Set,
+    /// The value or TTL of an existing file was changed.
     Update,
+    /// A node was deleted by a client.
     Delete,
+    /// A file was updated after its value or index matched the request's condition.
     CompareAndSwap,
+    /// A file was deleted after its value or index matched the request's condition.
     CompareAndDelete,
+    /// A node was deleted because its TTL ran out.
     Expire,
 }
 
-/// A file or a directory, as clients see it.
+/// A file or directory of the v2 store, as it appears in responses.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct V2Node {
-    /// The path of the node.
+    /// The node's absolute path, or an empty string for the root.
     pub key: String,
-    /// `None` for a directory, and for a deleted file.
+    /// The file's value, or `None` for a directory or a deleted file.
     pub value: Option<String>,
+    /// Whether the node is a directory.
     pub dir: bool,
-    /// When the node expires, in microseconds since 1970; 0 for never.
+    /// The expiration time in microseconds since the Unix epoch, or 0 if the node never expires.
     pub expiration: u64,
-    /// The seconds until the node expires, rounded up; 0 if it never does.
+    /// The remaining time to live in seconds, rounded up, or 0 if the node never expires.
     pub ttl: i64,
-    /// The contents of a directory that was read.
+    /// The directory's children. Only the response to a read includes them.
     pub nodes: Vec<V2Node>,
-    /// The index of the last change.
+    /// The v2 store's index at the node's latest change.
     pub modified_index: u64,
-    /// The index of the creation.
+    /// The v2 store's index at the node's creation.
     pub created_index: u64,
 }
 
-/// An error of the version 2 store, in etcd's words (`v2error`).
+/// An error of the v2 API. The codes and messages are those of etcd's `v2error` package.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Error)]
 #[error("{}: {} ({cause}) [{index}]", self.code, self.message())]
 pub struct V2Error {
-    /// One of the constants below.
+    /// The error code: one of this type's constants, such as [`V2Error::KEY_NOT_FOUND`].
     pub code: u64,
-    /// A path, or what differs.
+    /// Details of the error, such as the offending path or the values that failed a comparison.
     pub cause: String,
-    /// The index of the store at that time.
+    /// The v2 store's index when the error occurred.
     pub index: u64,
 }
 
@@ -124,7 +143,7 @@ impl From<Result<V2Event, V2Error>> for V2Response {
 }
 
 impl V2Action {
-    /// The name of the action in answers.
+    /// Returns the action's name as it appears in etcd's responses, such as `compareAndSwap`.
     pub fn name(self) -> &'static str {
         match self {
             V2Action::Get => "get",
@@ -140,20 +159,26 @@ impl V2Action {
 }
 
 impl V2Error {
+    /// The error code for a path that does not exist.
     pub const KEY_NOT_FOUND: u64 = 100;
-    /// The file does not have the expected value or index.
+    /// The error code for a failed comparison: the file does not have the expected value or index.
     pub const TEST_FAILED: u64 = 101;
+    /// The error code for a file operation on a directory.
     pub const NOT_FILE: u64 = 102;
+    /// The error code for a path that uses a file as a directory.
     pub const NOT_DIR: u64 = 104;
+    /// The error code for an attempt to create a node that already exists.
     pub const NODE_EXIST: u64 = 105;
+    /// The error code for an attempt to change or delete the root directory.
     pub const ROOT_READ_ONLY: u64 = 107;
+    /// The error code for a non-recursive delete of a directory that is not empty.
     pub const DIR_NOT_EMPTY: u64 = 108;
-    /// An internal error of etcd.
+    /// The error code for an internal error in etcd.
     pub const RAFT_INTERNAL: u64 = 300;
-    /// The index is too old: only the last 1000 changes are kept.
+    /// The error code for a watch whose start index is too old. Only the last 1,000 changes are kept.
     pub const EVENT_INDEX_CLEARED: u64 = 401;
 
-    /// The message that belongs to the code.
+    /// Returns etcd's message for the error code.
     pub fn message(&self) -> &'static str {
         match self.code {
             V2Error::KEY_NOT_FOUND => "Key not found",

@@ -1,4 +1,4 @@
-//! The store of version 2, and what requests do to it.
+//! The v2 store and the execution of v2 requests.
 
 use super::history::EventHistory;
 use super::request::{V2Action, V2Error, V2Event, V2Method, V2Node, V2Request, V2Response};
@@ -6,6 +6,9 @@ use super::tree::{Tree, TreeNode, parent_path};
 use quorum_base::codec::impl_struct_codec;
 use std::sync::Arc;
 
+/// The store behind etcd's legacy v2 API: a tree of directories and files, independent of the v3 keys.
+///
+/// Each change increments the store's index, which plays the role of the v3 revision.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct V2Store {
     index: u64,
@@ -18,20 +21,22 @@ impl_struct_codec! { V2Store { index, tree, history } }
 type V2Result = Result<V2Event, V2Error>;
 
 impl V2Store {
-    /// The index of the last change, including those of etcd's own records.
+    /// Returns the index of the latest change, counting etcd's internal writes such as membership changes.
     pub fn index(&self) -> u64 {
         self.index
     }
 
-    /// When the next node expires, in microseconds since 1970; `None` if none does.
+    /// Returns the earliest expiration time of any node, in microseconds since the Unix epoch, or `None` if no node has
+    /// a TTL.
     pub fn next_expiration(&self) -> Option<u64> {
         self.tree.first_to_expire().map(|entry| entry.expiration)
     }
 
-    /// Reads the path of a request.
+    /// Reads the file or directory at the request's path.
     ///
     /// # Errors
-    /// [`V2Error::KEY_NOT_FOUND`] and [`V2Error::NOT_DIR`].
+    /// Returns [`V2Error::KEY_NOT_FOUND`] if the path does not exist, or [`V2Error::NOT_DIR`] if it uses a file as a
+    /// directory.
     pub fn get(&self, request: &V2Request) -> V2Result {
         let path = normalize_path(&request.path);
         let root = TreeNode {
@@ -54,12 +59,14 @@ impl V2Store {
         })
     }
 
-    /// The first change for a watch that begins now: at a path, or anywhere below it if
-    /// `recursive`, from the index `since` on; 0 for the next change. `None` if it has not happened
-    /// yet, see [`V2Store::next_event`].
+    /// Starts a watch: returns the first past change to `path` at index `since` or later. If `recursive` is true,
+    /// changes to descendants of `path` also match.
+    ///
+    /// Returns `None` if there is no such change yet, or if `since` is 0, which asks for future changes only. The watch
+    /// must then wait and poll [`V2Store::next_event`].
     ///
     /// # Errors
-    /// [`V2Error::EVENT_INDEX_CLEARED`] if the index is too old.
+    /// Returns [`V2Error::EVENT_INDEX_CLEARED`] if `since` is older than the retained history.
     pub fn watch(
         &self,
         path: &str,
@@ -79,9 +86,11 @@ impl V2Store {
         }))
     }
 
-    /// The first change for a watch that waits: the one after the index `seen`, up to which the
-    /// watch knows the store. A watch that began with an index in the future has seen everything
-    /// before that.
+    /// Polls a waiting watch: returns the first change to `path` after `after_index`, if there is one. If `recursive`
+    /// is true, changes to descendants of `path` also match.
+    ///
+    /// `after_index` is the last index that the watch has seen. For a watch that starts at a future index, pass the
+    /// index just before that one.
     pub fn next_event(&self, path: &str, recursive: bool, after_index: u64) -> Option<V2Event> {
         let watched = normalize_path(path);
         self.history
@@ -124,7 +133,7 @@ impl V2Store {
         }
     }
 
-    /// The node at a path; `None` for the root.
+    /// Looks up the node at a normalized path. Returns `Ok(None)` for the root, which is not stored in the tree.
     fn find(&self, path: &str) -> Result<Option<&Arc<TreeNode>>, V2Error> {
         let mut found = None;
         let ends = path.match_indices('/').map(|(at, _)| at).skip(1);
@@ -141,7 +150,7 @@ impl V2Store {
         Ok(found)
     }
 
-    /// The node at a path that is to be changed. The root cannot be.
+    /// Looks up a node that is about to be changed. Fails for the root, which is read-only.
     fn find_writable(&self, path: &str) -> Result<Arc<TreeNode>, V2Error> {
         let entry = self.find(path)?;
         entry
@@ -156,8 +165,8 @@ impl V2Store {
         }
     }
 
-    /// Creates a file or a directory, with the directories that contain it. `Set` replaces a file
-    /// that exists.
+    /// Creates a file or directory, and any missing parent directories. If `action` is `Set`, an existing file is
+    /// replaced.
     fn create(&mut self, path: &str, action: V2Action, request: &V2Request) -> V2Result {
         if path.is_empty() {
             return Err(self.new_error(V2Error::ROOT_READ_ONLY, "/"));
@@ -210,8 +219,8 @@ impl V2Store {
         Ok(self.record_event(action, node, prev_node, refresh, Vec::new()))
     }
 
-    /// etcd 3.5 refuses to update a directory with an internal message that is not meant for
-    /// clients.
+    /// Updates an existing file. Updating a directory fails; without a value, the error is the internal message that
+    /// etcd 3.5 leaks to clients.
     fn update(&mut self, path: &str, request: &V2Request) -> V2Result {
         let entry = self.find_writable(path)?;
         if entry.dir && !request.value.is_empty() {
@@ -233,7 +242,7 @@ impl V2Store {
         Ok(self.update_node(V2Action::CompareAndSwap, &entry, request))
     }
 
-    /// Changes the value and the time to live of a file.
+    /// Writes the request's value and expiration time to an existing file. A refresh keeps the old value.
     fn update_node(&mut self, action: V2Action, entry: &TreeNode, request: &V2Request) -> V2Event {
         let value = if request.refresh {
             &entry.value
@@ -271,8 +280,7 @@ impl V2Store {
         Ok(self.remove(V2Action::CompareAndDelete, &entry, request.time))
     }
 
-    /// Compares a file with the expected value, the expected index of its last change, or both. A
-    /// directory cannot be compared.
+    /// Checks a file against the request's `prev_value` and `prev_index`, if they are set. Fails for a directory.
     fn check_preconditions(&self, entry: &TreeNode, request: &V2Request) -> Result<(), V2Error> {
         if entry.dir {
             return Err(self.new_error(V2Error::NOT_FILE, &entry.path));
@@ -291,7 +299,7 @@ impl V2Store {
         }
     }
 
-    /// Removes the nodes that have expired, one after the other.
+    /// Deletes the nodes that have expired by `time`, earliest first, recording one event for each.
     fn delete_expired(&mut self, time: u64) {
         while let Some(entry) = self.tree.first_to_expire().cloned() {
             if entry.expiration > time {
@@ -313,7 +321,7 @@ impl V2Store {
         self.record_event(action, node, Some(entry.to_v2_node(time)), false, removed)
     }
 
-    /// Records a change, which gets the next index.
+    /// Increments the store's index, adds an event for the change to the history, and returns the event.
     fn record_event(
         &mut self,
         action: V2Action,
@@ -335,8 +343,8 @@ impl V2Store {
     }
 }
 
-/// Normalizes a path: one slash before each name and none at the end; empty for the root. `.` and
-/// `..` have their usual meaning.
+/// Normalizes a path to one slash before each component and none at the end, resolving `.` and `..`. The root becomes
+/// the empty string.
 fn normalize_path(path: &str) -> String {
     let mut names = Vec::new();
     for name in path.split('/') {

@@ -1,28 +1,29 @@
-//! The files and directories, sorted by path.
+//! The files and directories of the v2 store, as a flat list sorted by path.
 //!
-//! The list is flat, so that a path can be looked up without going down the tree. It is copied when
-//! it is changed while a clone shares it, which is fast enough for the few files of this old API.
+//! A flat list allows a lookup by binary search instead of a walk down the tree. The list is copied on write if a clone
+//! shares it, which is fast enough for the few files that this legacy API holds.
 
 use super::request::V2Node;
 use quorum_base::codec::impl_struct_codec;
 use std::sync::Arc;
 
+/// A file or directory, as the v2 store keeps it.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct TreeNode {
-    /// Without a slash at the end; empty for the root.
+    /// The absolute path without a trailing slash, or an empty string for the root.
     pub path: String,
-    /// Empty for a directory.
+    /// The file's value, or an empty string for a directory.
     pub value: String,
     pub dir: bool,
-    /// When it expires, in microseconds since 1970; 0 for never.
+    /// The expiration time in microseconds since the Unix epoch, or 0 if the node never expires.
     pub expiration: u64,
-    /// The index of the creation.
+    /// The v2 store's index at the node's creation.
     pub created_index: u64,
-    /// The index of the last change.
+    /// The v2 store's index at the node's latest change.
     pub modified_index: u64,
 }
 
-/// All files and directories except the root.
+/// All files and directories of the v2 store except the root, sorted by path.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct Tree {
     nodes: Arc<Vec<Arc<TreeNode>>>,
@@ -34,12 +35,13 @@ impl_struct_codec! {
 }
 
 impl TreeNode {
-    /// The last part of the path.
+    /// Returns the last component of the node's path.
     pub fn name(&self) -> &str {
         self.path.rsplit('/').next().unwrap_or_default()
     }
 
-    /// The node as clients see it at a time, without the contents of a directory.
+    /// Converts the node to the form used in responses, without its children. The remaining TTL is measured from
+    /// `time`.
     pub fn to_v2_node(&self, time: u64) -> V2Node {
         V2Node {
             key: self.path.clone(),
@@ -54,7 +56,8 @@ impl TreeNode {
     }
 }
 
-/// The seconds until a node expires, rounded up; 0 if it never does.
+/// Returns the seconds from `time` to `expiration` (both in microseconds), rounded up. Returns 0 if `expiration` is 0,
+/// which means no expiry.
 pub(super) fn remaining_ttl(expiration: u64, time: u64) -> i64 {
     const MICROS_PER_SECOND: u64 = 1_000_000;
     match expiration {
@@ -63,7 +66,7 @@ pub(super) fn remaining_ttl(expiration: u64, time: u64) -> i64 {
     }
 }
 
-/// The directory that contains a path.
+/// Returns the path of the parent directory. The root is the empty string.
 pub(super) fn parent_path(path: &str) -> &str {
     path.rsplit_once('/').map_or("", |(parent, _)| parent)
 }
@@ -73,7 +76,7 @@ impl Tree {
         self.nodes.get(self.search_path(path).ok()?)
     }
 
-    /// Inserts a node, or replaces the one with the same path.
+    /// Inserts a node, replacing any node with the same path.
     pub fn insert(&mut self, entry: TreeNode) {
         let index = self.search_path(&entry.path);
         let nodes = Arc::make_mut(&mut self.nodes);
@@ -83,7 +86,7 @@ impl Tree {
         }
     }
 
-    /// Everything below a path, at any depth.
+    /// Returns all nodes below `path`, at any depth.
     pub fn descendants(&self, path: &str) -> &[Arc<TreeNode>] {
         let prefix = format!("{path}/");
         let start = self.nodes.partition_point(|entry| entry.path < prefix);
@@ -92,7 +95,7 @@ impl Tree {
         &rest[..end]
     }
 
-    /// Removes a path and everything below it. Returns the paths that were removed, its own last.
+    /// Removes the node at `path` and its descendants. Returns the removed paths, with `path` last.
     pub fn remove(&mut self, path: &str) -> Vec<String> {
         let descendants = self
             .descendants(path)
@@ -108,14 +111,14 @@ impl Tree {
         removed
     }
 
-    /// The node that expires next; `None` if none does.
+    /// Returns the node with the earliest expiration time, or `None` if no node has a TTL.
     pub fn first_to_expire(&self) -> Option<&Arc<TreeNode>> {
         let expiring = self.nodes.iter().filter(|entry| entry.expiration > 0);
         expiring.min_by_key(|entry| entry.expiration)
     }
 
-    /// The contents of a directory, as clients see them at a time. Names that begin with `_` are
-    /// hidden, and directories in it are shown empty unless `recursive` is set.
+    /// Lists the children of a directory, with TTLs measured from `time`. Omits hidden nodes, whose names start with
+    /// `_`. Subdirectories appear empty unless `recursive` is true.
     pub fn list(&self, path: &str, recursive: bool, time: u64) -> Vec<V2Node> {
         let children = self
             .descendants(path)
