@@ -1,4 +1,4 @@
-//! Deprecated aliases of released names. The project itself uses none of them.
+//! Deprecated aliases that keep released names working. Quorum itself does not use them.
 
 use crate::events::{History, ParseError};
 use crate::initial::InitialValues;

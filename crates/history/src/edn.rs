@@ -1,10 +1,10 @@
-//! Histories in EDN, as Jepsen and Knossos write them.
+//! Parser for histories in EDN (Clojure's data notation), as written by Jepsen and Knossos.
 
 use super::events::{History, ParseError};
 use super::jepsen::{JepsenHistoryBuilder, RawEvent};
 use clojure_reader::parse::{Node, NodeKind, SourceReader, parse};
 
-/// Reads events, one after the other or in one vector.
+/// Parses a history of EDN maps, one per event, either at the top level or inside a vector.
 pub(super) fn parse_history(text: &str) -> Result<History, ParseError> {
     let mut reader = SourceReader::new(text);
     let mut builder = JepsenHistoryBuilder::default();
@@ -21,7 +21,7 @@ pub(super) fn parse_history(text: &str) -> Result<History, ParseError> {
     }
 }
 
-/// How deep events may be nested: tagged maps in a list.
+/// The maximum number of vectors, lists and tags around an event's map.
 const MAX_NESTING_DEPTH: usize = 3;
 
 fn collect_events(
@@ -33,7 +33,7 @@ fn collect_events(
         NodeKind::Vector(nodes, _) | NodeKind::List(nodes, _) if depth > 0 => nodes
             .iter()
             .try_for_each(|node| collect_events(builder, node, depth - 1)),
-        // `#jepsen.history.Op{…}` and the like.
+        // A tagged map, such as `#jepsen.history.Op{…}`.
         NodeKind::Tagged(_, _, node) if depth > 0 => collect_events(builder, node, depth - 1),
         NodeKind::Map(fields, _) => match parse_event(node, fields)? {
             Some(event) => builder.handle_event(&event),
@@ -50,7 +50,7 @@ fn error_at_node(node: &Node<'_>, message: impl Into<String>) -> ParseError {
     ParseError::new(node.span().0.line, message)
 }
 
-/// Reads the fields of an event; `None` if it is not a client's.
+/// Extracts an event from the fields of an EDN map. Returns `None` if the process is not a client, such as `:nemesis`.
 fn parse_event<'e>(
     node: &'e Node<'e>,
     fields: &'e [(Node<'e>, Node<'e>)],

@@ -1,16 +1,16 @@
-//! Pairs calls with their returns to get operations.
+//! Builds a history by pairing each invocation event with its completion.
 
 use bytes::Bytes;
 use quorum_check::linear::Operation;
 use quorum_check::spec::{Compare, Input, ObservedRecord, Output, Relation, Reply, Span, Target};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Why a history cannot be read.
+/// An error in a history file.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ParseError {
-    /// The line, from 1.
+    /// The number of the offending line, starting at 1.
     pub line: usize,
-    /// What is wrong, and what to write instead.
+    /// A description of the problem and how to fix it.
     pub message: String,
 }
 
@@ -21,29 +21,31 @@ impl ParseError {
     }
 }
 
-/// Something that a process asks for.
+/// The invocation of an operation by a client process.
 #[derive(Clone, Debug)]
 pub(super) struct Invocation {
     pub input: Input,
-    /// The call as it is printed.
+    /// The invocation as it appears in reports, such as `write x 3`.
     pub description: String,
 }
 
-/// The operations of clients, and where they stand in their file.
+/// A parsed history: the clients' operations, with their line numbers in the file.
 #[derive(Debug, Default)]
 pub struct History {
-    /// In the order of their calls. Those that did nothing are left out.
+    /// The operations to check, in invocation order. Excludes operations that can't have had any effect: failed
+    /// operations and indeterminate reads.
     pub(super) operations: Vec<Operation>,
-    /// Those that certainly did not happen.
+    /// The operations that completed with `fail`, and so are known not to have taken effect.
     pub(super) failed_operations: Vec<Operation>,
+    /// The line numbers and descriptions of all invoked operations, indexed by operation ID.
     sources: Vec<OperationSource>,
-    /// The keys that hold a value before the first operation, and that value.
+    /// The value of each key that exists before the first operation.
     pub(super) initial_values: BTreeMap<Bytes, Bytes>,
-    /// The keys whose answers have versions in the place of revisions.
+    /// The keys whose responses carry a per-key version, which is stored in the reply's `revision` field.
     pub(super) versioned_keys: BTreeSet<Bytes>,
 }
 
-/// How an operation is printed: each event has its line in the file and its words.
+/// The data needed to print an operation: its process, and the line number and description of each of its events.
 #[derive(Debug)]
 struct OperationSource {
     process: String,
@@ -51,20 +53,20 @@ struct OperationSource {
     completion: Option<(usize, String)>,
 }
 
-/// Builds a history from events.
+/// A builder that assembles a [`History`] from invocation and completion events, in file order.
 #[derive(Debug, Default)]
 pub(super) struct HistoryBuilder {
-    /// In the order of their calls; `None` for those that certainly did not happen.
+    /// The operations in invocation order, indexed by ID. A failed operation is replaced by `None`.
     operations: Vec<Option<Operation>>,
     failed_operations: Vec<Operation>,
     sources: Vec<OperationSource>,
-    /// The open operation of each process.
+    /// The ID and input of each process's pending operation: invoked, but not yet completed.
     pending_by_process: BTreeMap<String, (usize, Input)>,
     event_count: u64,
 }
 
 impl HistoryBuilder {
-    /// Adds a call of a process.
+    /// Records an invocation. Fails if the process already has a pending operation.
     pub fn record_invoke(
         &mut self,
         line: usize,
@@ -98,7 +100,7 @@ impl HistoryBuilder {
         Ok(())
     }
 
-    /// Ends the open operation of a process, and returns it.
+    /// Removes the pending operation of `process` and returns its ID and input. Fails if there is none.
     pub fn take_pending(
         &mut self,
         line: usize,
@@ -109,7 +111,7 @@ impl HistoryBuilder {
         pending.ok_or_else(|| ParseError::new(line, format!("process {process} {message}")))
     }
 
-    /// Records the answer to an operation.
+    /// Records the successful completion (`ok`) of an operation that `take_pending` returned.
     pub fn record_ok(&mut self, line: usize, operation: usize, reply: Reply, description: String) {
         let returned = Some(self.next_timestamp());
         if let Some(operation) = &mut self.operations[operation] {
@@ -118,7 +120,7 @@ impl HistoryBuilder {
         self.sources[operation].completion = Some((line, description));
     }
 
-    /// Ends the open operation of a process, which certainly did not happen.
+    /// Completes the pending operation of `process` as failed (`fail`): the operation did not take effect.
     pub fn record_fail(&mut self, line: usize, process: &str) -> Result<(), ParseError> {
         let (operation, _) = self.take_pending(line, process)?;
         self.failed_operations
@@ -126,14 +128,15 @@ impl HistoryBuilder {
         Ok(())
     }
 
-    /// Ends the open operation of a process. Nobody knows whether it happened.
+    /// Completes the pending operation of `process` as indeterminate (`info`): the operation may or may not have taken
+    /// effect.
     pub fn record_indeterminate(&mut self, line: usize, process: &str) -> Result<(), ParseError> {
         let (operation, _) = self.take_pending(line, process)?;
         self.sources[operation].completion = Some((line, "unknown outcome".to_owned()));
         Ok(())
     }
 
-    /// The finished history. Operations that are still open have an unknown outcome.
+    /// Returns the finished history. Operations that are still pending count as indeterminate.
     pub fn finish(self) -> History {
         let expand_indeterminate = |operation: Operation| match operation.returned {
             Some(_) => vec![operation],
@@ -159,7 +162,7 @@ impl HistoryBuilder {
 }
 
 impl History {
-    /// The same, in a file that has this many more lines at its top.
+    /// Adds `lines` to every line number, to account for lines that were skipped at the start of the file.
     pub(super) fn with_line_offset(mut self, lines: usize) -> History {
         for OperationSource {
             invocation,
@@ -173,17 +176,18 @@ impl History {
         self
     }
 
-    /// The number of calls. The ids from this one on are those of the initial values.
+    /// Returns the number of invocations. Operation IDs at or above this number belong to the synthetic puts that set
+    /// initial values.
     pub(super) fn invocation_count(&self) -> u64 {
         self.sources.len() as u64
     }
 
-    /// Whether anybody asked for anything, with whatever success.
+    /// Returns whether the history has at least one invocation, even if that operation failed.
     pub(super) fn has_invocations(&self) -> bool {
         !self.sources.is_empty()
     }
 
-    /// `120 operations, 3 of them with an unknown outcome`.
+    /// Formats the operation counts, for example `120 operations, 3 with an unknown outcome`.
     pub(super) fn describe_size(&self) -> String {
         let indeterminate = self.operations.iter().filter(|o| o.returned.is_none());
         let total = self.sources.len();
@@ -193,7 +197,7 @@ impl History {
         }
     }
 
-    /// Describes an operation in one line.
+    /// Formats the operation with the given ID as one line of a report.
     pub(super) fn describe_operation(&self, operation: u64) -> String {
         let index = operation as usize;
         let Some(OperationSource {
@@ -218,7 +222,7 @@ impl History {
     }
 }
 
-/// What one key holds, as the answer to a read of it.
+/// Builds the output of a single-key read. `value` is `None` if the key does not exist.
 pub(super) fn get_output(key: &Bytes, value: Option<Bytes>) -> Output {
     range_output(
         value
@@ -228,7 +232,7 @@ pub(super) fn get_output(key: &Bytes, value: Option<Bytes>) -> Output {
     )
 }
 
-/// What some keys hold, as the answer to a read of a range.
+/// Builds the output of a range read that returned the given key-value pairs.
 pub(super) fn range_output(values: Vec<(Bytes, Bytes)>) -> Output {
     let records = values
         .into_iter()
@@ -262,7 +266,7 @@ pub(super) fn put_input(key: &Bytes, value: Bytes) -> Input {
     }
 }
 
-/// The condition that a key has a value or, for `None`, does not exist.
+/// Builds the transaction condition that `key` equals `value` or, if `value` is `None`, that `key` does not exist.
 pub(super) fn compare_equals(key: &Bytes, value: Option<Bytes>) -> Compare {
     Compare {
         span: Span::key(key),
@@ -271,7 +275,7 @@ pub(super) fn compare_equals(key: &Bytes, value: Option<Bytes>) -> Compare {
     }
 }
 
-/// Compare-and-swap: sets a key to `to` if it has the value `from`.
+/// Builds a compare-and-swap: a transaction that sets `key` to `to` if its current value is `from`.
 pub(super) fn cas_input(key: &Bytes, from: Option<Bytes>, to: Bytes) -> Input {
     Input::Txn {
         compare: vec![compare_equals(key, from)],
@@ -280,7 +284,7 @@ pub(super) fn cas_input(key: &Bytes, from: Option<Bytes>, to: Bytes) -> Input {
     }
 }
 
-/// The answer to a transaction of which only the comparison is known.
+/// Builds the output of a transaction whose response says only whether the comparison succeeded.
 pub(super) fn txn_output(succeeded: bool) -> Output {
     Output::Txn {
         succeeded,
@@ -288,7 +292,7 @@ pub(super) fn txn_output(succeeded: bool) -> Output {
     }
 }
 
-/// The keys and values that a request may write.
+/// Returns the key-value pairs that an operation may write, including both branches of a transaction.
 pub(super) fn possible_writes(input: &Input) -> Vec<(&Bytes, &Bytes)> {
     match input {
         Input::Put {

@@ -1,32 +1,32 @@
-//! Finds out how a history is written, and reads it.
+//! Detects the format of a history file and calls the matching parser.
 
 use super::events::{History, ParseError};
 use super::{edn, jepsen_text, json_lines};
 use quorum_base::pasted;
 
-/// How a history is written.
+/// The format of a history file.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Format {
     /// One JSON object per line.
     Json,
-    /// The operations of Jepsen and Knossos.
+    /// EDN (Clojure's data notation), with one map per event, as written by Jepsen and Knossos.
     Edn,
-    /// Jepsen's `history.txt` and `jepsen.log`.
+    /// Whitespace-separated columns, as in Jepsen's `history.txt` and `jepsen.log`.
     Columns,
 }
 
-/// An example for people whose history has no operations.
+/// A sample JSON event for the error message about a history without operations.
 const EXAMPLE_LINE: &str =
     r#"{"process": 0, "type": "invoke", "op": "put", "key": "x", "value": 1}"#;
 
-/// Reads a history. Without a format, the text tells.
+/// Parses a history. If `format` is `None`, the format is detected from the text.
 ///
 /// # Errors
-/// The first line that cannot be read, and why.
+/// Returns the first line that can't be parsed, with the reason. A history without operations is also an error.
 pub fn read(text: &str, format: Option<Format>) -> Result<History, ParseError> {
     let (text, history) = pasted::parse_with_cleanup(text, |text| match format {
         Some(format) => parse_with_format(text, format),
-        // A log of Jepsen has maps, too, but none of them is an operation.
+        // A `jepsen.log` also contains EDN maps that aren't operations, so fall back to the column format.
         None => parse_with_format(text, detect_format(skip_title(text).1)).or_else(|error| {
             match jepsen_text::has_operations(text) {
                 true => parse_with_format(text, Format::Columns),
@@ -64,7 +64,7 @@ fn require_invocations(history: History) -> Result<History, ParseError> {
         .ok_or(ParseError::new(1, message))
 }
 
-/// Skips the title and comments at the top: returns the number of their lines, and the rest of the text.
+/// Skips any title and comments at the start of `text`. Returns the number of skipped lines and the remaining text.
 fn skip_title(text: &str) -> (usize, &str) {
     let starts_history = |line: &str| {
         line.trim_start().starts_with(['{', '[', '(', '#', ';']) && !line.starts_with("# ")
@@ -79,10 +79,10 @@ fn skip_title(text: &str) -> (usize, &str) {
     (0, text)
 }
 
-/// The format of a text by its first characters.
+/// Distinguishes JSON from EDN by the first characters of `text`.
 fn detect_format(text: &str) -> Format {
     let text = text.trim_start();
-    // Some write all events into one list.
+    // Some tools wrap all events in one list.
     let text = text.strip_prefix('[').unwrap_or(text).trim_start();
     let inside = text.strip_prefix('{').map(str::trim_start);
     match inside {

@@ -1,4 +1,4 @@
-//! What keys hold before the first operation.
+//! Initial values: the values that keys have before a history's first operation.
 
 use super::events::{History, possible_writes, put_input};
 use bytes::Bytes;
@@ -6,20 +6,22 @@ use quorum_check::linear::Operation;
 use quorum_check::spec::{Input, Output, Reply, Span, Target};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What keys hold before the first operation. By default they do not exist.
+/// The values that keys have before a history's first operation. By default, no key exists.
 #[derive(Clone, Default, Debug)]
 pub struct InitialValues {
-    /// The value of every key that an operation names, unless it has one of its own.
+    /// The initial value of every key that a single-key operation uses, unless `own` overrides it (`--initial`).
+    #[doc(alias = "default_value")]
     pub all: Option<String>,
-    /// The keys with a value of their own.
+    /// The initial values of individual keys (`--initial-of`).
+    #[doc(alias = "per_key")]
     pub own: BTreeMap<String, String>,
 }
 
 impl History {
-    /// The same history, but its keys hold these values at first.
+    /// Sets the keys' initial values by adding a synthetic put for each key before the first operation.
     ///
     /// # Errors
-    /// No operation is about one of the keys.
+    /// Returns an error message if no checked operation uses one of the keys in [`InitialValues::own`].
     pub fn with_initial_values(mut self, initial: &InitialValues) -> Result<History, String> {
         let spans = self.operations.iter().flat_map(|o| o.input.spans());
         let spans: Vec<Span> = spans.collect();
@@ -34,7 +36,7 @@ impl History {
             }
             values.insert(key, value.clone().into());
         }
-        // No two events have the same time.
+        // Each synthetic put needs two timestamps of its own, so shift all other events.
         let time_offset = 2 * values.len() as u64;
         for operation in &mut self.operations {
             operation.called += time_offset;
@@ -54,7 +56,7 @@ impl History {
     }
 }
 
-/// The key, and the value that an operation has found there.
+/// Returns a key and the value that a completed operation observed for it, through a read or a successful comparison.
 fn observed_key_value(operation: &Operation) -> Option<(&Bytes, &Bytes)> {
     operation.returned?;
     match (&operation.input, operation.reply.output.as_ref()?) {
@@ -78,7 +80,8 @@ fn observed_key_value(operation: &Operation) -> Option<(&Bytes, &Bytes)> {
     }
 }
 
-/// The options that may explain a contradiction: an operation has found a value that nobody had tried to write.
+/// Suggests `--initial` or `--initial-of` options if the contradiction is a single operation that observed a value
+/// before any client tried to write that value.
 pub(super) fn suggest_initial_values(history: &History, contradiction: &[u64]) -> Option<String> {
     let mut first_written = BTreeMap::new();
     for operation in history.operations.iter().chain(&history.failed_operations) {

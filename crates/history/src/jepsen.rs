@@ -1,4 +1,4 @@
-//! What the events of Jepsen and Knossos mean, however a file has them.
+//! Converts Jepsen and Knossos events to operations. The EDN and column parsers share this code.
 
 use super::events::{
     History, HistoryBuilder, Invocation, ParseError, cas_input, get_input, get_output, put_input,
@@ -9,10 +9,10 @@ use clojure_reader::parse::NodeKind;
 use quorum_check::spec::{Input, ObservedRecord, Output, Reply, Span};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The types of events.
+/// The valid values of a Jepsen event's `:type`.
 pub(super) const EVENT_TYPES: [&str; 4] = ["invoke", "ok", "fail", "info"];
 
-/// An event as it is written.
+/// A Jepsen event whose fields have been extracted from the file but not yet interpreted.
 pub(super) struct RawEvent<'e> {
     pub line: usize,
     pub process: String,
@@ -21,11 +21,11 @@ pub(super) struct RawEvent<'e> {
     pub value: &'e NodeKind<'e>,
 }
 
-/// Builds a history from events.
+/// A builder that assembles a [`History`] from Jepsen events, in file order.
 #[derive(Default)]
 pub(super) struct JepsenHistoryBuilder {
     inner: HistoryBuilder,
-    /// The key of each process whose open call has a place for a version.
+    /// The key of each process's pending operation, if the invocation had the versioned form `[nil value]`.
     pending_versioned_keys: BTreeMap<String, Bytes>,
     versioned_keys: BTreeSet<Bytes>,
 }
@@ -87,13 +87,14 @@ fn as_pair<'e>(value: &'e NodeKind<'e>) -> Option<(&'e NodeKind<'e>, &'e NodeKin
     }
 }
 
-/// The key and the value proper of a call that leaves the version open: `[key [nil value]]`, or `[nil value]` in the
-/// history of one key. `None` for any other call.
+/// Parses the invocation of an operation on a versioned register: `[key [nil value]]`, or `[nil value]` in a single-key
+/// history, where `nil` stands for the version. Returns the key and the value, or `None` if the invocation has another
+/// form.
 fn parse_versioned_invocation<'e>(
     event: &RawEvent<'e>,
 ) -> Result<Option<(Bytes, &'e NodeKind<'e>)>, ParseError> {
     let strip_nil_version = |value| match as_pair(value) {
-        // `[nil 2]` is a cas from nil.
+        // For a cas, `[nil 2]` means "from nil to 2" and has no version.
         Some((NodeKind::Nil, value)) if event.function != "cas" || as_pair(value).is_some() => {
             Some(value)
         }
@@ -108,7 +109,8 @@ fn parse_versioned_invocation<'e>(
     }
 }
 
-/// Reads the `:ok` to such a call. The search takes a version as the revision of a store that has only this key.
+/// Parses the `:ok` completion of an operation on a versioned register, and returns the reply and its description. The
+/// version becomes the reply's revision, as if the store held only this key.
 fn parse_versioned_reply(
     event: &RawEvent<'_>,
     input: &Input,
@@ -179,7 +181,7 @@ fn parse_versioned_reply(
     ))
 }
 
-/// Reads what an `:invoke` asks for.
+/// Converts an `:invoke` event to an invocation, given the key and value already extracted from its `:value`.
 fn parse_invocation(
     event: &RawEvent<'_>,
     key: Bytes,
@@ -223,7 +225,7 @@ fn parse_invocation(
     Ok(Invocation { input, description })
 }
 
-/// Reads the answer in an `:ok`.
+/// Parses the `:ok` completion of an operation on an unversioned register, and returns the reply and its description.
 fn parse_reply(event: &RawEvent<'_>, input: &Input) -> Result<(Reply, String), ParseError> {
     let (output, description) = match input {
         Input::Get { span, .. } => {
@@ -239,8 +241,8 @@ fn parse_reply(event: &RawEvent<'_>, input: &Input) -> Result<(Reply, String), P
     Ok((Reply { revision, output }, description))
 }
 
-/// The key and the value proper: several registers have values such as `[key value]`, and
-/// `[key [from to]]` for a cas.
+/// Splits an event's `:value` into key and value. Multi-register histories use `[key value]`, or `[key [from to]]` for
+/// a cas. In a single-register history, the returned key is empty.
 fn split_key_value<'e>(event: &RawEvent<'e>) -> Result<(Bytes, &'e NodeKind<'e>), ParseError> {
     let NodeKind::Vector(pair, _) = event.value else {
         return Ok((Bytes::new(), event.value));
@@ -267,7 +269,7 @@ fn error_at_event(event: &RawEvent<'_>, message: impl Into<String>) -> ParseErro
     ParseError::new(event.line, message)
 }
 
-/// A value as bytes; `None` for nil.
+/// Converts an EDN scalar to the bytes of its text. `nil` becomes `None`.
 fn value_to_bytes(event: &RawEvent<'_>, value: &NodeKind<'_>) -> Result<Option<Bytes>, ParseError> {
     let text = match value {
         NodeKind::Nil => return Ok(None),

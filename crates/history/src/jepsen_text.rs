@@ -1,5 +1,7 @@
-//! Jepsen's `history.txt`: process, type, function, value and perhaps an error, with tabs or spaces between them. Its
-//! `jepsen.log` has the same lines behind a prefix, among others.
+//! Parser for Jepsen's `history.txt` and `jepsen.log`.
+//!
+//! An event is one line of whitespace-separated columns: process, type, function, value and an optional error. In
+//! `jepsen.log`, these lines have a log prefix and are mixed with other output.
 
 use super::events::{History, ParseError};
 use super::jepsen::{EVENT_TYPES, JepsenHistoryBuilder, RawEvent};
@@ -8,13 +10,14 @@ use quorum_base::pasted::is_odd_space;
 
 const EXPECTED_LINE_HINT: &str = "expected a line such as: 0 :invoke :write 4";
 
-/// The first word of a text, and the rest.
+/// Splits `text` into its first word and the remainder.
 fn split_first_word(text: &str) -> (&str, &str) {
     let text = text.trim_start();
     text.split_at(text.find(char::is_whitespace).unwrap_or(text.len()))
 }
 
-/// The process of a client's event, and the rest of its line. `None` for any other line, such as one of the nemesis.
+/// Finds a client event in `line`, skipping any log prefix, and returns the process number and the rest of the line.
+/// Returns `None` for other lines, such as nemesis events.
 fn find_client_event(line: &str) -> Option<(&str, &str)> {
     if line.trim_start().starts_with([';', '#', '{', '/']) {
         return None;
@@ -28,18 +31,18 @@ fn find_client_event(line: &str) -> Option<(&str, &str)> {
         {
             return None;
         }
-        // At the beginning of a line any type counts, so that a damaged event is not overlooked.
+        // Where an event is expected to start, accept any type, so that a malformed event is reported and not skipped.
         let is_type = kind.is_some_and(|kind| is_first || EVENT_TYPES.contains(&kind));
         if is_type && process.parse::<u64>().is_ok() {
             return Some((process, after));
         }
-        // The logger's name comes directly before the event.
+        // In a log, the event starts right after the logger's name.
         is_first = process.starts_with("jepsen.util") || is_first && process == "-";
         rest = after;
     }
 }
 
-/// Whether any line is an event of a client.
+/// Returns whether any line of `text` is a client event with a valid type.
 pub(super) fn has_operations(text: &str) -> bool {
     let is_typed = |(_, rest): (&str, &str)| {
         EVENT_TYPES.contains(&split_first_word(rest).0.trim_start_matches(':'))
@@ -58,7 +61,7 @@ pub(super) fn parse_history(text: &str) -> Result<History, ParseError> {
                     "a second test starts here; put each test in its own file",
                 ));
             }
-            // Such a line would be skipped, and with it what may be an event.
+            // Colour codes or invisible characters could hide an event, so don't skip the line silently.
             if text.contains(|c| c == '\u{1b}' || is_odd_space(c)) {
                 return Err(line_error(
                     "this line has colour codes or invisible characters; remove them",
@@ -74,7 +77,8 @@ pub(super) fn parse_history(text: &str) -> Result<History, ParseError> {
                 "the function is missing; {EXPECTED_LINE_HINT}"
             )));
         };
-        // The value of a failure says nothing, and may be any text. So may the error after a value.
+        // Don't parse the value of a `:fail` or `:info` event, or an error after a value: both are unused and may be
+        // arbitrary text.
         let value = match kind {
             "invoke" | "ok" => {
                 let node = parse(&mut SourceReader::new(rest)).ok();

@@ -1,4 +1,4 @@
-//! Histories as JSON, one event per line: `docs/history.md`.
+//! Parser for JSON histories with one event per line. `docs/history.md` describes the format.
 
 use super::events::{
     History, HistoryBuilder, Invocation, ParseError, cas_input, compare_equals, get_input,
@@ -10,27 +10,27 @@ use serde::Deserialize;
 use serde_json::value::RawValue;
 use serde_json::{Map, Value};
 
-/// An event as it is written.
+/// A JSON event whose type-specific fields have not been interpreted yet.
 #[derive(Deserialize)]
 struct RawEvent {
     process: Value,
     #[serde(rename = "type")]
     kind: String,
-    /// All other fields. They depend on the kind of event.
+    /// The remaining fields, which depend on the event's type and operation.
     #[serde(flatten)]
     fields: Map<String, Value>,
 }
 
-/// Fields that are allowed and ignored.
+/// Fields that any event may have and that the parser ignores.
 const IGNORED_FIELDS: [&str; 4] = ["time", "index", "error", "comment"];
 
 type JsonObject = Map<String, Value>;
 
-/// Reads events, one on each line. Skips empty lines and comments, and the brackets and commas that make a JSON list of
-/// the lines.
+/// Parses a JSON history: one event per line, or a single JSON array of events. Skips blank lines, comments, and array
+/// brackets and commas around a line's event.
 pub(super) fn parse_history(text: &str) -> Result<History, ParseError> {
     let mut builder = HistoryBuilder::default();
-    // Other programs write one list, with a line for each field.
+    // Some tools write one pretty-printed array, in which an event spans several lines.
     if let Ok(raw_events) = serde_json::from_str::<Vec<&RawValue>>(text) {
         let (mut line, mut prev_offset) = (1, 0);
         for event in raw_events {
@@ -63,11 +63,11 @@ fn handle_event(builder: &mut HistoryBuilder, line: usize, text: &str) -> Result
         .for_each(|name| drop(fields.remove(*name)));
     let process = match event.process {
         Value::Number(process) => process.to_string(),
-        // As spreadsheets and some programs write numbers.
+        // Spreadsheets and some tools export numbers as strings.
         Value::String(process) if process.trim().parse::<u64>().is_ok() => {
             process.trim().to_owned()
         }
-        // Jepsen's nemesis has a name in place of a number. Its faults are no operations of clients.
+        // A named process, such as Jepsen's nemesis, injects faults. Its events aren't client operations.
         Value::String(_) => return Ok(()),
         _ => return Err(line_error("\"process\" must be a number".to_owned())),
     };
@@ -94,7 +94,7 @@ fn handle_event(builder: &mut HistoryBuilder, line: usize, text: &str) -> Result
     }
 }
 
-/// The message of the JSON parser without its line number, which is always 1.
+/// Formats a JSON error without the parser's line number, which is relative to the event and not to the file.
 fn format_json_error(error: &serde_json::Error) -> String {
     let text = error.to_string();
     match text.split_once(" at line ") {
@@ -103,7 +103,7 @@ fn format_json_error(error: &serde_json::Error) -> String {
     }
 }
 
-/// Reads what an `invoke` asks for.
+/// Parses the fields of an `invoke` event.
 fn parse_invocation(fields: &mut JsonObject) -> Result<Invocation, String> {
     let description = describe_invocation(fields);
     let input = parse_input(fields)?;
@@ -136,7 +136,7 @@ fn parse_input(fields: &mut JsonObject) -> Result<Input, String> {
     let key = take_key(fields)?;
     match op.as_str() {
         "get" | "read" => {
-            // Histories of registers have `"value": null` here, since the answer is not known yet.
+            // Register histories have `"value": null` in a read's invocation, because the result is not known yet.
             if let Some(Value::Null) = fields.get("value") {
                 fields.remove("value");
             }
@@ -157,7 +157,7 @@ fn parse_input(fields: &mut JsonObject) -> Result<Input, String> {
 
 const OP_NAMES: &str = "get, put, delete, cas, txn";
 
-/// Reads the parts of a transaction. They cannot be transactions themselves.
+/// Parses the operations of the transaction branch `name` (`then` or `else`). Nested transactions are not allowed.
 fn parse_txn_branch(fields: &mut JsonObject, name: &str) -> Result<Vec<Input>, String> {
     let parts = take_object_list(fields, name)?
         .into_iter()
@@ -185,7 +185,7 @@ fn take_object_list(fields: &mut JsonObject, name: &str) -> Result<Vec<JsonObjec
     items.collect()
 }
 
-/// Reads an `ok`.
+/// Parses the fields of the `ok` event that completes the operation `input`.
 fn parse_reply(input: &Input, fields: &mut JsonObject) -> Result<Reply, String> {
     let revision = take_number(fields, "revision")?;
     let output = Some(parse_output(input, fields)?);
@@ -193,7 +193,7 @@ fn parse_reply(input: &Input, fields: &mut JsonObject) -> Result<Reply, String> 
     Ok(Reply { revision, output })
 }
 
-/// Reads the answer in an `ok`.
+/// Parses the result of the operation `input` from `fields`, removing the fields that it uses.
 fn parse_output(input: &Input, fields: &mut JsonObject) -> Result<Output, String> {
     match input {
         Input::Get { span, .. } if span.is_key() => match fields.contains_key("value") {
@@ -208,7 +208,7 @@ fn parse_output(input: &Input, fields: &mut JsonObject) -> Result<Output, String
             None => Err("add \"values\": an object of the keys and values read".to_owned()),
         },
         Input::Put { .. } => {
-            // The answer may repeat the value.
+            // The completion may repeat the written value; ignore it.
             fields.remove("value");
             let before = match fields.contains_key("before") {
                 true => Some(take_optional_value(fields, "before")?.map(observed_value)),
@@ -241,7 +241,8 @@ fn parse_output(input: &Input, fields: &mut JsonObject) -> Result<Output, String
     }
 }
 
-/// Reads the results of the parts of a transaction. Each is a bare value, without the name of its field.
+/// Parses a transaction's `results` array, which has one bare value, without a field name, for each operation in
+/// `branch`.
 fn parse_txn_outputs(branch: &[Input], results: Value) -> Result<Vec<Output>, String> {
     let results = match results {
         Value::Array(results) if results.len() == branch.len() => results,
@@ -284,7 +285,7 @@ fn take_key(fields: &mut JsonObject) -> Result<Bytes, String> {
     Ok(take_optional_value(fields, "key")?.unwrap_or_default())
 }
 
-/// One key, or all from it up to `end`.
+/// Removes the `end` field and returns the range `[key, end)`, or the single key `key` if there is no `end`.
 fn take_key_range(key: Bytes, fields: &mut JsonObject) -> Result<Span, String> {
     let end = take_optional_value(fields, "end")?;
     Ok(end.map_or(Span::key(&key), |end| Span::range(&key, &end)))
@@ -309,7 +310,7 @@ fn take_number(fields: &mut JsonObject, name: &str) -> Result<Option<u64>, Strin
     number.transpose()
 }
 
-/// Strings are taken as they are, numbers and booleans as they are written.
+/// Converts a JSON scalar to bytes: a string's contents, or the text of a number or boolean. `null` becomes `None`.
 fn value_to_bytes(value: Value) -> Result<Option<Bytes>, String> {
     match value {
         Value::Null => Ok(None),
@@ -329,7 +330,7 @@ fn reject_unknown_fields(fields: &JsonObject) -> Result<(), String> {
     }
 }
 
-/// The fields of a call in one line, as they were written.
+/// Formats an invocation's field values as one line for reports, such as `put x 1`.
 fn describe_invocation(fields: &JsonObject) -> String {
     let mut description = String::new();
     let field_names = [
@@ -345,7 +346,7 @@ fn describe_invocation(fields: &JsonObject) -> String {
     description.trim_end().to_owned()
 }
 
-/// An answer in words.
+/// Formats an operation's result for reports, such as `ok` or `2 deleted`.
 fn describe_output(output: &Output) -> String {
     let text = |value: &Bytes| String::from_utf8_lossy(value).into_owned();
     match output {

@@ -1,8 +1,11 @@
-//! Histories of clients in files, as Jepsen and others write them, and the verdict on them in words: `docs/history.md`.
+//! Parses client histories, such as those that Jepsen records, and reports whether they are linearizable.
 //!
-//! Internal: what is new here may change at any time. The head of the package `quorum` says more.
+//! A history is a sequence of events, each of which is the invocation or the completion of an operation by a client
+//! process. [`read`] parses a text in any supported [`Format`] into a [`History`]. [`report`] runs the linearizability
+//! checker of `quorum-check` on the history and formats the result. `docs/history.md` describes the formats.
 //!
-//! [`read`] turns a text into a [`History`], and [`report`] judges that with the search of `quorum-check`.
+//! This crate is internal: API added since Quorum's release may change at any time. See the documentation of the
+//! `quorum` package.
 
 mod deprecated;
 mod edn;

@@ -1,4 +1,4 @@
-//! The verdict on a history, in words.
+//! Checks a history for linearizability and formats the result as text.
 
 use super::events::History;
 use super::initial::suggest_initial_values;
@@ -6,25 +6,30 @@ use super::versions::{VersionCheck, check_versions};
 use bytes::Bytes;
 use quorum_check::linear::{Contradiction, Verdict, check_linearizable};
 
+/// The result of a linearizability check.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Outcome {
+    /// The operations have a valid linearization.
     Linearizable,
+    /// The operations have no valid linearization.
     NotLinearizable,
-    /// The budget is too small to find out.
+    /// The search used up its step budget before it reached a result.
     Unknown,
 }
 
+/// The result of checking a history, with an explanation for the user.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Report {
     pub outcome: Outcome,
-    /// Whole lines. The first has the verdict.
+    /// The explanation, as newline-terminated lines. The first line states the outcome.
     pub text: String,
 }
 
-/// How many operations of the longest order are printed.
+/// The maximum number of operations that a report prints from the end of the longest valid order.
 const MAX_PRINTED_OPERATIONS: usize = 10;
 
-/// Judges a history. `budget` is the most steps for each group of keys that belong together.
+/// Checks whether a history is linearizable. `budget` is the maximum number of search steps for each key group: a
+/// single key, or keys linked by transactions or range reads.
 pub fn report(history: &History, budget: u64) -> Report {
     let (outcome, details) = match check_linearizable(&history.operations, budget) {
         Verdict::Linearizable => report_version_check(history, budget),
@@ -45,7 +50,8 @@ pub fn report(history: &History, budget: u64) -> Report {
     Report { outcome, text }
 }
 
-/// The verdict on a history whose operations have an order, and what there is to say about its versions.
+/// Checks the register versions of a history that is otherwise linearizable. Returns the final outcome and any lines to
+/// add to the report.
 fn report_version_check(history: &History, budget: u64) -> (Outcome, String) {
     let name = |key: &Bytes| match key.is_empty() {
         true => "the register".to_owned(),
@@ -74,7 +80,8 @@ fn report_version_check(history: &History, budget: u64) -> (Outcome, String) {
     (outcome, text)
 }
 
-/// Which operations contradict each other, and the longest order that was possible.
+/// Formats a counterexample: the operations that contradict each other, the longest valid order found before them, and
+/// any hint about initial values.
 fn describe_contradiction(history: &History, contradiction: &Contradiction) -> String {
     let Contradiction {
         operations,

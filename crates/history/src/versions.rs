@@ -1,7 +1,7 @@
-//! Counts the versions of registers, which rise by exactly one with each write.
+//! Checks that the version of each versioned register increases by exactly one with each write.
 //!
-//! The search for an order takes versions as revisions, and so finds out all but one thing: whether the versions that no
-//! answered write has made can each be made by a write with an unknown outcome. This file finds that out.
+//! The linearizability search treats versions as revisions, so it verifies their order but allows gaps. This module
+//! checks the gaps: each version that no acknowledged write created must be explained by an indeterminate write.
 
 use super::events::{History, possible_writes};
 use bytes::Bytes;
@@ -9,22 +9,24 @@ use quorum_check::linear::Operation;
 use quorum_check::spec::{Input, Output, Target};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What came of counting the versions of a register.
+/// The result of checking one register's versions for gaps.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum VersionCheck {
+    /// Every version can be attributed to a write.
     Consistent,
-    /// No write can have made this version, which the operation with this id needs.
+    /// A version (first field) that no write can have created, and the ID of an operation (second field) that requires
+    /// that version.
     Inconsistent(u64, u64),
-    /// Some answers show no version, so there is nothing to count.
+    /// Some responses have no version, so gaps can't be checked.
     MissingVersions,
-    /// The budget is too small.
+    /// The search used up its step budget before it reached a result.
     BudgetExhausted,
 }
 
-/// What a register holds; `None` if it does not exist.
+/// The value of a register, or `None` if its key does not exist.
 type RegisterValue<'a> = Option<&'a Bytes>;
 
-/// A write: the value that it must find, if it looks, and the one that it leaves.
+/// A write to a register: the expected value if the write is a compare-and-swap, and the new value.
 type RegisterWrite<'a> = (Option<RegisterValue<'a>>, &'a Bytes);
 
 fn to_register_write(input: &Input) -> Option<RegisterWrite<'_>> {
@@ -38,7 +40,7 @@ fn to_register_write(input: &Input) -> Option<RegisterWrite<'_>> {
     Some((from, possible_writes(input).first()?.1))
 }
 
-/// Counts the versions of each register that has any, in a history for which the search has found an order.
+/// Checks each versioned register for version gaps. The history must already have passed the linearizability search.
 pub(super) fn check_versions(history: &History, budget: u64) -> Vec<(&Bytes, VersionCheck)> {
     let keys = history.versioned_keys.iter();
     let mut registers: BTreeMap<&Bytes, Vec<&Operation>> =
@@ -67,20 +69,22 @@ pub(super) fn check_versions(history: &History, budget: u64) -> Vec<(&Bytes, Ver
     results.collect()
 }
 
+/// The operations on one versioned register, indexed for the version gap check.
 #[derive(Default)]
 struct RegisterHistory<'a> {
-    /// The values of the versions that answered writes have made.
+    /// The value of each version that an acknowledged write created.
     written_by_version: BTreeMap<u64, &'a Bytes>,
-    /// The values that operations have found, by their versions.
+    /// The value of each version that a read returned or a successful compare-and-swap replaced.
     observed_by_version: BTreeMap<u64, &'a Bytes>,
-    /// For each version in an answer, the first return that shows it or a later one: its time, and its operation.
+    /// For each version in a response, the time and operation ID of the earliest completion with that version or a
+    /// later one. The version must have been written before that time.
     deadline_by_version: BTreeMap<u64, (u64, u64)>,
-    /// The writes with an unknown outcome: for each kind, when they were called.
+    /// The invocation times of the indeterminate writes, grouped by identical write (same expected and new value).
     indeterminate_writes: BTreeMap<RegisterWrite<'a>, Vec<u64>>,
 }
 
 impl<'a> RegisterHistory<'a> {
-    /// `None` if an answer shows no version.
+    /// Indexes the operations on one register. Returns `None` if any response has no version.
     fn from_operations(operations: &[&'a Operation]) -> Option<RegisterHistory<'a>> {
         let mut register = RegisterHistory::default();
         for operation in operations {
@@ -127,7 +131,8 @@ impl<'a> RegisterHistory<'a> {
             .is_none_or(|found| *found == value)
     }
 
-    /// The versions that the register may have at first. That of an initial value is not known.
+    /// Returns the versions that the register may have had before the first operation. A register that does not exist
+    /// starts at version 0, but the version of an `initial` value is unknown.
     fn possible_initial_versions(&self, initial: RegisterValue<'_>) -> Vec<u64> {
         let (Some(value), Some(first)) = (initial, self.deadline_by_version.keys().next()) else {
             return vec![0];
@@ -139,8 +144,10 @@ impl<'a> RegisterHistory<'a> {
             .collect()
     }
 
-    /// Searches depth first. A state is a version, its value, and how many unknown writes of each kind have been used:
-    /// those that were called first.
+    /// Searches depth-first for indeterminate writes that fill all version gaps.
+    ///
+    /// A search state is a version, its value, and the number of writes used from each group of identical indeterminate
+    /// writes. Within a group, the earliest invocations are used first.
     fn check_version_gaps(&self, initial: RegisterValue<'a>, mut budget: u64) -> VersionCheck {
         let none_used = vec![0_u32; self.indeterminate_writes.len()];
         let initial_versions = self.possible_initial_versions(initial).into_iter();
@@ -169,7 +176,7 @@ impl<'a> RegisterHistory<'a> {
                 {
                     continue;
                 }
-                // A large state counts as several steps, so that the budget limits the memory, too.
+                // A large state costs several steps, so that the budget also bounds memory use.
                 let Some(remaining) = budget.checked_sub(1 + used.len() as u64 / 4) else {
                     return VersionCheck::BudgetExhausted;
                 };

@@ -1,4 +1,4 @@
-//! The same history in each form, and what is refused.
+//! Tests of the history formats, parse errors and initial values.
 
 use super::check_history;
 use quorum_history::{InitialValues, Outcome, read};

@@ -1,4 +1,5 @@
-//! Histories as Jepsen writes them and as people paste them. `tests/histories` at the root has whole files.
+//! Tests of parsing and checking histories, as Jepsen writes them and as users paste them. Complete sample files are in
+//! `tests/histories` in the repository root.
 
 mod formats;
 mod versions;

@@ -1,19 +1,21 @@
-//! Registers with versions, as in Jepsen's test of etcd: the verdicts are those of trying every order.
+//! Tests of versioned registers, as in Jepsen's etcd test. The checker's results must match a brute-force search.
 
 use super::check_history;
 use quorum_history::Outcome;
 
-/// A read has no value to write, and a write none to compare.
+/// A register operation. A read sets neither `cas_expected` nor `written_value`, a write sets only `written_value`, and
+/// a compare-and-swap sets both.
 #[derive(Clone, Copy, Debug)]
 struct Operation {
     cas_expected: Option<u64>,
     written_value: Option<u64>,
     invoked_at: usize,
-    /// When it returned, and the version and the value that it showed.
+    /// The completion time and the returned version and value, or `None` if the operation is indeterminate.
     response: Option<(usize, u64, Option<u64>)>,
 }
 
-/// Whether some order of the operations that are left fits, from this version and value on.
+/// Returns whether the `remaining` operations have a valid order, starting from the given register version and value.
+/// Tries every order.
 fn has_linearization(remaining: &[Operation], version: u64, value: Option<u64>) -> bool {
     let first_return = remaining.iter().filter_map(|op| Some(op.response?.0)).min();
     let Some(first_return) = first_return else {
@@ -49,7 +51,8 @@ impl Random {
     }
 }
 
-/// Clients of a register that is wrong once in `wrong` answers, and loses one in `lost`: the text, and the operations.
+/// Simulates clients of a faulty register, and returns the history as text and as operations. On average, one in
+/// `wrong_one_in` completions corrupts the version, and one in `lost_one_in` is indeterminate.
 fn generate_history(
     random: &mut Random,
     calls: usize,
