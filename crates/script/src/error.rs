@@ -43,6 +43,13 @@ pub struct ScriptError {
 /// The maximum number of characters of a source line to show in a rendered error.
 const MAX_EXCERPT_CHARS: usize = 96;
 
+/// The part of a source line that a rendered error shows.
+struct Excerpt {
+    text: String,
+    /// The number of characters in `text` before the start of the error's span.
+    offset: usize,
+}
+
 impl ScriptError {
     /// Returns the error with `help` as its suggested fix.
     pub fn with_help(self, help: impl Into<String>) -> ScriptError {
@@ -59,7 +66,10 @@ impl ScriptError {
         if self.source.is_empty() {
             return format!("{name}: {}", self.message);
         }
-        let (excerpt, offset) = self.excerpt();
+        let Excerpt {
+            text: excerpt,
+            offset,
+        } = self.excerpt();
         let carets = self
             .place
             .length
@@ -81,9 +91,9 @@ impl ScriptError {
         text
     }
 
-    /// Returns the part of the source line around the error, and the error's offset in that excerpt. Control characters
-    /// are replaced by spaces to keep the carets aligned.
-    fn excerpt(&self) -> (String, usize) {
+    /// Returns the part of the source line around the error. Control characters are replaced by spaces to keep the
+    /// carets aligned.
+    fn excerpt(&self) -> Excerpt {
         let before = self.place.column - 1;
         let skipped = before.saturating_sub(MAX_EXCERPT_CHARS / 2);
         let mut shown = String::new();
@@ -98,7 +108,10 @@ impl ScriptError {
         if characters.next().is_some() {
             shown.push('…');
         }
-        (shown.trim_end().to_owned(), offset)
+        Excerpt {
+            text: shown.trim_end().to_owned(),
+            offset,
+        }
     }
 }
 

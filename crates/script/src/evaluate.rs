@@ -238,6 +238,7 @@ impl Evaluator<'_> {
         is_voter(id) && voters.filter(follows_leader).count() >= quorum
     }
 
+    /// Returns the maximum of `metric` across all members, and the lowest ID of a member with that value.
     fn max_across_members(&self, metric: MemberMetric) -> Option<(u64, NodeId)> {
         self.member_states()
             .filter_map(|member_state| {

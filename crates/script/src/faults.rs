@@ -96,9 +96,10 @@ impl Fault {
                         && is_applicable_to_message(*fault, held)
                 });
                 let actions: Vec<Action> = flights.map(|(id, _)| fault.action(id)).collect();
-                match actions.is_empty() {
-                    true => Err("no such message is in flight".to_owned()),
-                    false => Ok(actions),
+                if actions.is_empty() {
+                    Err("no such message is in flight".to_owned())
+                } else {
+                    Ok(actions)
                 }
             }
             Fault::ResetNetwork => Ok(vec![Action::ResetNetwork]),
@@ -138,13 +139,15 @@ impl LinkEndpoints {
                 }
             }
         }
-        match (links.is_empty(), from.first()) {
-            (true, Some(Address::Member(id))) => Err(format!(
+        if !links.is_empty() {
+            return Ok(links);
+        }
+        match from.first() {
+            Some(Address::Member(id)) => Err(format!(
                 "there is no link from {} to itself",
                 member_name(*id)
             )),
-            (true, _) => Err("there are no links between clients".to_owned()),
-            (false, _) => Ok(links),
+            _ => Err("there are no links between clients".to_owned()),
         }
     }
 }

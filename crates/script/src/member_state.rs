@@ -162,9 +162,12 @@ pub(super) fn format_bytes(text: &Bytes) -> String {
     } else {
         ""
     };
-    let is_plain = |c: char| match c.is_ascii() {
-        true => c.is_ascii_graphic() && !"\"|=<>!#\\".contains(c),
-        false => !c.is_whitespace() && !c.is_control(),
+    let is_plain = |c: char| {
+        if c.is_ascii() {
+            c.is_ascii_graphic() && !"\"|=<>!#\\".contains(c)
+        } else {
+            !c.is_whitespace() && !c.is_control()
+        }
     };
     if !clipped.is_empty() && clipped.chars().all(is_plain) {
         return format!("{clipped}{ellipsis}");

@@ -37,6 +37,14 @@ impl Members {
 /// The reason why a member expression can't be resolved, such as "there is no leader". It is shown after "because".
 pub(super) type ResolveError = String;
 
+/// The members that count when a network partition is divided into a majority side and a minority side.
+struct Membership {
+    /// All members that can be on a side, including learners.
+    members: Vec<NodeId>,
+    /// The members that count towards a majority.
+    voters: Vec<NodeId>,
+}
+
 impl MemberResolver<'_> {
     /// Returns the size of a majority of all members that have ever existed, including removed members and learners.
     pub(super) fn quorum_size(&self) -> usize {
@@ -45,7 +53,7 @@ impl MemberResolver<'_> {
 
     /// Returns the current members and the current voters. Before edition 3, both lists hold every member that has ever
     /// existed.
-    fn members_and_voters(&self) -> (Vec<NodeId>, Vec<NodeId>) {
+    fn membership(&self) -> Membership {
         let mut ids: Vec<NodeId> = self.world.members().map(Member::id).collect();
         if !self
             .world
@@ -53,11 +61,17 @@ impl MemberResolver<'_> {
             .behaviour()
             .majority_excludes_removed_members()
         {
-            return (ids.clone(), ids);
+            return Membership {
+                members: ids.clone(),
+                voters: ids,
+            };
         }
         let removed = self.world.removed_members();
         ids.retain(|id| !removed.contains(id));
-        (ids, self.world.conf_state().voters)
+        Membership {
+            members: ids,
+            voters: self.world.conf_state().voters,
+        }
     }
 
     /// Returns the ID of the member that `target` selects, or the reason why no member matches.
@@ -122,7 +136,7 @@ impl MemberResolver<'_> {
             Group::Majority => self.majority_side()?,
             Group::Minority => {
                 let majority = self.majority_side()?;
-                let (mut others, _) = self.members_and_voters();
+                let mut others = self.membership().members;
                 others.retain(|id| !majority.contains(id));
                 others
             }
@@ -132,16 +146,20 @@ impl MemberResolver<'_> {
     /// Returns the members, running or not, on the side of the current partition that has a majority of the voters.
     /// Fails if there is no partition or no such side.
     fn majority_side(&self) -> Result<Vec<NodeId>, ResolveError> {
-        let (ids, voters) = self.members_and_voters();
+        let Membership { members, voters } = self.membership();
         let voter_count = |side: &Vec<NodeId>| side.iter().filter(|id| voters.contains(id)).count();
-        let sides = ids.iter().map(|one| {
+        let sides = members.iter().map(|one| {
             let is_connected = |other: &NodeId| {
                 self.world.connected(*one, *other) && self.world.connected(*other, *one)
             };
-            ids.iter().copied().filter(is_connected).collect::<Vec<_>>()
+            members
+                .iter()
+                .copied()
+                .filter(is_connected)
+                .collect::<Vec<_>>()
         });
         let largest = sides.max_by_key(voter_count).unwrap_or_default();
-        if largest.len() == ids.len() {
+        if largest.len() == members.len() {
             Err("the network is not partitioned".to_owned())
         } else if voter_count(&largest) < majority(voters.len()) {
             Err("no side of the partition has a majority".to_owned())

@@ -55,7 +55,18 @@ enum StepOutcome {
 }
 
 /// The reason why a statement failed.
-type StatementError = (FailureKind, String);
+struct StatementError {
+    kind: FailureKind,
+    /// A description of the actual state, or of the reason why the statement couldn't be executed.
+    found: String,
+}
+
+/// An etcdctl command that a script statement makes a client run.
+struct ClientCommand {
+    subcommand: ClientSubcommand,
+    /// The command line to display for the command, such as `etcdctl defrag`.
+    command_line: String,
+}
 
 /// The outcome of one call to [`Runner::next`].
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -219,7 +230,8 @@ impl Runner {
             && !self.script.has_safety_predicate()
             && let Some(found) = describe_first_violation(session.moment())
         {
-            return self.fail(session, (FailureKind::Violation, found));
+            let kind = FailureKind::Violation;
+            return self.fail(session, StatementError { kind, found });
         }
         let Some(statement) = self.script.statements.get(self.statement_index) else {
             return self.finish(Verdict::Passed);
@@ -246,7 +258,7 @@ impl Runner {
         Progress::Finished(verdict)
     }
 
-    fn fail(&mut self, session: &Session, (kind, found): StatementError) -> Progress {
+    fn fail(&mut self, session: &Session, error: StatementError) -> Progress {
         let last = self.script.statements.last();
         let (line, statement) = match self.statement().or(last) {
             Some(statement) => (statement.line, statement.text.clone()),
@@ -256,8 +268,8 @@ impl Runner {
         let failure = Failure {
             line,
             statement,
-            kind,
-            found,
+            kind: error.kind,
+            found: error.found,
             time: session.now(),
             state: members
                 .map(|member| MemberState { member }.summary())
@@ -291,12 +303,13 @@ impl Runner {
             }
             (StatementKind::Expect(condition), _) => {
                 let evaluator = self.evaluator(session);
-                match evaluator.is_satisfied(condition) {
-                    true => Ok(StepOutcome::StatementDone),
-                    false => Err((
-                        FailureKind::Expectation,
-                        evaluator.describe_failures(condition),
-                    )),
+                if evaluator.is_satisfied(condition) {
+                    Ok(StepOutcome::StatementDone)
+                } else {
+                    Err(StatementError {
+                        kind: FailureKind::Expectation,
+                        found: evaluator.describe_failures(condition),
+                    })
                 }
             }
             (StatementKind::WaitUntil { condition, .. }, _)
@@ -315,7 +328,8 @@ impl Runner {
                     ) => {
                         let within_us = *within_us;
                         let found = self.evaluator(session).describe_failures(condition);
-                        Err((FailureKind::Timeout { within_us }, found))
+                        let kind = FailureKind::Timeout { within_us };
+                        Err(StatementError { kind, found })
                     }
                     (_, step) => Ok(step),
                 }
@@ -381,13 +395,9 @@ impl Runner {
                 via,
                 client,
             } => {
-                let (subcommand, command_line) = membership_subcommand(&resolver, change)?;
+                let command = membership_command(&resolver, change)?;
                 Ok(vec![client_command_action(
-                    &resolver,
-                    *client,
-                    via,
-                    subcommand,
-                    command_line,
+                    &resolver, *client, via, command,
                 )?])
             }
             StatementKind::Maintenance {
@@ -395,13 +405,9 @@ impl Runner {
                 via,
                 client,
             } => {
-                let (subcommand, command_line) = maintenance_subcommand(&resolver, operation)?;
+                let command = maintenance_command(&resolver, operation)?;
                 Ok(vec![client_command_action(
-                    &resolver,
-                    *client,
-                    via,
-                    subcommand,
-                    command_line,
+                    &resolver, *client, via, command,
                 )?])
             }
             StatementKind::Client(signal, client) => {
@@ -449,7 +455,10 @@ impl Runner {
 }
 
 fn cannot_execute_error(reason: String) -> StatementError {
-    (FailureKind::Impossible, reason)
+    StatementError {
+        kind: FailureKind::Impossible,
+        found: reason,
+    }
 }
 
 fn initial_statement_state(kind: &StatementKind, now: SimTime) -> StatementState {
@@ -463,11 +472,11 @@ fn initial_statement_state(kind: &StatementKind, now: SimTime) -> StatementState
     }
 }
 
-/// Returns the etcdctl subcommand that requests a membership change, and the command line to display for it.
-fn membership_subcommand(
+/// Returns the etcdctl command that requests a membership change.
+fn membership_command(
     resolver: &MemberResolver<'_>,
     change: &MembershipChange,
-) -> Result<(ClientSubcommand, String), ResolveError> {
+) -> Result<ClientCommand, ResolveError> {
     let (call, command_line) = match change {
         MembershipChange::Add {
             member,
@@ -489,15 +498,18 @@ fn membership_subcommand(
             (Call::MemberPromote(id), format!("member promote {id:x}"))
         }
     };
-    Ok((ClientSubcommand::Call(call), command_line))
+    Ok(ClientCommand {
+        subcommand: ClientSubcommand::Call(call),
+        command_line,
+    })
 }
 
-/// Returns the etcdctl subcommand that requests a maintenance operation, and the command line to display for it.
-fn maintenance_subcommand(
+/// Returns the etcdctl command that requests a maintenance operation.
+fn maintenance_command(
     resolver: &MemberResolver<'_>,
     operation: &Maintenance,
-) -> Result<(ClientSubcommand, String), ResolveError> {
-    Ok(match operation {
+) -> Result<ClientCommand, ResolveError> {
+    let (subcommand, command_line) = match operation {
         Maintenance::Compact(revision) => {
             let request = Request::Compaction(CompactionRequest {
                 revision: i64::try_from(*revision).unwrap_or(i64::MAX),
@@ -518,16 +530,19 @@ fn maintenance_subcommand(
                 format!("etcdctl move-leader {id:x}"),
             )
         }
+    };
+    Ok(ClientCommand {
+        subcommand,
+        command_line,
     })
 }
 
-/// Returns the action in which `client` runs an etcdctl subcommand with the member `via` as its endpoint.
+/// Returns the action in which `client` runs an etcdctl command with the member `via` as its endpoint.
 fn client_command_action(
     resolver: &MemberResolver<'_>,
     client: ClientId,
     via: &Target,
-    subcommand: ClientSubcommand,
-    command_line: String,
+    command: ClientCommand,
 ) -> Result<Action, ResolveError> {
     let via_member = resolver.world.member(resolver.resolve_target(via)?);
     // If the member uses TLS, give the client trusted certificates.
@@ -535,11 +550,11 @@ fn client_command_action(
         url if url.starts_with("https") => with_tls_prefix(url, Security::Trusted),
         url => url.to_owned(),
     });
-    let program = Program::new(endpoints.into_iter().collect(), subcommand);
+    let program = Program::new(endpoints.into_iter().collect(), command.subcommand);
     Ok(Action::Run {
         client,
         program: Box::new(program),
-        typed: command_line,
+        typed: command.command_line,
     })
 }
 

@@ -29,6 +29,23 @@ const ENTRY_STATE_KEYWORDS: [(&str, EntryState); 5] = [
     ("missing", EntryState::Missing),
 ];
 
+/// A parsed predicate, and whether its wording negates it.
+pub(super) struct ParsedPredicate {
+    pub(super) predicate: Predicate,
+    /// Whether the wording means the opposite of `predicate`, as in `no leader` or `nobody can write`. A leading `not`
+    /// is handled separately.
+    pub(super) inverted: bool,
+}
+
+impl From<Predicate> for ParsedPredicate {
+    fn from(predicate: Predicate) -> Self {
+        ParsedPredicate {
+            predicate,
+            inverted: false,
+        }
+    }
+}
+
 /// Parses a condition: `[not] PREDICATE { and [not] PREDICATE }`.
 pub(super) fn parse_condition(
     cursor: &mut Cursor<'_>,
@@ -38,8 +55,8 @@ pub(super) fn parse_condition(
     let mut predicates = Vec::new();
     loop {
         let negated = cursor.eat_keyword("not");
-        let (inverted, predicate) = parse_predicate(cursor, context)?;
-        predicates.push((negated != inverted, predicate));
+        let parsed = parse_predicate(cursor, context)?;
+        predicates.push((negated != parsed.inverted, parsed.predicate));
         if !cursor.eat_keyword("and") {
             break;
         }
@@ -54,7 +71,7 @@ pub(super) fn parse_condition(
 fn parse_predicate(
     cursor: &mut Cursor<'_>,
     context: &ParseContext,
-) -> ParseResult<(bool, Predicate)> {
+) -> ParseResult<ParsedPredicate> {
     if cursor.eat_keyword("no") {
         return parse_absence_predicate(cursor, context);
     }
@@ -66,10 +83,13 @@ fn parse_predicate(
     {
         cursor.expect_keyword("can")?;
         cursor.expect_keyword("write")?;
-        return Ok((nobody, Predicate::CanWrite));
+        return Ok(ParsedPredicate {
+            predicate: Predicate::CanWrite,
+            inverted: nobody,
+        });
     }
     if let Some(metric) = cursor.eat_one_of(&MemberMetric::KEYWORDS) {
-        return Ok((false, parse_numeric_predicate(cursor, context, metric)?));
+        return Ok(parse_numeric_predicate(cursor, context, metric)?.into());
     }
     let words = ["safe", "value", "entry", "log", "logs", "stores", "answer"];
     let predicate = match words.into_iter().find(|word| cursor.eat_keyword(word)) {
@@ -82,23 +102,23 @@ fn parse_predicate(
         Some(_) => parse_response_predicate(cursor, context)?,
         None => parse_member_predicate(cursor, context)?,
     };
-    Ok((false, predicate))
+    Ok(predicate.into())
 }
 
 /// Parses the rest of `no leader` or `no value KEY at SELECTION`.
 fn parse_absence_predicate(
     cursor: &mut Cursor<'_>,
     context: &ParseContext,
-) -> ParseResult<(bool, Predicate)> {
+) -> ParseResult<ParsedPredicate> {
     if cursor.eat_keyword("leader") {
-        return Ok((true, Predicate::LeaderKnown));
+        return Ok(ParsedPredicate {
+            predicate: Predicate::LeaderKnown,
+            inverted: true,
+        });
     }
     cursor.expect_keyword("value")?;
     let key = parse_key(cursor)?;
-    Ok((
-        false,
-        parse_at_members(cursor, context, MemberPredicate::Value(key, None))?,
-    ))
+    Ok(parse_at_members(cursor, context, MemberPredicate::Value(key, None))?.into())
 }
 
 fn parse_key(cursor: &mut Cursor<'_>) -> ParseResult<bytes::Bytes> {
@@ -234,9 +254,10 @@ fn parse_response_predicate(
         cursor.advance();
         None
     } else if cursor.eat_keyword("of") {
-        match context.worker_count.is_some() && cursor.eat_keyword("kubectl") {
-            true => Some(ClientId::KUBECTL),
-            false => Some(parse_client(cursor)?),
+        if context.worker_count.is_some() && cursor.eat_keyword("kubectl") {
+            Some(ClientId::KUBECTL)
+        } else {
+            Some(parse_client(cursor)?)
         }
     } else {
         Some(context.default_client)
@@ -252,14 +273,16 @@ fn parse_response_predicate(
         return Ok(Predicate::Stale(client));
     }
     let expected = if cursor.eat_keyword("is") {
-        match cursor.expect_text("`OK`, `pending`, `nothing` or a value")? {
-            ("pending", false) => ExpectedResponse::Pending,
-            ("nothing", false) => ExpectedResponse::Nothing,
-            (text, _) => ExpectedResponse::Is(text.to_owned()),
+        let token = cursor.expect_text("`OK`, `pending`, `nothing` or a value")?;
+        match token.text {
+            "pending" if !token.is_quoted => ExpectedResponse::Pending,
+            "nothing" if !token.is_quoted => ExpectedResponse::Nothing,
+            text => ExpectedResponse::Is(text.to_owned()),
         }
     } else if cursor.eat_keyword("fails") {
         if cursor.eat_keyword("with") || !is_at_predicate_end(cursor) {
-            ExpectedResponse::Fails(Some(cursor.expect_text("an error message")?.0.to_owned()))
+            let message = cursor.expect_text("an error message")?.text;
+            ExpectedResponse::Fails(Some(message.to_owned()))
         } else {
             ExpectedResponse::Fails(None)
         }
@@ -311,9 +334,10 @@ fn parse_member_predicate(
         ));
     }
     if cursor.eat_keyword("follows") || cursor.eat_keyword("follow") {
-        let leader = match is_at_predicate_end(cursor) {
-            true => None,
-            false => Some(parse_target(cursor, context)?),
+        let leader = if is_at_predicate_end(cursor) {
+            None
+        } else {
+            Some(parse_target(cursor, context)?)
         };
         return Ok(Predicate::Members(
             selection,

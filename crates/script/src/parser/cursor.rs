@@ -17,6 +17,13 @@ pub(super) struct Cursor<'a> {
     expected_descriptions: Vec<&'static str>,
 }
 
+/// The text of a word or a quoted string.
+pub(super) struct TextToken<'a> {
+    pub(super) text: &'a str,
+    /// Whether the text was in quotes, in which case it never counts as a keyword or name.
+    pub(super) is_quoted: bool,
+}
+
 pub(super) type ParseResult<T> = Result<T, ScriptError>;
 
 impl<'a> Cursor<'a> {
@@ -140,9 +147,10 @@ impl<'a> Cursor<'a> {
         word: &'static str,
         parse: impl FnOnce(&mut Self) -> ParseResult<T>,
     ) -> ParseResult<Option<T>> {
-        match self.eat_keyword(word) {
-            true => parse(self).map(Some),
-            false => Ok(None),
+        if self.eat_keyword(word) {
+            parse(self).map(Some)
+        } else {
+            Ok(None)
         }
     }
 
@@ -167,11 +175,8 @@ impl<'a> Cursor<'a> {
 
     /// Consumes a word or a quoted string, such as a key, value or name. Otherwise returns an error saying that
     /// `description` was expected.
-    pub(super) fn expect_text(
-        &mut self,
-        description: &'static str,
-    ) -> ParseResult<(&'a str, bool)> {
-        let parsed = match self.peek().map(|token| &token.kind) {
+    pub(super) fn expect_text(&mut self, description: &'static str) -> ParseResult<TextToken<'a>> {
+        let (text, is_quoted) = match self.peek().map(|token| &token.kind) {
             Some(TokenKind::Word(word)) => (word.as_str(), false),
             Some(TokenKind::QuotedString(text)) => (text.as_str(), true),
             _ => {
@@ -180,7 +185,7 @@ impl<'a> Cursor<'a> {
             }
         };
         self.advance();
-        Ok(parsed)
+        Ok(TextToken { text, is_quoted })
     }
 
     /// Consumes an integer in `min..=max`. Otherwise returns an error that refers to the number as `description`.

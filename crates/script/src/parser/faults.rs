@@ -223,9 +223,10 @@ pub(super) fn parse_timing_suffix(
     kind: StatementKind,
     when: Option<StartTime>,
 ) -> ParseResult<StatementKind> {
-    let for_us = match can_have_duration(&kind) {
-        true => cursor.parse_after_keyword("for", parse_duration)?,
-        false => None,
+    let for_us = if can_have_duration(&kind) {
+        cursor.parse_after_keyword("for", parse_duration)?
+    } else {
+        None
     };
     if for_us.is_none() && when.is_none() {
         return Ok(kind);

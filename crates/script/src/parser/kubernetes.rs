@@ -4,6 +4,7 @@
 use super::super::error::ScriptError;
 use super::super::syntax::{KubernetesPredicate, Predicate, StatementKind};
 use super::ParseContext;
+use super::conditions::ParsedPredicate;
 use super::cursor::{
     Cursor, ParseResult, is_digits, parse_positive_number, peek_word_without_comma,
 };
@@ -145,9 +146,12 @@ pub(super) fn not_a_member_error(
 pub(super) fn maybe_parse_predicate(
     cursor: &mut Cursor<'_>,
     context: &ParseContext,
-) -> ParseResult<Option<(bool, Predicate)>> {
+) -> ParseResult<Option<ParsedPredicate>> {
     let predicate = |inverted: bool, predicate: KubernetesPredicate| {
-        Ok(Some((inverted, Predicate::Shop(predicate))))
+        Ok(Some(ParsedPredicate {
+            predicate: Predicate::Shop(predicate),
+            inverted,
+        }))
     };
     if is_worker_next(cursor, context) {
         let worker = parse_worker(cursor, context)?;

@@ -6,15 +6,52 @@ use super::cursor::{Cursor, ParseResult, parse_positive_number, peek_word_withou
 use super::{ParseContext, kubernetes};
 use quorum_raft::{NodeId, Term};
 
+/// The two keywords that refer to a group of members.
+struct GroupKeywords {
+    /// The keyword for the whole group, such as `followers`.
+    plural: &'static str,
+    /// The keyword for one member of the group, such as `follower` in `follower:1`.
+    singular: &'static str,
+    group: Group,
+}
+
 /// The keywords for each group of members.
-const GROUP_KEYWORDS: [(&str, &str, Group); 7] = [
-    ("all", "member", Group::All),
-    ("running", "running", Group::Running),
-    ("crashed", "crashed", Group::Crashed),
-    ("followers", "follower", Group::Followers),
-    ("candidates", "candidate", Group::Candidates),
-    ("majority", "majority", Group::Majority),
-    ("minority", "minority", Group::Minority),
+const GROUP_KEYWORDS: [GroupKeywords; 7] = [
+    GroupKeywords {
+        plural: "all",
+        singular: "member",
+        group: Group::All,
+    },
+    GroupKeywords {
+        plural: "running",
+        singular: "running",
+        group: Group::Running,
+    },
+    GroupKeywords {
+        plural: "crashed",
+        singular: "crashed",
+        group: Group::Crashed,
+    },
+    GroupKeywords {
+        plural: "followers",
+        singular: "follower",
+        group: Group::Followers,
+    },
+    GroupKeywords {
+        plural: "candidates",
+        singular: "candidate",
+        group: Group::Candidates,
+    },
+    GroupKeywords {
+        plural: "majority",
+        singular: "majority",
+        group: Group::Majority,
+    },
+    GroupKeywords {
+        plural: "minority",
+        singular: "minority",
+        group: Group::Minority,
+    },
 ];
 
 /// Keywords that can't be used as `let` names, in addition to [`GROUP_KEYWORDS`]. All except `leader` end a member
@@ -28,8 +65,9 @@ const RESERVED_WORDS: [&str; 37] = [
 
 /// Returns whether `word` is a reserved keyword, and so can't be used as a `let` name.
 pub(super) fn is_reserved(word: &str) -> bool {
-    let group = |(plural, singular, _): &(&str, &str, Group)| word == *plural || word == *singular;
-    RESERVED_WORDS.contains(&word) || GROUP_KEYWORDS.iter().any(group)
+    let names_group =
+        |keywords: &GroupKeywords| word == keywords.plural || word == keywords.singular;
+    RESERVED_WORDS.contains(&word) || GROUP_KEYWORDS.iter().any(names_group)
 }
 
 /// Parses an expression that selects one member: `leader [of term NUMBER]`, `infra2`, `follower:1` or a `let` name.
@@ -42,8 +80,8 @@ pub(super) fn parse_target(cursor: &mut Cursor<'_>, context: &ParseContext) -> P
             let error = cursor.unexpected_token();
             let mut groups = GROUP_KEYWORDS.iter();
             return Err(
-                match groups.find(|(plural, ..)| cursor.peek_word() == Some(plural)) {
-                    Some((plural, singular, _)) => error.with_help(format!(
+                match groups.find(|keywords| cursor.peek_word() == Some(keywords.plural)) {
+                    Some(GroupKeywords { plural, singular, .. }) => error.with_help(format!(
                         "this needs a single member; for the first of `{plural}`, write `{singular}:1`"
                     )),
                     None => error,
@@ -94,10 +132,10 @@ fn parse_named_target(
     if let Some((group, position)) = word.split_once(':') {
         let found = GROUP_KEYWORDS
             .iter()
-            .find(|(_, singular, _)| *singular == group);
+            .find(|keywords| keywords.singular == group);
         return match (found, parse_positive_number(position)) {
-            (Some((.., group)), Some(position @ 1..)) if position <= members => Ok(Target::Nth(
-                *group,
+            (Some(keywords), Some(position @ 1..)) if position <= members => Ok(Target::Nth(
+                keywords.group,
                 usize::try_from(position).unwrap_or(usize::MAX),
             )),
             (Some(_), _) => Err(cursor.error_here(format!(
@@ -116,11 +154,11 @@ fn unknown_member_error(cursor: &Cursor<'_>, word: &str, context: &ParseContext)
     let numbered = (1..=context.member_count).map(|n| format!("infra{n}"));
     let described = GROUP_KEYWORDS
         .iter()
-        .map(|(_, singular, _)| format!("{singular}:1"));
+        .map(|keywords| format!("{}:1", keywords.singular));
     let words = RESERVED_WORDS.iter().map(|word| (*word).to_owned());
     let groups = GROUP_KEYWORDS
         .iter()
-        .map(|(plural, ..)| (*plural).to_owned());
+        .map(|keywords| keywords.plural.to_owned());
     let candidates: Vec<String> = numbered
         .chain(context.defined_names.iter().cloned())
         .chain(described)
@@ -179,8 +217,10 @@ fn parse_item(cursor: &mut Cursor<'_>, context: &ParseContext) -> ParseResult<Me
 }
 
 fn group_from_keyword(word: &str) -> Option<Group> {
-    let found = GROUP_KEYWORDS.iter().find(|(plural, ..)| *plural == word)?;
-    Some(found.2)
+    let found = GROUP_KEYWORDS
+        .iter()
+        .find(|keywords| keywords.plural == word)?;
+    Some(found.group)
 }
 
 /// Returns whether `word` can be the first token of a member selection (see [`parse_selection`]).

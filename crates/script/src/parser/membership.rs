@@ -49,7 +49,7 @@ pub(super) fn parse_membership_statement(
 /// Parses a peer URL and validates it as etcd does.
 fn parse_peer_url(cursor: &mut Cursor<'_>) -> ParseResult<String> {
     let span = cursor.peek_span();
-    let (url, _) = cursor.expect_text("a URL in quotes")?;
+    let url = cursor.expect_text("a URL in quotes")?.text;
     match check_url(url) {
         Ok(()) => Ok(url.to_owned()),
         Err(message) => Err(cursor.error_at(span, message)),

@@ -111,11 +111,14 @@ impl Script {
     /// Returns one error for each invalid line, or a single error if the script is empty, too large, or a saved run.
     pub fn parse(text: &str) -> Result<Script, ScriptErrors> {
         let (_, script) = pasted::parse_with_cleanup(text, parse_script);
-        script.map_err(|errors| match is_recording(text) {
-            true => ScriptErrors::from_message(
-                "this is a saved run, not a script; open it in the Quorum web app".to_owned(),
-            ),
-            false => remap_errors_to_source(errors, text),
+        script.map_err(|errors| {
+            if is_recording(text) {
+                ScriptErrors::from_message(
+                    "this is a saved run, not a script; open it in the Quorum web app".to_owned(),
+                )
+            } else {
+                remap_errors_to_source(errors, text)
+            }
         })
     }
 }
@@ -330,7 +333,7 @@ fn parse_value(cursor: &mut Cursor<'_>) -> ParseResult<Bytes> {
 }
 
 fn parse_bytes(cursor: &mut Cursor<'_>, description: &'static str) -> ParseResult<Bytes> {
-    let (text, _) = cursor.expect_text(description)?;
+    let text = cursor.expect_text(description)?.text;
     Ok(Bytes::copy_from_slice(text.as_bytes()))
 }
 
@@ -446,11 +449,12 @@ fn parse_partition(
 /// Parses the rest of `let NAME be TARGET`, and records the name in `context`.
 fn parse_let(cursor: &mut Cursor<'_>, context: &mut ParseContext) -> ParseResult<StatementKind> {
     let span = cursor.peek_span();
-    let (name, quoted) = cursor.expect_text("a name")?;
+    let token = cursor.expect_text("a name")?;
+    let name = token.text;
     let is_name_char = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-';
     let well_formed =
         name.starts_with(|c: char| c.is_ascii_lowercase()) && name.chars().all(is_name_char);
-    let problem = if quoted || !well_formed {
+    let problem = if token.is_quoted || !well_formed {
         Some("use lower-case letters, digits and hyphens, without quotes")
     } else if members::is_reserved(name) || name.starts_with("infra") {
         Some("this word is reserved; choose another name, such as `old`")

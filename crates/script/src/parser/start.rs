@@ -107,7 +107,7 @@ fn parse_option(cursor: &mut Cursor<'_>, options: &mut WorldOptions) -> ParseRes
 /// Parses the name of a Raft rule that can be switched off, such as `one-vote-per-term`.
 pub(super) fn parse_raft_rule(cursor: &mut Cursor<'_>) -> ParseResult<Rule> {
     let span = cursor.peek_span();
-    let (name, _) = cursor.expect_text("a Raft rule")?;
+    let name = cursor.expect_text("a Raft rule")?.text;
     let Some(rule) = Rule::by_name(name) else {
         let names: Vec<&str> = Rule::ALL.iter().map(|rule| rule.info().name).collect();
         let help = match closest_match(name, names.iter().copied()) {
