@@ -171,8 +171,8 @@ impl Certainty {
     /// Returns the highest index of `term` that so many voters have persisted that no candidate without it can be
     /// elected.
     fn certain_index(&self, term: Term) -> Index {
-        let halves = [&self.conf_state.voters, &self.conf_state.voters_outgoing];
-        let per_config = halves.into_iter().filter(|half| !half.is_empty());
+        let configs = [&self.conf_state.voters, &self.conf_state.voters_outgoing];
+        let per_config = configs.into_iter().filter(|voters| !voters.is_empty());
         let per_config = per_config.map(|voters| {
             let replicas = self.replicas.iter().filter(|replica| replica.term == term);
             let replicas = replicas.filter(|replica| voters.contains(&replica.member));

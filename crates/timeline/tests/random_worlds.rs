@@ -34,7 +34,7 @@ enum RandomAction {
 fn random_action() -> impl Strategy<Value = RandomAction> {
     prop_oneof![
         4 => any::<(u8, u8, u8)>().prop_map(|(member, key, value)| RandomAction::Put(member, key, value)),
-        2 => any::<(u8, u8, bool)>().prop_map(|(member, key, local)| RandomAction::Get(member, key, local)),
+        2 => any::<(u8, u8, bool)>().prop_map(|(member, key, serializable)| RandomAction::Get(member, key, serializable)),
         1 => any::<(u8, u8)>().prop_map(|(member, key)| RandomAction::Delete(member, key)),
         2 => any::<u8>().prop_map(RandomAction::Crash),
         2 => any::<u8>().prop_map(RandomAction::Restart),
@@ -363,14 +363,14 @@ proptest! {
     fn random_actions_preserve_safety(
         options in random_options(),
         seed in any::<u64>(),
-        deeds in vec(random_action(), 1..60),
+        actions in vec(random_action(), 1..60),
     ) {
         let mut session = Session::new(options, seed).unwrap();
-        let mut watch = SafetyMonitor::default();
-        for deed in &deeds {
-            execute(&mut session, &mut watch, deed);
+        let mut monitor = SafetyMonitor::default();
+        for action in &actions {
+            execute(&mut session, &mut monitor, action);
         }
-        heal_and_check_convergence(&mut session, &mut watch);
+        heal_and_check_convergence(&mut session, &mut monitor);
 
         let again = session.recording().replay().unwrap();
         prop_assert_eq!(again.trace_hash(), session.trace_hash());

@@ -51,9 +51,9 @@ impl Session {
         let history = self.branches.current_history();
         let next = history.action(history.count_actions_until(position.step));
         let time = next.map_or(position.time, |next| position.time.min(next.time));
-        if let Some(past) = &mut self.rewound
-            && past.state.world.wait_until(time)
-            && past.state.position() == self.branches.current_history().end()
+        if let Some(rewound) = &mut self.rewound
+            && rewound.state.world.wait_until(time)
+            && rewound.state.position() == self.branches.current_history().end()
         {
             self.go_live();
         }
@@ -199,12 +199,15 @@ impl Session {
             history.first_event_index(segment),
         );
         let is_cached = history.has_cached_events(segment);
-        let past = self
+        let rewound = self
             .rewound
             .take()
-            .filter(|past| past.segment_index == segment);
-        let (current, mut events) = match past {
-            Some(past) => (Some(past.state), past.segment_events.unwrap_or_default()),
+            .filter(|rewound| rewound.segment_index == segment);
+        let (current, mut events) = match rewound {
+            Some(rewound) => (
+                Some(rewound.state),
+                rewound.segment_events.unwrap_or_default(),
+            ),
             None => (None, Vec::new()),
         };
         // Resume from the playhead if it is before the target. Seeking to the playhead's own step needs an earlier

@@ -313,13 +313,13 @@ impl RunSummary {
             if self
                 .member_timelines
                 .get(index)
-                .is_none_or(|lane| lane.member != id)
+                .is_none_or(|timeline| timeline.member != id)
             {
-                let lane = MemberTimeline {
+                let timeline = MemberTimeline {
                     member: id,
                     stretches: Vec::new(),
                 };
-                self.member_timelines.insert(index, lane);
+                self.member_timelines.insert(index, timeline);
             }
             let intervals = &mut self.member_timelines[index].stretches;
             let same = |last: &StatusInterval| last.term == term && last.standing == status;
@@ -373,13 +373,15 @@ impl RunSummary {
     pub(super) fn truncated_to(&self, state: &RunState) -> RunSummary {
         let (step, world) = (state.position().step, &state.world);
         let before = |at: &Position| at.step <= step;
-        let lanes = self.member_timelines.iter().map(|lane| MemberTimeline {
-            member: lane.member,
-            stretches: clone_prefix(&lane.stretches, |interval| before(&interval.from)),
+        let timelines = self.member_timelines.iter().map(|timeline| MemberTimeline {
+            member: timeline.member,
+            stretches: clone_prefix(&timeline.stretches, |interval| before(&interval.from)),
         });
         let requests = self.requests_until(step, &state.operations);
         let mut truncated = RunSummary {
-            member_timelines: lanes.filter(|lane| !lane.stretches.is_empty()).collect(),
+            member_timelines: timelines
+                .filter(|timeline| !timeline.stretches.is_empty())
+                .collect(),
             markers: clone_prefix(&self.markers, |marker| before(&marker.at)),
             non_commit_markers: clone_prefix(&self.non_commit_markers, |marker| before(&marker.at)),
             partitions: clone_prefix(&self.partitions, |cut| before(&cut.from)),

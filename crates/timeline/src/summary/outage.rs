@@ -43,11 +43,11 @@ impl RunSummary {
     }
 
     pub(super) fn update_outages(&mut self, at: Position, world: &World) {
-        let takes_writes = world.is_write_available();
+        let is_write_available = world.is_write_available();
         self.is_outage_or_stalled =
-            !takes_writes || world.members().any(|it| it.settings().stalled);
+            !is_write_available || world.members().any(|it| it.settings().stalled);
         let last = self.outages.last_mut().filter(|last| last.to.is_none());
-        match (last, takes_writes) {
+        match (last, is_write_available) {
             (Some(last), true) => last.to = Some(at),
             (None, false) => self.outages.push(Outage { from: at, to: None }),
             _ => return,

@@ -31,8 +31,8 @@ const MEMBER_LIMIT: ListLimit = ListLimit {
 /// Defines the tag (field number) of each non-fault action, and the empty action that decoding fills in. The tags of
 /// faults are in the fault table of `quorum_cluster`.
 macro_rules! action_tags {
-    ($($number:literal => $variant:ident { $($field:ident: $blank:expr),* },)*) => {
-        fn number(action: &Action) -> u32 {
+    ($($number:literal => $variant:ident { $($field:ident: $empty:expr),* },)*) => {
+        fn action_tag(action: &Action) -> u32 {
             match action {
                 Action::Request { request, .. } => request_tag(request),
                 $(Action::$variant { .. } => $number,)*
@@ -40,14 +40,14 @@ macro_rules! action_tags {
             }
         }
 
-        fn blank(number: u32) -> Option<Action> {
+        fn empty_action(number: u32) -> Option<Action> {
             Some(match number {
                 PUT_TAG | GET_TAG | DELETE_TAG | GENERIC_REQUEST_TAG => Action::Request {
                     client: ClientId(0),
                     member: NodeId(0),
                     request: Request::default(),
                 },
-                $($number => Action::$variant { $($field: $blank),* },)*
+                $($number => Action::$variant { $($field: $empty),* },)*
                 _ => return Fault::numbered(number).map(Fault::action),
             })
         }
@@ -74,10 +74,10 @@ action_tags! {
 /// Reads or writes an action. Reading fails if actions are nested deeply enough to risk a stack overflow; the world
 /// applies its own nesting limit when it executes the action.
 pub(super) fn visit_action(coder: &mut FieldCodec<'_>, action: &mut Action) {
-    let number = coder.peek_field_number(number(action));
+    let number = coder.peek_field_number(action_tag(action));
     if coder.is_reading() {
-        match blank(number) {
-            Some(blank) => *action = blank,
+        match empty_action(number) {
+            Some(empty) => *action = empty,
             None => return coder.fail(OpenError::Unknown),
         }
     }

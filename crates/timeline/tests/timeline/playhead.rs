@@ -253,13 +253,16 @@ fn step_filters_match_in_both_directions() {
     assert_eq!(matching_steps(&mut run, StepFilter::Action), acted);
     assert_eq!(acted.len(), 6);
     let mut run = session_with_faults(7);
-    let landed = steps_with(&run, &|kind| {
+    let delivered_or_lost = steps_with(&run, &|kind| {
         matches!(
             kind,
             TraceEventKind::Delivered { .. } | TraceEventKind::Lost { .. }
         )
     });
-    assert_eq!(matching_steps(&mut run, StepFilter::Message), landed);
+    assert_eq!(
+        matching_steps(&mut run, StepFilter::Message),
+        delivered_or_lost
+    );
     let mut run = session_with_faults(7);
     let elected = steps_with(&run, &is_election);
     assert_eq!(matching_steps(&mut run, StepFilter::Election), elected);

@@ -86,10 +86,10 @@ proptest! {
     #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::with_cases(60) })]
 
     #[test]
-    fn every_branch_of_random_session_equals_its_replay(seed: u64, moves in random_ops()) {
+    fn every_branch_of_random_session_equals_its_replay(seed: u64, ops in random_ops()) {
         let mut session = session(3, seed);
-        for one in moves {
-            apply_op(&mut session, one);
+        for op in ops {
+            apply_op(&mut session, op);
         }
         let back = session.save().replay().unwrap();
         prop_assert_eq!(playhead_snapshot(&back), playhead_snapshot(&session));
