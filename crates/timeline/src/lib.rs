@@ -2,7 +2,7 @@
 //!
 //! The simulation is deterministic: a *run* is a pure function of its options, its seed and its *actions* (inputs such
 //! as client requests and injected faults). A run consists of *steps*, each of which is one simulator event or one
-//! action, and every step emits trace events. This crate records the actions, takes periodic checkpoints, and
+//! action, and may emit trace events. This crate records the actions, takes periodic checkpoints, and
 //! reconstructs any earlier state by replaying from a checkpoint. It also runs the safety checkers after every step.
 //!
 //! # Main types
