@@ -261,7 +261,7 @@ impl Store {
         let revision = self.revision();
         debug_assert!(
             (before.0..=before.0 + 1).contains(&revision.0),
-            "a request makes at most one revision"
+            "a request must create at most one revision"
         );
         Ok(Response { revision, body })
     }
@@ -279,7 +279,7 @@ impl Store {
             let (revision, body) = (self.revision(), ResponseBody::Range(self.range(range)?));
             return Ok(Response { revision, body });
         }
-        assert!(!request.is_write(), "a write goes through the log");
+        assert!(!request.is_write(), "writes must go through the log");
         self.clone().apply_as(caller, request)
     }
 

@@ -18,8 +18,15 @@ use std::cmp::Ordering;
 /// Planning comes first because all comparisons, even in nested transactions, must see the state before any write.
 struct TxnPlan<'a> {
     succeeded: bool,
-    /// The operations of the selected branch. A nested transaction is paired with its own plan.
-    ops: Vec<(&'a RequestOp, Option<TxnPlan<'a>>)>,
+    /// The operations of the branch that the comparisons selected.
+    ops: Vec<PlannedOp<'a>>,
+}
+
+/// An operation that a transaction is going to execute.
+struct PlannedOp<'a> {
+    op: &'a RequestOp,
+    /// The operation's own plan, if the operation is a nested transaction.
+    nested: Option<TxnPlan<'a>>,
 }
 
 impl Store {
@@ -166,9 +173,12 @@ impl Store {
         } else {
             &txn.failure
         };
-        let with_plan = |op: &'a RequestOp| match op {
-            RequestOp::Txn(txn) => (op, Some(self.plan_txn(txn))),
-            _ => (op, None),
+        let with_plan = |op: &'a RequestOp| PlannedOp {
+            op,
+            nested: match op {
+                RequestOp::Txn(txn) => Some(self.plan_txn(txn)),
+                _ => None,
+            },
         };
         TxnPlan {
             succeeded,
@@ -182,10 +192,12 @@ impl Store {
         plan: &TxnPlan<'_>,
         check: &dyn Fn(&RequestOp) -> Result<(), KvError>,
     ) -> Result<(), KvError> {
-        plan.ops.iter().try_for_each(|(op, nested)| match nested {
-            Some(plan) => self.check_plan(plan, check),
-            None => check(op),
-        })
+        plan.ops
+            .iter()
+            .try_for_each(|PlannedOp { op, nested }| match nested {
+                Some(plan) => self.check_plan(plan, check),
+                None => check(op),
+            })
     }
 
     /// Checks that a read inside a transaction requests a readable revision. Unlike in a standalone read, a negative
@@ -201,7 +213,7 @@ impl Store {
 
     fn execute_plan(&mut self, revision: u64, plan: &TxnPlan<'_>) -> TxnResponse {
         let mut responses = Vec::with_capacity(plan.ops.len());
-        for (op, nested) in &plan.ops {
+        for PlannedOp { op, nested } in &plan.ops {
             let body = match op {
                 RequestOp::Range(range) => {
                     ResponseBody::Range(self.range(range).unwrap_or_default())

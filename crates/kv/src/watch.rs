@@ -77,9 +77,10 @@ impl Store {
     fn build_event(&self, filter: &WatchFilter, version: &KeyValue) -> Event {
         // `prev_kv` stays `None` if the previous version has been compacted.
         let prev_revision = version.mod_revision.0 - 1;
-        let prev = match filter.prev_kv {
-            true => self.mvcc.get_at(&version.key, prev_revision),
-            false => None,
+        let prev = if filter.prev_kv {
+            self.mvcc.get_at(&version.key, prev_revision)
+        } else {
+            None
         };
         Event {
             kind: event_type(version),

@@ -128,5 +128,9 @@ fn quota_cost_is_payload_plus_overhead() {
         failure: branch(&["22", "333"]),
         ..TxnRequest::default()
     });
-    assert_eq!(txn.quota_cost(), 2 * 256 + 3 + 4, "the more costly branch");
+    assert_eq!(
+        txn.quota_cost(),
+        2 * 256 + 3 + 4,
+        "the costlier branch counts"
+    );
 }

@@ -125,7 +125,7 @@ fn users_and_roles_are_listed_in_order() {
     let Ok(AuthResponse::Permissions(permissions)) =
         apply_auth(&mut store, AuthRequest::RoleGet("reader".into()))
     else {
-        panic!("a role has permissions");
+        panic!("expected a list of permissions");
     };
     let keys: Vec<&[u8]> = permissions.iter().map(|granted| &granted.key[..]).collect();
     assert_eq!(keys, [&b"/app/"[..], b"foo"]);

@@ -42,7 +42,11 @@ fn compaction_drops_only_earlier_revisions() {
         ["c=2"]
     );
     let response = apply_ok(&mut store, compact(4));
-    assert_eq!(response.revision, Revision(7), "no revision of its own");
+    assert_eq!(
+        response.revision,
+        Revision(7),
+        "compaction keeps the revision"
+    );
     assert_eq!(
         apply_err(&mut store, Request::Range(get_at_revision("c", 3))),
         COMPACTED
@@ -98,7 +102,7 @@ fn compaction_keeps_only_readable_versions() {
     assert_eq!(
         store.version_count(),
         3,
-        "the delete of the very revision stays"
+        "a tombstone at the compaction revision is kept"
     );
     apply_ok(&mut store, compact(7));
     assert_eq!(store.version_count(), 1);

@@ -334,7 +334,11 @@ fn delete_range_returns_prev_kvs() {
     assert_eq!(one, (1, strings(&["aa=2"])));
     let range = delete(&mut store, delete_request("a", "b"));
     assert_eq!(range, (2, strings(&["a=1", "ab=3"])));
-    assert_eq!(store.revision(), Revision(8), "one revision for both");
+    assert_eq!(
+        store.revision(),
+        Revision(8),
+        "both deletes share a revision"
+    );
     let silent = DeleteRangeRequest {
         prev_kv: false,
         ..delete_request("\0", "\0")

@@ -198,7 +198,7 @@ fn assert_same_response(store: &mut Store, naive: &mut NaiveStore, request: &Req
     assert_eq!(response, naive.apply(request), "{request:?}");
     assert_eq!(store.revision().0 as i64, naive.revision());
     if response.is_err() {
-        assert_eq!(*store, before, "a refused request changes nothing");
+        assert_eq!(*store, before, "a rejected request changed the store");
     }
 }
 
@@ -236,7 +236,9 @@ fn assert_same_state(store: &Store, naive: &mut NaiveStore, random: &mut Request
 #[test]
 fn store_matches_naive_model() {
     let runs = std::env::var("QUORUM_KV_RUNS");
-    let runs = runs.map_or(DEFAULT_RUNS, |runs| runs.parse().expect("a number of runs"));
+    let runs = runs.map_or(DEFAULT_RUNS, |runs| {
+        runs.parse().expect("QUORUM_KV_RUNS must be a number")
+    });
     for seed in 0..runs {
         let mut random = RequestGenerator(Pcg64Mcg::seed_from_u64(seed));
         let (mut store, mut naive) = (Store::default(), NaiveStore::new());
@@ -249,7 +251,8 @@ fn store_matches_naive_model() {
                 4 => checkpoint = (store.clone(), naive.clone()),
                 5 => (store, naive) = checkpoint.clone(),
                 6 => {
-                    let restored = Store::restore(&store.save()).expect("its own bytes");
+                    let restored =
+                        Store::restore(&store.save()).expect("a saved store can be restored");
                     assert_eq!(restored, store);
                     assert_eq!(restored.hash_kv(0), store.hash_kv(0));
                     store = restored;

@@ -159,7 +159,7 @@ impl NaiveStore {
                 }
                 ResponseBody::LeaseRevoke
             }
-            other => panic!("not in the model: {other:?}"),
+            other => panic!("the model does not support {other:?}"),
         };
         Ok(self.response(body))
     }
@@ -261,10 +261,14 @@ impl NaiveStore {
         let before = self.key_at(&put.key, self.revision);
         let (mut value, mut lease) = (put.value.clone(), put.lease);
         if put.ignore_value {
-            value = before.as_ref().expect("it is there").value.clone();
+            value = before
+                .as_ref()
+                .expect("check_put found the key")
+                .value
+                .clone();
         }
         if put.ignore_lease {
-            lease = before.as_ref().expect("it is there").lease;
+            lease = before.as_ref().expect("check_put found the key").lease;
         }
         self.record_change(revision, &put.key, Some((value, lease)));
         before.filter(|_| put.prev_kv)
@@ -286,13 +290,14 @@ impl NaiveStore {
     }
 
     fn select_branch<'a>(before: &NaiveStore, txn: &'a TxnRequest) -> (bool, &'a [RequestOp]) {
-        match txn
+        let succeeded = txn
             .compare
             .iter()
-            .all(|compare| before.evaluate_compare(compare))
-        {
-            true => (true, &txn.success),
-            false => (false, &txn.failure),
+            .all(|compare| before.evaluate_compare(compare));
+        if succeeded {
+            (true, &txn.success)
+        } else {
+            (false, &txn.failure)
         }
     }
 
@@ -322,7 +327,7 @@ impl NaiveStore {
         for op in ops {
             let body = match op {
                 RequestOp::Range(range) => {
-                    ResponseBody::Range(self.range(range).expect("it was checked"))
+                    ResponseBody::Range(self.range(range).expect("check_txn accepted the revision"))
                 }
                 RequestOp::Put(put) => ResponseBody::Put(self.put(revision, put).map(Box::new)),
                 RequestOp::DeleteRange(delete) => {
@@ -420,7 +425,11 @@ impl NaiveStore {
     /// Returns whether the same transaction changed the key again later.
     fn is_overwritten_in_txn(&self, change: &Change) -> bool {
         let same = |other: &&Change| other.revision == change.revision && other.key == change.key;
-        let last = self.changes.iter().rfind(same).expect("it happened");
+        let last = self
+            .changes
+            .iter()
+            .rfind(same)
+            .expect("the change is recorded");
         !std::ptr::eq(last, change)
     }
 }

@@ -31,7 +31,7 @@ fn validate_put(put: &PutRequest) -> Result<(), KvError> {
 
 fn validate_txn(txn: &TxnRequest, max_ops: i64) -> Result<(), KvError> {
     let lists = [txn.compare.len(), txn.success.len(), txn.failure.len()];
-    let max_ops = max_ops - *lists.iter().max().expect("three lists") as i64;
+    let max_ops = max_ops - *lists.iter().max().expect("the array is not empty") as i64;
     if max_ops < 0 {
         return Err(KvError::TooManyOps);
     }
@@ -58,9 +58,14 @@ fn ignores_value_or_lease(txn: &TxnRequest) -> bool {
     })
 }
 
-/// Returns the keys that `ops` put and the keys that they delete, as bit sets over `KEYS`. Fails if a key is written
-/// twice.
-fn write_set(ops: &[RequestOp], include_open_ranges: bool) -> Result<(u32, u32), KvError> {
+/// The keys that a transaction branch writes, as bit sets in which bit `i` stands for `KEYS[i]`.
+struct WriteSet {
+    puts: u32,
+    deletes: u32,
+}
+
+/// Returns the keys that `ops` put and delete. Fails if a key is written twice.
+fn write_set(ops: &[RequestOp], include_open_ranges: bool) -> Result<WriteSet, KvError> {
     let bits = |first: &[u8], end: &[u8]| {
         let inside = |(_, key): &(usize, &&str)| is_in_range(key.as_bytes(), first, end);
         let inside = KEYS.iter().enumerate().filter(inside);
@@ -78,14 +83,14 @@ fn write_set(ops: &[RequestOp], include_open_ranges: bool) -> Result<(u32, u32),
     }
     for op in ops {
         if let RequestOp::Txn(txn) = op {
-            let (then_puts, then_deletes) = write_set(&txn.success, include_open_ranges)?;
-            let (else_puts, else_deletes) = write_set(&txn.failure, include_open_ranges)?;
-            let either = then_puts | else_puts;
+            let success = write_set(&txn.success, include_open_ranges)?;
+            let failure = write_set(&txn.failure, include_open_ranges)?;
+            let either = success.puts | failure.puts;
             if either & (puts | deletes) != 0 {
                 return Err(KvError::DuplicateKey);
             }
             puts |= either;
-            deletes |= then_deletes | else_deletes;
+            deletes |= success.deletes | failure.deletes;
         }
     }
     for op in ops {
@@ -97,5 +102,5 @@ fn write_set(ops: &[RequestOp], include_open_ranges: bool) -> Result<(u32, u32),
             puts |= bit;
         }
     }
-    Ok((puts, deletes))
+    Ok(WriteSet { puts, deletes })
 }

@@ -19,8 +19,10 @@ pub fn apply_err(store: &mut Store, request: Request) -> String {
         return to_message(error);
     }
     let before = store.clone();
-    let error = store.apply(&request).expect_err("it is refused");
-    assert_eq!(*store, before, "nothing has changed");
+    let error = store
+        .apply(&request)
+        .expect_err("the request should be rejected");
+    assert_eq!(*store, before, "a rejected request changed the store");
     to_message(error)
 }
 
@@ -60,7 +62,7 @@ pub fn all_keys() -> RangeRequest {
 pub fn read(store: &mut Store, request: RangeRequest) -> RangeResponse {
     match apply_ok(store, Request::Range(request)).body {
         ResponseBody::Range(range) => range,
-        other => panic!("no answer to a read: {other:?}"),
+        other => panic!("expected a range response: {other:?}"),
     }
 }
 
@@ -80,7 +82,7 @@ pub fn delete(store: &mut Store, request: DeleteRangeRequest) -> (u64, Vec<Strin
             };
             (response.deleted, format_kvs(&before))
         }
-        other => panic!("no answer to a delete: {other:?}"),
+        other => panic!("expected a delete response: {other:?}"),
     }
 }
 
@@ -107,7 +109,9 @@ pub fn watch_events(store: &Store, keys: RangeRequest, from: i64, prev_kv: bool)
         ..WatchFilter::default()
     };
     let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
-    let batch = store.watch(&filter, from).expect("it is not compacted");
+    let batch = store
+        .watch(&filter, from)
+        .expect("the start revision is not compacted");
     let event = |event: &quorum_kv::Event| {
         let key = text(&event.kv.key);
         let line = match event.kind {

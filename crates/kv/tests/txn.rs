@@ -34,7 +34,7 @@ fn get_op(key: &'static str) -> RequestOp {
 fn apply_txn(store: &mut Store, txn: TxnRequest) -> TxnResponse {
     match apply_ok(store, Request::Txn(txn)).body {
         ResponseBody::Txn(txn) => txn,
-        other => panic!("no answer to a transaction: {other:?}"),
+        other => panic!("expected a txn response: {other:?}"),
     }
 }
 
@@ -243,11 +243,11 @@ fn open_ended_delete_and_puts_apply_in_order() {
     assert_eq!(
         deleted(&txn_response.responses[1]),
         2,
-        "what was just put goes, too"
+        "the key just put is deleted too"
     );
     assert_eq!((store.iter().count(), store.revision().0), (0, 5));
     let history: Vec<u64> = store.history(b"c").map(|kv| kv.version).collect();
-    assert_eq!(history, [1, 0], "both in one revision");
+    assert_eq!(history, [1, 0], "the put and the delete are both kept");
 }
 
 #[test]
@@ -285,7 +285,7 @@ fn nested_compares_see_state_before_txn() {
     assert_eq!(
         txn_response.responses[1].revision,
         Revision(0),
-        "as etcd's header"
+        "etcd leaves a nested header empty"
     );
 }
 

@@ -64,7 +64,7 @@ fn apply_v2_ok(store: &mut Store, request: V2Request) -> V2Event {
 fn apply_v2_err(store: &mut Store, request: V2Request) -> String {
     let before = store.clone();
     let response = apply(store, request);
-    assert_eq!(*store, before, "nothing has changed");
+    assert_eq!(*store, before, "a failed request changed the store");
     match response {
         V2Response::Error(error) => error.to_string(),
         other => panic!("{other:?}"),
@@ -101,7 +101,7 @@ fn first_write_of_new_cluster_has_index_8() {
     assert_eq!(created_and_modified(&event.node), (8, 8));
     assert_eq!((event.action, event.prev_node), (V2Action::Set, None));
     assert_eq!(store.v2().index(), 8);
-    assert_eq!(store.revision().0, 1, "it is not the revision of the keys");
+    assert_eq!(store.revision().0, 1, "v2 writes keep the v3 revision");
 }
 
 #[test]
@@ -238,7 +238,7 @@ fn set_creates_parent_directories() {
     assert_eq!(
         created_and_modified(&deep),
         (10, 10),
-        "that of the file in it"
+        "a parent directory gets its file's index"
     );
     let file = store.v2().get(&get("/dir/k1")).unwrap();
     assert_eq!(
@@ -423,7 +423,11 @@ fn update_replaces_or_clears_ttl() {
         (Some("w"), true)
     );
     assert_eq!(store.v2().next_expiration(), Some(200 * SECOND));
-    assert_eq!(store.v2().watch("/k", false, 10).unwrap(), None, "not told");
+    assert_eq!(
+        store.v2().watch("/k", false, 10).unwrap(),
+        None,
+        "a refresh notifies no watch"
+    );
     let absent = V2Request {
         refresh: true,
         path: "/none".into(),
@@ -492,10 +496,10 @@ fn watch_starts_at_past_index() {
     let since = |index| store.v2().watch("/w", false, index).unwrap();
     let first = since(1).unwrap();
     assert_eq!(first.node.modified_index, 8);
-    assert_eq!(first.etcd_index, 10, "the index of the store now");
+    assert_eq!(first.etcd_index, 10, "the store's current index");
     assert_eq!(since(9).unwrap().node.modified_index, 10);
     assert_eq!(since(11), None);
-    assert_eq!(since(0), None, "only what is yet to come");
+    assert_eq!(since(0), None, "0 watches future changes only");
 }
 
 #[test]

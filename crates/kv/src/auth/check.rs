@@ -78,10 +78,10 @@ impl Auth {
     fn check_delete(&self, caller: &Caller, delete: &DeleteRangeRequest) -> Result<(), KvError> {
         let range = KeyRange::new(&delete.key, &delete.range_end);
         self.check_range_permission(caller, &range, PermissionType::Write)?;
-        match delete.prev_kv {
-            true => self.check_read(caller, &range),
-            false => Ok(()),
+        if delete.prev_kv {
+            self.check_read(caller, &range)?;
         }
+        Ok(())
     }
 
     fn check_lease_keys(&self, caller: &Caller, keys: &[Bytes]) -> Result<(), KvError> {
@@ -169,9 +169,10 @@ impl Auth {
             if next.is_open() || range.is_point() {
                 return true;
             }
-            covered_until = match next.is_point() {
-                true => [&covered_until[..], &[0]].concat().into(),
-                false => next.range_end.clone(),
+            covered_until = if next.is_point() {
+                [&covered_until[..], &[0]].concat().into()
+            } else {
+                next.range_end.clone()
             };
             if !range.is_open() && covered_until >= range.range_end {
                 return true;

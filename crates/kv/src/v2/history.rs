@@ -42,7 +42,8 @@ impl EventHistory {
     /// retained history. `current` is the store's index.
     pub fn scan(
         &self,
-        (path, recursive): (&str, bool),
+        path: &str,
+        recursive: bool,
         since: u64,
         current: u64,
     ) -> Result<Option<&V2Event>, V2Error> {
@@ -59,11 +60,7 @@ impl EventHistory {
 
     /// Returns the first change after `after_index` that matches a watch which was already waiting when the change
     /// happened.
-    pub fn next_event(
-        &self,
-        (path, recursive): (&str, bool),
-        after_index: u64,
-    ) -> Option<&V2Event> {
+    pub fn next_event(&self, path: &str, recursive: bool, after_index: u64) -> Option<&V2Event> {
         self.find_event(after_index + 1, &|entry| {
             entry.should_notify_watcher(path, recursive)
         })

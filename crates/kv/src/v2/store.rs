@@ -77,9 +77,7 @@ impl V2Store {
             return Ok(None);
         }
         let watched = normalize_path(path);
-        let found = self
-            .history
-            .scan((&watched, recursive), since, self.index)?;
+        let found = self.history.scan(&watched, recursive, since, self.index)?;
         Ok(found.map(|event| V2Event {
             etcd_index: self.index,
             ..event.clone()
@@ -94,7 +92,7 @@ impl V2Store {
     pub fn next_event(&self, path: &str, recursive: bool, after_index: u64) -> Option<V2Event> {
         let watched = normalize_path(path);
         self.history
-            .next_event((&watched, recursive), after_index)
+            .next_event(&watched, recursive, after_index)
             .cloned()
     }
 
@@ -293,9 +291,10 @@ impl V2Store {
         if index != 0 && index != entry.modified_index {
             mismatches.push(format!("[{index} != {}]", entry.modified_index));
         }
-        match mismatches.is_empty() {
-            true => Ok(()),
-            false => Err(self.new_error(V2Error::TEST_FAILED, mismatches.join(" "))),
+        if mismatches.is_empty() {
+            Ok(())
+        } else {
+            Err(self.new_error(V2Error::TEST_FAILED, mismatches.join(" ")))
         }
     }
 
