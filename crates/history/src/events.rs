@@ -45,12 +45,27 @@ pub struct History {
     pub(super) versioned_keys: BTreeSet<Bytes>,
 }
 
-/// The data needed to print an operation: its process, and the line number and description of each of its events.
+/// The data needed to print an operation: its process, and its invocation and completion events.
 #[derive(Debug)]
 struct OperationSource {
     process: String,
-    invocation: (usize, String),
-    completion: Option<(usize, String)>,
+    invocation: EventSource,
+    completion: Option<EventSource>,
+}
+
+/// The line number of an event in the history file, and the event's description in reports.
+#[derive(Debug)]
+struct EventSource {
+    line: usize,
+    description: String,
+}
+
+/// An operation that has been invoked but has not completed yet.
+#[derive(Debug)]
+pub(super) struct PendingOperation {
+    /// The operation's position in invocation order, starting at 0.
+    pub id: usize,
+    pub input: Input,
 }
 
 /// A builder that assembles a [`History`] from invocation and completion events, in file order.
@@ -60,8 +75,8 @@ pub(super) struct HistoryBuilder {
     operations: Vec<Option<Operation>>,
     failed_operations: Vec<Operation>,
     sources: Vec<OperationSource>,
-    /// The ID and input of each process's pending operation: invoked, but not yet completed.
-    pending_by_process: BTreeMap<String, (usize, Input)>,
+    /// The pending operation of each process that has one.
+    pending_by_process: BTreeMap<String, PendingOperation>,
     event_count: u64,
 }
 
@@ -73,11 +88,11 @@ impl HistoryBuilder {
         process: String,
         invocation: Invocation,
     ) -> Result<(), ParseError> {
-        if let Some((operation, _)) = self.pending_by_process.get(&process) {
+        if let Some(pending) = self.pending_by_process.get(&process) {
             let message = format!(
                 "process {process} has a pending invocation on line {}; a process can run only one \
                  operation at a time",
-                self.sources[*operation].invocation.0
+                self.sources[pending.id].invocation.line
             );
             return Err(ParseError::new(line, message));
         }
@@ -92,20 +107,28 @@ impl HistoryBuilder {
         }));
         self.sources.push(OperationSource {
             process: process.clone(),
-            invocation: (line, invocation.description),
+            invocation: EventSource {
+                line,
+                description: invocation.description,
+            },
             completion: None,
         });
-        self.pending_by_process
-            .insert(process, (id, invocation.input));
+        self.pending_by_process.insert(
+            process,
+            PendingOperation {
+                id,
+                input: invocation.input,
+            },
+        );
         Ok(())
     }
 
-    /// Removes the pending operation of `process` and returns its ID and input. Fails if there is none.
+    /// Removes and returns the pending operation of `process`. Fails if there is none.
     pub fn take_pending(
         &mut self,
         line: usize,
         process: &str,
-    ) -> Result<(usize, Input), ParseError> {
+    ) -> Result<PendingOperation, ParseError> {
         let message = "has no pending invocation; add an invoke before this line";
         let pending = self.pending_by_process.remove(process);
         pending.ok_or_else(|| ParseError::new(line, format!("process {process} {message}")))
@@ -117,12 +140,12 @@ impl HistoryBuilder {
         if let Some(operation) = &mut self.operations[operation] {
             (operation.reply, operation.returned) = (reply, returned);
         }
-        self.sources[operation].completion = Some((line, description));
+        self.sources[operation].completion = Some(EventSource { line, description });
     }
 
     /// Completes the pending operation of `process` as failed (`fail`): the operation did not take effect.
     pub fn record_fail(&mut self, line: usize, process: &str) -> Result<(), ParseError> {
-        let (operation, _) = self.take_pending(line, process)?;
+        let operation = self.take_pending(line, process)?.id;
         self.failed_operations
             .extend(self.operations[operation].take());
         Ok(())
@@ -131,8 +154,11 @@ impl HistoryBuilder {
     /// Completes the pending operation of `process` as indeterminate (`info`): the operation may or may not have taken
     /// effect.
     pub fn record_indeterminate(&mut self, line: usize, process: &str) -> Result<(), ParseError> {
-        let (operation, _) = self.take_pending(line, process)?;
-        self.sources[operation].completion = Some((line, "unknown outcome".to_owned()));
+        let operation = self.take_pending(line, process)?.id;
+        self.sources[operation].completion = Some(EventSource {
+            line,
+            description: "unknown outcome".to_owned(),
+        });
         Ok(())
     }
 
@@ -170,8 +196,10 @@ impl History {
             ..
         } in &mut self.sources
         {
-            invocation.0 += lines;
-            completion.iter_mut().for_each(|(line, _)| *line += lines);
+            invocation.line += lines;
+            if let Some(completion) = completion {
+                completion.line += lines;
+            }
         }
         self
     }
@@ -212,9 +240,12 @@ impl History {
                 format!("initial value: {key} = {value}")
             });
         };
-        let (line, description) = invocation;
+        let EventSource { line, description } = invocation;
         match completion {
-            Some((completion, result)) => {
+            Some(EventSource {
+                line: completion,
+                description: result,
+            }) => {
                 format!("lines {line} to {completion}, process {process}: {description} → {result}")
             }
             None => format!("line {line}, process {process}: {description} → no response"),

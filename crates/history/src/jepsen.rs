@@ -1,8 +1,8 @@
 //! Converts Jepsen and Knossos events to operations. The EDN and column parsers share this code.
 
 use super::events::{
-    History, HistoryBuilder, Invocation, ParseError, cas_input, get_input, get_output, put_input,
-    txn_output,
+    History, HistoryBuilder, Invocation, ParseError, PendingOperation, cas_input, get_input,
+    get_output, put_input, txn_output,
 };
 use bytes::Bytes;
 use clojure_reader::parse::NodeKind;
@@ -56,12 +56,12 @@ impl JepsenHistoryBuilder {
                 )
             }
             "ok" => {
-                let (operation, input) = self.inner.take_pending(line, process)?;
+                let PendingOperation { id, input } = self.inner.take_pending(line, process)?;
                 let (reply, description) = match versioned_key {
                     Some(key) => parse_versioned_reply(event, &input, &key)?,
                     None => parse_reply(event, &input)?,
                 };
-                self.inner.record_ok(line, operation, reply, description);
+                self.inner.record_ok(line, id, reply, description);
                 Ok(())
             }
             "fail" => self.inner.record_fail(line, process),
@@ -187,9 +187,10 @@ fn parse_invocation(
     key: Bytes,
     value: &NodeKind<'_>,
 ) -> Result<Invocation, ParseError> {
-    let key_suffix = match key.is_empty() {
-        true => String::new(),
-        false => format!(" {}", String::from_utf8_lossy(&key)),
+    let key_suffix = if key.is_empty() {
+        String::new()
+    } else {
+        format!(" {}", String::from_utf8_lossy(&key))
     };
     let (input, description) = match (event.function, value) {
         ("read", _) => (get_input(Span::key(&key)), format!("read{key_suffix}")),

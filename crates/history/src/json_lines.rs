@@ -1,8 +1,8 @@
 //! Parser for JSON histories with one event per line. `docs/history.md` describes the format.
 
 use super::events::{
-    History, HistoryBuilder, Invocation, ParseError, cas_input, compare_equals, get_input,
-    get_output, observed_value, put_input, range_output, txn_output,
+    History, HistoryBuilder, Invocation, ParseError, PendingOperation, cas_input, compare_equals,
+    get_input, get_output, observed_value, put_input, range_output, txn_output,
 };
 use bytes::Bytes;
 use quorum_check::spec::{Input, Output, Reply, Span};
@@ -77,13 +77,13 @@ fn handle_event(builder: &mut HistoryBuilder, line: usize, text: &str) -> Result
             builder.record_invoke(line, process, invocation)
         }
         "ok" => {
-            let (operation, input) = builder.take_pending(line, &process)?;
+            let PendingOperation { id, input } = builder.take_pending(line, &process)?;
             let reply = parse_reply(&input, &mut fields).map_err(line_error)?;
             let description = reply
                 .output
                 .as_ref()
                 .map_or_else(String::new, describe_output);
-            builder.record_ok(line, operation, reply, description);
+            builder.record_ok(line, id, reply, description);
             Ok(())
         }
         "fail" => builder.record_fail(line, &process),
@@ -196,13 +196,13 @@ fn parse_reply(input: &Input, fields: &mut JsonObject) -> Result<Reply, String> 
 /// Parses the result of the operation `input` from `fields`, removing the fields that it uses.
 fn parse_output(input: &Input, fields: &mut JsonObject) -> Result<Output, String> {
     match input {
-        Input::Get { span, .. } if span.is_key() => match fields.contains_key("value") {
-            true => Ok(get_output(
-                &span.start,
-                take_optional_value(fields, "value")?,
-            )),
-            false => Err("add \"value\": the value read, or null if none".to_owned()),
-        },
+        Input::Get { span, .. } if span.is_key() => {
+            if !fields.contains_key("value") {
+                return Err("add \"value\": the value read, or null if none".to_owned());
+            }
+            let value = take_optional_value(fields, "value")?;
+            Ok(get_output(&span.start, value))
+        }
         Input::Get { .. } => match fields.remove("values") {
             Some(values) => Ok(range_output(parse_key_values(values)?)),
             None => Err("add \"values\": an object of the keys and values read".to_owned()),
@@ -210,9 +210,10 @@ fn parse_output(input: &Input, fields: &mut JsonObject) -> Result<Output, String
         Input::Put { .. } => {
             // The completion may repeat the written value; ignore it.
             fields.remove("value");
-            let before = match fields.contains_key("before") {
-                true => Some(take_optional_value(fields, "before")?.map(observed_value)),
-                false => None,
+            let before = if fields.contains_key("before") {
+                Some(take_optional_value(fields, "before")?.map(observed_value))
+            } else {
+                None
             };
             Ok(Output::Put { before })
         }

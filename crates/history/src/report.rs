@@ -2,7 +2,7 @@
 
 use super::events::History;
 use super::initial::suggest_initial_values;
-use super::versions::{VersionCheck, check_versions};
+use super::versions::{VersionCheck, VersionGap, check_versions};
 use bytes::Bytes;
 use quorum_check::linear::{Contradiction, Verdict, check_linearizable};
 
@@ -53,15 +53,18 @@ pub fn report(history: &History, budget: u64) -> Report {
 /// Checks the register versions of a history that is otherwise linearizable. Returns the final outcome and any lines to
 /// add to the report.
 fn report_version_check(history: &History, budget: u64) -> (Outcome, String) {
-    let name = |key: &Bytes| match key.is_empty() {
-        true => "the register".to_owned(),
-        false => format!("key {}", String::from_utf8_lossy(key)),
+    let name = |key: &Bytes| {
+        if key.is_empty() {
+            "the register".to_owned()
+        } else {
+            format!("key {}", String::from_utf8_lossy(key))
+        }
     };
     let (mut outcome, mut text) = (Outcome::Linearizable, String::new());
     for (key, result) in check_versions(history, budget) {
         match result {
             VersionCheck::Consistent => {}
-            VersionCheck::Inconsistent(version, operation) => {
+            VersionCheck::Inconsistent(VersionGap { version, operation }) => {
                 let (key, operation) = (name(key), history.describe_operation(operation));
                 let text = format!(
                     "\ninconsistent versions: no remaining write can have created version {version} of {key} before this operation:\n  {operation}\n"

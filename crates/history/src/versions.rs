@@ -14,20 +14,50 @@ use std::collections::{BTreeMap, BTreeSet};
 pub(super) enum VersionCheck {
     /// Every version can be attributed to a write.
     Consistent,
-    /// A version (first field) that no write can have created, and the ID of an operation (second field) that requires
-    /// that version.
-    Inconsistent(u64, u64),
+    /// A version can't be attributed to any write.
+    Inconsistent(VersionGap),
     /// Some responses have no version, so gaps can't be checked.
     MissingVersions,
     /// The search used up its step budget before it reached a result.
     BudgetExhausted,
 }
 
+/// A register version that no acknowledged write created, and an operation that requires the version to exist.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
+pub(super) struct VersionGap {
+    pub version: u64,
+    /// The ID of the operation that returned this version or a later one.
+    pub operation: u64,
+}
+
 /// The value of a register, or `None` if its key does not exist.
 type RegisterValue<'a> = Option<&'a Bytes>;
 
-/// A write to a register: the expected value if the write is a compare-and-swap, and the new value.
-type RegisterWrite<'a> = (Option<RegisterValue<'a>>, &'a Bytes);
+/// A write or compare-and-swap on a register.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct RegisterWrite<'a> {
+    /// The value that a compare-and-swap expects, or `None` for an unconditional write.
+    from: Option<RegisterValue<'a>>,
+    to: &'a Bytes,
+}
+
+/// The completion of an operation, ordered by time.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Completion {
+    time: u64,
+    /// The ID of the completed operation.
+    operation: u64,
+}
+
+/// A state of the search for indeterminate writes that fill a register's version gaps.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+struct SearchState<'a> {
+    version: u64,
+    value: RegisterValue<'a>,
+    /// The number of writes used so far from each group of identical indeterminate writes. Within a group, the
+    /// earliest invocations are used first.
+    used: Vec<u32>,
+}
 
 fn to_register_write(input: &Input) -> Option<RegisterWrite<'_>> {
     let from = match input {
@@ -37,7 +67,8 @@ fn to_register_write(input: &Input) -> Option<RegisterWrite<'_>> {
         }),
         _ => None,
     };
-    Some((from, possible_writes(input).first()?.1))
+    let to = possible_writes(input).first()?.1;
+    Some(RegisterWrite { from, to })
 }
 
 /// Checks each versioned register for version gaps. The history must already have passed the linearizability search.
@@ -76,9 +107,9 @@ struct RegisterHistory<'a> {
     written_by_version: BTreeMap<u64, &'a Bytes>,
     /// The value of each version that a read returned or a successful compare-and-swap replaced.
     observed_by_version: BTreeMap<u64, &'a Bytes>,
-    /// For each version in a response, the time and operation ID of the earliest completion with that version or a
-    /// later one. The version must have been written before that time.
-    deadline_by_version: BTreeMap<u64, (u64, u64)>,
+    /// For each version in a response, the earliest completion that returned that version or a later one. The version
+    /// must have been written before that completion.
+    deadline_by_version: BTreeMap<u64, Completion>,
     /// The invocation times of the indeterminate writes, grouped by identical write (same expected and new value).
     indeterminate_writes: BTreeMap<RegisterWrite<'a>, Vec<u64>>,
 }
@@ -97,13 +128,17 @@ impl<'a> RegisterHistory<'a> {
                     .push(operation.called);
                 continue;
             };
-            let (version, completion) = (operation.reply.revision?, (returned, operation.id));
+            let version = operation.reply.revision?;
+            let completion = Completion {
+                time: returned,
+                operation: operation.id,
+            };
             let deadline = register
                 .deadline_by_version
                 .entry(version)
                 .or_insert(completion);
             *deadline = completion.min(*deadline);
-            if let Some((from, to)) = write {
+            if let Some(RegisterWrite { from, to }) = write {
                 register.written_by_version.insert(version, to);
                 register
                     .observed_by_version
@@ -117,7 +152,10 @@ impl<'a> RegisterHistory<'a> {
                     .extend(value.map(|value| (version, value)));
             }
         }
-        let mut first = (u64::MAX, 0);
+        let mut first = Completion {
+            time: u64::MAX,
+            operation: 0,
+        };
         for deadline in register.deadline_by_version.values_mut().rev() {
             first = first.min(*deadline);
             *deadline = first;
@@ -145,31 +183,41 @@ impl<'a> RegisterHistory<'a> {
     }
 
     /// Searches depth-first for indeterminate writes that fill all version gaps.
-    ///
-    /// A search state is a version, its value, and the number of writes used from each group of identical indeterminate
-    /// writes. Within a group, the earliest invocations are used first.
     fn check_version_gaps(&self, initial: RegisterValue<'a>, mut budget: u64) -> VersionCheck {
         let none_used = vec![0_u32; self.indeterminate_writes.len()];
         let initial_versions = self.possible_initial_versions(initial).into_iter();
         let mut stack: Vec<_> = initial_versions
-            .map(|version| (version, initial, none_used.clone()))
+            .map(|version| SearchState {
+                version,
+                value: initial,
+                used: none_used.clone(),
+            })
             .collect();
         let mut visited = BTreeSet::new();
-        let mut furthest = (0, 0);
-        while let Some((mut version, mut value, used)) = stack.pop() {
+        let mut furthest = VersionGap::default();
+        while let Some(SearchState {
+            mut version,
+            mut value,
+            used,
+        }) = stack.pop()
+        {
             while let Some(written_value) = self.written_by_version.get(&(version + 1)) {
                 (version, value) = (version + 1, Some(*written_value));
             }
             let next = version + 1;
-            let Some((_, (deadline, operation))) = self.deadline_by_version.range(next..).next()
-            else {
+            let Some((_, deadline)) = self.deadline_by_version.range(next..).next() else {
                 return VersionCheck::Consistent;
             };
-            furthest = furthest.max((next, *operation));
-            for (kind, ((from, to), calls)) in self.indeterminate_writes.iter().enumerate() {
+            furthest = furthest.max(VersionGap {
+                version: next,
+                operation: deadline.operation,
+            });
+            for (kind, (RegisterWrite { from, to }, calls)) in
+                self.indeterminate_writes.iter().enumerate()
+            {
                 let is_called = calls
                     .get(used[kind] as usize)
-                    .is_some_and(|at| at < deadline);
+                    .is_some_and(|at| *at < deadline.time);
                 if !is_called
                     || from.is_some_and(|from| from != value)
                     || !self.matches_observed(next, to)
@@ -181,13 +229,17 @@ impl<'a> RegisterHistory<'a> {
                     return VersionCheck::BudgetExhausted;
                 };
                 budget = remaining;
-                let mut state = (next, Some(*to), used.clone());
-                state.2[kind] += 1;
+                let mut state = SearchState {
+                    version: next,
+                    value: Some(*to),
+                    used: used.clone(),
+                };
+                state.used[kind] += 1;
                 if visited.insert(state.clone()) {
                     stack.push(state);
                 }
             }
         }
-        VersionCheck::Inconsistent(furthest.0, furthest.1)
+        VersionCheck::Inconsistent(furthest)
     }
 }

@@ -10,31 +10,49 @@ struct Operation {
     cas_expected: Option<u64>,
     written_value: Option<u64>,
     invoked_at: usize,
-    /// The completion time and the returned version and value, or `None` if the operation is indeterminate.
-    response: Option<(usize, u64, Option<u64>)>,
+    /// The operation's response, or `None` if the operation is indeterminate.
+    response: Option<Response>,
+}
+
+#[derive(Clone, Copy, Debug)]
+struct Response {
+    completed_at: usize,
+    /// The register's version and value after the operation.
+    register: Register,
+}
+
+/// The state of a versioned register. The default is a register that does not exist.
+#[derive(Clone, Copy, PartialEq, Debug, Default)]
+struct Register {
+    version: u64,
+    value: Option<u64>,
 }
 
 /// Returns whether the `remaining` operations have a valid order, starting from the given register version and value.
 /// Tries every order.
-fn has_linearization(remaining: &[Operation], version: u64, value: Option<u64>) -> bool {
-    let first_return = remaining.iter().filter_map(|op| Some(op.response?.0)).min();
+fn has_linearization(remaining: &[Operation], register: Register) -> bool {
+    let first_return = remaining
+        .iter()
+        .filter_map(|op| Some(op.response?.completed_at))
+        .min();
     let Some(first_return) = first_return else {
         return true;
     };
     remaining.iter().enumerate().any(|(index, op)| {
-        let after = (
-            version + u64::from(op.written_value.is_some()),
-            op.written_value.or(value),
-        );
+        let after = Register {
+            version: register.version + u64::from(op.written_value.is_some()),
+            value: op.written_value.or(register.value),
+        };
         op.invoked_at < first_return
-            && op.cas_expected.is_none_or(|from| Some(from) == value)
+            && op
+                .cas_expected
+                .is_none_or(|from| Some(from) == register.value)
             && op
                 .response
-                .is_none_or(|(_, version, value)| (version, value) == after)
+                .is_none_or(|response| response.register == after)
             && has_linearization(
                 &[&remaining[..index], &remaining[index + 1..]].concat(),
-                after.0,
-                after.1,
+                after,
             )
     })
 }
@@ -56,8 +74,9 @@ impl Random {
 fn generate_history(
     random: &mut Random,
     calls: usize,
-    (wrong_one_in, lost_one_in): (u64, u64),
-    mut state: (u64, Option<u64>),
+    wrong_one_in: u64,
+    lost_one_in: u64,
+    mut state: Register,
 ) -> (String, Vec<Operation>) {
     let format_value =
         |value: Option<u64>| value.map_or("nil".to_owned(), |value| value.to_string());
@@ -96,25 +115,31 @@ fn generate_history(
         let mut op = pending.swap_remove(random.int_below(pending.len() as u64) as usize);
         let (is_lost, fits) = (
             random.int_below(lost_one_in) == 0,
-            op.cas_expected.is_none() || op.cas_expected == state.1,
+            op.cas_expected.is_none() || op.cas_expected == state.value,
         );
         if fits && op.written_value.is_some() && !(is_lost && random.int_below(3) == 0) {
-            state = (state.0 + 1, op.written_value);
+            state = Register {
+                version: state.version + 1,
+                value: op.written_value,
+            };
         }
-        if state.0 > 0 && random.int_below(wrong_one_in) == 0 {
-            state.0 = (state.0 + random.int_below(4)).max(2) - 1;
+        if state.version > 0 && random.int_below(wrong_one_in) == 0 {
+            state.version = (state.version + random.int_below(4)).max(2) - 1;
         }
         if is_lost || !fits {
             lines.push(line(&op, if is_lost { "info" } else { "fail" }, None, None));
             completed.extend(is_lost.then_some(op));
             continue;
         }
-        op.response = Some((lines.len(), state.0, state.1));
+        op.response = Some(Response {
+            completed_at: lines.len(),
+            register: state,
+        });
         lines.push(line(
             &op,
             "ok",
-            Some(state.0).filter(|version| *version > 0),
-            state.1,
+            Some(state.version).filter(|version| *version > 0),
+            state.value,
         ));
         completed.push(op);
     }
@@ -127,20 +152,29 @@ fn verdicts_match_brute_force() {
     let (mut linearizable, mut miscounted) = (0, 0);
     for round in 0..20_000 {
         let has_initial = round % 4 == 0;
-        let state = if has_initial { (5, Some(1)) } else { (0, None) };
-        let (text, operations) = generate_history(&mut random, 7, (6, 2), state);
+        let state = if has_initial {
+            Register {
+                version: 5,
+                value: Some(1),
+            }
+        } else {
+            Register::default()
+        };
+        let (text, operations) = generate_history(&mut random, 7, 6, 2, state);
         if operations.iter().all(|o| o.response.is_none()) {
             continue;
         }
-        let (expected, report) = match has_initial {
-            true => (
-                (1..30).any(|version| has_linearization(&operations, version, Some(1))),
+        let (expected, report) = if has_initial {
+            (
+                (1..30)
+                    .any(|version| has_linearization(&operations, Register { version, ..state })),
                 check_history(&text, &[("k", "1")]),
-            ),
-            false => (
-                has_linearization(&operations, 0, None),
+            )
+        } else {
+            (
+                has_linearization(&operations, state),
                 check_history(&text, &[]),
-            ),
+            )
         };
         let outcome = if expected {
             Outcome::Linearizable
@@ -166,8 +200,13 @@ fn long_lossy_histories_finish_within_default_budget() {
     let mut random = Random(2);
     for (calls, lost_one_in) in [(200, 4), (300, 10), (5_000, 20)] {
         for _ in 0..10 {
-            let (text, _) =
-                generate_history(&mut random, calls, (u64::MAX, lost_one_in), (0, None));
+            let (text, _) = generate_history(
+                &mut random,
+                calls,
+                u64::MAX,
+                lost_one_in,
+                Register::default(),
+            );
             assert_eq!(
                 check_history(&text, &[]).outcome,
                 Outcome::Linearizable,
