@@ -1,4 +1,4 @@
-//! Deprecated aliases of released names. The project itself uses none of them.
+//! Deprecated aliases that keep released names compiling. The workspace itself uses none of them.
 
 use crate::membership::ConfError;
 use crate::node::Node;

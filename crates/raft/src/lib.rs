@@ -1,120 +1,117 @@
-//! Raft: a replicated log that survives crashes, lost messages and slow disks.
+//! An implementation of the Raft consensus algorithm: a replicated log that tolerates crashes, lost messages and slow
+//! disks.
 //!
-//! # The idea
+//! # Raft in brief
 //!
-//! A few members each keep a log of commands. If the logs agree, and every member applies its log
-//! in order, all their state machines agree too. To make the logs agree, the members elect a
-//! **leader**. The leader alone decides which entry comes next, and brings every other log into
-//! line with its own. An entry that a majority has stored is **committed**: it will be in the log
-//! of every later leader, since any two majorities share a member and nobody votes for a candidate
-//! whose log is behind their own. Time is divided into **terms** with at most one leader each. A
-//! member that sees a higher term knows that its own is over.
+//! Each member of a cluster keeps a log of commands. If the logs match, and every member applies its log in order,
+//! their state machines match too. To keep the logs consistent, the members elect a **leader**, which decides the order
+//! of entries and replicates its log to the others. An entry of the leader's term is **committed** once a majority has
+//! persisted it, and so are all entries before it. Every later leader has these entries, because any two majorities
+//! overlap and no member votes for a candidate whose log is behind its own. Time is divided into **terms**, each with
+//! at most one leader. A member that sees a higher term becomes a follower in that term.
 //!
-//! That is the whole idea. The rest makes it fast, compacts the log, lets the membership change,
-//! and answers reads without a log entry. The sources are Ongaro and Ousterhout's paper *In Search
-//! of an Understandable Consensus Algorithm* (the extended version), called "the paper" here;
-//! Ongaro's dissertation *Consensus: Bridging Theory and Practice*; and, where the two leave a
-//! choice, the behaviour of etcd's raft library.
+//! The crate also implements pipelining, log compaction, membership changes, and reads that need no log entry. It
+//! follows Ongaro and Ousterhout's *In Search of an Understandable Consensus Algorithm* (the extended version), called
+//! "the paper" here; Ongaro's dissertation *Consensus: Bridging Theory and Practice*; and, where those two leave a
+//! choice, etcd's raft library.
 //!
 //! # Sans-IO
 //!
-//! A [`Node`] is one member, as a plain value. It owns no socket, no file, no clock and no thread.
-//! Messages, ticks and requests go in through methods; what is to be done comes out of
-//! [`Node::ready`] as a [`Ready`], whose documentation lists the duties of the driver. The same
-//! inputs and the same seed give the same outputs, bit by bit. So a test can be any network, any
-//! disk and any schedule, and a page can show each step.
+//! A [`Node`] is one member, as a plain value. It owns no socket, file, clock or thread. The code that embeds it and
+//! does its I/O is called the **driver**. The driver passes in messages, ticks and requests through methods, and
+//! [`Node::ready`] returns the resulting work as a [`Ready`], whose documentation lists the driver's duties. A node is
+//! deterministic: the same inputs and seed always produce the same outputs. A test can therefore simulate any network,
+//! disk and schedule, and a UI can show each step.
 //!
 //! # The life of a write
 //!
-//! 1. A client gives a command to a member, [`Node::propose`]. A follower forwards it to the
-//!    leader.
-//! 2. The leader appends it to its own log. The next `Ready` carries a write for its disk *and*,
-//!    at the same time, [`Message::AppendRequest`]s to the followers: the disks work in parallel.
-//! 3. A follower checks that the entry attaches to its log, truncates what conflicts, and appends
-//!    it. Its answer, [`Message::AppendAccepted`], is sent when the write is durable.
-//! 4. The leader counts copies: its own when its disk is done ([`Node::report_persisted`]), a follower's when
-//!    it accepts. Once a majority has an entry of the leader's own term, the entry is committed.
-//! 5. The leader hands it out in [`Ready::committed`]; the application applies it and answers the
-//!    client. The next message tells the followers that it is committed, and they apply it, too.
+//! 1. A client submits a command to a member with [`Node::propose`]. A follower forwards it to the leader.
+//! 2. The leader appends the command to its log. The next `Ready` contains both a write for the leader's disk and
+//!    [`Message::AppendRequest`]s for the followers, so the disks work in parallel.
+//! 3. A follower runs the consistency check, truncates any conflicting entries, and appends the new entry. It responds
+//!    with [`Message::AppendAccepted`] once the write is durable.
+//! 4. The leader counts replicas: its own when its write is durable ([`Node::report_persisted`]), and a follower's when
+//!    the acknowledgement arrives. Once a majority has an entry from the leader's term, the entry is committed.
+//! 5. The leader returns the entry in [`Ready::committed`], and the application applies it and responds to the client.
+//!    The followers learn the new commit index from the next message, and apply the entry too.
 //!
 //! # The files, in reading order
 //!
-//! For the paper alone, read [`types`](self), [`message`], and in `node/` the files `step`, `election`, `follower`, `leader` and
-//! `replication`. Leave the rest for later. `docs/raft-paper.md` has the function and the test of each rule.
+//! For the basic algorithm, read [`types`](self), [`message`], and in `node/` the files `step`, `election`, `follower`,
+//! `leader` and `replication`. `docs/raft-paper.md` maps each rule of the paper to its function and test.
 //!
-//! | file | what is there |
+//! | file | contents |
 //! |---|---|
-//! | [`types`](self) | ids, terms, indexes, entries, what a disk holds |
-//! | [`message`] | what members say to each other |
-//! | [`ready`] | what a node asks of its driver, and what it reports |
-//! | [`rules`] | the safety argument: every rule, what it protects, what goes wrong without it |
-//! | [`electorate`] | majorities and joint majorities, as arithmetic |
-//! | [`progress`] | what a leader knows about one follower |
-//! | `log` | the log in memory, and how much of it is durable, committed, applied |
+//! | [`types`](self) | IDs, terms, indexes, entries, persistent state |
+//! | [`message`] | the messages between members |
+//! | [`ready`] | a node's output: work for the driver, and events |
+//! | [`rules`] | the safety argument: each rule, the property it protects, and the failure it prevents |
+//! | [`quorum`] | majority and joint-majority arithmetic |
+//! | [`progress`] | the leader's replication state for one follower |
+//! | `log` | the in-memory log, with its persisted, commit and applied indexes |
 //! | [`node`](Node) | the state of a member |
-//! | `node/step.rs` | a message arrives: its term first, then who handles it |
-//! | `node/election.rs` | campaigns, votes, roles (paper §5.2, §5.4.1) |
-//! | `node/follower.rs` | taking entries and snapshots (paper §5.3, §7) |
+//! | `node/step.rs` | term checks and dispatch for incoming messages |
+//! | `node/election.rs` | elections, voting, role changes (paper §5.2, §5.4.1) |
+//! | `node/follower.rs` | receiving entries and snapshots (paper §5.3, §7) |
 //! | `node/leader.rs` | proposals and commits (paper §5.3, §5.4.2) |
-//! | `node/replication.rs` | what followers answer, and what they are sent |
-//! | `node/reads.rs` | reads without a log entry (dissertation §6.4) |
-//! | `node/transfer.rs` | handing over the leadership (dissertation §3.10) |
-//! | [`membership`](ConfChange), `node/conf.rs` | learners, changes, joint consensus (paper §6) |
-//! | `node/timer.rs`, `node/output.rs` | ticks in, `Ready` out |
-//! | [`options`](Options) | everything that can be chosen |
+//! | `node/replication.rs` | sending entries to followers and handling their responses |
+//! | `node/reads.rs` | ReadIndex and lease reads (dissertation §6.4) |
+//! | `node/transfer.rs` | leadership transfer (dissertation §3.10) |
+//! | [`membership`](ConfChange), `node/conf.rs` | learners, membership changes, joint consensus (paper §6) |
+//! | `node/timer.rs`, `node/output.rs` | ticks and timers; building a `Ready` |
+//! | [`options`](Options) | a node's settings |
 //!
-//! # Where this differs from the paper, and from etcd
+//! # Differences from the paper and from etcd
 //!
-//! - **A configuration comes into force when its entry is applied**, as in etcd, and not when it
-//!   is appended, as in the paper. Nothing has to be rolled back; the price is explained in
-//!   `node/conf.rs`.
-//! - **Votes are requested only after the candidate's own vote is durable**, as in the paper and in
-//!   etcd's server. (etcd's library with asynchronous storage writes sends the requests at once. A
-//!   candidate that then crashes may campaign again in the same term, with a shorter log, and count
-//!   answers that were given to the longer one.)
-//! - **A new member gets a snapshot first**, even if nothing was ever compacted: its log is empty,
-//!   but it does not know the configuration with which the others' logs began.
-//! - **A new commit index alone is not written.** The next write includes it; a member that
-//!   restarts before that learns it again. Only a committed membership change is written at once.
-//! - **A voter can tell a candidate what is committed** ([`Message::Committed`]), so that the
-//!   candidate stops counting members that were removed. In etcd only a leader announces that. If a
-//!   leader removes itself and is gone before the others have heard of it, a cluster of two, or of
-//!   four with one member down, never elects a leader again: see `node/conf.rs`.
-//! - **Membership changes wait for an entry of the leader's own term**; etcd only asks that the
-//!   leader has applied everything that may hold an earlier change.
-//! - **A lease starts when the heartbeat was sent** that a quorum has answered, and is shortened by
-//!   the drift of the clocks; etcd relies on CheckQuorum alone. Restarted voters wait, and a
+//! - **A configuration takes effect when its entry is applied**, as in etcd, not when it is appended, as in the paper.
+//!   It never has to be rolled back; `node/conf.rs` explains the trade-off.
+//! - **Votes are requested only after the candidate's own vote is durable**, as in the paper and in etcd's server.
+//!   (etcd's library with asynchronous storage writes sends the requests immediately. A candidate that then crashes may
+//!   campaign again in the same term with a shorter log, and count votes that were granted for the longer one.)
+//! - **A new member receives a snapshot first**, even if the log was never compacted, because it needs the cluster's
+//!   initial configuration, which is not in the log.
+//! - **A change to the commit index alone causes no disk write.** The next write includes it; a member that restarts
+//!   before then learns it again. Only the commit of a membership change is persisted immediately.
+//! - **A voter can send its commit index to a candidate** ([`Message::Committed`]), so that the candidate stops
+//!   counting removed members. In etcd only a leader sends the commit index. If that leader removes itself and stops
+//!   before the others learn of the commit, a cluster of two, or of four with one member down, never elects a leader
+//!   again: see `node/conf.rs`.
+//! - **Membership changes wait until an entry from the leader's term is committed.** etcd only requires that the leader
+//!   has applied every entry that may be an earlier change.
+//! - **A leader lease starts at the send time of a heartbeat that a quorum acknowledged**, and is shortened to allow
+//!   for clock drift; etcd relies on CheckQuorum alone. A restarted voter waits before it votes, and a leadership
 //!   transfer ends the lease for the rest of the term.
-//! - **A paused process notices the pause at once**: its timers have run out when it resumes.
-//!   etcd's timers continue where they stopped, see `node/timer.rs`.
-//! - **Stale candidates are answered**, as in the paper, so that they learn the term.
+//! - **Timers keep running while a process is paused**, and fire when it resumes. etcd's timers continue where they
+//!   stopped: see `node/timer.rs`.
+//! - **A candidate with a stale term gets a response**, as in the paper, so that it learns the current term.
 //!
-//! Not covered: snapshots in chunks (one message carries all), witnesses, flexible quorums, and any
-//! form of authentication. A node does not panic on malformed messages, but Raft does not protect a
-//! cluster against members that lie (Byzantine faults).
+//! # Limits
 //!
-//! # Three members in memory
+//! Chunked snapshots (one message carries the whole snapshot), witnesses, flexible quorums and authentication are not
+//! implemented. A node does not panic on malformed messages, but Raft does not tolerate Byzantine faults.
+//!
+//! # Example: three members in memory
 //!
 //! ```
 //! use bytes::Bytes;
 //! use quorum_raft::*;
 //! use rand_pcg::Pcg32;
 //!
-//! /// A member: the node, its disk, and what its state machine has applied.
+//! /// A member: the node, its disk, and the commands that its state machine has applied.
 //! struct Member {
 //!     node: Node,
 //!     disk: PersistentState,
 //!     applied: Vec<Bytes>,
 //! }
 //!
-//! /// Carries out what the node asks for. Its messages are returned.
+//! /// Processes the node's pending output and returns the messages to send.
 //! fn drive(member: &mut Member) -> Vec<Envelope> {
 //!     let mut messages = Vec::new();
 //!     while member.node.has_ready() {
 //!         let ready = member.node.ready();
 //!         messages.extend(ready.messages);
 //!         if let Some(write) = ready.write {
-//!             // This disk is quick: the write is durable at once, and what waits for it can go.
+//!             // An in-memory write is durable immediately, so its messages can be sent now.
 //!             member.disk.apply_write(&write);
 //!             messages.extend(write.after_sync);
 //!             member.node.report_persisted(write.done);
@@ -129,7 +126,7 @@
 //!     messages
 //! }
 //!
-//! /// Lets everything happen until nobody has anything to say any more.
+//! /// Drives all members and delivers their messages until none are left.
 //! fn settle(members: &mut [Member]) {
 //!     loop {
 //!         let messages: Vec<Envelope> = members.iter_mut().flat_map(drive).collect();
@@ -137,8 +134,8 @@
 //!             return;
 //!         }
 //!         for envelope in messages {
-//!             let place = envelope.to.0 as usize - 1;
-//!             members[place].node.step(envelope);
+//!             let position = envelope.to.0 as usize - 1;
+//!             members[position].node.step(envelope);
 //!         }
 //!     }
 //! }
@@ -152,13 +149,13 @@
 //!     members.push(Member { node, disk, applied: Vec::new() });
 //! }
 //!
-//! // Time passes at the first member alone, until it campaigns and wins.
-//! let ticks = members[0].node.ticks_until_timer().expect("a voter waits for a leader");
+//! // Advance only the first member's clock, so that it times out and wins the election.
+//! let ticks = members[0].node.ticks_until_timer().expect("a voter has an election timer");
 //! members[0].node.tick(ticks);
 //! settle(&mut members);
 //! assert_eq!(members[0].node.role(), Role::Leader);
 //!
-//! // A client writes at another member, which passes it on.
+//! // Propose a command at a follower, which forwards it to the leader.
 //! members[2].node.propose(Bytes::from("x = 1")).expect("the leader is known");
 //! settle(&mut members);
 //! assert!(members.iter().all(|member| member.applied == ["x = 1"]));

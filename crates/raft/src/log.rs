@@ -1,14 +1,13 @@
 //! The log of one member, in memory, and how much of it is committed, applied and durable.
 //!
 //! ```text
-//!   compacted │ first ... applied ... committed ... last      what is known
-//!             │ first ......... stored ... writing ... last    what the disk has
+//!   compacted │ first ... applied ... committed ...... last    commit progress
+//!             │ first ... persisted ... persisting ... last    disk progress
 //! ```
 //!
-//! Entries up to `stored` are durable, those up to `writing` are being written, and the rest wait
-//! for the next [`Write`](super::ready::Write). Neither line of the diagram bounds the other: a
-//! follower may have stored entries that are not committed yet, and may learn that an entry is
-//! committed before its own disk has it.
+//! Entries up to `persisted` are durable, those up to `persisting` are being written, and the rest wait for the next
+//! [`Write`](super::ready::Write). The two rows are independent: a follower may persist entries that are not committed
+//! yet, and may learn that an entry is committed before persisting it.
 
 use super::ready::{Compaction, WriteDone};
 use super::rules::{LogPosition, Rules};
@@ -18,54 +17,58 @@ use std::collections::VecDeque;
 use std::ops::{Bound, RangeBounds};
 use std::sync::Arc;
 
+/// A member's in-memory Raft log, with its commit, apply and disk progress.
+///
 /// Invariants, asserted where they could break:
-/// - indexes are contiguous, and terms never fall from one entry to the next;
-/// - `first ≤ snapshot index + 1`, so everything after the snapshot is here;
-/// - `applied ≤ applying ≤ committed ≤ last` (the middle one only with all rules on);
-/// - `stored ≤ writing ≤ last`.
+/// - indexes are contiguous, and terms never decrease;
+/// - `first_index ≤ snapshot.index + 1`, so there is no gap after the snapshot;
+/// - `applied ≤ applying ≤ committed ≤ last_index()` (`applying ≤ committed` only with all rules enabled);
+/// - `persisted ≤ persisting ≤ last_index()`.
 #[derive(Clone, Debug)]
 pub(super) struct Log {
     entries: SharedVec<Entry>,
     /// The index of the first entry that is not compacted.
     first_index: Index,
-    /// The term of the entry before `first`.
+    /// The term of the entry before `first_index`.
     prev_term: Term,
     snapshot: Arc<Snapshot>,
     committed: Index,
-    /// Entries up to here were given to the driver to be applied.
+    /// The index of the last entry returned in a `Ready` to be applied.
     applying: Index,
     applied: Index,
+    /// The index of the last entry that is durable.
     persisted: Index,
+    /// The index of the last entry included in a disk write, whether completed or in flight.
     persisting: Index,
-    /// `snapshot` came from the leader and is not written yet.
+    /// Whether `snapshot` came from the leader and is not part of a disk write yet.
     unwritten_snapshot: bool,
-    /// A snapshot that this member took itself and that is not written yet.
+    /// A snapshot that this member took itself and that is not part of a disk write yet.
     unwritten_compaction: Option<Compaction>,
     in_flight_writes: VecDeque<InFlightWrite>,
     write_count: u64,
-    /// The number of the last write that contained a snapshot from the leader; 0 before the first.
+    /// The sequence number of the last write that contained a snapshot from the leader; 0 before the first.
     snapshot_write_number: u64,
-    /// Entries of this log that a message holds, too. If they are exactly the ones that the disk
-    /// lacks, the next write shares them instead of copying.
+    /// The entries of a recently sent or received AppendEntries request. If they are exactly the unwritten entries, the
+    /// next disk write shares this allocation instead of copying them.
     cached_batch: Option<Arc<[Entry]>>,
 }
 
-/// A write that the disk has not confirmed yet.
+/// A disk write that is not durable yet.
 #[derive(Clone, Copy, Debug)]
 struct InFlightWrite {
     number: u64,
-    /// The last index that this write makes durable, *in the form that the log has now*. If a
-    /// suffix is replaced meanwhile, this index is lowered, and the write with the replacement
-    /// covers the suffix. So the ABA case (an entry is replaced, and put back by a third leader)
-    /// needs no comparison of terms.
+    /// The last index of the *current* log that this write makes durable.
+    ///
+    /// Truncating the log lowers this index, and a later write covers the replacement entries. This avoids the ABA
+    /// problem (an entry is replaced, then restored by a third leader) without comparing terms.
     last_index: Index,
 }
 
 impl Log {
-    /// Restores the log from the disk.
+    /// Restores the log from persistent state.
     ///
     /// # Errors
-    /// What is wrong with the stored state.
+    /// Returns a description of the problem if `state` is invalid.
     pub fn new(state: PersistentState) -> Result<Log, &'static str> {
         validate_persistent_state(&state)?;
         let PersistentState {
@@ -100,8 +103,7 @@ impl Log {
         };
         log.persisted = log.last_index();
         log.persisting = log.last_index();
-        // A broken disk may have lost the end of the log. The missing entries do not count as
-        // committed here, whatever the hard state says.
+        // A faulty disk may have lost the end of the log, so cap the commit index at the last entry that is present.
         log.committed = hard_state
             .commit
             .max(log.applied)
@@ -116,7 +118,7 @@ impl Log {
         self.first_index
     }
 
-    /// See [`PersistentState::share_log`].
+    /// Shares entry storage with `other` to save memory; see [`PersistentState::share_log`].
     pub fn share_entries_with(&mut self, other: &PersistentState) {
         if let Some(offset) = other.position_of(self.first_index) {
             self.entries.share_with(&other.entries, offset);
@@ -132,7 +134,7 @@ impl Log {
             .expect("the log knows the term of its end")
     }
 
-    /// The position of the last entry, as elections compare it (paper §5.4.1).
+    /// Returns the term and index of the last entry, which elections compare (paper §5.4.1).
     pub fn last_position(&self) -> LogPosition {
         LogPosition {
             term: self.last_term(),
@@ -156,14 +158,15 @@ impl Log {
         &self.snapshot
     }
 
-    /// `None` if the entry is compacted or not there yet.
+    /// Returns the entry at `index`, or `None` if it is compacted or beyond the end of the log.
     #[inline]
     pub fn entry(&self, index: Index) -> Option<&Entry> {
         let position = index.0.checked_sub(self.first_index.0)?;
         self.entries.get(usize::try_from(position).ok()?)
     }
 
-    /// Also known for the entry before the first one. `None` if it is compacted or not there yet.
+    /// Returns the term of the entry at `index`, or `None` if the log does not contain it. The term of the last
+    /// compacted entry is also available.
     #[inline]
     pub fn term_at(&self, index: Index) -> Option<Term> {
         if index.next() == self.first_index {
@@ -172,7 +175,7 @@ impl Log {
         self.entry(index).map(|entry| entry.term)
     }
 
-    /// The entries in the range, as far as the log has them.
+    /// Returns the entries in `range`, skipping indexes that the log does not contain.
     pub fn range(&self, range: impl RangeBounds<Index>) -> impl Iterator<Item = &Entry> + Clone {
         let from = match range.start_bound() {
             Bound::Included(from) => from.0,
@@ -191,15 +194,17 @@ impl Log {
         self.entries.range(position(from), position(to))
     }
 
-    /// Searches backwards from `index` for the last entry whose term is at most `term`, and stops
-    /// at the first one whose term is not known any more, or at index 0. Two logs may agree there:
-    /// every entry that was skipped has a higher term than the other log can have at its place.
+    /// Returns the index and term of the last entry at or before `index` whose term is at most `term`. The search stops
+    /// early, returning term 0, at a compacted entry or at index 0.
+    ///
+    /// Given another log's term at `index`, the result is the highest index at which the two logs may match: every
+    /// skipped entry has a higher term than the other log can have there.
     pub fn find_conflict_by_term(&self, index: Index, term: Term) -> (Index, Term) {
         let mut at = index.min(self.last_index());
         loop {
             match self.term_at(at) {
                 Some(local_term) if local_term <= term => return (at, local_term),
-                // Index 0 is its own predecessor, and a disk may claim any term for it.
+                // `Index(0).prev()` is 0, and a corrupt disk may give index 0 any term, so stop there.
                 Some(_) if at > Index(0) => at = at.prev(),
                 _ => return (at, Term(0)),
             }
@@ -215,7 +220,7 @@ impl Log {
         self.entries.push(entry);
     }
 
-    /// Appends the entries of a message that the log lacks, which begin at `new`.
+    /// Appends `entries[start..]`, the part of an AppendEntries request that the log is missing.
     pub fn append_suffix(&mut self, entries: &Arc<[Entry]>, start: usize) {
         for entry in &entries[start..] {
             self.push(entry.clone());
@@ -225,7 +230,7 @@ impl Log {
         }
     }
 
-    /// Remembers entries of this log that a message holds, too: see the field `at_hand`.
+    /// Caches the entries of an AppendEntries request, so that the next disk write can share them instead of copying.
     pub fn cache_batch(&mut self, entries: Arc<[Entry]>) {
         self.cached_batch = Some(entries);
     }
@@ -238,7 +243,7 @@ impl Log {
         self.rewind_persisted_to(from.prev());
     }
 
-    /// Moves the commit index and returns whether it moved. [`Rules::may_move_commit`] decides.
+    /// Sets the commit index if [`Rules::may_move_commit`] allows it, and returns whether it did.
     pub fn commit_to(&mut self, index: Index, rules: Rules) -> bool {
         if !rules.may_move_commit(self.committed, index) {
             return false;
@@ -252,9 +257,9 @@ impl Log {
         true
     }
 
-    /// Replaces the whole log by a snapshot from the leader.
+    /// Replaces the whole log with a snapshot from the leader.
     pub fn restore(&mut self, snapshot: Arc<Snapshot>) {
-        // The snapshot has the same committed entries, so those on the disk still count as durable.
+        // The snapshot covers the same committed entries, so the persisted ones still count as durable.
         self.rewind_persisted_to(self.committed.min(snapshot.index));
         self.cached_batch = None;
         self.entries = SharedVec::default();
@@ -268,8 +273,7 @@ impl Log {
         self.snapshot = snapshot;
     }
 
-    /// Stores a snapshot that this member took, and drops the entries before it except for the last
-    /// `tail`.
+    /// Records a snapshot that this member took, and discards the entries that it covers except for the last `tail`.
     pub fn compact(&mut self, snapshot: Arc<Snapshot>, tail: u64) {
         let keep_from = Index(snapshot.index.0.saturating_sub(tail)).next();
         if keep_from > self.first_index {
@@ -296,14 +300,13 @@ impl Log {
         }
     }
 
-    /// The last index that can be applied now; `None` if there is nothing new to apply.
+    /// Returns the last index that can be applied now, or `None` if there is nothing new to apply.
     pub fn max_appliable_index(&self, rules: Rules) -> Option<Index> {
         let until = rules.may_apply_up_to(self.committed, self.persisted);
         (until > self.applying).then_some(until)
     }
 
-    /// Notes that the application has applied everything up to `index`. Entries that were not
-    /// given to it do not count.
+    /// Records that the application has applied all entries up to `index`, capped at the last entry that it was given.
     pub fn applied_to(&mut self, index: Index) {
         self.applied = index.min(self.applying).max(self.applied);
     }
@@ -341,17 +344,17 @@ impl Log {
     }
 }
 
-// The disk.
+// Persistence.
 
 impl Log {
-    /// Returns whether the next write has entries or a snapshot to store.
+    /// Returns whether any entries or snapshots are waiting for the next disk write.
     pub fn has_unwritten(&self) -> bool {
         self.persisting < self.last_index()
             || self.unwritten_snapshot
             || self.unwritten_compaction.is_some()
     }
 
-    /// The number of the newest write that is not durable yet.
+    /// Returns the sequence number of the newest write that is not durable yet, if any.
     pub fn last_in_flight_write(&self) -> Option<u64> {
         self.in_flight_writes.back().map(|write| write.number)
     }
@@ -363,8 +366,8 @@ impl Log {
             || oldest.is_some_and(|write| write.number <= self.snapshot_write_number)
     }
 
-    /// Takes the snapshot from the leader that the disk and the state machine still lack. It counts
-    /// as applied only from now on, since it may have waited here for the disk.
+    /// Takes the pending snapshot from the leader, to be persisted and restored. The applied index advances only here,
+    /// because the snapshot may have been waiting for an earlier write to finish.
     pub fn take_snapshot(&mut self) -> Option<Arc<Snapshot>> {
         if !std::mem::take(&mut self.unwritten_snapshot) {
             return None;
@@ -373,13 +376,13 @@ impl Log {
         Some(self.snapshot.clone())
     }
 
-    /// Takes this member's own snapshot, if the disk still lacks it.
+    /// Takes the pending compaction (this member's own snapshot), to be persisted.
     pub fn take_compaction(&mut self) -> Option<Compaction> {
         self.unwritten_compaction.take()
     }
 
-    /// Returns the entries that the disk lacks, with the receipt of the write that stores them.
-    /// From now on they count as being written.
+    /// Starts a disk write: marks the unwritten entries as in flight, and returns them with the write's completion
+    /// token.
     pub fn begin_write(
         &mut self,
         hard_state: HardState,
@@ -417,7 +420,7 @@ impl Log {
         }
     }
 
-    /// Marks this write and all earlier ones as durable. Returns whether `stored` moved.
+    /// Marks write `number` and all earlier writes as durable. Returns whether the persisted index advanced.
     pub fn finish_write(&mut self, number: u64) -> bool {
         let before = self.persisted;
         while let Some(write) = self.in_flight_writes.front().copied() {

@@ -1,32 +1,31 @@
-//! Membership changes as arithmetic on configurations (dissertation chapter 4).
+//! Computes the configuration that results from a membership change (dissertation chapter 4).
 //!
-//! A change of one voter at a time is safe by itself: a majority of the old and one of the new
-//! voters share a member. Anything larger goes through a *joint* configuration, in which both
-//! the old and the new voters must agree, each with a majority (paper §6). Learners come and go
-//! freely: they do not count.
+//! Adding or removing a single voter is safe, because every old majority overlaps every new one. Larger changes go
+//! through a *joint* configuration, in which decisions need a majority of both the old and the new voters (paper §6).
+//! Learners do not count towards a quorum, so they never affect safety.
 //!
 //! Two details of joint configurations:
 //!
 //! - A voter that is to become a learner still counts among the old voters while the configuration
 //!   is joint. It waits in `learners_next`, so that no node is a voter and a learner at once, and
 //!   becomes a learner when the joint configuration is left.
-//! - A member that only the old configuration has still receives the log until then.
+//! - A member that is only in the old configuration keeps receiving the log until the joint configuration is left.
 
 use super::types::{ConfChange, ConfChangeStep, ConfState, NodeId, Transition};
 use quorum_base::{Localize, Phrase, impl_localized_display, phrase};
 use serde::Serialize;
 use thiserror::Error;
 
-/// Why a configuration cannot change in this way.
+/// The reason why a membership change is invalid in a configuration.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Error, Serialize)]
 pub enum ConfError {
-    /// A joint configuration can only be left.
+    /// The configuration is joint, so the only valid change is to leave joint consensus.
     StillJoint,
-    /// The change leaves a joint configuration, but the present one is not joint.
+    /// The change leaves joint consensus, but the configuration is not joint.
     NotJoint,
-    /// Without voters nothing could ever be decided again.
+    /// The change would leave no voters, or enters joint consensus from a configuration without voters.
     NoVoters,
-    /// `NodeId(0)` stands for "no node".
+    /// The change names `NodeId(0)`, which is reserved to mean "no node".
     NoId,
 }
 
@@ -55,7 +54,7 @@ impl Localize for ConfError {
 impl_localized_display!(ConfError);
 
 impl ConfChange {
-    /// A change of one member, without a joint configuration.
+    /// Creates a change to one member, which needs no joint consensus.
     pub fn single(step: ConfChangeStep) -> ConfChange {
         ConfChange {
             changes: vec![step],
@@ -63,7 +62,7 @@ impl ConfChange {
         }
     }
 
-    /// The change that leaves a joint configuration.
+    /// Creates the empty change that leaves joint consensus.
     pub fn leave() -> ConfChange {
         ConfChange::default()
     }
@@ -81,14 +80,15 @@ impl ConfChange {
 }
 
 impl ConfState {
-    /// Returns whether decisions need the old and the new voters (paper §6).
+    /// Returns whether this is a joint configuration, in which decisions need both the old and the new voters (paper
+    /// §6).
     pub fn is_joint(&self) -> bool {
         !self.voters_outgoing.is_empty()
     }
 
-    /// Returns whether the node votes, in the new or the old configuration.
+    /// Returns whether the node is a voter in the new or the old configuration.
     pub fn is_voter(&self, id: NodeId) -> bool {
-        // Fast path: ids usually count from 1, and every step asks for this.
+        // Fast path: IDs usually count from 1, and this is called at every step.
         let position = id.0.wrapping_sub(1) as usize;
         self.voters.get(position) == Some(&id)
             || self.voters.contains(&id)
@@ -100,7 +100,7 @@ impl ConfState {
         self.is_voter(id) || self.learners.contains(&id)
     }
 
-    /// All nodes that receive the log, sorted and without duplicates.
+    /// Returns all voters and learners, sorted and without duplicates.
     pub fn members(&self) -> Vec<NodeId> {
         let lists = [&self.voters[..], &self.voters_outgoing, &self.learners];
         let mut all = lists.concat();
@@ -109,10 +109,10 @@ impl ConfState {
         all
     }
 
-    /// The configuration after this change.
+    /// Returns the configuration that results from applying `change`.
     ///
     /// # Errors
-    /// The change is not possible in this configuration.
+    /// Returns a [`ConfError`] if the change is invalid in this configuration.
     pub fn with_change(&self, change: &ConfChange) -> Result<ConfState, ConfError> {
         if change.is_leave() {
             return self.leave_joint();
@@ -137,7 +137,7 @@ impl ConfState {
         Ok(next)
     }
 
-    /// The configuration that follows when the joint one is left.
+    /// Returns the configuration that results from leaving joint consensus.
     fn leave_joint(&self) -> Result<ConfState, ConfError> {
         if !self.is_joint() {
             return Err(ConfError::NotJoint);

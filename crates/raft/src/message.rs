@@ -1,4 +1,4 @@
-//! The messages between members: one variant for each message of the paper, with named fields.
+//! The messages that members exchange: the requests and responses of the paper's RPCs, and of their extensions.
 
 use super::types::{Entry, Index, NodeId, Snapshot, Term};
 use serde::Serialize;
@@ -11,137 +11,140 @@ pub struct Envelope {
     pub from: NodeId,
     /// The receiver.
     pub to: NodeId,
-    /// The sender's term, with some exceptions: a [`Message::PreVoteRequest`], and the grant of
-    /// one, carry the term that the candidate would campaign in. A forwarded request
-    /// ([`Message::Propose`], [`Message::ReadIndexRequest`], [`Message::TransferLeader`]) carries
-    /// `None`, since it is meant for the leader of any term, and so does [`Message::Committed`],
-    /// which is true in every term.
+    /// The sender's term, with two exceptions:
+    ///
+    /// - A [`Message::PreVoteRequest`], and a response that grants it, carry the term that the candidate would campaign
+    ///   in.
+    /// - Forwarded requests ([`Message::Propose`], [`Message::ReadIndexRequest`], [`Message::TransferLeader`]) and
+    ///   [`Message::Committed`] carry `None`, because they are valid in any term.
     pub term: Option<Term>,
-    /// The message itself.
+    /// The message body.
     pub message: Message,
 }
 
-/// A message of the protocol. Each variant says who sends it to whom.
+/// A Raft protocol message.
 ///
 /// Later versions may add variants, so match it with a `_` arm.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub enum Message {
-    /// Leader to follower: store these entries (AppendEntries, paper Figure 2). Without entries it
-    /// finds out where the follower's log agrees, or announces a new commit index.
+    /// Leader to follower: an AppendEntries request (paper Figure 2). Without entries, it probes for the index where
+    /// the logs match, or announces a new commit index.
+    #[doc(alias("AppendEntries", "MsgApp"))]
     AppendRequest {
         /// Index of the entry that precedes `entries`.
         prev_index: Index,
         /// Term of the entry at `prev_index`.
         prev_term: Term,
-        /// The entries to store, contiguous from `prev_index + 1`; may be empty.
+        /// The entries to append, contiguous from `prev_index + 1`; may be empty.
         entries: Arc<[Entry]>,
         /// The leader's commit index.
         commit: Index,
     },
-    /// Follower to leader, after the entries are durable: the logs agree up to `match_index`.
+    /// Follower to leader: a successful response to AppendEntries or InstallSnapshot, sent once the data is durable.
     AppendAccepted {
-        /// The last index known to agree with the leader's log.
+        /// The last index at which the follower's log is known to match the leader's.
         match_index: Index,
     },
-    /// Follower to leader: the entry at `prev_index` is missing or has another term.
+    /// Follower to leader: a failed AppendEntries response. The entry at `prev_index` is missing or has a different
+    /// term, or the leader's term is stale.
     AppendRejected {
-        /// The `prev_index` of the refused request, so that a stale refusal is recognised. 0 says
-        /// that the logs do not even agree before their first entry: the member is new, lacks
-        /// the configuration with which the cluster began, and needs a snapshot.
+        /// The `prev_index` of the rejected request, which lets the leader recognize a stale rejection. 0 means that
+        /// the follower is a new member, which needs a snapshot to learn the cluster's initial configuration.
         prev_index: Index,
-        /// The last index at which the logs may still agree, as far as the follower can tell.
+        /// The highest index at which the follower's log may still match the leader's.
         hint_index: Index,
         /// The term of the follower's entry at `hint_index`.
         hint_term: Term,
     },
-    /// Leader to follower: I still lead.
+    /// Leader to follower: a heartbeat, which asserts leadership and carries the commit index.
     Heartbeat {
-        /// The commit index, never beyond what the leader knows the follower to have.
+        /// The leader's commit index, capped at the follower's match index.
         commit: Index,
-        /// The round that this heartbeat belongs to; `None` while no read waits.
+        /// The ReadIndex round that a response would confirm; `None` if no read is pending.
         round: Option<ReadRound>,
-        /// The leader's clock, in ticks since it started, when it sent this. The answer copies
-        /// it, so that the leader knows since when its lease runs; nobody else reads it.
+        /// The send time, in ticks since the leader started. The follower only echoes it, so that the leader can
+        /// compute the start of its lease.
         sent_at: u64,
     },
-    /// Follower to leader: I still follow you.
+    /// Follower to leader: the acknowledgement of a heartbeat.
     HeartbeatResponse {
-        /// Copied from the heartbeat.
+        /// The ReadIndex round, echoed from the heartbeat.
         round: Option<ReadRound>,
-        /// Copied from the heartbeat.
+        /// The heartbeat's send time in ticks of the leader's clock, echoed from the heartbeat.
         sent_at: u64,
     },
-    /// Candidate to voter: may I lead this term? (RequestVote, paper Figure 2)
+    /// Candidate to voter: a RequestVote request (paper Figure 2).
+    #[doc(alias("RequestVote", "MsgVote"))]
     VoteRequest {
-        /// The candidate's last entry: its index.
+        /// The index of the candidate's last log entry.
         last_index: Index,
-        /// The candidate's last entry: its term.
+        /// The term of the candidate's last log entry.
         last_term: Term,
-        /// The campaign was ordered by the leader itself (dissertation §3.10), so voters do not
-        /// ignore it for having heard from a leader recently.
+        /// Whether the election is part of a leadership transfer (dissertation §3.10). If so, voters consider the
+        /// request even if they have recently heard from a leader.
         transfer: bool,
     },
-    /// Voter to candidate, after the vote is durable.
+    /// Voter to candidate: a RequestVote response, sent once the voter's term and vote are durable.
     VoteResponse {
-        /// Granted, or why not.
+        /// The voter's decision: granted, or rejected with a reason.
         verdict: VoteVerdict,
     },
-    /// Candidate to voter: would you vote for me in the term of this envelope? Changes nobody's
-    /// state (dissertation §9.6).
+    /// Pre-candidate to voter: asks whether the voter would grant its vote in the envelope's term. The request does not
+    /// change the voter's state (dissertation §9.6).
     PreVoteRequest {
-        /// The candidate's last entry: its index.
+        /// The index of the candidate's last log entry.
         last_index: Index,
-        /// The candidate's last entry: its term.
+        /// The term of the candidate's last log entry.
         last_term: Term,
     },
-    /// Voter to candidate.
+    /// Voter to pre-candidate: the response to a pre-vote request.
     PreVoteResponse {
-        /// Granted, or why not.
+        /// The voter's decision: granted, or rejected with a reason.
         verdict: VoteVerdict,
     },
-    /// Leader to follower: the entries that you miss are compacted, take this state instead
-    /// (InstallSnapshot, paper Figure 13). Answered with [`Message::AppendAccepted`].
+    /// Leader to follower: an InstallSnapshot request (paper Figure 13), sent when the entries that the follower needs
+    /// are compacted. The response is [`Message::AppendAccepted`].
+    #[doc(alias("InstallSnapshot", "MsgSnap"))]
     SnapshotRequest {
-        /// The state machine and where it stands.
+        /// The leader's latest snapshot.
         snapshot: Arc<Snapshot>,
     },
-    /// Leader to the member that is to succeed it: campaign at once (dissertation §3.10).
+    /// Leader to the target of a leadership transfer: an order to start an election immediately (dissertation §3.10).
     TimeoutNow,
-    /// Follower to leader: a client gave me these commands, please propose them.
+    /// Follower to leader: client proposals, forwarded for the leader to append.
     Propose {
         /// Entries whose terms and indexes the leader will assign.
         entries: Arc<[Entry]>,
     },
-    /// Follower to leader: from which index on may I answer this read? (dissertation §6.4)
+    /// Follower to leader: a request for the read index of a linearizable read (dissertation §6.4).
     ReadIndexRequest {
-        /// Identifies the read; the answer copies it.
+        /// The ID of the read, which the response echoes.
         read: ReadContext,
     },
-    /// Leader to follower: you may answer once you have applied `index`.
+    /// Leader to follower: the read index. The follower may serve the read once it has applied `index`.
     ReadIndexResponse {
-        /// Copied from the request.
+        /// The ID of the read, echoed from the request.
         read: ReadContext,
-        /// The commit index when the read arrived and the leadership was confirmed.
+        /// The read index: the leader's commit index when it began to confirm the read.
         index: Index,
     },
-    /// Anyone to the leader: hand the leadership to `target`.
+    /// Any member to the leader: a request to transfer leadership to `target`.
     TransferLeader {
-        /// The member that is to lead.
+        /// The intended new leader.
         target: NodeId,
     },
-    /// Voter to candidate, in addition to its answer: this entry is committed, and so are all
-    /// before it. Meant for a candidate that may still count removed members, because it has not
-    /// heard that their removal is committed.
+    /// Voter to candidate: the voter's commit index, sent in addition to the vote response. It unblocks a candidate
+    /// that still counts removed members because it has not learned that their removal is committed.
     Committed {
         /// The voter's commit index.
         index: Index,
-        /// The term of the entry there, to tell whether the logs agree.
+        /// The term of the voter's entry at `index`, so that the candidate can check that its own log matches.
         term: Term,
     },
 }
 
 impl Message {
-    /// Returns whether a leader sends this to its followers: entries, a heartbeat or a snapshot.
+    /// Returns whether this is an AppendEntries request, a heartbeat or a snapshot, which only a leader sends.
     pub fn is_from_leader(&self) -> bool {
         matches!(
             self,
@@ -152,32 +155,35 @@ impl Message {
     }
 }
 
-/// Identifies a read request. The id is unique for the member that issues it.
+/// The cluster-wide ID of a read request: the requesting member and that member's own ID for the read.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize)]
 pub struct ReadContext {
-    /// The member that wants to read.
+    /// The member that requested the read.
     pub node: NodeId,
-    /// The application's number for the read.
+    /// The ID that the application chose for the read, unique on that member.
     pub id: u64,
 }
 
-/// A round of heartbeats that confirms reads, counted by the leader while it leads.
+/// The sequence number of a round of heartbeats with which a leader confirms reads (ReadIndex). Each leader counts from
+/// 1 in its term.
 ///
-/// Rounds are not named after reads: a request to read may be delivered twice, and answers to the
-/// round of the first copy must not confirm what was asked between the two.
+/// A read's own ID cannot identify the round, because the network may duplicate a read request. Late responses to the
+/// first copy's round would then wrongly confirm reads that arrived between the two copies.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize)]
 pub struct ReadRound(pub u64);
 
-/// A voter's answer to a vote or pre-vote request.
+/// A voter's decision on a vote or pre-vote request.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 pub enum VoteVerdict {
-    /// The vote is given (and, for a real vote, durable).
+    /// The vote is granted. A real vote is durable before the response is sent.
     Granted,
-    /// The vote is refused, for this reason.
+    /// The request is rejected for the given reason.
+    #[doc(alias = "Rejected")]
     Refused(VoteRefusal),
 }
 
-/// Why a vote was refused.
+/// The reason why a voter rejected a vote or pre-vote request.
+#[doc(alias = "VoteRejection")]
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 pub enum VoteRefusal {
     /// The candidate's term is behind the voter's.
@@ -185,30 +191,31 @@ pub enum VoteRefusal {
         /// The voter's term.
         current: Term,
     },
-    /// The voter has given its vote of this term to somebody else.
+    /// The voter has already voted for another candidate in this term.
     AlreadyVoted {
-        /// The candidate that has the vote.
+        /// The candidate that received the vote.
         vote: NodeId,
     },
-    /// The voter knows a leader of this term.
+    /// The voter already knows the leader of this term.
     KnowsLeader {
-        /// The leader.
+        /// The leader of the term.
         leader: NodeId,
     },
     /// The voter's log is more up to date than the candidate's (paper §5.4.1).
     LogBehind {
-        /// The voter's last entry: its index.
+        /// The index of the voter's last log entry.
         last_index: Index,
-        /// The voter's last entry: its term.
+        /// The term of the voter's last log entry.
         last_term: Term,
     },
-    /// The voter heard from a live leader less than an election timeout ago and stays loyal
-    /// (paper §6, dissertation §4.2.3).
+    /// The voter heard from the leader less than an election timeout ago, so it ignores candidates (leader stickiness;
+    /// paper §6, dissertation §4.2.3).
     LeaderIsAlive {
-        /// The leader.
+        /// The leader that the voter recently heard from.
         leader: NodeId,
     },
-    /// The voter has just restarted, and may have promised a leader, whose lease still runs, to
-    /// elect nobody else (only with lease-based reads).
+    /// The voter restarted less than an election timeout ago, so a leader lease that it acknowledged before the restart
+    /// may still be valid. Occurs only with lease-based reads.
+    #[doc(alias = "RecentlyRestarted")]
     MayHavePromised,
 }

@@ -1,4 +1,4 @@
-//! One member of a cluster: the state machine that is Raft.
+//! The Raft state machine of one cluster member.
 
 mod conf;
 mod election;
@@ -30,11 +30,11 @@ use rand_pcg::Pcg32;
 use std::ops::RangeBounds;
 use std::sync::Arc;
 
-/// A member of a cluster.
+/// The Raft state machine of one cluster member. It does no I/O itself.
 ///
-/// Time, messages and requests go in; what the driver has to do comes out as a
-/// [`Ready`](super::ready::Ready), which lists the driver's duties. A node does nothing by itself.
-/// Clones share the log, so that a checkpoint costs little.
+/// The driver (the code that embeds the node) passes in ticks, messages and requests, and gets back a
+/// [`Ready`](super::ready::Ready) with the work to do. Clones share the log, so cloning a node for a checkpoint is
+/// cheap.
 #[derive(Clone, Debug)]
 pub struct Node {
     id: NodeId,
@@ -43,21 +43,22 @@ pub struct Node {
     term: Term,
     vote: Option<NodeId>,
     log: Log,
-    /// The configuration in force: that of the last applied change.
+    /// The active configuration, as of the last applied membership change.
     conf: Arc<ConfState>,
     role: RoleState,
     /// The leader of the current term, if known.
     leader: Option<NodeId>,
-    /// The node has run before: its disk knows a term.
+    /// Whether the node has run before, as shown by a nonzero term on its disk.
     restarted: bool,
-    /// A membership change was applied, and the disk does not know yet that it is committed.
+    /// Whether a membership change was applied while the persisted commit index is still below it. This forces a disk
+    /// write.
     has_unpersisted_conf_change: bool,
     behaviour: Behaviour,
     timers: timer::Timers,
     outbox: Outbox,
 }
 
-/// The role, with the state that only this role has.
+/// A node's role, with the state that is specific to that role.
 #[derive(Clone, Debug)]
 enum RoleState {
     Follower,
@@ -66,24 +67,25 @@ enum RoleState {
     Leader(Box<Leader>),
 }
 
-/// The answers that a (pre-)candidate has counted: the first one of each voter.
+/// The vote responses that a candidate or pre-candidate has counted: the first from each voter.
 type Votes = Vec<(NodeId, VoteVerdict)>;
 
-/// A voter's answer to a (pre-)candidate, without the reason.
+/// A voter's response to a candidate or pre-candidate, without the reason for a rejection.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Ballot {
     /// The voter granted its vote.
     Granted,
-    /// The voter refused.
+    /// The voter rejected the request.
+    #[doc(alias = "Rejected")]
     Refused,
 }
 
 impl Node {
-    /// Starts a member as a follower, for the first time or after a restart, from what its disk
-    /// holds. All its random choices come from `rng`.
+    /// Creates a follower from its persistent state, on first start or after a restart. `rng` is the node's only source
+    /// of randomness.
     ///
     /// # Errors
-    /// The options contradict each other, or the disk holds no valid state.
+    /// Returns an error if the options are inconsistent, `id` is 0, or `state` is invalid.
     pub fn new(
         id: NodeId,
         options: Options,
@@ -123,35 +125,35 @@ impl Node {
         Ok(node)
     }
 
-    /// Makes the node behave as it did when an older run was recorded; the number is that of
-    /// `WorldOptions::edition`. [`Behaviour`] says what changed when.
+    /// Makes the node behave as in the given edition of the simulator (`WorldOptions::edition`), so that runs recorded
+    /// with older versions replay unchanged. [`Behaviour`] lists the differences between editions.
     #[must_use]
     pub fn in_edition(mut self, edition: u64) -> Node {
         self.behaviour = Behaviour::of_edition(edition);
         self
     }
 
-    /// The id of this member, by which configurations and messages name it.
+    /// Returns this member's ID, as used in configurations and messages.
     pub fn id(&self) -> NodeId {
         self.id
     }
 
-    /// The options that the node was started with.
+    /// Returns the options that the node was created with.
     pub fn options(&self) -> &Options {
         &self.options
     }
 
-    /// The latest term that this member has seen.
+    /// Returns the latest term that this member has seen.
     pub fn term(&self) -> Term {
         self.term
     }
 
-    /// The candidate that got this member's vote in the current term, if any.
+    /// Returns the candidate that this member voted for in the current term, if any.
     pub fn vote(&self) -> Option<NodeId> {
         self.vote
     }
 
-    /// The role in the current term (paper §5.1).
+    /// Returns the node's role in the current term (paper §5.1).
     pub fn role(&self) -> Role {
         match self.role {
             RoleState::Follower => Role::Follower,
@@ -161,12 +163,12 @@ impl Node {
         }
     }
 
-    /// The leader of the current term, if known.
+    /// Returns the leader of the current term, if known.
     pub fn leader(&self) -> Option<NodeId> {
         self.leader
     }
 
-    /// Role and leader, which are not kept on the disk.
+    /// Returns the role and known leader, which are not persisted.
     pub fn soft_state(&self) -> SoftState {
         SoftState {
             role: self.role(),
@@ -174,7 +176,7 @@ impl Node {
         }
     }
 
-    /// Term, vote and commit index as they are now. They may not be on the disk yet.
+    /// Returns the current term, vote and commit index. They may not be persisted yet.
     pub fn hard_state(&self) -> HardState {
         HardState {
             term: self.term,
@@ -183,69 +185,70 @@ impl Node {
         }
     }
 
-    /// The index of the last entry known to be committed.
+    /// Returns the index of the last entry known to be committed.
     pub fn commit_index(&self) -> Index {
         self.log.committed()
     }
 
-    /// The index of the last entry that the application has applied.
+    /// Returns the index of the last entry that the application has applied.
     pub fn applied_index(&self) -> Index {
         self.log.applied()
     }
 
-    /// The index of the last entry that is durable on this member's disk.
+    /// Returns the index of the last entry that is durable on this member's disk.
     pub fn persisted_index(&self) -> Index {
         self.log.persisted()
     }
 
-    /// The index of the first entry that is not compacted.
+    /// Returns the index of the first entry that is not compacted.
     pub fn first_index(&self) -> Index {
         self.log.first_index()
     }
 
-    /// The index of the last entry in the log, or that of the snapshot if no entry follows it.
+    /// Returns the index of the last log entry, or the snapshot's index if no entry follows it.
     pub fn last_index(&self) -> Index {
         self.log.last_index()
     }
 
-    /// The latest snapshot; at index 0 if there was none.
+    /// Returns the latest snapshot. Its index is 0 if none was ever taken.
     pub fn snapshot(&self) -> &Arc<Snapshot> {
         self.log.snapshot()
     }
 
-    /// The index of the last entry that the latest snapshot covers.
+    /// Returns the index of the last entry that the latest snapshot covers.
     pub fn snapshot_index(&self) -> Index {
         self.log.snapshot().index
     }
 
-    /// The entry at the index; `None` if it is compacted or not there yet.
+    /// Returns the entry at `index`, or `None` if it is compacted or beyond the end of the log.
     pub fn entry(&self, index: Index) -> Option<&Entry> {
         self.log.entry(index)
     }
 
-    /// The entries in the range, as far as the log has them.
+    /// Returns the log entries in `range`, skipping indexes that the log does not contain.
     pub fn entries(&self, range: impl RangeBounds<Index>) -> impl Iterator<Item = &Entry> + Clone {
         self.log.range(range)
     }
 
-    /// The term of the entry at the index. It is also known for the entry before the first one.
+    /// Returns the term of the entry at `index`, or `None` if the log does not contain it. The term of the last
+    /// compacted entry is also available.
     pub fn term_at(&self, index: Index) -> Option<Term> {
         self.log.term_at(index)
     }
 
-    /// The configuration in force: that of the last applied change.
+    /// Returns the active configuration, as of the last applied membership change.
     pub fn conf(&self) -> &ConfState {
         &self.conf
     }
 
-    /// The same as [`Node::conf`], to keep and compare: while the pointer is the same, nothing has
-    /// changed.
+    /// Returns [`Node::conf`] as a shared pointer. Callers can keep a clone and use [`Arc::ptr_eq`] to check cheaply
+    /// that the configuration has not changed.
     pub fn shared_conf(&self) -> &Arc<ConfState> {
         &self.conf
     }
 
-    /// What this leader knows about a member's log, its own included. `None` if this node does not
-    /// lead.
+    /// Returns the leader's replication progress for member `id`, which may be the leader itself. Returns `None` if
+    /// this node is not the leader or `id` is not a member.
     pub fn progress(&self, id: NodeId) -> Option<&Progress> {
         match &self.role {
             RoleState::Leader(leader) => leader.progress(id),
@@ -253,7 +256,7 @@ impl Node {
         }
     }
 
-    /// The member that is to take over from this leader; `None` if no transfer is under way.
+    /// Returns the target of the leadership transfer in progress, if any.
     pub fn transfer_target(&self) -> Option<NodeId> {
         match &self.role {
             RoleState::Leader(leader) => leader.transfer_target,
@@ -261,8 +264,8 @@ impl Node {
         }
     }
 
-    /// The answer of each voter to this (pre-)candidate, `None` where it is missing. Empty in other
-    /// roles.
+    /// Returns each voter's response in the current election or pre-vote, with `None` for voters that have not
+    /// responded. The list is empty unless this node is a candidate or pre-candidate.
     pub fn ballots(&self) -> Vec<(NodeId, Option<Ballot>)> {
         let (RoleState::PreCandidate(votes) | RoleState::Candidate(votes)) = &self.role else {
             return Vec::new();
@@ -286,25 +289,25 @@ impl Node {
         self.options.rules.joint_config(&self.conf)
     }
 
-    /// Returns whether an entry of the current term is committed. Before that, a leader does not
-    /// know what its predecessors committed.
+    /// Returns whether an entry from the current term is committed. Until then, a leader does not know which entries
+    /// its predecessors committed.
     fn has_committed_in_term(&self) -> bool {
         self.log.term_at(self.log.committed()) == Some(self.term)
     }
 
-    /// Returns whether the others are told that the leader has removed itself: see `conf.rs`. Runs
-    /// of older editions do without.
+    /// Returns whether the node makes sure that other members learn of a leader's self-removal (see `conf.rs`). This is
+    /// off when replaying runs from older editions of the simulator.
     fn announces_leader_removal(&self) -> bool {
         self.behaviour.removed_leader_keeps_leading()
     }
 
-    /// Returns whether the node leads although it is no longer a voter. Such a leader takes no
-    /// proposals.
+    /// Returns whether the node is still leader although it is no longer a voter. Such a leader drops proposals.
     pub fn is_removed_leader(&self) -> bool {
         matches!(self.role, RoleState::Leader(_)) && !self.conf.is_voter(self.id)
     }
 
-    /// Returns whether the node may campaign: it is a voter, and its state is complete.
+    /// Returns whether the node is eligible to become leader: it is a voter and has no snapshot waiting to be
+    /// persisted.
     fn is_promotable(&self) -> bool {
         self.conf.is_voter(self.id) && !self.log.has_pending_snapshot()
     }

@@ -1,73 +1,76 @@
-//! The options of a node, and the check that they fit together.
+//! The options of a node, and their validation.
 
 use super::rules::{Rule, Rules};
 use quorum_base::{Localize, Phrase, impl_localized_display, phrase};
 use thiserror::Error;
 
-/// How a node behaves. All members of a cluster should have the same options.
+/// The settings of a Raft node. All members of a cluster should have the same options.
 ///
-/// Times are in ticks. The driver decides how long a tick is. Quorum uses one millisecond of the
-/// member's own clock, and the defaults are etcd's: an election timeout of 1000 ms and a heartbeat
-/// every 100 ms.
+/// Times are in ticks, whose length the caller chooses. The simulator uses one millisecond of the member's own clock,
+/// which gives etcd's defaults: an election timeout of 1000 ms and a heartbeat every 100 ms.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Options {
-    /// A follower campaigns when it has heard from no leader for at least this many ticks. For the
-    /// same time a voter ignores candidates after it heard from a leader. A leader without a quorum
-    /// steps down (CheckQuorum), or gives up a transfer, after as many ticks.
+    /// The minimum election timeout, in ticks: a follower starts an election after hearing from no leader for at least
+    /// this long.
+    ///
+    /// It is also how long a voter ignores candidates after hearing from a leader, the interval of CheckQuorum, and the
+    /// time limit for a leadership transfer.
     pub election_timeout: u64,
-    /// Each wait for an election is drawn at random from `election_timeout` (included) up to
-    /// this (excluded), so that members seldom campaign at once (paper §5.2).
+    /// The exclusive upper bound of the election timeout, in ticks. Each timeout is chosen at random from
+    /// `election_timeout..election_timeout_max`, which makes split votes rare (paper §5.2).
     pub election_timeout_max: u64,
-    /// Ticks between two heartbeats of a leader.
+    /// The interval between a leader's heartbeats, in ticks.
     pub heartbeat_interval: u64,
-    /// Whether a member asks if it could win before it really campaigns, so that one that comes
-    /// back from a partition does not depose a healthy leader (dissertation §9.6).
+    /// Whether a member runs a pre-vote before starting an election, so that a member returning from a partition does
+    /// not disrupt a healthy leader (dissertation §9.6).
     pub pre_vote: bool,
     /// Whether a leader steps down when it has not heard from a quorum for an election timeout, and
     /// voters ignore candidates while they hear from a leader (dissertation §6.2 and §4.2.3).
     pub check_quorum: bool,
-    /// How a leader makes sure that it still leads before it answers a read.
+    /// The method by which a leader confirms its leadership before serving a read.
     pub read_mode: ReadMode,
-    /// How much faster one member's clock may run than another's, in thousandths. A lease is
-    /// shorter than the election timeout by this much (dissertation §6.4.1). Only for
-    /// [`ReadMode::LeaseBased`].
+    /// The maximum clock drift between members, in parts per thousand. A leader lease is shorter than the election
+    /// timeout by this fraction (dissertation §6.4.1). Used only with [`ReadMode::LeaseBased`].
     pub clock_drift_permille: u64,
-    /// The most payload bytes of entries in one message. A larger single entry is still sent.
+    /// The maximum payload bytes of the entries in one message. A single larger entry is still sent.
     pub max_bytes_per_message: u64,
-    /// The most messages with entries that may be on their way to one follower.
+    /// The maximum number of unacknowledged messages with entries per follower.
     pub max_inflight_messages: usize,
-    /// The most payload bytes that may be on their way to one follower. One message always may.
+    /// The limit on unacknowledged payload bytes per follower. One message may always be in flight, whatever its size.
     pub max_inflight_bytes: u64,
-    /// A leader refuses commands while this many payload bytes of its term wait to be committed. A
-    /// single command is never refused for its own size.
+    /// The limit on the payload bytes of uncommitted entries from the leader's term. Proposals that would exceed it are
+    /// dropped, unless no such bytes are outstanding, so a single command may have any size.
     pub max_uncommitted_bytes: u64,
     /// Whether a follower forwards commands to the leader.
     pub forward_proposals: bool,
-    /// A snapshot is due when this many entries were applied since the last one
-    /// ([`Node::snapshot_due`](super::Node::snapshot_due)). The application takes it.
+    /// The number of entries applied since the last snapshot at which [`Node::snapshot_due`](super::Node::snapshot_due)
+    /// tells the application to take a new one. etcd calls it the snapshot count.
+    #[doc(alias = "snapshot_count")]
     pub compaction_distance: u64,
-    /// The number of entries before a snapshot that stay in the log, for followers that are a
-    /// little behind.
+    /// The number of entries up to a snapshot's index that compaction keeps, so that slightly lagging followers can
+    /// catch up without a snapshot.
+    #[doc(alias = "snapshot_catchup_entries")]
     pub compaction_tail: u64,
-    /// Whether a member goes on while a write is on its way to its disk (`AsyncStorageWrites` of
-    /// etcd's library). If not, as in etcd's server, it only listens until the write is durable: it
-    /// sends nothing, not even heartbeats, applies nothing, and none of its timers fires.
-    /// Everything that arrives meanwhile is then written together and answered once. So a slow disk
-    /// makes larger writes, not a longer queue of them, and a very slow one costs a leader its
-    /// followers.
+    /// Whether a node keeps working while a disk write is in flight (`AsyncStorageWrites` in etcd's raft library).
+    ///
+    /// If false, as in etcd's server, the node only receives messages until the write is durable: it sends nothing, not
+    /// even heartbeats, applies nothing, and fires no timers. Entries that arrive in the meantime are batched into one
+    /// write and one acknowledgement. A slow disk therefore causes larger writes rather than a longer queue, and a very
+    /// slow disk makes a leader's followers time out.
     pub async_storage_writes: bool,
-    /// The rules of Raft that are in force: all of them, except in an experiment.
+    /// The enabled Raft rules: all of them, except in experiments that show why a rule is needed.
     pub rules: Rules,
 }
 
-/// How a leader makes sure that it still leads before it answers a read (dissertation §6.4).
+/// The method by which a leader confirms its leadership before serving a read (dissertation §6.4).
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum ReadMode {
-    /// The leader asks a quorum, by a round of heartbeats (ReadIndex).
+    /// ReadIndex: the leader waits until a quorum acknowledges a round of heartbeats.
+    #[doc(alias = "ReadIndex")]
     #[default]
     Safe,
-    /// The leader relies on the promise of a quorum to elect nobody else for an election timeout.
-    /// This is faster, but only as safe as the clocks.
+    /// Leader lease: the leader relies on voters electing no other leader for an election timeout after a heartbeat.
+    /// This is faster, but safe only if clock drift is bounded.
     LeaseBased,
 }
 
@@ -95,10 +98,10 @@ impl Default for Options {
 }
 
 impl Options {
-    /// Checks that the options fit together.
+    /// Checks that the options are consistent.
     ///
     /// # Errors
-    /// The first contradiction, as a sentence that names what to change.
+    /// Returns the first inconsistency found. Its message says what to change.
     pub fn validate(&self) -> Result<(), OptionsError> {
         if self.heartbeat_interval == 0 {
             return Err(OptionsError::NoHeartbeat);
@@ -130,8 +133,8 @@ impl Options {
         Ok(())
     }
 
-    /// The length of a lease in ticks: the election timeout, shortened by the drift of the clocks.
-    /// For this long after a quorum was known to follow, a leader may answer reads without asking.
+    /// Returns the duration of a leader lease in ticks: the election timeout minus the allowed clock drift. The leader
+    /// may serve reads locally for this long after sending a heartbeat that a quorum acknowledged.
     pub fn lease_ticks(&self) -> u64 {
         let drift = self
             .election_timeout
@@ -139,43 +142,45 @@ impl Options {
         self.election_timeout.saturating_sub(drift.div_ceil(1000))
     }
 
-    /// Returns whether a node runs a pre-vote first: the option is set, and the rule is in force.
+    /// Returns whether elections start with a pre-vote, which requires both the option and [`Rule::PreVote`].
     pub(super) fn is_pre_vote_enabled(&self) -> bool {
         self.pre_vote && self.rules.is_on(Rule::PreVote)
     }
 }
 
-/// Why a node cannot start.
+/// The reason why a node cannot start: invalid options, ID or persistent state.
 #[derive(Clone, PartialEq, Eq, Debug, Error)]
 pub enum OptionsError {
     /// `heartbeat_interval` is 0.
     NoHeartbeat,
-    /// Followers would campaign between two heartbeats of a healthy leader.
+    /// The heartbeat interval is not shorter than the election timeout, so followers would time out under a healthy
+    /// leader.
     HeartbeatTooSlow {
         /// The configured heartbeat interval, in ticks.
         heartbeat_interval: u64,
         /// The configured election timeout, in ticks.
         election_timeout: u64,
     },
-    /// The range from which election timeouts are drawn is empty.
+    /// The range of election timeouts is empty.
     EmptyRange {
-        /// The lower end, included.
+        /// The inclusive lower bound, in ticks.
         election_timeout: u64,
-        /// The upper end, excluded.
+        /// The exclusive upper bound, in ticks.
         election_timeout_max: u64,
     },
     /// `max_inflight_messages` is 0.
     NothingInFlight,
-    /// Leases need CheckQuorum, which makes voters ignore other candidates.
+    /// Lease-based reads are enabled without CheckQuorum, which they need so that voters ignore other candidates.
     LeaseWithoutCheckQuorum,
-    /// With this much drift a lease would have no length.
+    /// The clock drift is 1000 parts per thousand or more, so a leader lease would expire immediately.
     DriftTooLarge {
-        /// The configured drift, in thousandths.
+        /// The configured drift, in parts per thousand.
         drift: u64,
     },
-    /// `NodeId(0)` stands for "no node".
+    /// The node's ID is 0, which is reserved to mean "no node".
     NoId,
-    /// The disk holds no valid Raft state.
+    /// The persistent state is invalid, for the given reason.
+    #[doc(alias = "InvalidPersistentState")]
     Stored(&'static str),
 }
 

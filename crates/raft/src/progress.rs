@@ -1,72 +1,71 @@
-//! What a leader knows about one follower's log, and what it may send next.
+//! The leader's replication state for one follower, including flow control.
 //!
 //! A follower is in one of three states (etcd's design, after paper §5.3 and dissertation
 //! §10.2.1):
 //!
 //! ```text
-//!            a refusal, a lost message
+//!            rejection or lost message
 //!          ┌────────────────────────────┐
 //!          ▼                            │
-//!   ┌── Probe ──── an acceptance ──▶ Replicate
+//!   ┌── Probe ─── acknowledgement ──▶ Replicate
 //!   │      ▲
-//!   │      └── the snapshot arrived, or was lost
+//!   │      └── snapshot delivered or lost
 //!   └─▶ Snapshot
-//!     what it needs is compacted
+//!     the next entry is compacted
 //! ```
 //!
-//! Pure bookkeeping: nothing here sends anything.
+//! This module only tracks state; it sends no messages.
 
 use super::types::Index;
 use std::collections::VecDeque;
 
-/// What a leader knows about one follower's log.
+/// The leader's view of one follower's replication progress.
 ///
 /// Invariant: `match_index < next_index`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Progress {
-    /// The follower's log is known to match the leader's up to this index, durably (`matchIndex`,
+    /// The highest index up to which the follower's log is known to be durable and to match the leader's (`matchIndex`,
     /// paper Figure 2).
     pub match_index: Index,
     /// The index of the next entry to send (`nextIndex`, paper Figure 2).
     pub next_index: Index,
-    /// What may be sent to the follower now.
+    /// The replication state, which limits what the leader may send.
     pub state: ProgressState,
-    /// Whether the follower was heard from since the last CheckQuorum.
+    /// Whether the follower has responded since the last CheckQuorum.
     pub recent_active: bool,
-    /// The highest commit index that the follower was told.
+    /// The highest commit index sent to the follower.
     pub sent_commit: Index,
-    /// The leader's clock, in ticks, when it sent the latest heartbeat that this follower answered.
-    /// `None` before the first. Leases start from it.
+    /// The send time, in ticks of the leader's clock, of the latest heartbeat that the follower acknowledged; `None`
+    /// before the first. The leader lease is computed from these times.
     pub confirmed_at: Option<u64>,
-    /// The leader's clock, in ticks, when it sent its latest snapshot.
+    /// The time, in ticks of the leader's clock, when the latest snapshot was sent to the follower.
     pub(super) snapshot_sent_at: u64,
-    /// An empty message is due even without news, to find out whether messages were lost.
+    /// Whether to send an AppendEntries request even without new entries, to detect lost messages.
     pub(super) needs_empty_append: bool,
-    /// The follower is new, and needs a snapshot of the state before the first entry.
+    /// Whether the follower is a new member, which needs a snapshot to learn the initial configuration.
     pub(super) needs_initial_snapshot: bool,
 }
 
-/// How the leader sends entries to a follower.
+/// The mode in which the leader replicates to a follower.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ProgressState {
-    /// The leader does not know where the logs agree. It sends one message at a time to find out.
+    /// The leader does not know where the follower's log matches its own, and sends one request at a time to find out.
     Probe {
-        /// A message was sent. The next one waits for the answer to it, or to a heartbeat.
+        /// Whether a probe is outstanding. The next one waits for a response to that probe or to a heartbeat.
+        #[doc(alias = "paused")]
         waiting: bool,
     },
-    /// The logs are assumed to agree up to `next_index`: entries are streamed without waiting for
-    /// answers.
+    /// The leader assumes that the logs match before `next_index`, and pipelines entries without waiting for responses.
     Replicate(Inflight),
-    /// A snapshot is on its way. Nothing else is sent until it has arrived or counts as lost.
+    /// A snapshot is in flight. Replication is paused until it is acknowledged or considered lost.
     Snapshot {
-        /// The index of that snapshot.
+        /// The index of the snapshot in flight.
         index: Index,
     },
 }
 
 impl Progress {
-    /// The progress of a follower about which nothing is known. Its first message asks about the
-    /// entry before `next_index`.
+    /// Creates the progress of a follower whose log is unknown. The first probe checks the entry before `next_index`.
     pub fn new(next_index: Index) -> Progress {
         Progress {
             match_index: Index(0),
@@ -81,8 +80,8 @@ impl Progress {
         }
     }
 
-    /// Starts to look for the place where the logs agree, after the last index that is known to
-    /// match (or after a snapshot that was on its way).
+    /// Switches to [`ProgressState::Probe`], starting after the match index or after the snapshot in flight, whichever
+    /// is later.
     pub fn become_probe(&mut self) {
         let snapshot = match self.state {
             ProgressState::Snapshot { index } => index,
@@ -93,27 +92,28 @@ impl Progress {
         self.state = ProgressState::Probe { waiting: false };
     }
 
-    /// Starts to stream entries, after the last index that is known to match.
+    /// Switches to [`ProgressState::Replicate`], starting after the match index.
     pub fn become_replicate(&mut self) {
         self.next_index = self.match_index.next();
         self.state = ProgressState::Replicate(Inflight::default());
     }
 
-    /// Stops sending entries, because the snapshot at `index` is being sent.
+    /// Switches to [`ProgressState::Snapshot`], which pauses replication while the snapshot at `index` is in flight.
     pub fn become_snapshot(&mut self, index: Index) {
         self.next_index = index.next();
         self.state = ProgressState::Snapshot { index };
         self.needs_initial_snapshot = false;
     }
 
-    /// Called when a snapshot got lost: the follower still lacks what the snapshot contained.
+    /// Records that the snapshot in flight was lost, and resumes probing after the match index.
     pub fn snapshot_lost(&mut self) {
         self.state = ProgressState::Probe { waiting: false };
         self.become_probe();
     }
 
-    /// Notes that the follower acknowledged everything up to `index`, and returns whether that is
-    /// news. With `may_go_back` (an experiment), a lower index than the known one is news, too.
+    /// Records that the follower acknowledged all entries up to `index`, and returns whether the match index changed.
+    ///
+    /// The match index only increases unless `allow_decrease` is set, for experiments that disable that rule.
     pub fn update_match_index(&mut self, index: Index, allow_decrease: bool) -> bool {
         let updated = index > self.match_index || (allow_decrease && index < self.match_index);
         if updated {
@@ -126,8 +126,10 @@ impl Progress {
         updated
     }
 
-    /// Notes that the follower refused entries after `prev`; the logs may agree at `hint`. Returns
-    /// whether that is news. A refusal that answers an old message is not, and changes nothing.
+    /// Moves `next_index` back after the follower rejected an AppendEntries request. `prev` is the request's previous
+    /// index, and `hint` is the highest index at which the logs may match.
+    ///
+    /// Returns `false` if the rejection is stale, in which case `next_index` does not change.
     pub fn handle_rejection(&mut self, prev: Index, hint: Index) -> bool {
         match &mut self.state {
             ProgressState::Probe { waiting } if prev == Index(0) => {
@@ -156,8 +158,8 @@ impl Progress {
         }
     }
 
-    /// Notes that a message was sent, with `bytes` of payload in entries up to `last`, and with
-    /// this commit index. If it has no entries, `last` is the index before `next_index`.
+    /// Records a sent AppendEntries request, with entries up to `last`, `bytes` of payload and the commit index
+    /// `commit`. For a request without entries, `last` is the index before `next_index`.
     pub fn record_sent(&mut self, last: Index, bytes: u64, commit: Index) {
         let has_entries = last >= self.next_index;
         match &mut self.state {
@@ -172,14 +174,13 @@ impl Progress {
         self.needs_empty_append = false;
     }
 
-    /// Called for every answer of the follower. Returns whether it had been silent since the last
-    /// CheckQuorum.
+    /// Records that the follower responded. Returns whether this is its first response since the last CheckQuorum.
     pub fn mark_active(&mut self) -> bool {
         !std::mem::replace(&mut self.recent_active, true)
     }
 
-    /// Called when the follower answers a heartbeat. It is reachable, so what was held back for
-    /// lack of an answer is tried again. `behind` tells whether the follower lacks entries.
+    /// Handles a heartbeat response, which shows that the follower is reachable, by resuming replication that was
+    /// waiting for a response. Set `behind` if the follower is missing entries.
     pub fn handle_heartbeat_response(&mut self, behind: bool) {
         match &mut self.state {
             ProgressState::Probe { waiting } => *waiting = false,
@@ -188,7 +189,7 @@ impl Progress {
         }
     }
 
-    /// Returns whether entries may be sent now, with these limits on what is in flight.
+    /// Returns whether entries may be sent now, given the limits on in-flight messages and bytes.
     pub fn may_send_entries(&self, max_messages: usize, max_bytes: u64) -> bool {
         match &self.state {
             ProgressState::Probe { waiting } => !waiting,
@@ -198,8 +199,8 @@ impl Progress {
     }
 }
 
-/// Messages with entries that are on their way to a follower, in order: the last index and the
-/// payload bytes of each.
+/// The AppendEntries requests that a follower has not acknowledged yet, tracked for flow control. etcd calls it
+/// `Inflights`.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Inflight {
     messages: VecDeque<(Index, u64)>,
@@ -207,14 +208,13 @@ pub struct Inflight {
 }
 
 impl Inflight {
-    /// Adds a message that was sent.
+    /// Records a sent request whose entries end at `last` and have `bytes` of payload.
     pub fn add(&mut self, last: Index, bytes: u64) {
         self.messages.push_back((last, bytes));
         self.bytes = self.bytes.saturating_add(bytes);
     }
 
-    /// Removes the messages that have arrived: the follower has acknowledged everything up to
-    /// `index`.
+    /// Removes the requests that are covered by the follower's acknowledgement of `index`.
     pub fn free_up_to(&mut self, index: Index) {
         while let Some((last, bytes)) = self.messages.front().copied() {
             if last > index {
@@ -225,7 +225,7 @@ impl Inflight {
         }
     }
 
-    /// The number of messages in flight.
+    /// Returns the number of messages in flight.
     pub fn len(&self) -> usize {
         self.messages.len()
     }
@@ -235,12 +235,12 @@ impl Inflight {
         self.messages.is_empty()
     }
 
-    /// The payload bytes in flight.
+    /// Returns the total payload bytes in flight.
     pub fn bytes(&self) -> u64 {
         self.bytes
     }
 
-    /// Returns whether the next message must wait for an answer.
+    /// Returns whether either limit is reached, so that the next message must wait for an acknowledgement.
     pub fn is_full(&self, max_messages: usize, max_bytes: u64) -> bool {
         self.messages.len() >= max_messages || self.bytes >= max_bytes
     }

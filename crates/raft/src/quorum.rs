@@ -1,33 +1,31 @@
 //! Quorum arithmetic: majorities, joint majorities, and the highest value that a quorum has
 //! reached.
 //!
-//! Nothing here knows messages, logs or terms. An [`JointConfig`] only counts. What it counts
-//! (votes, match indexes, the times of confirmed heartbeats) is passed in as a function from the
-//! voter to its value.
+//! A [`JointConfig`] knows nothing of messages, logs or terms. The values that it counts (votes, match indexes, send
+//! times of acknowledged heartbeats) are passed in as a function from voter to value.
 
 use super::types::NodeId;
 use smallvec::SmallVec;
 use std::borrow::Cow;
 
-/// The smallest number of voters such that any two groups of that size share a member
-/// (paper §5.1).
+/// Returns the size of a majority of `voters`: the smallest size at which any two groups overlap (paper §5.1).
 pub fn majority(voters: usize) -> usize {
     voters / 2 + 1
 }
 
-/// The outcome of an election, given the answers so far.
+/// The outcome of an election, given the responses so far.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum VoteResult {
-    /// Missing answers can still decide it either way.
+    /// The outcome depends on voters that have not responded yet.
     Pending,
     /// A quorum has granted its votes.
     Won,
-    /// Too many voters refused: no quorum can grant any more.
+    /// Too many voters rejected the candidate for it to reach a quorum.
     Lost,
 }
 
-/// The voters whose agreement decides: those of the configuration and, while it is joint, also
-/// those of the old one, counted separately (paper §6).
+/// The voters that form quorums. During joint consensus it has two halves, the new and the old voters, and a decision
+/// needs a majority of each (paper §6).
 #[derive(Clone, Debug)]
 pub struct JointConfig<'a> {
     incoming: Cow<'a, [NodeId]>,
@@ -36,9 +34,11 @@ pub struct JointConfig<'a> {
 }
 
 impl<'a> JointConfig<'a> {
-    /// `incoming` are the voters of the (new) configuration. `outgoing` are those of the old one
-    /// while the configuration is joint, and empty otherwise. `needed` turns a number of voters
-    /// into the size of a quorum: [`majority`], unless an experiment switches that rule off.
+    /// Creates a voter configuration.
+    ///
+    /// `incoming` holds the current (or new) voters. `outgoing` holds the old voters during joint consensus, and is
+    /// otherwise empty. `quorum_size` maps a number of voters to the size of a quorum: it is [`majority`], unless an
+    /// experiment disables that rule.
     pub fn new(
         incoming: impl Into<Cow<'a, [NodeId]>>,
         outgoing: &'a [NodeId],
@@ -51,8 +51,8 @@ impl<'a> JointConfig<'a> {
         }
     }
 
-    /// Returns the outcome of an election. `answer` tells what each voter said: granted, refused,
-    /// or nothing yet. An election without voters is lost.
+    /// Returns the outcome of an election. `vote` gives each voter's response: `Some(true)` if granted, `Some(false)`
+    /// if rejected, `None` if still missing. An election without voters is lost.
     pub fn vote_result(&self, vote: impl Fn(NodeId) -> Option<bool>) -> VoteResult {
         if self.incoming.is_empty() {
             return VoteResult::Lost;
@@ -66,18 +66,18 @@ impl<'a> JointConfig<'a> {
         }
     }
 
-    /// Returns the largest value that a quorum has reached: the k-th largest of the voters' values,
-    /// where k voters are a quorum. While the configuration is joint, this is the smaller value of
-    /// both halves. `None` if there are no voters.
+    /// Returns the largest value that a quorum has reached: the k-th largest of the voters' values, where k is the
+    /// quorum size. During joint consensus, it returns the smaller of the results for the old and new voters. Returns
+    /// `None` if there are no voters.
     ///
-    /// Over match indexes this is the last index that is stored on a quorum (paper §5.3):
+    /// For match indexes, the result is the last index that a quorum has persisted (paper §5.3):
     ///
     /// ```text
     /// voter         1 2 3 4 5
     /// match index   7 4 7 2 5    the third largest is 5: voters 1, 3 and 5 have entry 5
     /// ```
     ///
-    /// Over the times of confirmed heartbeats it is the time at which a quorum was last known to follow.
+    /// For the send times of acknowledged heartbeats, it is the last time that a quorum was known to follow the leader.
     pub fn quorum_value<T: Ord + Copy>(&self, value: impl Fn(NodeId) -> T) -> Option<T> {
         let new = self.majority_value(&self.incoming, &value);
         let old = self.majority_value(self.outgoing, &value);
@@ -88,12 +88,12 @@ impl<'a> JointConfig<'a> {
         }
     }
 
-    /// Returns whether the node is a voter in either half.
+    /// Returns whether the node is among the new or the old voters.
     pub fn contains(&self, id: NodeId) -> bool {
         self.incoming.contains(&id) || self.outgoing.contains(&id)
     }
 
-    /// The voters of both halves, sorted and without duplicates.
+    /// Returns the new and old voters, sorted and without duplicates.
     pub fn voters(&self) -> Vec<NodeId> {
         let mut all: Vec<NodeId> = self.incoming.iter().chain(self.outgoing).copied().collect();
         all.sort();
@@ -101,15 +101,14 @@ impl<'a> JointConfig<'a> {
         all
     }
 
-    /// Returns whether this node is the only voter, so that it can decide without asking others.
+    /// Returns whether `id` is the only voter, and so forms a quorum by itself.
     pub fn is_sole_voter(&self, id: NodeId) -> bool {
         !self.incoming.is_empty()
             && self.incoming.iter().all(|voter| *voter == id)
             && self.outgoing.iter().all(|voter| *voter == id)
     }
 
-    /// The outcome in one half of a joint configuration. A half without voters agrees to
-    /// everything.
+    /// Returns the election outcome among `voters`, one half of a joint configuration. An empty half counts as won.
     fn majority_vote_result(
         &self,
         voters: &[NodeId],
@@ -127,14 +126,14 @@ impl<'a> JointConfig<'a> {
         }
     }
 
-    /// The k-th largest value in one half, where k voters are a quorum.
+    /// Returns the k-th largest value among `voters`, where k is the quorum size, or `None` if there are no voters.
     fn majority_value<T: Ord + Copy>(
         &self,
         voters: &[NodeId],
         value: impl Fn(NodeId) -> T,
     ) -> Option<T> {
         let needed = (self.quorum_size)(voters.len()).min(voters.len());
-        // Leaders call this for every answer, so a handful of voters is sorted without allocating.
+        // Leaders call this for every response, so typical cluster sizes are sorted without allocating.
         let mut values: SmallVec<[T; 9]> = voters.iter().map(|id| value(*id)).collect();
         values.sort_unstable();
         let position = voters.len().checked_sub(needed.max(1))?;

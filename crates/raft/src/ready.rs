@@ -1,4 +1,4 @@
-//! What a node asks of its driver: effects as data.
+//! The output of a node: work for its driver (the code that does the node's I/O), and events for observers.
 
 use super::membership::ConfError;
 use super::message::{Envelope, ReadContext, VoteRefusal};
@@ -8,115 +8,111 @@ use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 use thiserror::Error;
 
-/// Everything that has become due since the last call of `Node::ready`.
+/// A batch of work that a node returns from `Node::ready`: messages to send, state to persist and entries to apply.
 ///
-/// The driver's duties, in any order except where a number says otherwise:
+/// The driver (the code that does the node's I/O) must do the following, in any order unless stated otherwise:
 ///
-/// 1. Send `messages` at once.
-/// 2. Hand `write` to the disk. Writes complete in the order in which they were handed over.
-///    When one is durable, send its `after_sync` messages and call `Node::report_persisted` with its `done`.
-///    Until then nothing but `events` comes, unless `Options::async_storage_writes` is set.
-/// 3. Apply `committed` in order to the state machine and call `Node::report_applied`. Entries are
-///    handed out only when this member itself has them on its disk: after a crash its state
-///    machine is then never ahead of its log. (etcd with asynchronous storage writes does the
-///    same. An entry that is durable on a majority elsewhere could be applied earlier, and a
-///    slow disk would hold up fewer reads; the price would be a log with a hole after a crash.)
-/// 4. If `snapshot` is set, the state machine is replaced by it before anything of `committed`
-///    is applied. (The disk gets it through `write` as well.)
-/// 5. Answer the `reads` once everything up to their index is applied.
+/// 1. Send `messages` immediately.
+/// 2. Submit `write` to the disk. Writes must complete in submission order. When a write is durable, send its
+///    `after_sync` messages and pass its `done` to `Node::report_persisted`. Until then the node returns no further
+///    work, only events and role changes, unless `Options::async_storage_writes` is set.
+/// 3. Apply `committed` to the state machine in order, and call `Node::report_applied`. A node returns only entries
+///    that it has persisted itself, so its state machine is never ahead of its log after a crash. (etcd with
+///    asynchronous storage writes does the same. Applying an entry as soon as a majority of other members has persisted
+///    it would delay fewer reads on a slow disk, but a crash could then leave a gap in the log.)
+/// 4. If `snapshot` is set, restore the state machine from it before applying `committed`. (`write` contains the same
+///    snapshot for the disk.)
+/// 5. Serve each of the `reads` once all entries up to its index are applied.
 ///
-/// Two more duties: call `Node::tick` for the time that has passed before anything else, so that
-/// leases are judged by the present; and give each read a number that the member never used
-/// before, not even before a restart, so that a late answer is not taken for that of another.
+/// The driver must also call `Node::tick` with the elapsed time before any other method, so that leader leases are
+/// checked against the current time. And it must never reuse a read ID on a member, even after a restart, or a delayed
+/// response could be matched to the wrong read.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Ready {
-    /// Role and leader; `None` if neither has changed.
+    /// The new role and leader; `None` if neither has changed.
     pub soft_state: Option<SoftState>,
-    /// Messages to send at once.
+    /// Messages to send immediately.
     pub messages: Vec<Envelope>,
-    /// A write for the disk; `None` if there is nothing new to store.
+    /// The state to persist; `None` if there is nothing new.
     pub write: Option<Write>,
-    /// A snapshot that replaces the state machine.
+    /// A snapshot from the leader, from which the state machine must be restored.
     pub snapshot: Option<Arc<Snapshot>>,
-    /// Entries to apply, contiguous.
+    /// Committed entries to apply, contiguous and in order.
     pub committed: Vec<Entry>,
-    /// Reads that may be answered once everything up to their index is applied.
+    /// Confirmed reads. Each may be served once all entries up to its index are applied.
     pub reads: Vec<ReadState>,
-    /// What the node learned and decided, in order. Only for observers: the protocol does not need
-    /// it.
+    /// The node's events since the last `Ready`, in order. They are only for tracing and display: the protocol does not
+    /// depend on them.
     pub events: Vec<Event>,
 }
 
-/// One request to the disk: all of it becomes durable together.
+/// A disk write that a node requests. All its parts must become durable together.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Write {
-    /// Replaces the stored hard state, if it has changed.
+    /// The new hard state; `None` if it has not changed.
     pub hard_state: Option<HardState>,
-    /// A snapshot from the leader. It replaces the stored snapshot and the whole log; `entries`
-    /// then follow it.
+    /// A snapshot received from the leader. It replaces the persisted snapshot and the whole log; `entries` follow it.
     pub snapshot: Option<Arc<Snapshot>>,
-    /// Entries to store. The stored log is first truncated from the index of the first one on.
+    /// Entries to append. Persisted entries at or after the first one's index are truncated first.
     pub entries: Arc<[Entry]>,
-    /// A snapshot of this member's own. It replaces the stored one and the beginning of the log;
-    /// the end of the log stays.
+    /// A snapshot that this member took itself. It replaces the persisted snapshot and a prefix of the log.
     pub compaction: Option<Compaction>,
-    /// Messages to send when this write is durable: answers that promise what it contains.
+    /// Messages to send only once this write is durable, such as votes and acknowledgements.
     pub after_sync: Vec<Envelope>,
-    /// The receipt to pass to `Node::report_persisted` when this write is durable.
+    /// The completion token to pass to `Node::report_persisted` once this write is durable.
     pub done: WriteDone,
 }
 
-/// A snapshot that this member took itself, and the end of the part of the log that it replaces.
+/// A log compaction: a snapshot that this member took, and the last log entry to discard.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Compaction {
-    /// The snapshot to store.
+    /// The snapshot to persist.
     pub snapshot: Arc<Snapshot>,
-    /// The index of the last entry to drop.
+    /// The index of the last entry to discard.
     pub prev_index: Index,
-    /// The term of that entry, to be kept as
-    /// [`PersistentState::prev_term`](super::types::PersistentState::prev_term).
+    /// The term of the last entry to discard, to be kept as [`PersistentState::prev_term`].
     pub prev_term: Term,
 }
 
-/// The receipt of a [`Write`], which the driver returns when the write is durable.
+/// The completion token of a [`Write`]. The driver passes it to `Node::report_persisted` once the write is durable.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct WriteDone {
-    /// The number of the write, counted from 1 since the node started.
+    /// The sequence number of the write, counted from 1 since the node started.
     pub number: u64,
-    /// The last entry that this write makes durable, if it has any: index and term. The term
-    /// tells whether the entry is still in the log when the receipt arrives (the ABA case: a
-    /// suffix may have been replaced meanwhile).
+    /// The index and term of the last entry in the write; `None` if it has no entries. The term shows whether that
+    /// entry is still in the log when the write completes, since a new leader may have replaced it in the meantime.
     pub last: Option<(Index, Term)>,
-    /// The index of the snapshot that this write makes durable, if it has one.
+    /// The index of the leader's snapshot that the write contains, if any.
     pub snapshot: Option<Index>,
-    /// The term and vote that this write makes durable.
+    /// The node's term when it issued the write. Completing the write makes this term and the node's vote at that time
+    /// durable.
     pub term: Term,
 }
 
-/// A read that may be answered once everything up to `index` is applied.
+/// A confirmed linearizable read, which may be served once all entries up to `index` are applied.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 pub struct ReadState {
-    /// The request that this answers.
+    /// The ID of the read request.
     pub read: ReadContext,
-    /// The last index that must be applied before the read is answered.
+    /// The read index: the last entry that must be applied before the read is served.
     pub index: Index,
 }
 
 /// The role of a node (paper §5.1).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default, Serialize)]
 pub enum Role {
-    /// Answers leaders and candidates.
+    /// A node that responds to leaders and candidates.
     #[default]
     Follower,
-    /// Asks whether it could win, before it starts a new term (dissertation §9.6).
+    /// A node that runs a pre-vote to find out whether it could win, before it starts a new term (dissertation §9.6).
     PreCandidate,
-    /// Asks for votes.
+    /// A node that requests votes in order to become leader.
     Candidate,
-    /// Takes all requests and replicates the log.
+    /// The node that accepts proposals and replicates the log.
     Leader,
 }
 
-/// The volatile state of a node: it is not kept on the disk.
+/// The role and known leader of a node. Unlike the hard state, they are not persisted.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default, Serialize)]
 pub struct SoftState {
     /// The role in the current term.
@@ -125,7 +121,8 @@ pub struct SoftState {
     pub leader: Option<NodeId>,
 }
 
-/// Something that a node learned or decided. Traces record it, and the page explains runs with it.
+/// A state change or decision of a node. Events are recorded in traces, and the UI uses them to explain a simulation
+/// run.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub enum Event {
     /// The role, the term or the known leader changed.
@@ -136,119 +133,122 @@ pub enum Event {
         term: Term,
         /// The leader of the term, if known.
         leader: Option<NodeId>,
-        /// Why it changed.
+        /// The cause of the change.
         reason: RoleReason,
     },
-    /// A vote (or pre-vote) was given.
+    /// The node granted a vote or pre-vote.
     VoteGranted {
-        /// The candidate that got it.
+        /// The candidate that received the vote.
         candidate: NodeId,
         /// The term of the election.
         term: Term,
-        /// Whether it was only a pre-vote.
+        /// Whether this is a pre-vote.
         pre: bool,
     },
-    /// A vote (or pre-vote) was refused.
+    /// The node rejected a vote or pre-vote request.
+    #[doc(alias = "VoteRejected")]
     VoteRefused {
-        /// The candidate that asked for it.
+        /// The candidate that requested the vote.
         candidate: NodeId,
         /// The term of the election.
         term: Term,
-        /// Whether it was only a pre-vote.
+        /// Whether this is a pre-vote.
         pre: bool,
-        /// Why it was refused.
+        /// The reason for the rejection.
         reason: VoteRefusal,
     },
-    /// A candidate counted an answer.
+    /// A candidate counted a response to its vote or pre-vote request.
     VoteCounted {
-        /// The voter that answered.
+        /// The voter that responded.
         voter: NodeId,
-        /// Granted, or why not.
+        /// The voter's decision: granted, or rejected with a reason.
         verdict: super::message::VoteVerdict,
-        /// Whether it was only a pre-vote.
+        /// Whether this is a pre-vote.
         pre: bool,
     },
-    /// A leader put new entries into its own log.
+    /// A leader appended new entries to its own log.
     Appended {
-        /// The first of them.
+        /// The index of the first new entry.
         first: Index,
-        /// The last of them.
+        /// The index of the last new entry.
         last: Index,
     },
-    /// A follower took entries of the leader into its log (not durable yet).
+    /// A follower appended entries from the leader to its log. They are not durable yet.
     Accepted {
-        /// The leader that sent them.
+        /// The leader that sent the entries.
         leader: NodeId,
-        /// The last index that now agrees with the leader's log.
+        /// The last index at which the follower's log is now known to match the leader's.
         last: Index,
     },
-    /// A follower found a conflict and cut off the end of its log (paper §5.3).
+    /// A follower truncated its log at an entry that conflicts with the leader's (paper §5.3).
     Truncated {
-        /// The first index that is gone.
+        /// The index of the first deleted entry.
         from: Index,
-        /// The last index that is gone.
+        /// The index of the last deleted entry.
         to: Index,
     },
-    /// A follower refused entries, since its log does not agree at the entry before them.
+    /// A follower rejected an AppendEntries request because the consistency check failed.
+    #[doc(alias = "AppendRejected")]
     AppendRefused {
-        /// The leader that sent them.
+        /// The leader that sent the request.
         leader: NodeId,
-        /// The index of the entry before them, which is missing or has another term.
+        /// The request's `prevLogIndex`, where the follower has no entry or one with a different term.
         prev_index: Index,
     },
-    /// A message of an old term was ignored or answered with the newer term.
+    /// The node received a message from an earlier term or election. It ignored the message or responded with its
+    /// current term.
     StaleMessage {
         /// The sender of the message.
         from: NodeId,
         /// The term of the message.
         term: Term,
     },
-    /// Entries became durable on this member's own disk.
+    /// Entries were persisted to this member's own disk.
+    #[doc(alias = "Persisted")]
     Stored {
-        /// The last durable index.
+        /// The index of the last persisted entry.
         last: Index,
     },
-    /// A leader learned how far a follower's log agrees.
+    /// A leader updated a member's match index.
     Matched {
         /// The follower (or the leader itself).
         node: NodeId,
-        /// The last index up to which its log is durable and agrees with the leader's.
+        /// The last index up to which the member's log is durable and matches the leader's.
         match_index: Index,
     },
-    /// A leader learned that a follower's log differs from its own at `prev_index`, and from where
-    /// on it tries next.
+    /// A leader learned that a follower's log differs from its own, and adjusted the follower's next index to retry.
     Mismatched {
-        /// The follower.
+        /// The follower that rejected the entries.
         node: NodeId,
-        /// Where the logs do not agree.
+        /// The index at which the two logs differ.
         prev_index: Index,
         /// The index of the next entry to send.
         next_index: Index,
     },
     /// A leader heard from a member for the first time since it last checked its quorum.
     HeardFrom {
-        /// The member.
+        /// The member that responded.
         node: NodeId,
     },
-    /// A leader took a read that must wait for a round of heartbeats, or for the first commit of
-    /// its term.
+    /// A leader queued a read that must wait for a round of heartbeats, or for the first commit of its term.
+    #[doc(alias = "ReadQueued")]
     ReadWaits {
-        /// The read that waits.
+        /// The ID of the queued read.
         read: ReadContext,
     },
-    /// The commit index moved.
+    /// The commit index advanced.
     Committed {
         /// The new commit index.
         index: Index,
     },
-    /// A leader sent its snapshot to a follower that needs entries that are compacted.
+    /// A leader sent its snapshot to a follower that is new or needs compacted entries.
     SnapshotSent {
-        /// The follower.
+        /// The follower that the snapshot was sent to.
         to: NodeId,
         /// The index of the snapshot.
         index: Index,
     },
-    /// This member took a snapshot and dropped the log before it.
+    /// This member took a snapshot and compacted its log.
     Compacted {
         /// The index of the snapshot.
         index: Index,
@@ -260,103 +260,106 @@ pub enum Event {
         /// The term of the entry at that index.
         term: Term,
     },
-    /// The leader has confirmed a read.
+    /// The leader confirmed a linearizable read.
     ReadConfirmed {
-        /// The read that is confirmed.
+        /// The ID of the confirmed read.
         read: ReadContext,
-        /// The last index that must be applied before the read is answered.
+        /// The read index: the last entry that must be applied before the read is served.
         index: Index,
     },
-    /// A new configuration is in force.
+    /// A new cluster configuration took effect.
     ConfChanged {
-        /// The configuration now in force.
+        /// The new configuration.
         conf: Box<super::types::ConfState>,
     },
-    /// A committed membership change was ignored, because it is not possible any more.
+    /// A committed membership change was ignored, because it is invalid in the current configuration.
     ConfChangeIgnored {
-        /// The index of its entry.
+        /// The log index of the ignored change.
         index: Index,
     },
-    /// A forwarded membership change was refused.
+    /// A forwarded membership change was rejected.
+    #[doc(alias = "ConfChangeRejected")]
     ConfChangeRefused {
-        /// Why the leader refused it.
+        /// The reason for the rejection.
         reason: ConfChangeRefusal,
     },
-    /// The node was to campaign, but must not.
+    /// The node timed out or was told to start an election, but is not allowed to.
+    #[doc(alias = "CampaignRejected")]
     CampaignRefused {
-        /// Why it must not.
+        /// The reason why the node may not start an election.
         reason: CampaignRefusal,
     },
-    /// An invalid message was ignored. No honest member sends one, unless a rule is switched off.
+    /// The node ignored an invalid message. A correct member never sends one, unless a Raft rule is disabled.
+    #[doc(alias = "InvalidMessage")]
     Nonsense {
         /// The sender of the message.
         from: NodeId,
-        /// What is wrong with it.
+        /// The reason why the message is invalid.
         reason: InvalidMessage,
     },
-    /// A command or a read was dropped.
+    /// The node dropped a proposal, a read or a leadership transfer request.
     Dropped {
-        /// Why it was dropped.
+        /// The reason for dropping the request.
         reason: DropReason,
     },
     /// A leadership transfer began.
     TransferStarted {
-        /// The member that is to lead.
+        /// The intended new leader.
         target: NodeId,
     },
-    /// A leadership transfer was given up.
+    /// A leadership transfer was aborted.
     TransferAborted {
-        /// The member that was to lead.
+        /// The intended new leader.
         target: NodeId,
     },
 }
 
-/// Why a role, a term or the known leader changed.
+/// The cause of a change to a node's role, term or known leader.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 pub enum RoleReason {
     /// The node started.
     Started,
-    /// The election timer ran out.
+    /// The election timer expired.
     ElectionTimeout,
-    /// The leader or the operator ordered a campaign.
+    /// An operator, or the leader during a leadership transfer, told the node to start an election.
     ToldToCampaign,
-    /// The pre-vote was won, the real campaign begins.
+    /// The node won the pre-vote and starts the real election.
     PreVoteWon,
     /// A majority voted for the node.
     ElectionWon,
-    /// Too many voters refused: the campaign cannot be won.
+    /// The node can no longer win: too many voters rejected it, or it learned that its configuration is outdated.
     ElectionLost,
-    /// A message of a higher term arrived.
+    /// A message with a higher term arrived.
     HigherTerm {
         /// The sender of the message.
         from: NodeId,
     },
-    /// The leader of the current term was heard for the first time.
+    /// The node heard from the leader of the current term for the first time.
     FoundLeader,
     /// The leader did not hear from a majority for an election timeout (CheckQuorum).
     LostQuorum,
-    /// The leader is not a voter any more.
+    /// The leader stepped down because it is no longer a voter.
     Removed,
 }
 
-/// Why a command or a read was dropped.
+/// The reason why a node dropped a proposal, a read or a leadership transfer request.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 pub enum DropReason {
     /// No leader is known.
     NoLeader,
-    /// The leader is handing over its leadership.
+    /// A leadership transfer is in progress.
     Transferring,
-    /// Too many bytes of the leader's term wait to be committed (`max_uncommitted_bytes`).
+    /// The proposal would take the leader's uncommitted entries over `Options::max_uncommitted_bytes`.
     TooMuchUncommitted,
-    /// This follower must not forward proposals (`forward_proposals`).
+    /// The node is not the leader, and `Options::forward_proposals` is off.
     ForwardingDisabled,
-    /// The leader was removed or demoted, and is only waiting for the others to learn it.
+    /// The leader was removed or demoted, and only stays leader so that the other members learn of the change.
     NotAVoter,
 }
 
 impl PersistentState {
-    /// Applies a write to this copy of the disk, in the order in which [`Write`] lists its parts. A
-    /// driver that keeps its members' disks in memory needs nothing else.
+    /// Applies a [`Write`] to this state, in the order of the write's fields. A driver that simulates disks in memory
+    /// needs no other storage code.
     pub fn apply_write(&mut self, write: &Write) {
         self.apply_write_parts(
             write.hard_state,
@@ -366,7 +369,8 @@ impl PersistentState {
         );
     }
 
-    /// Like [`PersistentState::apply_write`], for a driver that keeps only the parts of a write that are stored.
+    /// Applies the given parts of a write, like [`PersistentState::apply_write`]. This suits a driver that keeps only
+    /// the persistent parts of a [`Write`].
     pub fn apply_write_parts(
         &mut self,
         hard_state: Option<HardState>,
@@ -399,7 +403,7 @@ impl PersistentState {
         }
     }
 
-    /// The number of entries with a lower index.
+    /// Returns the number of entries with an index below `index`.
     fn count_entries_before(&self, index: Index) -> usize {
         let first = self.first_index().unwrap_or(index);
         let before = index.0.saturating_sub(first.0);
@@ -407,19 +411,20 @@ impl PersistentState {
     }
 }
 
-/// Why a membership change was not proposed.
+/// The reason why a proposed membership change was rejected.
+#[doc(alias = "ConfChangeRejection")]
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Error)]
 pub enum ConfChangeRefusal {
-    /// The change was dropped, like any other proposal.
+    /// The change was dropped for a reason that applies to any proposal.
     Dropped(DropReason),
-    /// The change before it has not been applied yet.
+    /// An earlier membership change may not be applied yet.
     Pending {
-        /// The index up to which an earlier change may be found.
+        /// The highest log index that may hold the earlier change.
         index: Index,
     },
     /// No entry of the leader's term is committed yet.
     NothingCommittedYet,
-    /// The change is not possible in the current configuration.
+    /// The change is invalid in the current configuration.
     Invalid(ConfError),
 }
 
@@ -472,35 +477,38 @@ impl Localize for DropReason {
 
 impl_localized_display!(ConfChangeRefusal, DropReason);
 
-/// Why a message is invalid, so that no honest member sends it.
+/// The reason why a message is invalid. A correct member never sends such a message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 pub enum InvalidMessage {
     /// The message is addressed to another node, or comes from the node itself or from `NodeId(0)`.
     WrongAddress,
-    /// The message has no term, although it is not a request for the leader of any term.
+    /// The message has no term, although its type requires one.
     NoTerm,
-    /// The sender acts as the leader of a term that already has another one.
+    /// The sender acts as leader in a term that already has a different leader.
     SecondLeader,
-    /// The entries are not contiguous, their terms fall, or one of them is above the term of the
-    /// message. Or no log can have the index and the term of the snapshot.
+    /// The message's entries are not contiguous, or their terms decrease or exceed the message's term. For a snapshot,
+    /// its index and term are impossible.
     Malformed,
     /// The follower acknowledges entries that the leader does not have.
     BeyondLog,
 }
 
-/// Why a node does not campaign.
+/// The reason why a node may not start an election.
+#[doc(alias = "CampaignRejection")]
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 pub enum CampaignRefusal {
-    /// The node leads already.
+    /// The node is already the leader.
+    #[doc(alias = "AlreadyLeader")]
     Leads,
     /// The node is not a voter, or a snapshot from the leader is not durable yet.
     NotPromotable,
     /// The node knows of a committed membership change that it has not applied.
     UnappliedChange,
-    /// The node promised a leader to elect nobody else. The leader's lease relies on that promise,
-    /// so it binds the node's own campaign, too.
+    /// A leader lease may still be valid. The lease relies on this node helping to elect no other leader, including
+    /// itself.
+    #[doc(alias = "InLeaderLease")]
     Promised,
-    /// The term is the highest possible number.
+    /// The term has reached `u64::MAX` and cannot be incremented.
     TermsExhausted,
 }
 

@@ -1,8 +1,8 @@
-//! The state machine in a snapshot, opaque to Raft.
+//! The application data in a snapshot, opaque to Raft.
 //!
-//! A state machine whose clones share their contents can hand out a copy of itself in constant time, however much it
-//! holds. The copy is serialized only where somebody needs bytes. etcd does the same: it writes its database to the
-//! wire when a snapshot is sent, not when it is taken.
+//! A copy-on-write state machine can be cloned in constant time, whatever its size. A snapshot holds such a clone, and
+//! serializes it only when the bytes are needed. etcd does the same: it serializes its database when a snapshot is
+//! sent, not when it is taken.
 
 use bytes::Bytes;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
@@ -10,9 +10,9 @@ use std::any::Any;
 use std::fmt;
 use std::sync::Arc;
 
-/// An immutable copy of a state machine.
+/// An immutable copy of a state machine, which a snapshot serializes on demand.
 pub trait SnapshotSource: Any + Send + Sync {
-    /// Serializes the state. Equal states must have equal bytes.
+    /// Serializes the state. Equal states must produce equal bytes.
     fn bytes(&self) -> Bytes;
 }
 
@@ -22,7 +22,8 @@ impl SnapshotSource for Bytes {
     }
 }
 
-/// The state machine in a snapshot. Two images are equal if their bytes are.
+/// The contents of the state machine in a snapshot, serialized lazily. Two values are equal if their serialized bytes
+/// are.
 #[derive(Clone)]
 pub struct SnapshotData(Arc<dyn SnapshotSource>);
 
@@ -32,12 +33,12 @@ impl SnapshotData {
         SnapshotData(Arc::new(state))
     }
 
-    /// Serializes the state machine. That takes time in proportion to its size.
+    /// Serializes the state machine, which takes time proportional to its size.
     pub fn bytes(&self) -> Bytes {
         self.0.bytes()
     }
 
-    /// The copy that the image was made of, if it has this type. An image that was read from a disk holds [`Bytes`].
+    /// Returns the wrapped state machine if it has type `T`. Deserialized snapshot data has type [`Bytes`].
     pub fn downcast_ref<T: SnapshotSource>(&self) -> Option<&T> {
         (&*self.0 as &dyn Any).downcast_ref()
     }

@@ -1,4 +1,4 @@
-//! The basic types of the protocol: ids, terms, entries, and what a member keeps on its disk.
+//! The basic types of the protocol: IDs, terms, log entries, configurations and persistent state.
 
 use super::snapshot_data::SnapshotData;
 use bytes::Bytes;
@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use std::fmt;
 use std::sync::Arc;
 
-/// The id of a member. It is unique in the cluster, never used again, and never 0.
+/// The ID of a member. It is unique in the cluster, never reused, and never 0.
 #[derive(
     Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize, Deserialize,
 )]
@@ -29,19 +29,19 @@ pub struct Term(pub u64);
 pub struct Index(pub u64);
 
 impl Term {
-    /// The term after this one; the highest possible term stays as it is.
+    /// Returns the next term, saturating at `u64::MAX`.
     pub fn next(self) -> Term {
         Term(self.0.saturating_add(1))
     }
 }
 
 impl Index {
-    /// The index after this one; the highest possible index stays as it is.
+    /// Returns the next index, saturating at `u64::MAX`.
     pub fn next(self) -> Index {
         Index(self.0.saturating_add(1))
     }
 
-    /// The index before this one; 0 stays 0.
+    /// Returns the previous index, saturating at 0.
     pub fn prev(self) -> Index {
         Index(self.0.saturating_sub(1))
     }
@@ -73,15 +73,15 @@ pub struct Entry {
     /// The position in the log. Together with `term` it identifies the entry in the whole cluster
     /// (Log Matching, paper §5.3).
     pub index: Index,
-    /// What happens when the entry is applied.
+    /// The entry's content: a command, a membership change or a no-op.
     pub payload: Payload,
 }
 
-/// The content of an entry.
+/// The content of a log entry.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub enum Payload {
-    /// The no-op with which a leader opens its term (paper §8), so that it can learn what is
-    /// committed.
+    /// The no-op entry that a leader appends at the start of its term (paper §8). Committing it tells the leader which
+    /// earlier entries are committed.
     Noop,
     /// A command for the state machine, opaque to Raft.
     Command(Bytes),
@@ -89,57 +89,57 @@ pub enum Payload {
     ConfChange(Box<ConfChange>),
 }
 
-/// A change of the membership, carried through the log (dissertation chapter 4).
+/// A membership change, replicated as a log entry (dissertation chapter 4). etcd calls it `ConfChangeV2`.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
 pub struct ConfChange {
-    /// Whether the change goes through a joint configuration.
+    /// The use of joint consensus for this change.
     pub transition: Transition,
-    /// The single steps. Empty means: leave the joint configuration.
+    /// The individual additions and removals. An empty list means "leave the joint configuration".
     pub changes: Vec<ConfChangeStep>,
-    /// Data for the application, which it finds again when the change is applied. Opaque to Raft.
+    /// Application data, opaque to Raft. The application gets it back with the committed entry.
     pub context: Bytes,
 }
 
-/// Whether a membership change goes through a joint configuration (paper §6).
+/// The way a membership change enters and leaves joint consensus (paper §6). etcd calls it `ConfChangeTransition`.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
 pub enum Transition {
-    /// A single step without joint consensus where that is safe, otherwise like `JointImplicit`.
+    /// No joint consensus for a single-step change; otherwise the same as `JointImplicit`.
     #[default]
     Auto,
-    /// Joint consensus; the leader leaves it by itself as soon as the rules allow it.
+    /// Joint consensus, which the leader leaves automatically as soon as it may propose another change.
     JointImplicit,
     /// Joint consensus until a client proposes [`ConfChange::leave`].
     JointExplicit,
 }
 
-/// One step of a [`ConfChange`].
+/// A change to one member, as part of a [`ConfChange`]. etcd calls it `ConfChangeSingle`.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 pub enum ConfChangeStep {
-    /// Make the node a voter (also: promote a learner).
+    /// Adds the node as a voter, or promotes it if it is a learner.
     AddVoter(NodeId),
-    /// Make the node a learner (also: demote a voter).
+    /// Adds the node as a learner, or demotes it if it is a voter.
     AddLearner(NodeId),
-    /// Take the node out.
+    /// Removes the node from the configuration.
     Remove(NodeId),
 }
 
-/// A configuration of the cluster, as it is stored in a snapshot. All lists are sorted.
+/// A cluster configuration: the voters and learners, as stored in a snapshot. All lists are sorted.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
 pub struct ConfState {
-    /// The voters (of the new configuration while joint).
+    /// The voters. During joint consensus, the voters of the new configuration.
     pub voters: Vec<NodeId>,
     /// Members that receive the log but do not vote.
     pub learners: Vec<NodeId>,
-    /// The voters of the old configuration; empty unless joint.
+    /// The voters of the old configuration during joint consensus; otherwise empty.
     pub voters_outgoing: Vec<NodeId>,
-    /// Voters of the old configuration that become learners on leaving the joint one.
+    /// Voters of the old configuration that become learners when joint consensus ends.
     pub learners_next: Vec<NodeId>,
-    /// Whether the leader leaves the joint configuration by itself. Always false if there is none.
+    /// Whether the leader leaves joint consensus automatically. Always false outside joint consensus.
     pub auto_leave: bool,
 }
 
 impl ConfState {
-    /// The configuration with these voters and nothing else.
+    /// Creates a configuration with the given voters and no learners.
     pub fn from_voters(ids: impl IntoIterator<Item = NodeId>) -> ConfState {
         let mut voters: Vec<NodeId> = ids.into_iter().collect();
         voters.sort();
@@ -151,32 +151,33 @@ impl ConfState {
     }
 }
 
-/// What must be on disk before a member speaks for its term (paper Figure 2, "persistent state").
+/// A member's term, vote and commit index. Term and vote must be durable before the member responds to requests (paper
+/// Figure 2, "persistent state").
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
 pub struct HardState {
     /// The latest term that the member has seen.
     pub term: Term,
-    /// The candidate that got the member's vote in `term`.
+    /// The candidate that the member voted for in `term`, if any.
     pub vote: Option<NodeId>,
     /// The highest index known to be committed. Not needed for safety; it saves a restarted
     /// member from waiting to learn it again.
     pub commit: Index,
 }
 
-/// The state machine at an index. It replaces the log up to there (paper §7).
+/// A snapshot of the state machine at a log index. It replaces the log up to that index (paper §7).
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Snapshot {
-    /// The last entry that the snapshot covers.
+    /// The index of the last entry that the snapshot covers.
     pub index: Index,
-    /// The term of that entry.
+    /// The term of the last entry that the snapshot covers.
     pub term: Term,
-    /// The configuration at that index.
+    /// The cluster configuration as of `index`.
     pub conf: ConfState,
-    /// The state machine, opaque to Raft.
+    /// The contents of the state machine, opaque to Raft.
     pub data: SnapshotData,
 }
 
-/// Everything that a member finds on its disk when it starts.
+/// The Raft state that a member loads from disk when it starts: hard state, snapshot and log.
 ///
 /// A member of a new cluster starts from a snapshot at index 0 whose `conf` is the initial
 /// configuration; one that joins later starts with an empty configuration.
@@ -186,18 +187,18 @@ pub struct PersistentState {
     pub hard_state: HardState,
     /// The latest snapshot; at index 0 if none was ever taken.
     pub snapshot: Arc<Snapshot>,
-    /// The entries kept in the log, contiguous. They may begin before `snapshot.index` (a tail
-    /// kept for slow followers) and never after `snapshot.index + 1`.
+    /// The log entries, contiguous. They start at `snapshot.index + 1` or earlier: some entries that the snapshot
+    /// covers may be kept for slow followers.
     pub entries: SharedVec<Entry>,
-    /// The term of the entry before the first of `entries` (its index is one less).
+    /// The term of the entry just before the first one in `entries`.
     pub prev_term: Term,
-    /// The last entry that was applied before the restart. This is `snapshot.index`, unless the
-    /// application keeps its state on its own.
+    /// The index of the last entry applied before the restart. It equals `snapshot.index` unless the application
+    /// persists its state machine separately.
     pub applied: Index,
 }
 
 impl PersistentState {
-    /// The empty disk of a member of a new cluster with this configuration.
+    /// Creates the initial state of a member: the given configuration and an empty log.
     pub fn new(conf: ConfState) -> PersistentState {
         PersistentState {
             hard_state: HardState::default(),
@@ -213,8 +214,8 @@ impl PersistentState {
         }
     }
 
-    /// Shares the memory of entries that both logs have, as far as they are easily found. The
-    /// contents stay the same.
+    /// Saves memory by sharing the storage of log entries that `other` also has. This is best effort, and never changes
+    /// the contents of the log.
     pub fn share_log(&mut self, other: &PersistentState) {
         if let Some(offset) = self
             .first_index()
@@ -224,28 +225,28 @@ impl PersistentState {
         }
     }
 
-    /// The index of the first entry. Every write asks for it, so it is computed from the last
-    /// entry, which is at hand.
+    /// Returns the index of the first entry, or `None` if the log is empty. Every write calls this, so it is computed
+    /// from the last entry, which is cheaper to access.
     pub(super) fn first_index(&self) -> Option<Index> {
         let end = self.entries.last()?.index.next();
         Some(Index(end.0.saturating_sub(self.entries.len() as u64)))
     }
 
-    /// The position of an index in `entries`; `None` if it is before the first one.
+    /// Converts a log index to a position in `entries`. Returns `None` if the log is empty or starts after `index`.
     pub(super) fn position_of(&self, index: Index) -> Option<usize> {
         let first = self.first_index()?;
         usize::try_from(index.0.checked_sub(first.0)?).ok()
     }
 
-    /// The entry at an index; `None` if the log does not have it.
+    /// Returns the entry at `index`, or `None` if the log does not contain it.
     pub fn entry(&self, index: Index) -> Option<&Entry> {
         self.entries.get(self.position_of(index)?)
     }
 }
 
 impl Payload {
-    /// The size of the content in a message, in bytes: that of a command; for a membership change
-    /// that of its context and 9 for each step; 0 for a no-op.
+    /// Returns the size in bytes that counts towards message and flow-control limits: the length of a command, 0 for a
+    /// no-op, and for a membership change the length of its context plus 9 per step.
     pub fn byte_len(&self) -> u64 {
         match self {
             Payload::Noop => 0,

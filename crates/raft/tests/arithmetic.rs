@@ -1,4 +1,4 @@
-//! Pure functions: quorums against a brute-force count, configurations, progress.
+//! Tests of quorum arithmetic (against brute force), configuration changes and follower progress.
 
 use crate::cluster::id;
 use bytes::Bytes;
@@ -9,12 +9,12 @@ use std::collections::BTreeSet;
 
 // Quorums.
 
-/// Some voters out of 1 to 7, as a sorted list.
+/// Generates a sorted subset of the voters 1 to 7.
 fn arb_voters() -> impl Strategy<Value = Vec<NodeId>> {
     arb_voters_up_to(7)
 }
 
-/// Some voters out of 1 to `last`.
+/// Generates a sorted subset of the voters 1 to `last`.
 fn arb_voters_up_to(last: u64) -> impl Strategy<Value = Vec<NodeId>> {
     prop::collection::btree_set(1..=last, 0..=last as usize)
         .prop_map(|ids| ids.into_iter().map(NodeId).collect())
@@ -26,7 +26,7 @@ fn has_majority(half: &[NodeId], granted: &BTreeSet<NodeId>) -> bool {
 }
 
 proptest! {
-    /// An index is reached if a majority of each half is at least there, and no higher one is.
+    /// The quorum value is the highest value that a majority of both the old and the new voters has reached.
     #[test]
     fn quorum_value_matches_brute_force(
         new in arb_voters_up_to(15), old in arb_voters_up_to(15), values in prop::collection::vec(0u64..20, 16),
@@ -39,7 +39,7 @@ proptest! {
         prop_assert_eq!(reached, (0..20).rev().find(|bound| wins(*bound)));
     }
 
-    /// An election is won or lost exactly if every way to complete the answers says so.
+    /// An election is decided only if the outcome is the same for every combination of the missing votes.
     #[test]
     fn vote_result_matches_brute_force(
         new in arb_voters(), old in arb_voters(), answers in prop::collection::vec(0u8..3, 8),
@@ -66,8 +66,8 @@ proptest! {
             (false, _) => VoteResult::Lost,
             (true, true) => VoteResult::Pending,
         };
-        // Both halves together can make it impossible to win while each alone is still open. That
-        // shows only with the last answer.
+        // The two halves together may make winning impossible while each alone is still undecided. `vote_result`
+        // detects this only once more votes arrive.
         let lost_together = expected == VoteResult::Lost && result == VoteResult::Pending;
         prop_assert!(result == expected || (lost_together && !old.is_empty()));
     }

@@ -1,4 +1,4 @@
-//! More pure functions: rules, options, what a node takes from its disk, small types.
+//! Tests of rule checks, option validation, loading persistent state, and basic types.
 
 use crate::arithmetic::{conf, conf_change_with_steps};
 use crate::cluster::id;
@@ -187,7 +187,7 @@ fn node_restores_commit_and_applied_within_log_bounds() {
         (Index(2), Index(1))
     );
     assert_eq!(node.persisted_index(), Index(3));
-    // The application is ahead of the commit index on the disk: what it applied is committed.
+    // The applied index is ahead of the persisted commit index, and applied entries must be committed.
     stored.applied = Index(3);
     assert_eq!(start(&stored).commit_index(), Index(3));
     // The disk lost the end of the log.
@@ -219,7 +219,7 @@ fn persistent_state_finds_and_shares_entries() {
     assert_eq!(rest, before);
 }
 
-// Small things.
+// Basic types and accessors.
 
 #[test]
 fn index_and_term_saturate_and_display_as_numbers() {

@@ -1,5 +1,5 @@
-//! Random runs with crashes, losses, partitions, membership changes and compaction, checked against
-//! the properties of the paper's Figure 3.
+//! Randomized runs with crashes, message loss, partitions, membership changes and compaction, checked against the
+//! safety properties in Figure 3 of the Raft paper.
 //!
 //! The checks only observe: they share nothing with the protocol but its types.
 
@@ -12,10 +12,10 @@ use rand::RngExt;
 use rand_pcg::Pcg32;
 use std::collections::BTreeMap;
 
-/// A leader must exist this many of the longest election timeouts after the last fault.
+/// The time that a cluster gets to elect a leader after the last fault, in maximum election timeouts.
 const RECOVERY_ELECTION_TIMEOUTS: u64 = 30;
 
-/// A cluster, a source of random faults, and what was observed so far.
+/// A randomized test run: a cluster, a random fault injector, and the history that the safety checks need.
 pub struct ChaosRun {
     pub cluster: Cluster,
     rng: Pcg32,
@@ -24,22 +24,22 @@ pub struct ChaosRun {
     leader_by_term: BTreeMap<Term, NodeId>,
     /// Every committed entry, and the term in which it was first seen to be committed.
     committed: Vec<(Entry, Term)>,
-    /// For each read under way: the highest index that was applied anywhere when it began.
+    /// For each read, keyed by member and read ID, the highest index applied on any member when the read began.
     read_lower_bounds: BTreeMap<(NodeId, u64), Index>,
     last_request_id: u64,
     steps: u64,
-    /// The number of answered reads: a run that does nothing proves nothing.
+    /// The number of completed reads, used to check that a run made progress.
     pub completed_reads: usize,
 }
 
-/// The kinds of random events in a run.
+/// The kinds of faults and operations that a randomized run may inject.
 #[derive(Clone, Copy)]
 pub struct FaultOptions {
     pub crashes: bool,
     pub message_loss: bool,
     pub membership_changes: bool,
     pub compaction: bool,
-    /// All clocks run at the same speed, as leases need.
+    /// Whether all clocks advance together, as leader leases require.
     pub synchronized_clocks: bool,
 }
 
@@ -85,7 +85,7 @@ impl ChaosRun {
         id(self.rng.random_range(1..=self.cluster.members.len() as u64))
     }
 
-    /// Does one random thing, then checks the properties. An error names the one that is violated.
+    /// Executes one random action, then checks the safety properties. An error names the violated property.
     pub fn step(&mut self) -> Result<(), String> {
         let node_id = self.random_node_id();
         match self.rng.random_range(0..1000) {
@@ -207,7 +207,7 @@ impl ChaosRun {
         let _ = node.propose_conf_change(change);
     }
 
-    /// What else a driver may ask of a node.
+    /// Calls a random one of the less common `Node` methods, such as `campaign` or `report_unreachable`.
     fn call_random_driver_method(&mut self, node_id: NodeId) {
         let (kind, other) = (self.rng.random_range(0..4), self.random_node_id());
         let ticks = self
@@ -232,7 +232,7 @@ impl ChaosRun {
         }
     }
 
-    /// Checks the properties of Figure 3, and that reads are linearizable.
+    /// Checks the safety properties in Figure 3 of the Raft paper, and that reads are linearizable.
     fn check_safety(&mut self) -> Result<(), String> {
         for (id, member) in &mut self.cluster.members {
             let Some(node) = &member.node else { continue };
@@ -262,8 +262,8 @@ impl ChaosRun {
                 return Err(format!("{id} got nonsense from {from}: {reason:?}"));
             }
         }
-        // The most expensive check does not run after every step: logs that differ stay so for a
-        // while.
+        // Log Matching is the most expensive check, and a violation persists for a while, so check it only every 16
+        // steps.
         self.steps += 1;
         if self.steps.is_multiple_of(16) {
             self.check_log_matching()?;
@@ -271,7 +271,7 @@ impl ChaosRun {
         Ok(())
     }
 
-    /// If two logs hold an entry with the same index and term, they agree up to there.
+    /// Checks Log Matching: two logs that have an entry with the same index and term are identical up to that entry.
     fn check_log_matching(&self) -> Result<(), String> {
         let nodes = || {
             self.cluster
@@ -305,8 +305,8 @@ impl ChaosRun {
         self.committed.len()
     }
 
-    /// Ends all faults. After a while there must be a leader that has committed an entry of its
-    /// term, whichever members were removed or demoted before.
+    /// Heals all faults and checks liveness: a leader must soon commit an entry in its term, whichever members were
+    /// removed or demoted.
     fn recover(&mut self) -> Result<(), String> {
         self.cluster.heal();
         self.cluster.auto_sync = true;
@@ -352,7 +352,8 @@ fn is_invalid_message(event: &Event) -> bool {
     matches!(event, Event::Nonsense { .. })
 }
 
-/// Checks that what this node believes to be committed is what all others believe.
+/// Checks that the node's recently committed entries equal those committed on other nodes, and records new ones in
+/// `committed`.
 fn check_state_machine_safety(
     committed: &mut Vec<(Entry, Term)>,
     node: &Node,
@@ -375,7 +376,7 @@ fn check_state_machine_safety(
     Ok(())
 }
 
-/// A leader holds everything that was committed in earlier terms.
+/// Checks that a leader has the most recent entries that were committed in earlier terms.
 fn check_leader_completeness(committed: &[(Entry, Term)], node: &Node) -> Result<(), String> {
     for (entry, term) in committed.iter().rev().take(30) {
         let compacted = entry.index < node.first_index();
@@ -389,7 +390,7 @@ fn check_leader_completeness(committed: &[(Entry, Term)], node: &Node) -> Result
     Ok(())
 }
 
-/// Runs until the first violated property.
+/// Runs a randomized test for `steps` steps, stopping with an error at the first safety violation.
 pub fn run(
     seed: u64,
     voters: u64,
@@ -493,7 +494,7 @@ fn properties_hold_with_leases_and_synchronized_clocks() {
     assert_properties_hold(300..308, 3, &options, faults);
 }
 
-/// The checks do find violations, if a rule is switched off.
+/// Tests the checks themselves: they must find a violation when a Raft rule is disabled.
 #[test]
 fn checks_detect_violation_with_rule_disabled() {
     for rule in [Rule::MajorityQuorum, Rule::UpToDateLog, Rule::DurableAck] {

@@ -1,18 +1,17 @@
-//! A few members in memory. The test controls every step: nothing is delivered, synced or ticked by
-//! itself.
+//! An in-memory test cluster. The test controls every message delivery, disk sync and tick.
 
 use bytes::Bytes;
 use quorum_raft::*;
 use rand_pcg::Pcg32;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-/// A member: a node, its disk, its state machine.
+/// A test cluster member: a node with its disk and state machine.
 pub struct Member {
     /// `None` while the member is down.
     pub node: Option<Node>,
     pub options: Options,
     pub disk: PersistentState,
-    /// Writes that the disk has got and not synced yet.
+    /// Writes that were submitted to the disk but are not synced yet.
     pub pending_writes: VecDeque<Write>,
     /// Entries that were applied since the start, or since the last snapshot from a leader.
     pub applied: Vec<Entry>,
@@ -21,12 +20,12 @@ pub struct Member {
     starts: u64,
 }
 
-/// Members and the messages between them.
+/// An in-memory cluster: its members and the network between them.
 pub struct Cluster {
     pub members: BTreeMap<NodeId, Member>,
-    /// Messages on their way, in the order in which they were sent.
+    /// Messages in flight, in the order in which they were sent.
     pub network: VecDeque<Envelope>,
-    /// Links, from one member to another, that lose every message.
+    /// Directed links, as (sender, receiver), that drop every message.
     pub cut_links: BTreeSet<(NodeId, NodeId)>,
     /// Whether [`Cluster::stabilize`] also makes all writes durable.
     pub auto_sync: bool,
@@ -36,7 +35,7 @@ pub fn id(number: u64) -> NodeId {
     NodeId(number)
 }
 
-/// Options with etcd's example numbers: an election timeout of 10 ticks, a heartbeat each tick.
+/// Returns options with etcd's example numbers: an election timeout of 10 ticks and a heartbeat every tick.
 pub fn test_options() -> Options {
     Options {
         election_timeout: 10,
@@ -47,7 +46,7 @@ pub fn test_options() -> Options {
     }
 }
 
-/// The same without pre-vote and CheckQuorum, which are not in the paper.
+/// Returns `test_options` without pre-vote and CheckQuorum, which are not in the Raft paper.
 pub fn paper_options() -> Options {
     Options {
         pre_vote: false,
@@ -109,13 +108,13 @@ impl Cluster {
         self.members.get_mut(&id(number)).expect("a known member")
     }
 
-    /// The node of a member that must be running.
+    /// Returns a member's node. Panics if the member is down.
     pub fn node(&mut self, number: u64) -> &mut Node {
         let member = self.member(number);
         member.node.as_mut().expect("a running member")
     }
 
-    /// Carries out everything that this node asks for; its writes wait for `sync`.
+    /// Processes and returns the node's next `Ready`, if any. Its disk write stays pending until [`Cluster::sync_one`].
     pub fn process_ready(&mut self, id: NodeId) -> Option<Ready> {
         let member = self.members.get_mut(&id)?;
         let node = member.node.as_mut()?;
@@ -155,7 +154,7 @@ impl Cluster {
         true
     }
 
-    /// Delivers the oldest message, or loses it on a cut link. Returns whether there was one.
+    /// Delivers the oldest message, or drops it if its link is cut. Returns whether there was a message.
     pub fn deliver_one(&mut self) -> bool {
         let Some(envelope) = self.network.pop_front() else {
             return false;
@@ -164,7 +163,7 @@ impl Cluster {
         true
     }
 
-    /// Delivers this message, or loses it on a cut link.
+    /// Delivers a message, or drops it if its link is cut.
     pub fn deliver(&mut self, envelope: Envelope) {
         if self.cut_links.contains(&(envelope.from, envelope.to)) {
             return;
@@ -176,7 +175,7 @@ impl Cluster {
         }
     }
 
-    /// Runs all members and delivers all messages until nothing happens any more.
+    /// Runs all members and delivers all messages until the cluster is idle.
     pub fn stabilize(&mut self) {
         let ids: Vec<NodeId> = self.members.keys().copied().collect();
         for _ in 0..10_000 {
@@ -199,7 +198,7 @@ impl Cluster {
         panic!("the cluster does not come to rest");
     }
 
-    /// Gives every member this many ticks, one at a time, and stabilizes after each.
+    /// Advances every member's clock one tick at a time, stabilizing the cluster after each.
     pub fn tick(&mut self, ticks: u64) {
         for _ in 0..ticks {
             for member in self.members.values_mut() {
@@ -211,7 +210,7 @@ impl Cluster {
         }
     }
 
-    /// Lets the member campaign and win.
+    /// Starts an election on the member and asserts that it wins.
     pub fn elect(&mut self, number: u64) {
         self.node(number).campaign();
         self.stabilize();
@@ -223,7 +222,7 @@ impl Cluster {
         self.node(number).propose(data).expect("a leader");
     }
 
-    /// Ends the process. Writes that were not synced are lost.
+    /// Crashes the member, which loses its unsynced writes.
     pub fn crash(&mut self, number: u64) {
         let member = self.member(number);
         member.node = None;
@@ -251,12 +250,12 @@ impl Cluster {
         self.cut_links.clear();
     }
 
-    /// The commands that the member has applied.
+    /// Returns the commands that the member has applied.
     pub fn commands(&mut self, number: u64) -> Vec<String> {
         commands(&self.member(number).applied)
     }
 
-    /// The terms of the member's log.
+    /// Returns the term of each entry in the member's log.
     pub fn log_terms(&mut self, number: u64) -> Vec<u64> {
         self.node(number).entries(..).map(|e| e.term.0).collect()
     }
@@ -271,7 +270,7 @@ impl Cluster {
     }
 }
 
-/// The commands among these entries.
+/// Returns the commands in `entries` as strings, skipping other kinds of entries.
 pub fn commands(entries: &[Entry]) -> Vec<String> {
     let data = entries.iter().filter_map(|entry| match &entry.payload {
         Payload::Command(data) => Some(String::from_utf8_lossy(data).into_owned()),

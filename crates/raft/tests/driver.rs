@@ -1,4 +1,4 @@
-//! What the driver of a node relies on: how time passes, and what it is told.
+//! Tests of the API that drives a node: ticks, timers and `Ready`.
 
 use crate::cluster::*;
 use crate::single_node::*;
@@ -6,11 +6,11 @@ use quorum_raft::*;
 
 #[test]
 fn timers_fire_once_after_long_pause() {
-    // A follower that slept campaigns once.
+    // After a pause, a follower starts only one election.
     let mut solo = test_node(&[]);
     solo.tick(1_000_000);
     assert_eq!(solo.node.term(), Term(1));
-    // A leader that slept sends one round of heartbeats, and checks its quorum once.
+    // After a pause, a leader sends only one round of heartbeats.
     let mut solo = test_node(&[]);
     solo.win_election();
     assert_eq!(solo.tick(1_000_000).len(), 2);

@@ -1,4 +1,4 @@
-//! Random and malformed messages: none of them makes a node panic or break a promise.
+//! Random and malformed messages must not make a node panic or violate its invariants.
 
 use crate::cluster::*;
 use crate::single_node::*;
@@ -31,7 +31,7 @@ fn arb_payload() -> impl Strategy<Value = Payload> {
     ]
 }
 
-/// Entries that are mostly, but not always, contiguous.
+/// Generates entries that are usually, but not always, contiguous.
 fn arb_entries() -> impl Strategy<Value = Arc<[Entry]>> {
     let gaps = prop_oneof![9 => Just(1u64), 1 => 0u64..4];
     let list = prop::collection::vec((gaps, 0u64..2, arb_payload()), 0..4);
@@ -69,7 +69,7 @@ fn arb_vote_verdict() -> impl Strategy<Value = VoteVerdict> {
 fn arb_message() -> impl Strategy<Value = Message> {
     let logs = prop_oneof![
         4 => (arb_small_or_max(), arb_small_or_max(), arb_entries(), arb_small_or_max()).prop_map(|(index, term, entries, commit)| {
-            // Usually the entries attach, so that something happens.
+            // Usually make `prev_index` fit the entries, so that the request is not discarded as malformed.
             let first = entries.first().map_or(index, |e| e.index.0.wrapping_sub(1));
             Message::AppendRequest {
                 prev_index: Index(if index == 7 { index } else { first }),
@@ -200,9 +200,8 @@ fn apply_input(solo: &mut TestNode, input: Input) {
     }
 }
 
-/// Checks after each input what must never change: terms and commit indexes only grow, committed
-/// entries stay, and the disk always holds a valid state. If a rule is off (`strict` is false),
-/// only panics count.
+/// Feeds the inputs to a node and checks after each one that term and commit index never decrease, committed entries
+/// never change, and the disk holds a valid state. If `strict` is false (a rule is disabled), only checks for panics.
 fn run_and_check_invariants(inputs: Vec<Input>, options: Options, strict: bool) {
     let mut solo = test_node_with_options(&[1, 1], options);
     for input in inputs {
@@ -372,7 +371,7 @@ fn snapshot_with_huge_index_is_ignored() {
 
 #[test]
 fn snapshot_at_index_zero_with_nonzero_term_is_ignored() {
-    // Only these two take a snapshot at index 0: a new member, and one that takes any snapshot.
+    // Only two kinds of node accept a snapshot at index 0: a new member, and one with `SnapshotOnlyNewer` disabled.
     let blank = || start_node(disk_with_log(&[], ConfState::default()), paper_options());
     let rules = Rules::all().without(Rule::SnapshotOnlyNewer);
     let without_rule = || {
@@ -404,7 +403,7 @@ fn conflict_search_terminates_at_index_zero() {
     // In a thread, so that an endless search fails the test instead of hanging it.
     thread::spawn(move || {
         let mut disk = disk_with_log(&[2], ConfState::from_voters((1..=3).map(NodeId)));
-        // Not even index 0 has a term as low as the one that is searched for.
+        // Even index 0 has a higher term than the one searched for.
         disk.prev_term = Term(2);
         let mut solo = start_node(disk, paper_options());
         solo.step_and_flush(2, 2, append_rejected(1, (1, 1)));
@@ -428,8 +427,7 @@ fn committed_entries_are_not_replaced() {
     );
     assert_eq!(solo.log_terms(), [1, 1, 2]);
     solo.step_and_flush(2, 2, append_request((3, 2), &[], 3));
-    // The entries up to index 3 are committed: the follower does not look at what a later leader
-    // sends for them.
+    // The entries up to index 3 are committed, so the follower ignores a later leader's replacements.
     let sent = solo.step_and_flush(3, 3, append_request((1, 1), &[3, 3, 3], 4));
     assert_eq!(only_message(&sent), append_accepted(3));
     assert_eq!(solo.log_terms(), [1, 1, 2]);
@@ -491,7 +489,7 @@ fn campaign_is_rejected_at_max_term() {
     assert!(solo.events.contains(&Event::CampaignRefused { reason }));
 }
 
-/// The state in which a leader of three members replicates to member 2.
+/// Returns the leader's replication state for member 2.
 fn follower_progress_state(solo: &TestNode) -> &ProgressState {
     &solo.node.progress(id(2)).expect("a member").state
 }
@@ -509,7 +507,7 @@ fn stale_ack_does_not_end_probing() {
     ));
     solo.node.report_unreachable(id(2));
     solo.flush();
-    // A late answer to an older message says nothing about the present.
+    // A delayed acknowledgement of an older request must not end probing.
     solo.step_and_flush(2, 1, append_accepted(1));
     assert!(matches!(
         follower_progress_state(&solo),
@@ -560,7 +558,7 @@ fn stale_ack_does_not_end_snapshot_state() {
         follower_progress_state(&solo),
         ProgressState::Snapshot { .. }
     ));
-    // With these entries it needs no snapshot.
+    // A follower that has these entries no longer needs the snapshot.
     solo.step_and_flush(2, 1, append_accepted(4));
     assert!(matches!(
         follower_progress_state(&solo),

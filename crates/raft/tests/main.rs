@@ -1,5 +1,5 @@
-//! The tests of `quorum_raft`: the paper sentence by sentence (`paper`), Ongaro's dissertation by section, each rule switched off
-//! and on (`rules`), stories that a person can read, and random runs.
+//! Integration tests for `quorum_raft`: the Raft paper rule by rule (`paper`), Ongaro's dissertation by section, each
+//! rule enabled and disabled (`rules`), golden-file scenarios (`stories`), and randomized runs.
 #![cfg(not(target_arch = "wasm32"))]
 
 mod arithmetic;

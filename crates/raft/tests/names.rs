@@ -1,4 +1,4 @@
-//! `docs/raft-paper.md` and the comments `// Test: …` in the code name functions and tests. All of them exist.
+//! Checks that the functions and tests named in `docs/raft-paper.md` and in `// Test: …` comments exist.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -13,7 +13,8 @@ fn list_files(folder: &Path) -> Vec<PathBuf> {
     all.collect()
 }
 
-/// Whether a file is this story, has this function, or has a test whose name begins so.
+/// Returns whether `file` is the golden file `name`, defines a function `name`, or has a test whose name starts with
+/// `name`.
 fn file_defines(file: &Path, name: &str) -> bool {
     let text = fs::read_to_string(file).expect(name);
     let is_story = file == Path::new("tests/stories").join(name).with_extension("txt");

@@ -1,4 +1,4 @@
-//! Messages, events and states as a person would write them down.
+//! Formats messages, events and node state as readable text, for golden files and failure messages.
 //!
 //! `5@2` is the position of an entry: index 5, term 2.
 

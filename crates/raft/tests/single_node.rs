@@ -1,4 +1,4 @@
-//! One node alone; the test plays the other members.
+//! A harness for testing a single node. The test sends the messages of all other members.
 
 use crate::cluster::{id, paper_options};
 use bytes::Bytes;
@@ -14,7 +14,7 @@ pub struct TestNode {
     pub reads: Vec<ReadState>,
 }
 
-/// Member 1 of three voters, with entries of these terms and in the term of the last one.
+/// Creates member 1 of three voters. `log` gives the term of each log entry; the last one is also the current term.
 pub fn test_node(log: &[u64]) -> TestNode {
     test_node_with_options(log, paper_options())
 }
@@ -43,7 +43,7 @@ pub fn start_node(disk: PersistentState, options: Options) -> TestNode {
     }
 }
 
-/// Entries of these terms, the first one at index `first`.
+/// Creates one entry for each of `terms`, starting at index `first`.
 pub fn entries(first: u64, terms: &[u64]) -> Vec<Entry> {
     let entry = |(position, term): (usize, &u64)| Entry {
         term: Term(*term),
@@ -53,6 +53,7 @@ pub fn entries(first: u64, terms: &[u64]) -> Vec<Entry> {
     terms.iter().enumerate().map(entry).collect()
 }
 
+/// Creates an AppendEntries request with one entry for each of `terms`. `prev` is the preceding entry's index and term.
 pub fn append_request(prev: (u64, u64), terms: &[u64], commit: u64) -> Message {
     Message::AppendRequest {
         prev_index: Index(prev.0),
@@ -97,6 +98,7 @@ pub fn append_accepted(index: u64) -> Message {
     }
 }
 
+/// Creates a rejection of the request with previous index `prev`. `hint` is the follower's hint as (index, term).
 pub fn append_rejected(prev: u64, hint: (u64, u64)) -> Message {
     Message::AppendRejected {
         prev_index: Index(prev),
@@ -106,7 +108,7 @@ pub fn append_rejected(prev: u64, hint: (u64, u64)) -> Message {
 }
 
 impl TestNode {
-    /// Delivers a message and returns the answers of the node. All its writes are durable at once.
+    /// Delivers a message and returns the messages that the node sends. Disk writes complete immediately.
     pub fn step_and_flush(&mut self, from: u64, term: u64, message: Message) -> Vec<Envelope> {
         self.step(from, Some(term), message);
         self.flush()
@@ -121,7 +123,7 @@ impl TestNode {
         });
     }
 
-    /// Carries out everything that the node asks for, and returns what it sent.
+    /// Processes all pending output of the node, and returns the messages that it sent.
     pub fn flush(&mut self) -> Vec<Envelope> {
         let mut sent = Vec::new();
         while self.node.has_ready() {
@@ -143,7 +145,7 @@ impl TestNode {
         sent
     }
 
-    /// Makes the node the leader of the next term, and returns what it sent as the leader.
+    /// Makes the node the leader of the next term, and returns the messages that it sent as leader.
     pub fn win_election(&mut self) -> Vec<Envelope> {
         self.node.campaign();
         self.flush();
@@ -174,13 +176,13 @@ impl TestNode {
     }
 }
 
-/// The messages to this member.
+/// Returns the messages addressed to member `number`.
 pub fn messages_to(sent: &[Envelope], number: u64) -> Vec<Message> {
     let matching = sent.iter().filter(|e| e.to == id(number));
     matching.map(|e| e.message.clone()).collect()
 }
 
-/// The only message; panics if there is another number of them.
+/// Returns the only message in `sent`. Panics unless there is exactly one.
 pub fn only_message(sent: &[Envelope]) -> Message {
     assert_eq!(sent.len(), 1, "{sent:?}");
     sent[0].message.clone()

@@ -1,4 +1,4 @@
-//! Three members elect a leader, replicate, answer reads, and survive a crash.
+//! Smoke tests: three members elect a leader, replicate, serve reads and survive a crash.
 
 use crate::cluster::*;
 use quorum_raft::*;

@@ -1,19 +1,19 @@
-//! Runs the stories in `crates/raft/tests/stories`: scripts with the output that they must have, in the manner of etcd's
-//! interaction tests. `(command)` keeps its output to itself.
+//! Runs the golden-file scenarios in `crates/raft/tests/stories`: scripts with their expected output, like etcd's
+//! interaction tests. A command in parentheses prints nothing.
 //!
-//! | commands | |
+//! | commands | purpose |
 //! |---|---|
 //! | `add-nodes 3 voters="1,2" learners="3" pre-vote=true …` | members with empty logs; options as in `parse_options` |
-//! | `add-node 1 log="1,1,2" term=3 vote=2 commit=1 voters="1,2,3"` | a member that was running before |
+//! | `add-node 1 log="1,1,2" term=3 vote=2 commit=1 voters="1,2,3"` | a member with existing persistent state |
 //! | `campaign`, `propose`, `propose-conf-change 1 v4 l5 r3`, `leave-joint`, `transfer-leadership`, `read`, `compact`, `report-unreachable`, `report-snapshot` | requests to a member |
-//! | `stabilize [ids]`, `process-ready`, `sync`, `deliver-msgs from= to=`, `drop-msgs`, `stash`, `unstash`, `duplicate` | what happens next |
-//! | `tick 5 [ids]`, `tick-heartbeat`, `tick-election`, `isolate`, `cut`, `heal`, `crash`, `restart`, `disk manual` | time and accidents |
-//! | `raft-state`, `raft-log`, `raft-conf`, `status`, `ballots`, `network`, `disk-state` | to look at |
+//! | `stabilize [ids]`, `process-ready`, `sync`, `deliver-msgs from= to=`, `drop-msgs`, `stash`, `unstash`, `duplicate` | processing and message delivery |
+//! | `tick 5 [ids]`, `tick-heartbeat`, `tick-election`, `isolate`, `cut`, `heal`, `crash`, `restart`, `disk manual` | time and faults |
+//! | `raft-state`, `raft-log`, `raft-conf`, `status`, `ballots`, `network`, `disk-state` | printing state |
 //!
 //! `5@2` is index 5 of term 2, `1→2 t3 …` a message of term 3, `✗` a message that is lost.
 //!
-//! To see what a changed story would print: `UPDATE_GOLDENFILES=1 cargo test -p quorum-raft
-//! stories`. Regenerate a story only if you can say why it changed.
+//! To regenerate the expected output, run `UPDATE_GOLDENFILES=1 cargo test -p quorum-raft stories`.
+//! Do so only if you can explain why the output changed.
 
 use crate::cluster::*;
 use crate::print;
@@ -27,10 +27,10 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 
 type CommandResult = Result<(), Box<dyn Error>>;
 
-/// A cluster that does what a script says and prints what happens.
+/// A goldenscript runner that executes commands on a test cluster and prints the resulting events.
 struct ScenarioRunner {
     cluster: Cluster,
-    /// Messages that were put aside, to arrive late.
+    /// Messages held back by `stash` or `duplicate`, to be delivered late.
     stash: Vec<Envelope>,
     output: String,
 }
@@ -69,7 +69,7 @@ impl goldenscript::Runner for ScenarioRunner {
     }
 }
 
-// Setting up.
+// Setup commands.
 
 impl ScenarioRunner {
     fn new() -> ScenarioRunner {
@@ -93,8 +93,8 @@ impl ScenarioRunner {
         })
     }
 
-    /// `add-nodes 3 voters="1,2,3" learners="4"`: that many members with empty logs. The voters
-    /// are all of them if nothing else is said.
+    /// Runs `add-nodes 3 voters="1,2,3" learners="4"`, which adds that many members with empty logs. By default they
+    /// are all voters.
     fn add_nodes(&mut self, args: &mut ArgumentConsumer) -> CommandResult {
         let count: u64 = parse_number(args)?;
         let known = self.cluster.members.len() as u64;
@@ -116,8 +116,8 @@ impl ScenarioRunner {
         Ok(())
     }
 
-    /// `add-node 1 log="1,1,2" term=3 vote=2 commit=1 voters="1,2,3"`: a member that has been
-    /// running before, with entries of these terms.
+    /// Runs `add-node 1 log="1,1,2" term=3 vote=2 commit=1 voters="1,2,3"`, which adds a member with existing
+    /// persistent state. `log` lists the term of each entry.
     fn add_node(&mut self, args: &mut ArgumentConsumer) -> CommandResult {
         let id = NodeId(parse_number(args)?);
         let conf = ConfState {
@@ -143,7 +143,7 @@ impl ScenarioRunner {
         Ok(())
     }
 
-    /// `disk manual`: writes become durable only on `sync`. `disk auto`: as soon as possible.
+    /// Runs `disk manual` (writes become durable only on `sync`) or `disk auto` (`stabilize` also syncs them).
     fn set_sync_mode(&mut self, args: &mut ArgumentConsumer) -> CommandResult {
         self.cluster.auto_sync = args.next_pos().ok_or("manual or auto?")? == "auto";
         Ok(())
@@ -221,7 +221,7 @@ impl ScenarioRunner {
     }
 }
 
-// Commands that make something happen to the members.
+// Commands for processing, message delivery, time and faults.
 
 impl ScenarioRunner {
     fn run_simulation_command(
@@ -271,7 +271,8 @@ impl ScenarioRunner {
         Ok(())
     }
 
-    /// `stabilize`, or `stabilize 1 2` for these members alone.
+    /// Runs `stabilize`, which processes output and delivers messages until the cluster is idle. `stabilize 1 2` runs
+    /// only those members.
     fn stabilize(&mut self, args: &mut ArgumentConsumer) -> CommandResult {
         let chosen = parse_ids(args)?;
         let is_chosen = |id: &NodeId| chosen.is_empty() || chosen.contains(&id.0);
@@ -351,7 +352,7 @@ impl ScenarioRunner {
         taken
     }
 
-    /// `deliver-msgs from=1 to=2`, both optional.
+    /// Runs `deliver-msgs from=1 to=2`, which delivers the matching messages. Both filters are optional.
     fn deliver(&mut self, args: &mut ArgumentConsumer) -> CommandResult {
         for envelope in self.take_messages_by_args(args)? {
             self.deliver_one(envelope);
@@ -376,7 +377,7 @@ impl ScenarioRunner {
         }
     }
 
-    /// `duplicate from=1 to=2`: a copy of these messages is put aside.
+    /// Runs `duplicate from=1 to=2`, which stashes a copy of the matching messages for later delivery.
     fn duplicate(&mut self, args: &mut ArgumentConsumer) -> CommandResult {
         let taken = self.take_messages_by_args(args)?;
         self.stash.extend(taken.iter().cloned());
@@ -384,7 +385,7 @@ impl ScenarioRunner {
         Ok(())
     }
 
-    /// `tick 5` for all members, `tick 5 1 2` for members 1 and 2 alone.
+    /// Runs `tick 5`, which advances every member's clock by 5 ticks. `tick 5 1 2` advances only members 1 and 2.
     fn tick(&mut self, args: &mut ArgumentConsumer) -> CommandResult {
         let ticks: u64 = parse_number(args)?;
         let chosen: BTreeSet<u64> = parse_ids(args)?.into_iter().collect();
@@ -409,7 +410,7 @@ impl ScenarioRunner {
         })
     }
 
-    /// `cut 1 2`: what 1 sends to 2 is lost.
+    /// Runs `cut 1 2`, which drops all messages from member 1 to member 2.
     fn cut_link(&mut self, args: &mut ArgumentConsumer) -> CommandResult {
         let link = (NodeId(parse_number(args)?), NodeId(parse_number(args)?));
         self.cluster.cut_links.insert(link);
@@ -417,7 +418,7 @@ impl ScenarioRunner {
     }
 }
 
-// Commands that print something.
+// Commands that print state.
 
 impl ScenarioRunner {
     fn run_show_command(
@@ -479,7 +480,7 @@ impl ScenarioRunner {
     }
 }
 
-// Reading arguments.
+// Argument parsing.
 
 fn parse_number(args: &mut ArgumentConsumer) -> Result<u64, Box<dyn Error>> {
     Ok(args.next_pos().ok_or("a number is missing")?.parse()?)
@@ -504,7 +505,7 @@ fn parse_id_list(text: Option<&str>) -> Result<Option<Vec<NodeId>>, Box<dyn Erro
     Ok(Some(ids?))
 }
 
-/// `v4 l5 r1 transition=explicit`: 4 as a voter, 5 as a learner, 1 removed.
+/// Parses a membership change such as `v4 l5 r1 transition=explicit`: add voter 4, add learner 5, remove member 1.
 fn parse_conf_change(args: &mut ArgumentConsumer) -> Result<ConfChange, Box<dyn Error>> {
     let mut change = ConfChange::default();
     while let Some(text) = args.next_pos() {

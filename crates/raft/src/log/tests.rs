@@ -69,7 +69,7 @@ fn arb_log_op() -> impl Strategy<Value = LogOp> {
     ]
 }
 
-/// The reference model: all terms since index 1, and what the disk holds.
+/// The reference model of a log: the term of every entry from index 1, in memory and on disk.
 #[derive(Default)]
 struct Model {
     log_terms: Vec<u64>,
@@ -78,7 +78,7 @@ struct Model {
 }
 
 impl Model {
-    /// The number of entries that the disk holds as the log has them.
+    /// Returns the length of the log prefix that is also on disk.
     fn durable_len(&self) -> usize {
         let same = self.log_terms.iter().zip(&self.disk_terms);
         same.take_while(|(one, other)| one == other).count()
@@ -133,8 +133,7 @@ fn apply_op(log: &mut Log, model: &mut Model, change: LogOp) {
 }
 
 proptest! {
-    /// The log holds what a plain vector would, and never counts an entry as durable that the disk
-    /// lacks.
+    /// The log behaves like a plain vector, and never counts an entry as durable that is not on disk.
     #[test]
     fn log_matches_reference_model(changes in prop::collection::vec(arb_log_op(), 1..80)) {
         let (mut log, mut model) = (log_with_terms(&[]), Model::default());
@@ -184,7 +183,7 @@ fn replaced_suffix_is_durable_only_after_its_own_write() {
     log.truncate_from(Index(2));
     push_noop(&mut log, 2);
     let second = start_write(&mut log);
-    // A third leader puts back what the first one had: the ABA case.
+    // A third leader restores the first leader's entry: the ABA problem.
     log.truncate_from(Index(2));
     push_noop(&mut log, 1);
     let third = start_write(&mut log);
@@ -235,7 +234,7 @@ fn restore_keeps_committed_prefix_persisted() {
     assert_eq!(log.last_position().term, Term(2));
 }
 
-/// Otherwise reads would be answered from the store that the snapshot replaces.
+/// If the snapshot counted as applied earlier, reads would be served from the outdated state machine.
 #[test]
 fn restored_snapshot_counts_as_applied_once_taken() {
     let mut log = log_with_terms(&[1, 1]);
@@ -346,7 +345,7 @@ fn write_reuses_cached_batch_only_on_exact_match() {
     (entries(7, &[2, 2]).into_iter()).for_each(|entry| log.push(entry));
     assert_eq!(written(&mut log)[..], entries(7, &[2, 2]));
 
-    // A snapshot replaces them all.
+    // Restoring a snapshot discards the cached entries.
     take(&mut log, &message(9, &[2]));
     log.restore(snapshot(8, 2));
     log.push(entries(9, &[3]).remove(0));

@@ -1,30 +1,27 @@
-//! Configurations come into force when they are applied (as in etcd), not when they are appended
-//! (as in the paper).
+//! Membership changes. A configuration takes effect when its entry is applied (as in etcd), not when it is appended (as
+//! in the paper).
 //!
-//! So a truncated entry needs no rollback of the configuration, since only committed ones count.
-//! But members switch at different moments, each when it applies the entry. Two rules make up for
-//! it: the next change waits until the leader has applied the previous one
-//! ([`Rule::OneChangeAtATime`]), and no member campaigns with a committed change that it has not
-//! applied ([`Rule::CampaignAfterConf`]).
+//! Only committed changes take effect, so truncating the log never rolls a configuration back. However, members switch
+//! at different times, each when it applies the entry. Two rules keep this safe: the leader proposes the next change
+//! only after applying the previous one ([`Rule::OneChangeAtATime`]), and no member campaigns with a committed change
+//! that it has not applied ([`Rule::CampaignAfterConf`]).
 //!
-//! The others must also learn that a change is committed. A leader that has removed itself may be
-//! the only one that knows. The others go on counting it: two members of which one has left, or
-//! four of which another one is down, would never elect a leader again. (In the paper, members
-//! count by the new configuration as soon as it is in their logs. The paper has another problem
-//! instead: a server that still leads, or even campaigns, without being part of its own
-//! configuration, dissertation §4.2.2.) So
+//! Members must also learn that a change is committed, and a leader that removed itself may be the only member that
+//! knows. The other members would keep counting it as a voter, so a cluster of two, or of four with another member
+//! down, could never elect a leader again. (The paper avoids this by using a configuration as soon as it is in the log.
+//! In exchange, a server may have to lead, or even campaign, without being part of its own configuration: dissertation
+//! §4.2.2.) Three measures prevent this deadlock:
 //!
-//! - a leader that is no longer a voter goes on leading for an election timeout, without taking
-//!   proposals: its heartbeats announce what is committed. (In etcd it does so until its process
-//!   ends);
-//! - a voter that a candidate asks for a vote, and that has reason to think that the candidate
-//!   counts the wrong members, tells it what is committed
-//!   ([`Message::Committed`](crate::Message::Committed), `election.rs`);
-//! - a member writes at once that a change is committed, since it may be the only one that knows.
+//! - A leader that is no longer a voter stays leader for one election timeout, without accepting proposals, so that its
+//!   heartbeats spread the commit index. (In etcd it does so until its process exits.)
+//! - A voter sends its commit index to a candidate that may have an outdated configuration
+//!   ([`Message::Committed`](crate::Message::Committed), `election.rs`).
+//! - A member persists its commit index immediately after applying a change, since it may be the only member that knows
+//!   of the commit.
 //!
-//! Then the others can elect a leader as long as they reach one member that knows it, which may be
-//! the removed one. The driver of that one decides when it stops: not before another member has
-//! told it that it was removed.
+//! The remaining members can then elect a leader as long as they reach one member that knows of the commit, even the
+//! removed one. The removed member's driver decides when to shut it down, and should wait until another member has told
+//! it that it was removed.
 
 use super::{Node, RoleState};
 use crate::progress::Progress;
@@ -53,8 +50,8 @@ impl Node {
         changed.map(|_| ()).map_err(ConfChangeRefusal::Invalid)
     }
 
-    /// Called when the application has applied everything up to `index`. Membership changes among
-    /// these entries come into force now.
+    /// Reports that the application has applied all entries up to `index`. Membership changes among these entries take
+    /// effect now.
     pub fn report_applied(&mut self, index: Index) {
         let before = self.log.applied();
         self.log.applied_to(index);
@@ -71,7 +68,7 @@ impl Node {
         self.maybe_auto_leave_joint();
     }
 
-    /// The configuration after the entries up to `index`, from the latest snapshot on.
+    /// Returns the configuration as of `index`, by replaying the membership changes since the latest snapshot.
     pub(super) fn conf_at(&self, index: Index) -> ConfState {
         let snapshot = self.log.snapshot();
         let mut conf = snapshot.conf.clone();
@@ -85,8 +82,8 @@ impl Node {
         conf
     }
 
-    /// For the experiment in which a configuration comes into force when it is appended, and stays
-    /// in force even if its entry is truncated.
+    /// Applies a membership change as soon as it is appended, if an experiment has disabled [`Rule::ConfAtApply`]. The
+    /// change then stays in effect even if its entry is truncated.
     pub(super) fn maybe_apply_conf_on_append(&mut self, entry: &Entry) {
         if !self.rules().is_on(Rule::ConfAtApply) {
             self.apply_conf_change(entry);
@@ -121,16 +118,16 @@ impl Node {
                 self.replicate();
                 return self.become_follower(self.term, None, RoleReason::Removed);
             }
-            // The removed leader leads for one more election timeout from now on, see `timer.rs`.
+            // The removed leader steps down one election timeout from now; see `tick_leader`.
             self.timers.election_elapsed = 0;
         }
         self.sync_progress_with_conf();
         // Test: section_4_1_a_smaller_majority
-        // A smaller quorum may have been reached already.
+        // If the quorum shrank, more entries may now be committed.
         self.maybe_commit();
     }
 
-    /// Keeps one [`Progress`] for each member of the configuration.
+    /// Adds and removes [`Progress`] records so that the leader has one for each member of the configuration.
     fn sync_progress_with_conf(&mut self) {
         let last = self.log.last_index();
         let members = self.conf.members();
@@ -143,7 +140,7 @@ impl Node {
             let position = leader.progress.binary_search_by_key(&id, |(id, _)| *id);
             if let Err(position) = position {
                 let mut progress = Progress::new(last.max(Index(1)));
-                // A new member gets the benefit of the doubt until the next CheckQuorum.
+                // A new member counts as active until the next CheckQuorum, since it has had no time to respond.
                 progress.recent_active = true;
                 leader.progress.insert(position, (id, progress));
             }
@@ -154,8 +151,8 @@ impl Node {
         }
     }
 
-    /// Proposes to leave a joint configuration, if this node leads and the configuration asks for
-    /// it.
+    /// Proposes leaving joint consensus if this node is the leader, `auto_leave` is set, and another membership change
+    /// is allowed.
     fn maybe_auto_leave_joint(&mut self) {
         let RoleState::Leader(leader) = &self.role else {
             return;

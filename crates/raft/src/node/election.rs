@@ -1,5 +1,4 @@
-//! Elections: campaigns, votes, and the ways from one role to another (paper §5.2, §5.4.1;
-//! dissertation §4.2.3, §9.6).
+//! Leader election: campaigning, voting and role changes (paper §5.2, §5.4.1; dissertation §4.2.3, §9.6).
 
 use super::{Node, RoleState};
 use crate::message::{Message, VoteRefusal, VoteVerdict};
@@ -12,7 +11,7 @@ use crate::types::{Entry, Index, NodeId, Payload, Term};
 // Campaigns.
 
 impl Node {
-    /// Campaigns now, as if the election timer had run out. Meant for operators.
+    /// Starts an election now, as if the election timer had expired. Intended for operators.
     pub fn campaign(&mut self) {
         if self.is_bound_by_leader_lease() {
             let reason = CampaignRefusal::Promised;
@@ -21,7 +20,7 @@ impl Node {
         self.start_campaign(RoleReason::ToldToCampaign);
     }
 
-    /// Campaigns, after a pre-vote if the options want one, unless the node must not.
+    /// Starts a pre-vote if enabled, or else an election. Only emits an event if the node may not campaign.
     pub(super) fn start_campaign(&mut self, reason: RoleReason) {
         if !self.may_campaign() {
             return;
@@ -33,7 +32,7 @@ impl Node {
         }
     }
 
-    /// Returns whether the node may campaign. If not, it reports why.
+    /// Returns whether the node may start an election. If not, emits an event with the reason.
     pub(super) fn may_campaign(&mut self) -> bool {
         let reason = if matches!(self.role, RoleState::Leader(_)) {
             CampaignRefusal::Leads
@@ -53,7 +52,7 @@ impl Node {
         false
     }
 
-    /// Asks the voters who would vote for this node. Term and vote stay as they are.
+    /// Starts a pre-vote, without changing the node's term or vote.
     fn become_pre_candidate(&mut self, reason: RoleReason) {
         // Test: section_9_6_who_asks_waits_anew
         self.reset_election_timer();
@@ -62,7 +61,7 @@ impl Node {
         self.emit_role_changed(reason);
         let last = self.log.last_position();
         let others = self.other_voters();
-        // The node's own answer may be enough.
+        // A sole voter wins with its own pre-vote.
         self.record_vote(self.id, VoteVerdict::Granted, true);
         if !matches!(self.role, RoleState::PreCandidate(_)) {
             return;
@@ -77,10 +76,11 @@ impl Node {
         }
     }
 
-    /// Begins a new term and requests votes in it (paper §5.2). The requests, and the node's own
-    /// vote, wait until term and vote are durable. Otherwise the node could crash, forget both,
-    /// campaign in the same term with a shorter log, and count the answers that were given to the
-    /// longer one.
+    /// Starts an election in a new term (paper §5.2).
+    ///
+    /// The vote requests, and counting the node's own vote, wait until term and vote are durable. Otherwise the node
+    /// could crash, forget both, campaign in the same term with a shorter log, and count votes that were granted for
+    /// the longer one.
     pub(super) fn become_candidate(&mut self, reason: RoleReason, transfer: bool) {
         // Test: candidates_begin_an_election
         self.enter_term(self.term.next());
@@ -101,7 +101,7 @@ impl Node {
         }
     }
 
-    /// Called when a write is durable that may contain this member's own vote.
+    /// Counts a candidate's vote for itself once a write from `term` is durable, if that is still the current term.
     pub(super) fn count_own_vote(&mut self, term: Term) {
         let is_candidate = matches!(self.role, RoleState::Candidate(_));
         if is_candidate && term == self.term && self.vote == Some(self.id) {
@@ -116,10 +116,10 @@ impl Node {
     }
 }
 
-// Voters.
+// Voting.
 
 impl Node {
-    /// Returns why the node must ignore candidates now; `None` if it may listen to them.
+    /// Returns the reason to ignore vote requests while a leader may still be active, or `None` if the node may vote.
     pub(super) fn lease_vote_rejection(&self, transfer: bool) -> Option<VoteRefusal> {
         let elapsed = self.timers.election_elapsed;
         let rules = self.rules();
@@ -133,15 +133,15 @@ impl Node {
         None
     }
 
-    /// Returns whether another member may answer reads because this one has promised to elect nobody
-    /// else. The promise binds the member itself, too.
+    /// Returns whether a leader may be serving lease-based reads that rely on this node electing no other leader. If
+    /// so, the node must not campaign either.
     pub(super) fn is_bound_by_leader_lease(&self) -> bool {
         self.options.read_mode == ReadMode::LeaseBased
             && !self.joint_config().is_sole_voter(self.id)
             && self.lease_vote_rejection(false).is_some()
     }
 
-    /// Returns whether the node restarted so recently that a promise from before may still bind it.
+    /// Returns whether the node restarted so recently that a leader lease it acknowledged earlier may still be valid.
     fn must_wait_after_restart(&self) -> bool {
         let (restarted, clock) = (self.restarted, self.timers.clock);
         (self.rules()).must_wait_after_restart(&self.options, restarted, clock)
@@ -164,14 +164,14 @@ impl Node {
         if verdict == VoteVerdict::Granted {
             self.vote = Some(from);
             // Test: followers_wait_anew_when_they_give_their_vote
-            // A new leader is likely: give it a whole election timeout to show up.
+            // The candidate is likely to win, so give it a full election timeout to send a heartbeat.
             self.timers.election_elapsed = 0;
         }
         self.send_vote_response(from, term, verdict, false);
         self.maybe_send_commit_index(from, last);
     }
 
-    /// Answers whether this node would grant the vote, and changes nothing.
+    /// Responds whether this node would grant its vote, without changing its term, vote or timer.
     pub(super) fn handle_pre_vote_request(&mut self, from: NodeId, term: Term, last: LogPosition) {
         if term > self.term
             && let Some(reason) = self.lease_vote_rejection(false)
@@ -188,9 +188,11 @@ impl Node {
         self.maybe_send_commit_index(from, last);
     }
 
-    /// A candidate may wait for the votes of members that were removed, and never win, because it
-    /// has not heard that a change in its log is committed: see `conf.rs`. This voter tells it, if
-    /// the voter was removed itself, or if there has been no leader for a while.
+    /// Sends this voter's commit index to a candidate that may not know that a membership change is committed. Such a
+    /// candidate could wait forever for votes from removed members (see `conf.rs`).
+    ///
+    /// The index is sent only if this node is no longer a voter, or has seen no leader for two maximum election
+    /// timeouts.
     fn maybe_send_commit_index(&mut self, candidate: NodeId, last: LogPosition) {
         let index = self.log.committed();
         let Some(term) = self
@@ -204,7 +206,7 @@ impl Node {
         let leaderless = timers.clock.saturating_sub(timers.leader_seen_at);
         let is_stalled = leaderless >= self.options.election_timeout_max.saturating_mul(2);
         let is_change = |entry: &Entry| matches!(entry.payload, Payload::ConfChange(_));
-        // The entries that a snapshot replaced may have contained one.
+        // The compacted entries may have included a membership change.
         let may_lack_change =
             || self.snapshot_index() > Index(0) || self.log.range(..=index).any(is_change);
         if (is_stalled || !self.conf.is_voter(self.id))
@@ -215,8 +217,8 @@ impl Node {
         }
     }
 
-    /// Decides whether the candidate gets the vote. `free` says that nobody can have the vote yet,
-    /// since the candidate only asks about a later term.
+    /// Decides whether to grant a vote to a candidate whose log ends at `last`. `is_future_term` is set for a pre-vote
+    /// about a later term, in which this node cannot have voted yet.
     fn decide_vote(
         &self,
         candidate: NodeId,
@@ -244,7 +246,7 @@ impl Node {
         VoteVerdict::Granted
     }
 
-    /// Sends the verdict: a real vote once it is durable, the answer to a pre-vote at once.
+    /// Sends the response to a vote request once term and vote are durable, or to a pre-vote request immediately.
     pub(super) fn send_vote_response(
         &mut self,
         candidate: NodeId,
@@ -270,8 +272,8 @@ impl Node {
             let response = Message::VoteResponse { verdict };
             return self.send_after_vote_persisted(candidate, self.term, response);
         }
-        // A refusal carries the voter's own term. Otherwise the candidate would believe that the
-        // term that it asked about exists.
+        // A rejection carries the voter's own term. If it echoed the proposed term, the pre-candidate would advance to
+        // a term that has not started.
         let term = match verdict {
             VoteVerdict::Granted => term,
             VoteVerdict::Refused(_) => self.term,
@@ -280,7 +282,7 @@ impl Node {
         self.outbox.send(self.id, candidate, term, response);
     }
 
-    /// Sends a message that must wait until term and vote are durable.
+    /// Queues a message to be sent once the node's term and vote are durable.
     fn send_after_vote_persisted(&mut self, to: NodeId, term: Term, message: Message) {
         if self.rules().is_on(Rule::DurableVote) {
             self.outbox.send_after_sync(self.id, to, term, message);
@@ -290,17 +292,17 @@ impl Node {
     }
 }
 
-// Counting.
+// Counting votes.
 
 impl Node {
-    /// Handles a voter's message that this entry is committed. If the log has the same entry, it
-    /// agrees on all entries before it, too.
+    /// Handles [`Message::Committed`] from a voter: advances the commit index to `index` if the local entry there has
+    /// the same `term`. By Log Matching, all earlier entries then match too.
     pub(super) fn handle_committed(&mut self, index: Index, term: Term) {
         let is_new = index > self.log.committed() && self.log.term_at(index) == Some(term);
         if matches!(self.role, RoleState::Leader(_)) || !is_new || !self.commit_to(index) {
             return;
         }
-        // The node has asked the wrong voters. It may campaign again once the change is applied.
+        // A candidate with an outdated configuration steps down. It may campaign again once the change is applied.
         let is_campaigning = !matches!(self.role, RoleState::Follower);
         // Test: section_4_2_2_a_candidate_that_hears_of_a_change
         if is_campaigning
@@ -312,8 +314,8 @@ impl Node {
         }
     }
 
-    /// Handles a voter's answer. A granted pre-vote carries the term that was asked about, every
-    /// other answer the voter's own.
+    /// Handles a vote or pre-vote response. For a granted pre-vote, `term` is the proposed term; otherwise it is the
+    /// voter's own.
     pub(super) fn handle_vote_response(
         &mut self,
         from: NodeId,
@@ -365,10 +367,10 @@ impl Node {
     }
 }
 
-// Roles.
+// Role changes.
 
 impl Node {
-    /// Becomes a follower in this term. `leader` is `None` until one is heard from.
+    /// Becomes a follower in `term`. `leader` is `None` if the leader is not known yet.
     pub(super) fn become_follower(
         &mut self,
         term: Term,
@@ -381,7 +383,8 @@ impl Node {
         self.emit_role_changed(reason);
     }
 
-    /// Called for every message from the leader of the current term.
+    /// Records a message from the leader of the current term: resets the election timer, and makes a candidate step
+    /// down.
     pub(super) fn record_leader_contact(&mut self, from: NodeId) {
         self.timers.leader_seen_at = self.timers.clock;
         // Test: candidates_follow, election_candidate_gives_way_to_the_leader
@@ -396,7 +399,7 @@ impl Node {
         }
     }
 
-    /// The part that all changes of role share. In a new term, the node has not voted yet.
+    /// Resets the known leader and the timers for a role change. If `term` is new, also adopts it and clears the vote.
     pub(super) fn enter_term(&mut self, term: Term) {
         assert!(term >= self.term, "terms never go back");
         if term > self.term {

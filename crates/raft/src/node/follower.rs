@@ -1,4 +1,4 @@
-//! What a follower does with its leader's messages (paper §5.3, Figure 2 and Figure 13).
+//! A follower's handling of AppendEntries, heartbeats and InstallSnapshot (paper §5.3, Figures 2 and 13).
 
 use super::Node;
 use crate::message::{Message, ReadRound};
@@ -23,7 +23,7 @@ impl Node {
         if self.has_empty_conf() {
             return self.reject_append(from, Index(0), Term(0));
         }
-        // Committed entries agree with every leader's log, so nothing before them needs a check.
+        // Committed entries match every leader's log, so acknowledge the commit index without a consistency check.
         if prev_index < self.log.committed() {
             return self.send_append_accepted(from, self.log.committed());
         }
@@ -43,13 +43,13 @@ impl Node {
         self.send_append_accepted(from, matched);
     }
 
-    /// Appends the entries that are missing, after truncating those that conflict with them. New
-    /// entries attach behind the commit index, so nothing committed is ever truncated. By terms:
+    /// Truncates the log at the first conflict with `entries`, and appends the missing ones. The entries start after
+    /// the commit index, so no committed entry is truncated. For example, with entries shown as their terms:
     ///
     /// ```text
     /// index      1 2 3 4 5
     /// before     1 1 2 2 2
-    /// arrives        1 3
+    /// request        1 3
     /// after      1 1 1 3
     /// ```
     fn truncate_and_append(&mut self, from: NodeId, entries: &Arc<[Entry]>, matched: Index) {
@@ -81,7 +81,7 @@ impl Node {
         }
     }
 
-    /// Tells the leader up to where the logs agree, once that is durable.
+    /// Acknowledges the entries up to `match_index` once they are durable.
     fn send_append_accepted(&mut self, to: NodeId, match_index: Index) {
         let message = Message::AppendAccepted { match_index };
         // Test: disk_acknowledgement_waits
@@ -92,9 +92,10 @@ impl Node {
         }
     }
 
-    /// Tells the leader that the entry before the sent ones is missing or differs, and where the
-    /// logs may agree: at the last entry whose term is not above the term that the leader has
-    /// there. This skips a whole run of entries of other terms at once.
+    /// Rejects an AppendEntries request that failed the consistency check.
+    ///
+    /// The rejection includes a hint: the last local entry at or before `prev_index` whose term is at most `prev_term`.
+    /// This lets the leader skip many conflicting entries at once.
     fn reject_append(&mut self, to: NodeId, prev_index: Index, prev_term: Term) {
         let (hint_index, hint_term) = self.log.find_conflict_by_term(prev_index, prev_term);
         self.outbox.emit(Event::AppendRefused {
@@ -109,7 +110,7 @@ impl Node {
         self.send(to, message);
     }
 
-    /// Takes over the commit index and answers.
+    /// Adopts the heartbeat's commit index and sends a response.
     pub(super) fn handle_heartbeat(
         &mut self,
         from: NodeId,
@@ -117,7 +118,7 @@ impl Node {
         round: Option<ReadRound>,
         sent_at: u64,
     ) {
-        // An honest leader never announces a commit index beyond what it knows this member to have.
+        // A correct leader caps the commit index at this member's match index; `min` guards against a faulty one.
         self.commit_to(commit.min(self.log.last_index()));
         self.send(from, Message::HeartbeatResponse { round, sent_at });
     }
@@ -125,9 +126,9 @@ impl Node {
     /// Handles InstallSnapshot (paper Figure 13).
     pub(super) fn handle_snapshot(&mut self, from: NodeId, snapshot: Arc<Snapshot>) {
         let (index, term) = (snapshot.index, snapshot.term);
-        // No real log reaches half of all indexes, and the log needs room behind the snapshot.
+        // No real log reaches `u64::MAX / 2`, and indexes after the snapshot must not overflow.
         let too_far = index.0 > u64::MAX / 2;
-        // All logs agree at index 0, in term 0. With another term there, no entry would ever attach.
+        // Index 0 has term 0 in every log. With any other term there, the consistency check could never pass.
         let has_term_at_index_zero = index == Index(0) && term > Term(0);
         if term > self.term || too_far || has_term_at_index_zero {
             return self.report_invalid_message(from, InvalidMessage::Malformed);
@@ -139,7 +140,7 @@ impl Node {
         let has_all = self.log.term_at(index) == Some(term);
         // Test: install_snapshot_6
         if has_all && !self.has_empty_conf() && self.rules().is_on(Rule::SnapshotOnlyNewer) {
-            // The log has all of it already: only the commit index is news.
+            // The log already contains the snapshot's entries, so only the commit index changes.
             self.commit_to(index);
             return self.send_append_accepted(from, index);
         }
@@ -152,15 +153,13 @@ impl Node {
         self.send_append_accepted(from, index);
     }
 
-    /// Returns whether this is a new member that does not know yet which cluster it belongs to. Its
-    /// log is empty, but it does not begin where the other logs do: it lacks the configuration
-    /// before the first entry, to which the changes in the log refer. So it takes no entries before
-    /// it has a snapshot.
+    /// Returns whether this is a new member that has no configuration yet. It accepts no entries until it has received
+    /// a snapshot, because the membership changes in the log are relative to the initial configuration.
     fn has_empty_conf(&self) -> bool {
         self.conf.voters.is_empty()
     }
 
-    /// Moves the commit index if the rules allow it, and returns whether it moved.
+    /// Sets the commit index to `index` if [`Rule::MonotonicCommit`] allows it, and returns whether it changed.
     pub(super) fn commit_to(&mut self, index: Index) -> bool {
         let rules = self.rules();
         let moved = self.log.commit_to(index, rules);
@@ -171,7 +170,8 @@ impl Node {
     }
 }
 
-/// Returns whether an honest leader of this term could have sent these entries.
+/// Returns whether a correct leader of `term` could have sent these entries: they are contiguous, and their terms
+/// neither decrease nor exceed `term`.
 fn is_well_formed(prev_index: Index, prev_term: Term, entries: &[Entry], term: Term) -> bool {
     let mut previous = (prev_index, prev_term);
     for entry in entries {

@@ -1,11 +1,11 @@
-//! The invariants of a node when its driver asks for the next `Ready`, whatever messages it has received. Tests and
-//! random runs check them (`debug_assertions`); the page does not.
+//! Invariants that hold for a node whenever a `Ready` is requested, whatever messages it has received. They are checked
+//! only with `debug_assertions`: in tests and randomized runs, but not in the web app.
 
 use super::{Node, RoleState};
 
 impl Node {
     pub(super) fn assert_invariants(&self) {
-        // With a rule switched off, invariants may break: that is what such runs show.
+        // Runs with a disabled rule are meant to show violations, so they must not panic here.
         if !self.rules().all_on() {
             return;
         }

@@ -1,5 +1,4 @@
-//! Leading: the state that only a leader has, proposals, and what is committed (paper §5.3,
-//! §5.4.2).
+//! The leader's state, proposals, and advancing the commit index (paper §5.3, §5.4.2).
 
 use super::reads::ReadQueue;
 use super::{Node, RoleState};
@@ -13,19 +12,19 @@ use bytes::Bytes;
 /// The state that only a leader has (paper Figure 2, "Volatile state on leaders").
 #[derive(Clone, Debug)]
 pub(super) struct Leader {
-    /// What the leader knows about each member's log, its own included, sorted by id.
+    /// The replication progress of each member, including the leader, sorted by ID.
     pub progress: Vec<(NodeId, Progress)>,
-    /// The log may hold a membership change that is not applied yet, up to this index.
+    /// The highest log index that may hold an unapplied membership change.
     pub pending_conf_index: Index,
     /// The payload bytes of entries of this term that are not committed yet.
     pub uncommitted_bytes: u64,
-    /// The member that is to take over, while a transfer is under way.
+    /// The target of the leadership transfer in progress, if any.
     pub transfer_target: Option<NodeId>,
-    /// In this term the leader has told another member to take over. That member may obey late, so
-    /// there is no lease any more.
+    /// Whether the leader has sent TimeoutNow in this term. The target may act on it at any later time, so the leader
+    /// can no longer rely on its lease.
     pub sent_timeout_now: bool,
     pub reads: ReadQueue,
-    /// There may be something to send to the followers.
+    /// Whether there may be something to send to the followers in the next `Ready`.
     pub needs_replication: bool,
 }
 
@@ -42,7 +41,7 @@ impl Leader {
 
     #[inline]
     pub fn progress_position(&self, id: NodeId) -> Option<usize> {
-        // Fast path: ids usually count from 1.
+        // Fast path: IDs usually count from 1.
         let position = id.0.wrapping_sub(1) as usize;
         match self.progress.get(position) {
             Some((found, _)) if *found == id => Some(position),
@@ -54,10 +53,10 @@ impl Leader {
     }
 }
 
-// The beginning.
+// Becoming leader.
 
 impl Node {
-    /// Called when a quorum has granted its votes.
+    /// Becomes leader after winning an election, and appends the no-op entry that starts the term.
     pub(super) fn become_leader(&mut self) {
         let last = self.log.last_index();
         self.enter_term(self.term);
@@ -66,7 +65,7 @@ impl Node {
         let fresh = |id| {
             let mut progress = Progress::new(last.next());
             if id == self.id {
-                // The leader's own progress tells how much of its log is durable.
+                // The leader's own progress tracks how much of its log is durable.
                 progress.become_replicate();
                 progress.recent_active = true;
             }
@@ -75,8 +74,7 @@ impl Node {
         let progress = members.into_iter().map(fresh).collect();
         self.role = RoleState::Leader(Box::new(Leader {
             progress,
-            // The entries that are not applied yet may contain a membership change anywhere.
-            // Searching for it would gain little.
+            // Assume that any unapplied entry may be a membership change; scanning the log would gain little.
             pending_conf_index: last,
             uncommitted_bytes: 0,
             transfer_target: None,
@@ -96,11 +94,14 @@ impl Node {
 // Proposals.
 
 impl Node {
-    /// Proposes a command; a follower forwards it to the leader. `Ok` promises nothing: the command
-    /// is chosen when it comes back through [`Ready::committed`](crate::Ready::committed).
+    /// Proposes a command. A follower forwards it to the leader.
+    ///
+    /// `Ok` does not guarantee that the command will be committed. It is committed when it appears in
+    /// [`Ready::committed`](crate::Ready::committed).
     ///
     /// # Errors
-    /// Why the command was dropped here. (The leader may still drop a forwarded one.)
+    /// Returns the reason if this node drops the command. The leader may also drop a forwarded command, which is not
+    /// reported here.
     pub fn propose(&mut self, data: Bytes) -> Result<(), DropReason> {
         self.propose_payload(Payload::Command(data))
     }
@@ -108,7 +109,8 @@ impl Node {
     /// Proposes a membership change; a follower forwards it to the leader.
     ///
     /// # Errors
-    /// Why the leader refused it. (The leader may still refuse a forwarded one.)
+    /// Returns the reason if this node rejects the change. The leader may also reject a forwarded change, which is not
+    /// reported here.
     pub fn propose_conf_change(&mut self, change: ConfChange) -> Result<(), ConfChangeRefusal> {
         if matches!(self.role, RoleState::Leader(_)) {
             self.check_conf_change(&change)?;
@@ -149,7 +151,7 @@ impl Node {
         }
         let bytes = payload.byte_len();
         let total = leader.uncommitted_bytes.saturating_add(bytes);
-        // A single command may have any size, and an empty one is always let through.
+        // The limit never applies to an empty command, or when no bytes are uncommitted.
         if bytes > 0 && leader.uncommitted_bytes > 0 && total > max {
             return Err(DropReason::TooMuchUncommitted);
         }
@@ -157,7 +159,7 @@ impl Node {
         Ok(())
     }
 
-    /// Handles commands that a follower forwarded.
+    /// Handles proposals that a follower forwarded.
     pub(super) fn handle_propose(&mut self, from: NodeId, entries: &[Entry]) {
         if from == NodeId(0) {
             return;
@@ -174,8 +176,8 @@ impl Node {
         }
     }
 
-    /// Appends new entries to the leader's own log. The next `Ready` sends them, together with
-    /// everything that was proposed until then.
+    /// Appends new entries to the leader's own log. The next `Ready` replicates them, batched with any other proposals
+    /// made before then.
     pub(super) fn append_entries(&mut self, payloads: impl IntoIterator<Item = Payload>) {
         let first = self.log.last_index().next();
         for payload in payloads {
@@ -205,7 +207,7 @@ impl Node {
 // Commits.
 
 impl Node {
-    /// Counts the leader's own copy, as far as it is durable.
+    /// Advances the leader's own match index to its persisted index, which may commit entries.
     pub(super) fn advance_own_match_index(&mut self) {
         let durable = if self.rules().is_on(Rule::DurableAck) {
             self.log.persisted()
@@ -227,20 +229,22 @@ impl Node {
         }
     }
 
-    /// Commits what is stored on a quorum, if it is of the leader's own term (paper §5.4.2).
-    /// Returns whether the commit index moved. Why only then (Figure 8), by terms:
+    /// Commits the highest entry that a quorum has persisted, if it is from the leader's own term (paper §5.4.2).
+    /// Returns whether the commit index advanced.
+    ///
+    /// Figure 8 of the paper shows why the term matters. With entries shown as their terms:
     ///
     /// ```text
     /// index   1 2
-    /// S1      1 2    leads in term 4
+    /// S1      1 2    leader in term 4
     /// S2      1 2
     /// S3      1 2
     /// S4      1
-    /// S5      1 3    led in term 3, and was cut off
+    /// S5      1 3    was leader in term 3, then isolated
     /// ```
     ///
-    /// A quorum has entry 2 of term 2, but S5 could still win the next election, since its last term is higher, and overwrite
-    /// that entry. Once a quorum has an entry of term 4 too, S5 cannot win.
+    /// A quorum has entry 2 of term 2, but S5 could still win the next election, since its last term is higher, and
+    /// overwrite that entry. Once a quorum has an entry of term 4 too, S5 cannot win.
     pub(super) fn maybe_commit(&mut self) -> bool {
         let RoleState::Leader(leader) = &self.role else {
             return false;
@@ -262,7 +266,7 @@ impl Node {
         true
     }
 
-    /// Committed entries no longer count against `max_uncommitted_bytes`.
+    /// Subtracts the newly committed entries from the bytes that count towards `max_uncommitted_bytes`.
     fn reduce_uncommitted_bytes(&mut self, committed_before: Index) {
         let newly_committed = committed_before.next()..=self.log.committed();
         let is_current_term = |entry: &&Entry| entry.term == self.term;

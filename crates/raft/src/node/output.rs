@@ -1,4 +1,4 @@
-//! What comes out of a node, and what its driver reports back about it.
+//! Building a node's [`Ready`], handling completed disk writes, and compacting the log.
 
 use super::{Node, RoleState};
 use crate::message::{Envelope, Message};
@@ -9,20 +9,19 @@ use crate::types::{HardState, Index, NodeId, PersistentState, Snapshot, Term};
 use std::sync::Arc;
 use thiserror::Error;
 
-/// Everything that waits for the next `Ready`.
+/// The messages, reads and events that are queued for the next `Ready`.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Outbox {
     messages: Vec<Envelope>,
-    /// Messages that wait until everything that the node knows now is durable.
+    /// Messages to send only once the node's current state is durable.
     messages_after_sync: Vec<Envelope>,
-    /// The same for answers that have nothing new to write. They wait for an earlier write, the one
-    /// with this number.
+    /// Responses that need no new write, but must wait for a write that is already in flight.
     messages_awaiting_write: Vec<(u64, Envelope)>,
     pub reads: Vec<ReadState>,
     events: Vec<Event>,
-    /// The soft state that the driver was told last.
+    /// The soft state as of the last `Ready`.
     prev_soft_state: SoftState,
-    /// The hard state that the disk was told last.
+    /// The hard state as of the last disk write.
     prev_hard_state: HardState,
 }
 
@@ -34,7 +33,7 @@ impl Outbox {
         }
     }
 
-    /// The commit index that the disk was told last.
+    /// Returns the commit index as of the last disk write.
     pub fn written_commit_index(&self) -> Index {
         self.prev_hard_state.commit
     }
@@ -53,15 +52,14 @@ impl Outbox {
             term,
             message,
         };
-        // Builds the message in its place, which is quicker than moving it there.
+        // Constructs the envelope in place, which is faster than moving it in with `push`.
         self.messages.extend(std::iter::once_with(envelope));
     }
 
     #[inline]
     pub fn send_after_sync(&mut self, from: NodeId, to: NodeId, term: Term, message: Message) {
         let term = Some(term);
-        // The leader gets one answer for all entries that become durable together
-        // (`processMessages` in etcd's server).
+        // Merge the acknowledgements of entries that become durable together (like `processMessages` in etcd's server).
         if let Message::AppendAccepted { match_index } = message
             && let Some(last) = self.messages_after_sync.last_mut()
             && let Message::AppendAccepted {
@@ -72,7 +70,7 @@ impl Outbox {
             *queued_index = match_index.max(*queued_index);
             return;
         }
-        // Each write takes this list along, and usually the list has one message.
+        // Each write takes ownership of this list, which usually has one message, so allocate only one slot.
         if self.messages_after_sync.capacity() == 0 {
             self.messages_after_sync.reserve_exact(1);
         }
@@ -87,7 +85,7 @@ impl Outbox {
     }
 }
 
-/// Replaces the contents of `list` by `news`. (Usually both are empty.)
+/// Moves `new_items` into `list`, dropping the old contents. Optimized for the common case that both are empty.
 #[inline]
 fn replace_contents<T>(list: &mut Vec<T>, new_items: &mut Vec<T>) {
     if !list.is_empty() {
@@ -98,18 +96,18 @@ fn replace_contents<T>(list: &mut Vec<T>, new_items: &mut Vec<T>) {
     }
 }
 
-/// Why a log was not compacted.
+/// The reason why [`Node::compact`] failed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Error)]
 pub enum CompactError {
-    /// A snapshot only holds what is applied and durable.
+    /// The requested index is not yet both applied and durable, as a snapshot requires.
     #[error("index {index} is not applied yet (the last applied one is {applied})")]
     NotApplied {
-        /// The index that was asked for.
+        /// The requested snapshot index.
         index: Index,
         /// The last index that is applied and durable.
         applied: Index,
     },
-    /// The latest snapshot covers this index already.
+    /// The latest snapshot already covers the requested index.
     #[error("there is a snapshot at index {snapshot} already")]
     Older {
         /// The index of the latest snapshot.
@@ -118,11 +116,11 @@ pub enum CompactError {
 }
 
 impl Node {
-    /// Returns whether [`Node::ready`] may bring anything. `false` is certain; a leader may say
-    /// `true` and then find that there is nothing to send.
+    /// Returns whether [`Node::ready`] may have work to return. There are no false negatives, but a leader may return
+    /// `true` and then have nothing to send.
     pub fn has_ready(&self) -> bool {
         let outbox = &self.outbox;
-        // The most frequent reason comes first.
+        // Check the most common case first.
         if !outbox.events.is_empty() {
             return true;
         }
@@ -144,16 +142,14 @@ impl Node {
             || self.soft_state() != outbox.prev_soft_state
     }
 
-    /// Returns everything that has become due since the last call. The driver must carry it out,
-    /// see [`Ready`].
+    /// Returns the work that has accumulated since the last call. The caller must execute it as described in [`Ready`].
     pub fn ready(&mut self) -> Ready {
         let mut ready = Ready::default();
         self.ready_into(&mut ready);
         ready
     }
 
-    /// Like [`Node::ready`], for a driver that reuses one [`Ready`] to avoid allocations. What is
-    /// left in it from the last time is dropped.
+    /// Fills an existing [`Ready`] like [`Node::ready`], reusing its allocations. Its previous contents are dropped.
     pub fn ready_into(&mut self, ready: &mut Ready) {
         if cfg!(debug_assertions) {
             self.assert_invariants();
@@ -184,15 +180,15 @@ impl Node {
         replace_contents(&mut ready.events, &mut self.outbox.events);
     }
 
-    /// See [`PersistentState::share_log`].
+    /// Saves memory by sharing the storage of log entries that `other` also has; see [`PersistentState::share_log`].
     pub fn share_log(&mut self, other: &PersistentState) {
         self.log.share_entries_with(other);
     }
 
-    /// Called by the driver when a write, and with it every earlier one, is durable.
+    /// Reports that a disk write, and therefore every earlier one, is durable.
     pub fn report_persisted(&mut self, done: WriteDone) {
         let outbox = &mut self.outbox;
-        // Answers that waited for this write can go.
+        // Release the responses that were waiting for this write.
         let due = outbox
             .messages_awaiting_write
             .iter()
@@ -210,22 +206,21 @@ impl Node {
         self.count_own_vote(done.term);
         self.advance_own_match_index();
         if !self.options.async_storage_writes {
-            // Timers that ran out while the node waited for its disk fire now.
+            // Fire the timers that expired while the node was blocked on the write.
             self.fire_timers();
         }
     }
 
-    /// Returns whether the application should take a snapshot: `compaction_distance` entries were
+    /// Returns whether the application should take a snapshot, because at least `compaction_distance` entries were
     /// applied since the latest one.
     pub fn snapshot_due(&self) -> bool {
-        // The latest snapshot may be ahead: one from the leader that is not applied yet.
+        // A snapshot from the leader that is not restored yet is ahead of the applied index.
         let behind = (self.log.applied().0).saturating_sub(self.snapshot_index().0);
         behind >= self.options.compaction_distance
     }
 
-    /// Returns whether a snapshot from this leader may still be on its way to a follower. Until it
-    /// has arrived, the log should keep the entries that follow it, or the follower needs another
-    /// snapshot at once.
+    /// Returns whether this leader has a snapshot in flight to any follower. Compaction should wait until the snapshot
+    /// arrives, or the follower will immediately need another one.
     pub fn sends_snapshot(&self) -> bool {
         let RoleState::Leader(leader) = &self.role else {
             return false;
@@ -234,14 +229,14 @@ impl Node {
         all.any(|(_, progress)| matches!(progress.state, ProgressState::Snapshot { .. }))
     }
 
-    /// Takes a snapshot. `data` is the state machine at `index`, which must be applied. The log
-    /// before it is dropped, except for the tail that [`Options`](crate::Options) keep.
+    /// Takes a snapshot and compacts the log. `data` must be the state machine as of `index`. The entries up to `index`
+    /// are discarded, except for the last [`Options::compaction_tail`](crate::Options::compaction_tail).
     ///
     /// # Errors
-    /// The index is not applied and durable yet, or the latest snapshot covers it already.
+    /// Returns an error if `index` is not yet applied and durable, or the latest snapshot already covers it.
     pub fn compact(&mut self, index: Index, data: SnapshotData) -> Result<(), CompactError> {
         let applied = self.log.applied();
-        // Entries that are not durable yet must stay in the log, or the disk never gets them.
+        // Entries that are not durable yet must stay in the log, or they would never be written.
         let (applied, snapshot) = (applied.min(self.log.persisted()), self.snapshot_index());
         if index > applied {
             return Err(CompactError::NotApplied { index, applied });
@@ -261,7 +256,7 @@ impl Node {
         Ok(())
     }
 
-    /// Confirms all reads that arrived since the last `Ready` by one round of heartbeats.
+    /// Sends one round of heartbeats to confirm all reads that arrived since the last `Ready`, if there are any.
     fn maybe_start_read_round(&mut self) {
         if let RoleState::Leader(leader) = &self.role
             && leader.reads.needs_heartbeat_round
@@ -270,9 +265,10 @@ impl Node {
         }
     }
 
-    /// Returns whether something must become durable. A new commit index alone is no reason: the
-    /// next write includes it, and if that never comes the member learns it again. The exception is
-    /// a committed membership change: nobody may be left to learn it from.
+    /// Returns whether the node has state that must be persisted.
+    ///
+    /// A new commit index alone does not need a write: the next write includes it, and after a crash the member learns
+    /// it again. The exception is the commit of a membership change, which no other member may know about.
     #[inline]
     fn needs_disk_write(&self) -> bool {
         let written = &self.outbox.prev_hard_state;
@@ -282,14 +278,15 @@ impl Node {
             || self.has_unpersisted_conf_change
     }
 
-    /// Returns whether the node does nothing but listen until its write is durable: see
-    /// [`Options::async_storage_writes`](crate::Options::async_storage_writes).
+    /// Returns whether the node is blocked on a disk write, and only receives messages until it is durable. Always
+    /// `false` with [`Options::async_storage_writes`](crate::Options::async_storage_writes).
     #[inline]
     pub fn awaits_disk(&self) -> bool {
         !self.options.async_storage_writes && self.log.last_in_flight_write().is_some()
     }
 
-    /// The messages that the next [`Node::ready`] will bring, unless the node still waits for its disk then.
+    /// Returns the messages queued for the next [`Node::ready`]. They stay queued while the node is blocked on a disk
+    /// write.
     pub fn unsent(&self) -> &[Envelope] {
         &self.outbox.messages
     }
@@ -315,8 +312,8 @@ impl Node {
         });
     }
 
-    /// Sends answers that promise nothing new at once, unless what they promise is still on its way
-    /// to the disk.
+    /// Releases the messages that wait for durability when no new write is needed: immediately, or after the last write
+    /// in flight.
     fn release_sync_responses(&mut self) {
         if self.outbox.messages_after_sync.is_empty() {
             return;
@@ -337,7 +334,7 @@ impl Node {
         self.outbox.send(self.id, to, self.term, message);
     }
 
-    /// Sends a message without a term, such as a request to the leader of any term.
+    /// Sends a message that is valid in any term, such as a forwarded proposal.
     pub(super) fn send_without_term(&mut self, to: NodeId, message: Message) {
         self.outbox.messages.push(Envelope {
             from: self.id,
@@ -357,7 +354,7 @@ mod tests {
     #[test]
     fn ready_into_clears_reused_ready() {
         let stored = PersistentState::new(ConfState::from_voters((1..=3).map(NodeId)));
-        // With a pre-vote it has messages, and without one a write.
+        // A campaign produces messages with pre-vote, and a disk write without it.
         for pre_vote in [true, false] {
             let options = Options {
                 pre_vote,

@@ -1,10 +1,10 @@
 //! Linearizable reads without a log entry (dissertation §6.4).
 //!
-//! A read must see everything that was committed before it began. The leader knows an index that is
-//! high enough, its commit index, provided that (a) an entry of its own term is committed, so that
-//! it knows what its predecessors committed, and (b) it still leads. For (b) it asks a quorum by a
-//! round of heartbeats that begins after the read arrived, or relies on its lease. The member that
-//! asked may answer the read as soon as it has applied that index.
+//! A read must see every entry that was committed before it began. The leader's commit index is high enough for that,
+//! provided that (a) an entry from its own term is committed, so that it knows what its predecessors committed, and (b)
+//! it is still the leader. To confirm (b), it either waits for a quorum to acknowledge a round of heartbeats sent after
+//! the read arrived (ReadIndex), or relies on its lease. The requesting member may serve the read once it has applied
+//! that index.
 
 use super::{Node, RoleState};
 use crate::message::{Message, ReadContext, ReadRound};
@@ -15,38 +15,39 @@ use crate::rules::Rule;
 use crate::types::{Index, NodeId};
 use std::collections::VecDeque;
 
-/// Reads that a leader cannot answer yet.
+/// The read requests that a leader has not confirmed yet.
 #[derive(Clone, Debug, Default)]
 pub(super) struct ReadQueue {
     /// Reads that arrived before an entry of the leader's term was committed.
     awaiting_commit: Vec<ReadContext>,
     /// Reads that wait for a quorum to confirm the leader, in the order in which they arrived.
     awaiting_quorum: VecDeque<PendingRead>,
-    /// The next `Ready` must send a round of heartbeats.
+    /// Whether the next `Ready` must send a round of heartbeats to confirm reads.
     pub needs_heartbeat_round: bool,
-    /// The number of the latest round.
+    /// The sequence number of the latest heartbeat round assigned to a read.
     last_round_number: u64,
 }
 
+/// A read that is waiting for a quorum to acknowledge a round of heartbeats.
 #[derive(Clone, Debug)]
 struct PendingRead {
     context: ReadContext,
     /// The commit index when the read arrived.
     index: Index,
-    /// The first round that began after the read arrived.
+    /// The first heartbeat round that began after the read arrived.
     round: ReadRound,
-    /// The followers that have answered this round.
+    /// The followers that have acknowledged `round`.
     acks: Vec<NodeId>,
 }
 
 impl ReadQueue {
-    /// The round of the newest read. An answer to it confirms all earlier reads, too.
+    /// Returns the heartbeat round of the newest pending read. Confirming that round also confirms all earlier reads.
     pub fn latest_round(&self) -> Option<ReadRound> {
         self.awaiting_quorum.back().map(|pending| pending.round)
     }
 
-    /// Queues a read and asks for a round of heartbeats. A repeated request keeps its place and its
-    /// round, which is sent again.
+    /// Queues a read and schedules a round of heartbeats. A duplicate request keeps its original position and round,
+    /// and only causes heartbeats to be resent.
     fn enqueue(&mut self, read: ReadContext, index: Index) {
         self.needs_heartbeat_round = true;
         if self
@@ -66,13 +67,14 @@ impl ReadQueue {
 }
 
 impl Node {
-    /// Asks from which index on the application may answer a read. The answer is a [`ReadState`]
-    /// with the same number in a later `Ready`. It may get lost on the way to or from the leader,
-    /// so ask again after a while. A number must never be used for two reads, not even across
-    /// restarts.
+    /// Requests the read index for a linearizable read. The result is a [`ReadState`] with the same `id` in a later
+    /// `Ready`.
+    ///
+    /// The request or its response may be lost, so retry after a timeout. Never use one `id` for two different reads,
+    /// even across restarts.
     ///
     /// # Errors
-    /// [`DropReason::NoLeader`] if no leader is known.
+    /// Returns [`DropReason::NoLeader`] if no leader is known.
     pub fn read_index(&mut self, id: u64) -> Result<(), DropReason> {
         let read = ReadContext { node: self.id, id };
         if matches!(self.role, RoleState::Leader(_)) {
@@ -84,7 +86,7 @@ impl Node {
         Ok(())
     }
 
-    /// Handles a read request of this member or of another one.
+    /// Handles a local or forwarded read request: confirms it immediately if possible, and otherwise queues it.
     pub(super) fn handle_read_request(&mut self, read: ReadContext) {
         let own_term_committed = self.has_committed_in_term();
         let rules = self.options.rules;
@@ -109,8 +111,7 @@ impl Node {
         }
     }
 
-    /// Called when entries are committed: reads that waited for the first one of the leader's term
-    /// go on.
+    /// Resumes the reads that were waiting for the first commit of the leader's term.
     pub(super) fn resume_reads_after_commit(&mut self) {
         let RoleState::Leader(leader) = &mut self.role else {
             return;
@@ -123,8 +124,8 @@ impl Node {
         }
     }
 
-    /// Handles a follower's answer to a heartbeat of this round. It confirms every read that
-    /// arrived before the round.
+    /// Records a follower's acknowledgement of a heartbeat round. Once a quorum has acknowledged the round, confirms
+    /// every read that arrived before it.
     pub(super) fn handle_read_ack(&mut self, from: NodeId, round: ReadRound) {
         let self_id = self.id;
         let config = self.options.rules.joint_config(&self.conf);
@@ -150,7 +151,7 @@ impl Node {
         }
     }
 
-    /// Handles the leader's confirmation of a read of this member.
+    /// Handles the leader's response to a ReadIndex request from this member.
     pub(super) fn handle_read_response(&mut self, read: ReadContext, index: Index) {
         if read.node == self.id {
             self.respond_to_read(read, index);
@@ -166,7 +167,8 @@ impl Node {
         }
     }
 
-    /// Returns whether the lease still runs: a quorum has promised to elect nobody else until then.
+    /// Returns whether this node is the leader and holds an unexpired lease, so that it can serve reads without
+    /// contacting a quorum.
     fn has_valid_lease(&self) -> bool {
         let RoleState::Leader(leader) = &self.role else {
             return false;

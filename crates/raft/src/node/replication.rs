@@ -1,9 +1,7 @@
-//! The leader's side of replication: what the followers answer, and what they are sent (paper
-//! §5.3).
+//! The leader's side of log replication: sending entries and snapshots, and handling responses (paper §5.3).
 //!
-//! The handlers only record in [`Progress`] what they learned. [`Node::replicate`] alone decides
-//! what to send, when the driver asks for the next `Ready`. So proposals and commits in between
-//! share messages.
+//! The response handlers only update [`Progress`]. [`Node::replicate`] decides what to send when the next `Ready` is
+//! requested, so the proposals and commits since the last `Ready` are batched into shared messages.
 
 use super::output::Outbox;
 use super::{Node, RoleState};
@@ -17,15 +15,14 @@ use crate::types::{Entry, Index, NodeId, Term};
 use quorum_base::Behaviour;
 use std::sync::Arc;
 
-/// A leader sends another snapshot to a follower that answers heartbeats, but has not answered the
-/// last snapshot for this many election timeouts. (etcd's transport waits 5 s for an answer, with
-/// election timeouts of 1 s.)
+/// The number of election timeouts after which a leader resends an unacknowledged snapshot to a follower that still
+/// responds to heartbeats. (etcd's transport waits 5 s for a response, with an election timeout of 1 s.)
 const SNAPSHOT_RETRY_ELECTION_TIMEOUTS: u64 = 5;
 
-// Answers.
+// Responses.
 
 impl Node {
-    /// Handles an acknowledgement: the follower durably has everything up to `match_index`.
+    /// Handles a follower's acknowledgement that it has persisted all entries up to `match_index`.
     pub(super) fn handle_append_accepted(&mut self, from: NodeId, match_index: Index) {
         let allow_decrease = !self.rules().is_on(Rule::MonotonicMatch);
         let first = self.log.first_index();
@@ -43,13 +40,13 @@ impl Node {
             ProgressState::Probe { .. } if updated || progress.match_index == match_index => {
                 progress.become_replicate();
             }
-            // The follower can go on from the log, whatever became of the snapshot.
+            // The follower can catch up from the log, whether or not the snapshot arrived.
             ProgressState::Snapshot { .. } if progress.match_index.next() >= first => {
                 progress.become_probe();
                 progress.become_replicate();
             }
-            // The follower has the snapshot, but by now the log begins further on: it needs another
-            // one.
+            // The follower installed the snapshot, but the log was compacted further in the meantime, so it needs
+            // another one.
             ProgressState::Snapshot { index } if match_index >= index => progress.become_probe(),
             _ => {}
         }
@@ -69,12 +66,12 @@ impl Node {
         self.maybe_send_timeout_now(from);
     }
 
-    /// Handles a refusal: the follower's log does not agree at `prev_index`, but may at
+    /// Handles a rejected AppendEntries request: the follower's log does not match at `prev_index`, but may at
     /// `hint_index`.
     ///
-    /// The follower skipped its entries of terms above the one that it was asked about. The
-    /// leader does the same with its own: where its log has a higher term than `hint_term`, the
-    /// follower's cannot agree. Each refusal thus skips a whole term, and not one entry. By terms:
+    /// To compute the hint, the follower skipped its entries with a term above the request's previous term. The leader
+    /// likewise skips its own entries with a term above `hint_term`, which cannot match. Each rejection thus skips a
+    /// whole term instead of one entry. For example, with entries shown as their terms:
     ///
     /// ```text
     /// index      1 2 3 4 5 6
@@ -82,8 +79,9 @@ impl Node {
     /// follower   1 1 2 2 2 2
     /// ```
     ///
-    /// Asked about entry 6 of term 5, the follower names its own entry 6 of term 2. The leader's last entry of term 2 or lower is
-    /// 3, so it asks about that. The follower names 2, and there the logs agree: after two refusals, not four.
+    /// The leader probes entry 6 of term 5, and the follower hints at its own entry 6 of term 2. The leader's last
+    /// entry of term 2 or lower is 3, so it probes that. The follower hints at 2, where the logs match. This takes two
+    /// rejections instead of four.
     pub(super) fn handle_append_rejected(
         &mut self,
         from: NodeId,
@@ -113,7 +111,7 @@ impl Node {
         self.maybe_emit_heard_from(from, was_inactive);
     }
 
-    /// Handles the answer to a heartbeat.
+    /// Handles a heartbeat response: resumes stalled replication, extends the leader lease and confirms reads.
     pub(super) fn handle_heartbeat_response(
         &mut self,
         from: NodeId,
@@ -144,8 +142,8 @@ impl Node {
         }
     }
 
-    /// Called by the driver when it could not deliver a message. Streamed entries may be lost, so
-    /// the follower is probed.
+    /// Reports that a message to follower `id` could not be delivered. Pipelined entries may have been lost, so the
+    /// leader goes back to probing that follower.
     pub fn report_unreachable(&mut self, id: NodeId) {
         if let Some((progress, needs_replication)) = self.follower_progress_mut(id)
             && matches!(progress.state, ProgressState::Replicate(_))
@@ -155,10 +153,11 @@ impl Node {
         }
     }
 
-    /// Called by the driver when it has sent a snapshot, or failed to. (The call is optional: a
-    /// leader that hears nothing about a snapshot for a while sends another one.) Either way the
-    /// follower is probed, but only after it was heard from again: installing a snapshot takes a
-    /// while, and a lost one should not be sent again at once.
+    /// Reports whether a snapshot was sent to follower `id` successfully. Calling this is optional: the leader resends
+    /// a snapshot that stays unacknowledged for five election timeouts.
+    ///
+    /// In both cases the leader waits for the follower's next response before probing it, because installing a snapshot
+    /// takes time and a failed one should not be resent immediately.
     pub fn report_snapshot(&mut self, id: NodeId, ok: bool) {
         if let Some((progress, _)) = self.follower_progress_mut(id)
             && matches!(progress.state, ProgressState::Snapshot { .. })
@@ -176,7 +175,8 @@ impl Node {
         }
     }
 
-    /// The progress of a follower, and the leader's `dirty` flag.
+    /// Returns a follower's progress and the leader's `needs_replication` flag, or `None` unless this node is the
+    /// leader and `id` is another member.
     #[inline]
     fn follower_progress_mut(&mut self, id: NodeId) -> Option<(&mut Progress, &mut bool)> {
         if id == self.id {
@@ -196,7 +196,7 @@ impl Node {
 // Requests.
 
 impl Node {
-    /// Sends each follower what its progress allows.
+    /// Sends each follower the entries, commit index or snapshot that it needs, within the flow-control limits.
     pub(super) fn replicate(&mut self) {
         let RoleState::Leader(leader) = &mut self.role else {
             return;
@@ -225,7 +225,7 @@ impl Node {
     }
 }
 
-/// Sends entries to one follower after the other.
+/// The parts of a leader that are needed to send entries, borrowed while iterating over the followers.
 struct AppendSender<'a> {
     id: NodeId,
     term: Term,
@@ -235,11 +235,11 @@ struct AppendSender<'a> {
     behaviour: Behaviour,
     log: &'a Log,
     outbox: &'a mut Outbox,
-    /// The last batch, which the next follower will often need too.
+    /// The most recently built batch, which the next follower often needs too.
     cached_batch: Option<EntryBatch>,
 }
 
-/// Entries that fit into one message.
+/// Consecutive log entries that fit into one AppendEntries request.
 #[derive(Clone)]
 struct EntryBatch {
     first_index: Index,
@@ -278,8 +278,8 @@ impl AppendSender<'_> {
         }
     }
 
-    /// Sends the next entries, or an empty message, or a snapshot if the entries are compacted.
-    /// Returns whether there may be more to send.
+    /// Sends an AppendEntries request (empty unless `with_entries` is set) and returns `true`. If the entries that the
+    /// follower needs are compacted, tries to send a snapshot instead and returns `false`.
     fn send_append(&mut self, to: NodeId, progress: &mut Progress, with_entries: bool) -> bool {
         let prev_index = progress.next_index.prev();
         // Test: snapshot_for_a_slow_follower
@@ -309,7 +309,7 @@ impl AppendSender<'_> {
         true
     }
 
-    /// The entries from `first` on that fit into one message.
+    /// Returns the entries from index `first` that fit into one message.
     fn batch_from(&mut self, first: Index) -> EntryBatch {
         if let Some(batch) = &self.cached_batch
             && batch.first_index == first
@@ -335,8 +335,7 @@ impl AppendSender<'_> {
         batch
     }
 
-    /// Sends the latest snapshot, but only to a follower that was heard from recently: it would not
-    /// reach one that is down.
+    /// Sends the latest snapshot, unless the follower has not responded recently and so is probably down.
     fn send_snapshot(&mut self, to: NodeId, progress: &mut Progress) {
         if !progress.recent_active {
             return;

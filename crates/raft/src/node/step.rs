@@ -8,8 +8,8 @@ use crate::types::{Index, NodeId, Term};
 use std::borrow::Borrow;
 
 impl Node {
-    /// Handles a message from another member. The node never panics, whatever the message says: one
-    /// that no honest member sends is reported as [`Event::Nonsense`] and ignored.
+    /// Handles a message from another member. This never panics: an invalid message is ignored and reported as
+    /// [`Event::Nonsense`].
     pub fn step(&mut self, envelope: impl Borrow<Envelope>) {
         self.handle_envelope(envelope.borrow());
     }
@@ -37,9 +37,11 @@ impl Node {
         self.dispatch_message(from, term, message);
     }
 
-    /// A message of a higher term ends the current one (paper §5.1), with exceptions: a pre-vote
-    /// changes nothing, and a voter that hears from a leader ignores candidates. Returns whether to
-    /// handle the message.
+    /// Becomes a follower in the message's higher term (paper §5.1), and returns whether to process the message
+    /// further.
+    ///
+    /// There are two exceptions: pre-vote requests and grants do not change the term, and a voter that recently heard
+    /// from a leader ignores vote requests.
     fn handle_higher_term(&mut self, from: NodeId, term: Term, message: &Message) -> bool {
         match message {
             Message::VoteRequest { transfer, .. } => {
@@ -71,8 +73,8 @@ impl Node {
         true
     }
 
-    /// Handles a message of an old term. If its sender expects an answer, it gets one, and learns
-    /// from the answer's term that its own is over.
+    /// Handles a message from an earlier term. A request gets a response with the current term, from which the sender
+    /// learns that it is out of date.
     fn handle_stale_term(&mut self, from: NodeId, term: Term, message: &Message) {
         match *message {
             Message::Heartbeat { sent_at, .. } => {
@@ -112,8 +114,7 @@ impl Node {
         self.send_vote_response(candidate, term, VoteVerdict::Refused(reason), pre);
     }
 
-    /// Handles a message without a term: one for the leader of any term, or one that is always
-    /// true.
+    /// Handles a message that is valid in any term: a forwarded request, or a voter's commit index.
     fn handle_termless_message(&mut self, from: NodeId, message: &Message) {
         match *message {
             Message::Propose { ref entries } => self.handle_propose(from, entries),
@@ -124,7 +125,7 @@ impl Node {
         }
     }
 
-    /// Handles a message of the current term, or a pre-vote about a later one.
+    /// Dispatches a message from the current term, or a pre-vote message for a later term, to its handler.
     fn dispatch_message(&mut self, from: NodeId, term: Term, message: &Message) {
         if message.is_from_leader() {
             // A term has only one leader, so a candidate that hears from it has lost.
@@ -135,7 +136,7 @@ impl Node {
         }
         let position = |index: Index, term: Term| LogPosition { term, index };
         match *message {
-            // A candidate asks, and voters answer it.
+            // Elections.
             Message::VoteRequest {
                 last_index,
                 last_term,
@@ -151,7 +152,7 @@ impl Node {
             Message::PreVoteResponse { verdict } => {
                 self.handle_vote_response(from, term, verdict, true);
             }
-            // The leader sends entries, says that it still leads, and sends a snapshot to who lacks more.
+            // Requests from the leader.
             Message::AppendRequest {
                 prev_index,
                 prev_term,
@@ -166,7 +167,7 @@ impl Node {
             Message::SnapshotRequest { ref snapshot } => {
                 self.handle_snapshot(from, snapshot.clone());
             }
-            // Its followers answer.
+            // Responses from followers.
             Message::AppendAccepted { match_index } => {
                 self.handle_append_accepted(from, match_index)
             }
@@ -178,7 +179,7 @@ impl Node {
             Message::HeartbeatResponse { round, sent_at } => {
                 self.handle_heartbeat_response(from, round, sent_at);
             }
-            // The leader hands over, and says from which index on a read may be answered.
+            // Leadership transfer and reads.
             Message::TimeoutNow => self.handle_timeout_now(from),
             Message::ReadIndexResponse { read, index } => self.handle_read_response(read, index),
             Message::Propose { .. }
@@ -188,7 +189,7 @@ impl Node {
         }
     }
 
-    /// Reports a message that no honest member sends, and ignores it.
+    /// Emits an event for an invalid message, which is otherwise ignored.
     pub(super) fn report_invalid_message(&mut self, from: NodeId, reason: InvalidMessage) {
         self.outbox.emit(Event::Nonsense { from, reason });
     }

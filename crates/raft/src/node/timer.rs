@@ -1,5 +1,5 @@
-//! Time. A node has no clock of its own: the driver tells it how many ticks have passed, and asks
-//! it when the next timer runs out.
+//! Election and heartbeat timers. A node never reads a real clock: the caller reports elapsed ticks, and asks when the
+//! next timer expires.
 
 use super::{Node, RoleState};
 use crate::message::Message;
@@ -12,14 +12,14 @@ use crate::rules::Rule;
 pub(super) struct Timers {
     /// Ticks since the node started.
     pub clock: u64,
-    /// A follower's time since it heard from its leader or began to campaign; a leader's time
-    /// since its last CheckQuorum or since a transfer began.
+    /// Ticks since the node last heard from the leader, granted a vote or started an election. On a leader, ticks since
+    /// the last CheckQuorum or the start of a leadership transfer.
     pub election_elapsed: u64,
-    /// How long a follower waits for its leader this time; drawn at random.
+    /// The current randomized election timeout, in ticks.
     pub election_timeout: u64,
-    /// A leader's time since its last heartbeat.
+    /// Ticks since the leader's heartbeat timer last fired.
     pub heartbeat_elapsed: u64,
-    /// The clock when the node last led or heard from a leader.
+    /// The value of `clock` when the node last sent heartbeats as leader or heard from a leader.
     pub leader_seen_at: u64,
 }
 
@@ -28,19 +28,19 @@ pub(super) struct Timers {
 pub struct Timer {
     /// Ticks since the timer started.
     pub elapsed: u64,
-    /// Ticks after which the timer runs out.
+    /// The timer's total duration, in ticks.
     pub timeout: u64,
 }
 
 impl Node {
-    /// Advances the member's clock.
+    /// Advances the node's clock by `ticks` and fires any expired timers.
     ///
-    /// With at most [`ticks_until_timer`](Node::ticks_until_timer) ticks, this does exactly what
-    /// that many single ticks would do. With more, the process was paused: each timer that ran out
-    /// meanwhile fires once, late, and then starts again. (etcd counts only the ticks that it
-    /// received, since Go's ticker drops the others, so after a pause its timers continue where
-    /// they stopped. But a leader that was paused must not rely on a lease that has ended.) The
-    /// same applies to a node that waits for its disk.
+    /// Up to [`ticks_until_timer`](Node::ticks_until_timer) ticks have the same effect as that many single ticks. A
+    /// larger value is treated as a process pause: each timer that expired in the meantime fires once, late, and
+    /// restarts. The same happens after a node has waited for its disk.
+    ///
+    /// etcd differs: Go's ticker drops missed ticks, so its timers continue where they stopped. Here they do not,
+    /// because a leader that was paused must not rely on an expired lease.
     pub fn tick(&mut self, ticks: u64) {
         if ticks == 0 {
             return;
@@ -54,10 +54,10 @@ impl Node {
         self.fire_timers();
     }
 
-    /// Advances only the election timer: a member that has just started and finds the others
-    /// running need not wait for a whole election timeout. (etcd does so,
-    /// `--initial-election-tick-advance`.) Does nothing while a leader's lease may rest on this
-    /// member.
+    /// Advances only the election timer, so that a member that has just started and finds its peers running need not
+    /// wait a full election timeout (etcd's `--initial-election-tick-advance`).
+    ///
+    /// Does nothing on a leader, or while a leader lease may depend on this member.
     pub fn advance_election_timer(&mut self, ticks: u64) {
         if !matches!(self.role, RoleState::Leader(_)) && !self.is_bound_by_leader_lease() {
             let elapsed = self.timers.election_elapsed.saturating_add(ticks);
@@ -66,7 +66,7 @@ impl Node {
         }
     }
 
-    /// Acts on every timer that has expired.
+    /// Fires every expired timer, unless the node is blocked on a disk write.
     pub(super) fn fire_timers(&mut self) {
         if self.awaits_disk() {
             return;
@@ -77,8 +77,8 @@ impl Node {
         }
     }
 
-    /// The number of ticks, at least one, until the next timer runs out if nothing happens before.
-    /// `None` if no timer runs, or while the node waits for its disk.
+    /// Returns the number of ticks, at least 1, until the next timer expires. Returns `None` if no timer is running or
+    /// the node is blocked on a disk write.
     pub fn ticks_until_timer(&self) -> Option<u64> {
         if self.awaits_disk() {
             return None;
@@ -103,7 +103,8 @@ impl Node {
         }
     }
 
-    /// The election timer. `None` for a leader and for a member that may not campaign.
+    /// Returns the election timer, or `None` for a leader or a member that is not eligible to campaign, such as a
+    /// learner.
     pub fn election_timer(&self) -> Option<Timer> {
         if matches!(self.role, RoleState::Leader(_)) || !self.is_promotable() {
             return None;
@@ -155,8 +156,8 @@ impl Node {
         }
     }
 
-    /// Makes a leader step down that has not heard from a quorum for an election timeout
-    /// (dissertation §6.2): another leader may exist by now, and clients should look for it.
+    /// Steps down unless a quorum has responded during the last election timeout (CheckQuorum, dissertation §6.2).
+    /// Another leader may exist by now, and clients should look for it.
     fn check_quorum(&mut self) {
         let self_id = self.id;
         let config = self.options.rules.joint_config(&self.conf);
@@ -177,8 +178,8 @@ impl Node {
         }
     }
 
-    /// Sends a heartbeat to every follower. It carries the round of the latest read, which the
-    /// answers confirm.
+    /// Sends a heartbeat to every follower. It carries the round number of the newest pending read, so that the
+    /// responses confirm the pending reads.
     pub(super) fn send_heartbeats(&mut self) {
         let RoleState::Leader(leader) = &mut self.role else {
             return;
@@ -201,7 +202,7 @@ impl Node {
         }
     }
 
-    /// Gives up the transfer that is under way, if any.
+    /// Aborts the leadership transfer in progress, if any.
     pub(super) fn abort_transfer(&mut self) {
         if let RoleState::Leader(leader) = &mut self.role
             && let Some(target) = leader.transfer_target.take()

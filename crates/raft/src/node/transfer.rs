@@ -1,4 +1,4 @@
-//! Handing the leadership to a chosen member (dissertation §3.10).
+//! Leadership transfer to a chosen member (dissertation §3.10).
 
 use super::{Node, RoleState};
 use crate::message::Message;
@@ -6,9 +6,10 @@ use crate::ready::{DropReason, Event, InvalidMessage, RoleReason};
 use crate::types::NodeId;
 
 impl Node {
-    /// Hands the leadership to `target`. The leader stops taking proposals, lets the target catch
-    /// up, and tells it to campaign at once. If the target does not lead after an election timeout,
-    /// the leader goes on. A follower forwards the request.
+    /// Starts a leadership transfer to `target`. A follower forwards the request to the leader.
+    ///
+    /// The leader stops accepting proposals, waits for the target to catch up, and tells it to start an election
+    /// immediately. The transfer is aborted if it does not complete within an election timeout.
     pub fn transfer_leader(&mut self, target: NodeId) {
         let is_voter = self.joint_config().contains(target);
         let self_id = self.id;
@@ -23,8 +24,7 @@ impl Node {
         if leader.transfer_target == Some(target) || (target != self_id && !is_voter) {
             return;
         }
-        // A new target replaces an earlier one. The leader itself as target only cancels the
-        // transfer.
+        // A new target replaces an earlier one. A transfer to the leader itself only cancels the transfer in progress.
         self.abort_transfer();
         if target == self_id {
             return;
@@ -37,7 +37,7 @@ impl Node {
         self.maybe_send_timeout_now(target);
     }
 
-    /// Tells the target to campaign, once it has everything that the leader has.
+    /// Sends TimeoutNow to member `id` if it is the transfer target and has caught up with the leader's log.
     pub(super) fn maybe_send_timeout_now(&mut self, id: NodeId) {
         let last = self.log.last_index();
         let RoleState::Leader(leader) = &mut self.role else {
@@ -53,7 +53,7 @@ impl Node {
         }
     }
 
-    /// Handles the leader's order to campaign.
+    /// Handles TimeoutNow, the leader's order to start an election immediately.
     pub(super) fn handle_timeout_now(&mut self, from: NodeId) {
         if self.leader != Some(from) && self.leader.is_some() {
             return self.report_invalid_message(from, InvalidMessage::SecondLeader);

@@ -1,5 +1,4 @@
-//! The rules as functions. Each says in its first line what must hold, and each is the only
-//! place that decides it.
+//! The Raft rules as functions. Each function is the only place that decides its condition.
 
 use super::{Rule, Rules};
 use crate::options::{Options, ReadMode};
@@ -8,7 +7,8 @@ use crate::types::{ConfState, Index, NodeId, Term};
 use rand::RngExt;
 use rand_pcg::Pcg32;
 
-/// Where a log ends: the term decides, then the length (paper §5.4.1).
+/// The term and index of a log's last entry. Ordered by term, then index, so the more up-to-date log compares greater
+/// (paper §5.4.1).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub struct LogPosition {
     /// The term of the last entry.
@@ -20,8 +20,8 @@ pub struct LogPosition {
 // Quorums.
 
 impl Rules {
-    /// The voters whose majority decides in this configuration. While it is joint, a majority of
-    /// the old voters must agree, too. Learners never count.
+    /// Returns the voters that form quorums in `conf`. During joint consensus, a majority of the old voters must agree
+    /// too. Learners do not count.
     pub fn joint_config(self, conf: &ConfState) -> JointConfig<'_> {
         let outgoing: &[NodeId] = if self.is_on(Rule::JointMajorities) {
             &conf.voters_outgoing
@@ -45,8 +45,8 @@ impl Rules {
 // Elections.
 
 impl Rules {
-    /// A voter may vote for a candidate if it has voted for it before, or for nobody in this
-    /// term and knows no leader of it.
+    /// Returns whether a voter may vote for `candidate`: either it already has in this term, or it has not voted and
+    /// knows no leader. `vote` and `leader` are the voter's current state.
     pub fn may_vote_for(
         self,
         candidate: NodeId,
@@ -58,8 +58,8 @@ impl Rules {
             || !self.is_on(Rule::OneVotePerTerm)
     }
 
-    /// A voter votes only for a candidate whose log is at least as up to date as its own: the
-    /// later last term wins, then the longer log. By terms:
+    /// Returns whether the candidate's log is at least as up to date as the voter's (the election restriction). The
+    /// higher last term wins, then the longer log. For example, with entries shown as their terms:
     ///
     /// ```text
     /// index    1 2 3 4
@@ -72,13 +72,14 @@ impl Rules {
         candidate >= voter || !self.is_on(Rule::UpToDateLog)
     }
 
-    /// A candidate counts only answers that were given in the term of its campaign.
+    /// Returns whether a candidate may count a vote, which must be from the term of its current election.
     pub fn may_count_vote(self, vote_term: Term, campaign_term: Term) -> bool {
         vote_term == campaign_term || !self.is_on(Rule::VotesOfOwnTerm)
     }
 
-    /// A voter ignores candidates while it heard from its leader less than an election timeout
-    /// ago, unless that leader itself ordered the campaign.
+    /// Returns whether a voter must ignore candidates because it heard from `leader` less than an election timeout ago
+    /// (leader stickiness). `elapsed` is the time since then, in ticks. This needs CheckQuorum, and does not apply to a
+    /// leadership `transfer`.
     pub fn is_in_leader_lease(
         self,
         options: &Options,
@@ -93,8 +94,10 @@ impl Rules {
             && !transfer
     }
 
-    /// After a restart, a voter no longer knows which leader it promised to elect nobody else.
-    /// Where leases rest on that promise, it votes for nobody until the promise has run out.
+    /// Returns whether a restarted voter must not vote yet. `clock` is the time since it started, in ticks.
+    ///
+    /// With lease-based reads, the voter may have acknowledged a leader lease before the restart, so it waits one
+    /// election timeout for that lease to expire.
     pub fn must_wait_after_restart(self, options: &Options, restarted: bool, clock: u64) -> bool {
         options.read_mode == ReadMode::LeaseBased
             && self.is_on(Rule::RestartedVoterWaits)
@@ -102,7 +105,7 @@ impl Rules {
             && clock < options.election_timeout
     }
 
-    /// The time to wait for a leader before campaigning, in ticks: drawn at random each time.
+    /// Returns a new randomized election timeout, in ticks.
     pub fn election_timeout(self, options: &Options, rng: &mut Pcg32) -> u64 {
         if self.is_on(Rule::RandomTimeouts) {
             rng.random_range(options.election_timeout..options.election_timeout_max)
@@ -115,40 +118,44 @@ impl Rules {
 // Replication.
 
 impl Rules {
-    /// Counting copies commits only entries of the leader's own term; older ones are committed
-    /// with them, indirectly.
+    /// Returns whether a leader may commit an entry by counting its replicas, which requires the entry's term (`entry`)
+    /// to be the `current` term. Older entries are only committed indirectly.
     pub fn may_commit_by_counting(self, entry: Option<Term>, current: Term) -> bool {
         entry == Some(current) || !self.is_on(Rule::CommitOwnTerm)
     }
 
-    /// A follower takes entries only if it has the entry before them, with the same term. So if two
-    /// logs agree at an index, they agree on everything before it. By terms:
+    /// Returns whether an AppendEntries request passes the consistency check: the follower must have the entry before
+    /// the new ones, with the same term. `local_term` is the follower's term at that index.
+    ///
+    /// The check ensures that two logs that match at an index also match before it. For example, with entries shown as
+    /// their terms:
     ///
     /// ```text
     /// index      1 2 3
-    /// arrives        3    after entry 2 of term 1
-    /// takes it   1 1
-    /// refuses    1        entry 2 would be missing
-    /// refuses    1 2      another entry 2
+    /// request        3    follows entry 2 of term 1
+    /// accepts    1 1
+    /// rejects    1        entry 2 is missing
+    /// rejects    1 2      entry 2 has another term
     /// ```
     pub fn passes_consistency_check(self, local_term: Option<Term>, prev_term: Term) -> bool {
         local_term == Some(prev_term)
             || (local_term.is_some() && !self.is_on(Rule::ConsistencyCheck))
     }
 
-    /// A follower truncates its log only from the first entry on that conflicts with what it is
-    /// sent. `agree` of `sent` entries agree.
+    /// Returns whether a follower may leave its log unchanged because it already has all entries of a request.
+    /// `matching` of the `sent` entries are in its log. This keeps a delayed request from truncating later entries.
     pub fn may_skip_append(self, matching: usize, sent: usize) -> bool {
         matching == sent && self.is_on(Rule::TruncateOnConflict)
     }
 
-    /// A follower commits what the leader has committed, and never beyond `matched`, the last
-    /// entry that it knows to be the same as the leader's. By terms:
+    /// Returns a follower's new commit index: the leader's, capped at `matched`, the last index at which the logs are
+    /// known to match. With the rule disabled, the cap is `last`, the end of the follower's log. For example, with
+    /// entries shown as their terms:
     ///
     /// ```text
     /// index      1 2 3 4
-    /// leader     1 1 3 3    has committed 4, and sends nothing but "after entry 2"
-    /// follower   1 1 2 2    knows that 1 and 2 are the same, and commits only these
+    /// leader     1 1 3 3    has committed 4, and sends an empty request after entry 2
+    /// follower   1 1 2 2    knows only that 1 and 2 match, so it commits 2
     /// ```
     pub fn commit_of_follower(self, leader_commit: Index, matched: Index, last: Index) -> Index {
         if self.is_on(Rule::CommitWithinMatch) {
@@ -158,8 +165,8 @@ impl Rules {
         }
     }
 
-    /// A heartbeat carries the commit index only as far as the follower is known to have the
-    /// entries, since it does not check where the logs agree.
+    /// Returns the commit index to send in a heartbeat. It is capped at the follower's match index, because heartbeats
+    /// have no consistency check.
     pub fn commit_in_heartbeat(self, commit: Index, matched: Index) -> Index {
         if self.is_on(Rule::SafeHeartbeatCommit) {
             commit.min(matched)
@@ -168,12 +175,12 @@ impl Rules {
         }
     }
 
-    /// A commit index moves forwards only.
+    /// Returns whether the commit index may move from `from` to `to`. It may only increase.
     pub fn may_move_commit(self, from: Index, to: Index) -> bool {
         to > from || (to < from && !self.is_on(Rule::MonotonicCommit))
     }
 
-    /// Entries are handed to the state machine when they are committed and durable here.
+    /// Returns the last index that may be applied: entries must be both committed and persisted locally.
     pub fn may_apply_up_to(self, commit: Index, persisted: Index) -> Index {
         if self.is_on(Rule::ApplyDurable) {
             commit.min(persisted)
@@ -182,7 +189,7 @@ impl Rules {
         }
     }
 
-    /// A snapshot is restored only if it is ahead of the commit index.
+    /// Returns whether a follower may install a snapshot, which must be ahead of its commit index.
     pub fn may_restore(self, snapshot: Index, commit: Index) -> bool {
         snapshot > commit || !self.is_on(Rule::SnapshotOnlyNewer)
     }
@@ -191,19 +198,19 @@ impl Rules {
 // Membership.
 
 impl Rules {
-    /// The configuration may change again once the last change is applied here. (`pending` is the
-    /// last index that may hold a change. For a new leader that is the end of its log.)
+    /// Returns whether the leader has applied the previous membership change, and so may propose another. `pending` is
+    /// the last index that may hold a change; a new leader uses the end of its log.
     pub fn may_change_conf_again(self, pending: Index, applied: Index) -> bool {
         pending <= applied || !self.is_on(Rule::OneChangeAtATime)
     }
 
-    /// The configuration may change once an entry of the leader's term is committed.
+    /// Returns whether a leader may propose a membership change, which requires a committed entry from its own term.
     pub fn may_change_conf_in_term(self, own_term_committed: bool) -> bool {
         own_term_committed || !self.is_on(Rule::ChangeAfterOwnCommit)
     }
 
-    /// A member may campaign if it has applied every configuration change that it knows to be
-    /// committed.
+    /// Returns whether a member may start an election, which requires it to have applied every membership change that
+    /// it knows is committed.
     pub fn may_campaign(self, unapplied_change: bool) -> bool {
         !unapplied_change || !self.is_on(Rule::CampaignAfterConf)
     }
@@ -212,15 +219,17 @@ impl Rules {
 // Reads.
 
 impl Rules {
-    /// A leader answers reads once an entry of its own term is committed: only then does it know
-    /// what else is.
+    /// Returns whether a leader may serve reads, which requires a committed entry from its own term. Until then, its
+    /// commit index may be out of date.
     pub fn may_read(self, own_term_committed: bool) -> bool {
         own_term_committed || !self.is_on(Rule::ReadAfterOwnCommit)
     }
 
-    /// A lease runs for an election timeout, less the drift of the clocks, from the moment at which
-    /// a heartbeat was sent that a quorum has answered. Once the leader has told another member to
-    /// take over, it has no lease for the rest of its term.
+    /// Returns whether the leader lease is still valid at `now`, in ticks.
+    ///
+    /// The lease lasts one election timeout, minus clock drift, from `confirmed_at`: the send time of the latest
+    /// heartbeat that a quorum acknowledged. A leader that has told another member to take over (`transferred`) has no
+    /// lease for the rest of its term.
     pub fn lease_holds(
         self,
         options: &Options,

@@ -1,11 +1,11 @@
-//! The rules of Raft: every rule that protects a property is here, and nowhere else.
+//! The rules of Raft, each of which protects a safety or liveness property.
 //!
-//! The protocol code asks these functions instead of deciding by itself. So this folder is the
-//! safety argument of Raft, one sentence at a time: `table.rs` says for each rule what it protects
-//! and what goes wrong without it, `checks.rs` holds the rules themselves, each a small function.
+//! The protocol code consults this module for each of these decisions, so the module doubles as Raft's safety argument.
+//! `table.rs` lists the property that each rule protects and the failure that it prevents. `checks.rs` implements the
+//! rules as small functions.
 //!
-//! Each rule can be switched off for one run, to show what it is good for. While all of them are
-//! on, as in every real use, a check costs the test of one bit.
+//! Each rule can be disabled for a simulation run, to show why it is needed. In normal use all rules are enabled, and
+//! looking one up costs a single bit test.
 
 mod checks;
 mod table;
@@ -15,21 +15,20 @@ pub use table::{Rule, RuleInfo};
 
 use std::fmt;
 
-/// The set of rules that are in force.
-/// By default, it is all of them.
+/// The set of enabled Raft rules. All are enabled by default; experiments disable one to show why it is needed.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct Rules {
-    /// One bit for each rule that is switched off.
+    /// One bit for each disabled rule.
     disabled_mask: u64,
 }
 
 impl Rules {
-    /// All rules, as in every real use.
+    /// Returns the set with every rule enabled, which is correct Raft.
     pub const fn all() -> Rules {
         Rules { disabled_mask: 0 }
     }
 
-    /// These rules, with one more switched off.
+    /// Returns a copy of this set with `rule` disabled.
     #[must_use]
     pub const fn without(self, rule: Rule) -> Rules {
         Rules {
@@ -37,17 +36,17 @@ impl Rules {
         }
     }
 
-    /// Returns whether the rule is in force.
+    /// Returns whether `rule` is enabled.
     pub const fn is_on(self, rule: Rule) -> bool {
         self.disabled_mask & (1 << rule as u8) == 0
     }
 
-    /// Returns whether no rule is switched off.
+    /// Returns whether every rule is enabled.
     pub const fn all_on(self) -> bool {
         self.disabled_mask == 0
     }
 
-    /// The rules that are switched off, in the order of the table.
+    /// Returns the disabled rules, in the order of [`Rule::ALL`].
     pub fn switched_off(self) -> impl Iterator<Item = Rule> {
         Rule::ALL.into_iter().filter(move |rule| !self.is_on(*rule))
     }

@@ -1,26 +1,28 @@
-//! The table of the rules: where each comes from, what it protects, and what goes wrong without it.
+//! The table of Raft rules: each rule's source, the property that it protects, and the failure that it prevents.
 
-/// The description of a rule, for people and for scripts.
+/// The name and description of a Raft rule.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct RuleInfo {
     /// The rule that is described.
     pub rule: Rule,
-    /// A short stable name, for share codes, lessons and scripts.
+    /// A short, stable name that identifies the rule in shared links, lessons and scripts.
     pub name: &'static str,
-    /// The rule in one sentence.
+    /// A one-sentence statement of the rule.
+    #[doc(alias = "description")]
     pub sentence: &'static str,
-    /// The section of the paper or the dissertation, or the part of etcd, that it comes from.
+    /// The source of the rule: a section of the Raft paper or Ongaro's dissertation, or a part of etcd.
     pub section: &'static str,
-    /// The property that it protects, under the name that the paper's Figure 3 gives it, if it does.
+    /// The property that the rule protects. Properties from Figure 3 of the Raft paper have their names from there.
     pub property: &'static str,
-    /// What goes wrong without it, in one sentence.
+    /// A one-sentence description of the failure that can occur with the rule disabled.
     pub without: &'static str,
 }
 
 macro_rules! define_rules {
     ($($rule:ident, $name:literal, $section:literal, $property:literal,
        $sentence:literal, $without:literal;)*) => {
-        /// A rule of Raft. [`Rule::info`] says what it protects, and what goes wrong without it.
+        /// A rule of Raft that can be disabled for an experiment. [`Rule::info`] gives the property that it protects
+        /// and the failure that it prevents.
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
         #[repr(u8)]
         pub enum Rule {
@@ -28,10 +30,10 @@ macro_rules! define_rules {
         }
 
         impl Rule {
-            /// All rules, in the order of the table.
+            /// All rules, in declaration order.
             pub const ALL: [Rule; [$($name),*].len()] = [$(Rule::$rule),*];
 
-            /// Looks up the rule in the table.
+            /// Returns the rule's name and description.
             pub const fn info(self) -> &'static RuleInfo {
                 match self {
                     $(Rule::$rule => &RuleInfo {

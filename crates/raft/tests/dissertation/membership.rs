@@ -14,7 +14,7 @@ fn section_3_10_leader_drops_proposals_during_transfer() {
     let reason = DropReason::Transferring;
     let result = solo.node.propose(Bytes::from_static(b"x"));
     assert_eq!(result, Err(reason));
-    // The same for commands that a follower has passed on. They count in any term.
+    // Forwarded proposals are dropped too, with or without a term.
     for term in [None, Some(1)] {
         let entries = entries(2, &[1]).into();
         solo.step(3, term, Message::Propose { entries });
@@ -166,7 +166,7 @@ fn section_4_1_a_smaller_majority_commits_pending_entries() {
     solo.propose("x");
     solo.step_and_flush(2, 1, append_accepted(3));
     assert_eq!(solo.node.commit_index(), Index(1));
-    // Three of four have the change. Then two of three are enough for what follows it.
+    // Three of four members commit the change. After that, two of three suffice for the next entry.
     solo.step_and_flush(3, 1, append_accepted(2));
     assert_eq!(solo.node.commit_index(), Index(3));
 }
@@ -270,8 +270,8 @@ fn section_4_2_2_removed_leader_steps_down_at_once_in_edition_2() {
     assert_eq!(solo.node.role(), Role::Follower);
 }
 
-/// The leader of two members removes or demotes itself, has one entry more than the other one, and is cut off for a
-/// while. Afterwards the other one must lead alone.
+/// Asserts that the follower of a two-member cluster becomes the sole leader after the leader removes or demotes
+/// itself. The old leader has one extra entry, and its messages are dropped for a while.
 fn assert_remaining_voter_leads_after(change: ConfChangeStep) {
     let mut cluster = Cluster::new(2, test_options());
     cluster.elect(1);
@@ -393,7 +393,7 @@ fn section_4_3_the_joint_configuration_is_left_on_apply() {
     solo.step_and_flush(2, 1, append_accepted(2));
     assert!(solo.node.conf().is_joint());
     assert_eq!(solo.node.last_index(), Index(3));
-    // Members of either half get the log.
+    // Both the old and the new voters receive the log.
     assert!(solo.node.progress(id(3)).is_some() && solo.node.progress(id(4)).is_some());
     solo.step_and_flush(2, 1, append_accepted(3));
     assert_eq!(
@@ -454,8 +454,8 @@ fn section_5_a_snapshot_is_due_after_compaction_distance() {
     assert!(!solo.node.snapshot_due());
 }
 
-/// A voter tells a candidate what is committed, so that it can apply the change that removed somebody. The candidate may have
-/// another entry at that index, which is not committed.
+/// A voter sends its commit index so that a candidate can apply a member's removal. The candidate must ignore it if its
+/// own entry at that index has a different term.
 #[test]
 fn section_4_2_2_candidate_commits_only_if_entry_term_matches() {
     let mut solo = test_node(&[1, 2]);
@@ -475,7 +475,7 @@ fn section_4_2_2_candidate_commits_only_if_entry_term_matches() {
     assert_eq!(solo.node.role(), Role::Candidate, "no change waits");
 }
 
-/// A member whose second entry is this one.
+/// Creates a node with two log entries, the second of which has the given payload.
 fn node_with_second_entry(payload: Payload, options: Options) -> TestNode {
     let mut state = disk_with_log(&[1, 1], conf_with_voters(3));
     let mut log = entries(1, &[1, 1]);
@@ -516,8 +516,8 @@ fn section_4_1_blocked_campaign_resets_election_timer() {
     assert_eq!(solo.node.election_timer().expect("running").elapsed, 0);
 }
 
-/// A voter that has heard of no leader for `ticks`, with an entry that is committed. Returns whether it tells a candidate,
-/// whose log ends with `last`, that it is.
+/// Returns whether a voter sends its commit index to a candidate whose log ends at index `last`. The voter has
+/// committed an entry with `payload` at index 2, and has not heard from a leader for `ticks`.
 fn voter_sends_commit_index(payload: Payload, ticks: u64, last: u64) -> bool {
     let requests = [pre_vote_request(last, 1), vote_request(last, 1)];
     let [after_pre_vote, after_vote] = requests.map(|request| {

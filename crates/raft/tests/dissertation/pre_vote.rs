@@ -88,7 +88,7 @@ fn section_9_6_the_question_changes_nothing_in_voter_state() {
     assert_eq!(sent[0].term, Some(Term(7)));
     assert_eq!((solo.node.term(), solo.node.vote()), (Term(1), None));
     assert_eq!(solo.node.election_timer().expect("running").elapsed, 5);
-    // So a second candidate gets the same answer.
+    // So a second candidate is granted a pre-vote too.
     assert_eq!(
         only_message(&solo.step_and_flush(3, 7, pre_vote_request(1, 1))),
         pre_vote_granted()
@@ -117,7 +117,7 @@ fn section_9_6_pre_vote_uses_same_checks_as_vote() {
     let sent = solo.step_and_flush(2, 0, pre_vote_request(1, 1));
     let current = Term(1);
     assert_eq!(rejection(&sent), VoteRefusal::StaleTerm { current });
-    // A voter that has voted in its current term does not promise that vote to another candidate.
+    // A voter that has voted in its current term rejects another candidate's pre-vote for that term.
     solo.step_and_flush(2, 3, vote_request(1, 1));
     let vote = id(2);
     let sent = solo.step_and_flush(3, 3, pre_vote_request(1, 1));
@@ -133,7 +133,7 @@ fn section_9_6_voter_in_leader_lease_ignores_pre_vote() {
     let mut solo = test_node_with_options(&[1], etcd_options());
     solo.step_and_flush(2, 1, heartbeat(0));
     assert!(solo.step_and_flush(3, 2, pre_vote_request(9, 9)).is_empty());
-    // A candidate that asks about the current term has missed its leader, and is told so.
+    // A pre-vote for the current term gets a rejection, because that term already has a leader.
     assert_eq!(solo.step_and_flush(3, 1, pre_vote_request(9, 9)).len(), 1);
 }
 

@@ -103,8 +103,8 @@ fn section_6_4_a_quorum_must_ack_read_round() {
     assert_eq!(solo.reads.len(), 1);
 }
 
-/// The network may deliver a request twice. When the second copy arrives, answers to the round of
-/// the first may still be on their way. They must not confirm reads that were asked for in between.
+/// The network may duplicate a read request. Delayed responses to the first copy's heartbeat round must not confirm
+/// reads that arrived between the two copies.
 #[test]
 fn section_6_4_duplicate_request_confirms_no_other_read() {
     let mut solo = test_node(&[]);
@@ -180,11 +180,11 @@ fn section_6_4_follower_forwards_read_index_request() {
     let index = Index(3);
     solo.step_and_flush(2, 1, Message::ReadIndexResponse { read, index });
     assert_eq!(solo.reads, [ReadState { read, index }]);
-    // The node ignores an answer to another member's read.
+    // The node ignores a response to another member's read.
     let read = ReadContext { node: id(3), id: 8 };
     solo.step_and_flush(2, 1, Message::ReadIndexResponse { read, index });
     assert_eq!(solo.reads.len(), 1);
-    // It drops a question that was meant for a leader.
+    // A follower drops a ReadIndex request.
     solo.step(3, None, Message::ReadIndexRequest { read });
     assert!(solo.flush().is_empty());
     let reason = DropReason::NoLeader;
@@ -215,7 +215,7 @@ fn section_6_4_1_clock_drift_shortens_lease() {
     }
 }
 
-/// The leader of three, its no-op committed, at tick 3 of its clock.
+/// Creates the leader of three members, with lease-based reads, a committed no-op, and its clock at tick 3.
 fn lease_read_leader() -> TestNode {
     let options = Options {
         pre_vote: false,
@@ -258,7 +258,7 @@ fn section_6_4_1_lease_starts_at_heartbeat_send_time() {
         !read_completes_immediately(&mut solo, 4),
         "at 11 it is over"
     );
-    // A late answer to an older heartbeat does not shorten it.
+    // A delayed response to an older heartbeat does not shorten the lease.
     solo.step_and_flush(2, 1, response(8));
     solo.step_and_flush(2, 1, response(1));
     assert!(read_completes_immediately(&mut solo, 5));
@@ -320,7 +320,7 @@ fn section_6_4_1_a_restarted_voter_waits_before_voting() {
     solo.tick(9);
     assert!(solo.step_and_flush(2, 2, vote_request(1, 1)).is_empty());
     assert!(solo.step_and_flush(2, 2, pre_vote_request(1, 1)).is_empty());
-    // A request of the term on its disk gets an answer: a refusal.
+    // A request for the voter's current term is rejected instead of ignored.
     let sent = solo.step_and_flush(2, 1, vote_request(1, 1));
     let verdict = VoteVerdict::Refused(VoteRefusal::MayHavePromised);
     assert_eq!(only_message(&sent), Message::VoteResponse { verdict });

@@ -77,7 +77,7 @@ fn state_commit_index_increases_monotonically() {
 fn state_next_index_starts_after_leader_last_index() {
     let mut solo = test_node(&[1, 1, 1]);
     solo.win_election();
-    // The no-op at index 4 is the first thing that a follower is sent.
+    // The first entry to send to a follower is the no-op at index 4.
     let progress = solo.node.progress(id(3)).expect("a member");
     assert_eq!(progress.next_index, Index(4));
 }
@@ -142,7 +142,7 @@ fn append_entries_4_appends_only_missing_entries() {
     let sent = solo.step_and_flush(2, 2, append_request((1, 1), &[2, 2, 2], 0));
     assert_eq!(solo.log_terms(), [1, 2, 2, 2]);
     assert_eq!(only_message(&sent), append_accepted(4));
-    // Entries that agree are kept, even those after the last one that was sent.
+    // Matching entries are kept, even those after the last one in the request.
     let sent = solo.step_and_flush(2, 2, append_request((1, 1), &[2], 0));
     assert_eq!(solo.log_terms(), [1, 2, 2, 2]);
     assert_eq!(only_message(&sent), append_accepted(2));

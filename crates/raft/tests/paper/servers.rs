@@ -77,7 +77,7 @@ fn followers_become_candidates_after_election_timeout() {
     assert_eq!(solo.node.role(), Role::Candidate);
 }
 
-// Every message here is of the member's own term, since a new term alone would start the timer anew.
+// These tests use messages from the member's current term, because a new term would reset the timer anyway.
 
 #[test]
 fn followers_wait_anew_when_they_hear_the_leader() {
@@ -215,8 +215,7 @@ fn leaders_speak_on_election_and_every_heartbeat_interval() {
     for sent_at in 1..=3 {
         assert_eq!(solo.node.ticks_until_timer(), Some(1));
         let sent = solo.tick(1);
-        // The leader does not know yet what the followers have, so it announces nothing as
-        // committed.
+        // The followers' match indexes are still 0, so the heartbeats carry commit index 0.
         let (commit, round) = (Index(0), None);
         let beat = Message::Heartbeat {
             commit,
@@ -302,7 +301,7 @@ fn leaders_go_back_and_retry_after_rejection() {
 fn leaders_commit_current_term_entries_on_majority() {
     let mut solo = test_node(&[1, 1]);
     solo.win_election();
-    // Index 2 is of term 1: stored on a majority, but not counted.
+    // Index 2 is on a majority, but is from term 1 and so is not committed.
     solo.step_and_flush(2, 2, append_rejected(2, (1, 1)));
     solo.step_and_flush(2, 2, append_accepted(2));
     assert_eq!(solo.node.commit_index(), Index(0));
@@ -316,12 +315,12 @@ fn leaders_send_commit_index_to_followers() {
     solo.win_election();
     let sent = solo.step_and_flush(2, 1, append_accepted(1));
     assert_eq!(only_message(&sent), append_request((1, 1), &[], 1));
-    // The other follower has an append under way, the commit index comes with the next message.
+    // The other follower has a probe in flight, so it gets the commit index only after it responds.
     let sent = solo.step_and_flush(3, 1, append_accepted(1));
     assert_eq!(only_message(&sent), append_request((1, 1), &[], 1));
 }
 
-/// The only voter, with member 2 as a learner, leads.
+/// Creates a leader that is the only voter, with member 2 as a learner.
 fn sole_voter_leader(options: Options) -> TestNode {
     let conf = ConfState {
         learners: vec![id(2)],

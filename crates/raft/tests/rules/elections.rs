@@ -1,4 +1,4 @@
-//! Elections with one of their rules switched off.
+//! Scenarios for the election rules. Each returns whether the failure that it is named after occurred.
 
 use super::*;
 
@@ -28,7 +28,7 @@ pub fn vote_lost_in_crash_elects_two_leaders(options: Options) -> bool {
     cluster.sync_one(id(1));
     cluster.process_ready(id(1));
     while cluster.deliver_one() {}
-    // Member 3 grants its vote. Without the rule, its answer leaves before the vote is durable.
+    // Member 3 grants its vote. Without the rule, it responds before the vote is durable.
     cluster.process_ready(id(3));
     while cluster.deliver_one() {}
     cluster.process_ready(id(1));

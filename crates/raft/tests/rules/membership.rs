@@ -1,4 +1,4 @@
-//! Membership changes with one of their rules switched off.
+//! Scenarios for the membership rules. Each returns whether the failure that it is named after occurred.
 
 use super::*;
 
@@ -10,7 +10,7 @@ fn remove_member_change(number: u64) -> ConfChange {
     ConfChange::single(ConfChangeStep::Remove(id(number)))
 }
 
-/// Members 1 to `voters`, which vote, and the others up to 5, which know the cluster but are not part of it yet.
+/// Creates five nodes. Nodes 1 to `voters` are voters; the rest know the configuration but are not members yet.
 fn cluster_with_spare_nodes(options: &Options, voters: u64) -> Cluster {
     let mut cluster = Cluster::new(voters, options.clone());
     for number in voters + 1..=5 {
@@ -23,7 +23,7 @@ fn cluster_with_spare_nodes(options: &Options, voters: u64) -> Cluster {
 pub fn concurrent_conf_changes_elect_two_leaders(options: Options) -> bool {
     let mut cluster = cluster_with_spare_nodes(&options, 3);
     cluster.elect(3);
-    // Member 1 stores the changes and does not learn that they are committed.
+    // Member 1 persists the changes but does not learn that they are committed.
     cluster.isolate(&[2]);
     let _ = cluster.node(3).propose_conf_change(add_voter_change(4));
     let _ = cluster.node(3).propose_conf_change(add_voter_change(5));
@@ -87,7 +87,7 @@ pub fn joint_halves_elect_two_leaders(options: Options) -> bool {
         context: Bytes::new(),
     };
     cluster.node(1).propose_conf_change(change).expect("valid");
-    // Member 2 stores the change and does not learn that it is committed.
+    // Member 2 persists the change but does not learn that it is committed.
     cluster.process_ready(id(1));
     while cluster.deliver_one() {}
     cluster.process_ready(id(2));
@@ -132,7 +132,7 @@ pub fn unapplied_conf_change_elects_two_leaders(options: Options) -> bool {
     assert_eq!(cluster.node(4).conf().voters.len(), 5);
     cluster.heal();
     cluster.isolate(&[2, 3]);
-    // Its disk keeps up; its state machine does not.
+    // Member 2 persists its entries but does not apply them.
     cluster.node(2).campaign();
     write_without_applying(&mut cluster, 2);
     stabilize_members(&mut cluster, &[3]);
@@ -154,7 +154,7 @@ fn stabilize_members(cluster: &mut Cluster, numbers: &[u64]) {
     }
 }
 
-/// Lets the member write and send, but not apply anything.
+/// Processes the member's disk writes and messages, but applies no entries.
 fn write_without_applying(cluster: &mut Cluster, number: u64) {
     while cluster.node(number).has_ready() {
         let ready = cluster.node(number).ready();

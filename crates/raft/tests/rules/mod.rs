@@ -1,5 +1,5 @@
-//! For every rule: if it is off, what its table says goes wrong does go wrong; if it is on, it does
-//! not.
+//! Checks for every Raft rule that the failure described in the rule table occurs with the rule disabled, and does not
+//! with it enabled.
 
 mod elections;
 mod membership;
@@ -16,7 +16,7 @@ use reads::*;
 use replication::*;
 use std::sync::Arc;
 
-/// Runs the scenario of a rule. Returns whether the property is violated at the end.
+/// Runs the scenario for `rule` with `rules` enabled, and returns whether the rule's property was violated.
 fn violates_property(rule: Rule, rules: Rules) -> bool {
     let base = Options {
         rules,
@@ -114,20 +114,20 @@ fn every_rule_has_info_and_is_found_by_name() {
     assert_eq!(Rules::all().switched_off().count(), 0);
 }
 
-// What the tests check about a cluster.
+// Helpers for the scenarios.
 
 fn is_leader(cluster: &mut Cluster, number: u64) -> bool {
     cluster.node(number).role() == Role::Leader
 }
 
-/// Returns whether both lead in the same term.
+/// Returns whether both members are leaders of the same term.
 fn both_lead_same_term(cluster: &mut Cluster, one: u64, other: u64) -> bool {
     is_leader(cluster, one)
         && is_leader(cluster, other)
         && cluster.node(one).term() == cluster.node(other).term()
 }
 
-/// Returns whether the member may answer this read although it lacks what is committed at `index`.
+/// Returns whether the member confirmed read `read` with a read index below the committed `index`.
 fn has_stale_read(cluster: &mut Cluster, number: u64, read: u64, index: u64) -> bool {
     let reads = &cluster.member(number).reads;
     (reads.iter()).any(|state| state.read.id == read && state.index < Index(index))
@@ -156,7 +156,7 @@ fn cut_both_directions(cluster: &mut Cluster, one: u64, other: u64) {
     cluster.cut_links.insert((id(other), id(one)));
 }
 
-/// Runs everything, except that it takes out, and returns, the messages that `passes` refuses.
+/// Runs the cluster, delivering only the messages that `passes` accepts. Returns the withheld messages.
 fn stabilize_with_filter(
     cluster: &mut Cluster,
     passes: impl Fn(&Envelope) -> bool,

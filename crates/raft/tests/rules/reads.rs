@@ -1,4 +1,4 @@
-//! Reads with one of their rules switched off.
+//! Scenarios for the read rules. Each returns whether a stale read occurred.
 
 use super::*;
 
@@ -7,7 +7,7 @@ pub fn new_leader_serves_stale_read(options: Options) -> bool {
     cluster.elect(1);
     cluster.propose(1, "a");
     cluster.process_ready(id(1));
-    // Everybody stores the entry, only the leader learns that it is committed.
+    // All members persist the entry, but only the leader learns that it is committed.
     while cluster.deliver_one() {}
     for number in 1..=3 {
         cluster.process_ready(id(number));
@@ -35,7 +35,7 @@ pub fn stale_leader_serves_stale_read(options: Options) -> bool {
     has_stale_read(&mut cluster, 1, 7, 2)
 }
 
-/// Member 1 leads, and everybody has just confirmed it.
+/// Creates a three-member cluster in which member 1 is leader and has just renewed its lease.
 fn cluster_with_lease(options: Options) -> Cluster {
     let mut cluster = Cluster::new(3, options);
     cluster.elect(1);
@@ -50,7 +50,7 @@ pub fn expired_lease_serves_stale_read(options: Options) -> bool {
     let mut cluster = cluster_with_lease(options);
     cluster.isolate(&[1]);
     cluster.tick(9);
-    // The others' clocks are a little faster.
+    // The followers' clocks run faster than the leader's.
     cluster.node(2).tick(20);
     cluster.node(3).tick(1);
     cluster.stabilize();

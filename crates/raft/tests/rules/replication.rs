@@ -1,4 +1,4 @@
-//! Replication and snapshots with one of their rules switched off.
+//! Scenarios for the replication and snapshot rules. Each returns whether the failure that it is named after occurred.
 
 use super::*;
 
@@ -49,7 +49,7 @@ pub fn delayed_append_truncates_log(options: Options) -> bool {
     cluster.process_ready(id(1));
     let late: Vec<Envelope> = cluster.network.iter().cloned().collect();
     cluster.propose(1, "b");
-    // The followers' answers are lost, so nothing is committed.
+    // The followers' responses are lost, so nothing is committed.
     stabilize_with_filter(&mut cluster, is_append);
     let before = cluster.node(2).last_index();
     for envelope in late.into_iter().filter(|e| e.to == id(2)) {
@@ -113,7 +113,7 @@ pub fn delayed_ack_lowers_match_index(options: Options) -> bool {
     cluster.elect(1);
     cluster.crash(3);
     cluster.propose(1, "a");
-    // Member 2 stores the entry and says so, before the leader's own disk is done.
+    // Member 2 persists and acknowledges the entry before the leader's own write completes.
     cluster.process_ready(id(1));
     while cluster.deliver_one() {}
     cluster.process_ready(id(2));
@@ -130,7 +130,7 @@ pub fn delayed_ack_lowers_match_index(options: Options) -> bool {
     });
     cluster.crash(2);
     while cluster.sync_one(id(1)) {}
-    // A majority stores the entry and has told the leader. No member is left that could tell it again.
+    // A majority has persisted and acknowledged the entry, and no follower is left to acknowledge it again.
     cluster.stabilize();
     cluster.node(1).commit_index() < Index(2)
 }
