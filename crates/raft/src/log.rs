@@ -131,7 +131,7 @@ impl Log {
 
     pub fn last_term(&self) -> Term {
         self.term_at(self.last_index())
-            .expect("the log knows the term of its end")
+            .expect("the last term is always known")
     }
 
     /// Returns the term and index of the last entry, which elections compare (paper §5.4.1).
@@ -215,7 +215,7 @@ impl Log {
         assert_eq!(
             entry.index,
             self.last_index().next(),
-            "entries are contiguous"
+            "entries must be contiguous"
         );
         self.entries.push(entry);
     }
@@ -236,7 +236,7 @@ impl Log {
     }
 
     pub fn truncate_from(&mut self, from: Index) {
-        assert!(from > self.committed, "committed entries are never cut off");
+        assert!(from > self.committed, "cannot truncate committed entries");
         self.cached_batch = None;
         self.entries
             .truncate((from.0 - self.first_index.0) as usize);
@@ -279,7 +279,7 @@ impl Log {
         if keep_from > self.first_index {
             self.prev_term = self
                 .term_at(keep_from.prev())
-                .expect("the entry is still there");
+                .expect("the entry is not compacted yet");
             self.entries
                 .trim_front((keep_from.0 - self.first_index.0) as usize);
             self.first_index = keep_from;
@@ -322,16 +322,16 @@ impl Log {
         let last = self.last_index();
         assert!(
             self.first_index <= self.snapshot.index.next(),
-            "nothing is missing between the snapshot and the log"
+            "gap between the snapshot and the log"
         );
         assert!(
             self.applied <= self.applying && self.applying <= self.committed,
-            "only committed entries are applied"
+            "expected applied <= applying <= committed"
         );
-        assert!(self.committed <= last, "committed entries are in the log");
+        assert!(self.committed <= last, "commit index is beyond the log");
         assert!(
             self.persisted <= self.persisting && self.persisting <= last,
-            "the disk has only what it was given"
+            "expected persisted <= persisting <= last index"
         );
     }
 

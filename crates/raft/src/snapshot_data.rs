@@ -90,7 +90,7 @@ mod tests {
 
     impl SnapshotSource for MockState {
         fn bytes(&self) -> Bytes {
-            assert_ne!(self.0, 0, "nobody asked for bytes");
+            assert_ne!(self.0, 0, "unexpected serialization");
             vec![self.0; 3].into()
         }
     }

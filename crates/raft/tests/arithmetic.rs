@@ -96,7 +96,7 @@ proptest! {
             check_conf(&middle)?;
             prop_assert!(middle.is_joint() && !middle.auto_leave);
             prop_assert_eq!(&middle.voters_outgoing, &before.voters);
-            let after = middle.with_change(&ConfChange::leave()).expect("it can be left");
+            let after = middle.with_change(&ConfChange::leave()).expect("leaving is valid");
             check_conf(&after)?;
             prop_assert!(!after.is_joint() && after.learners_next.is_empty());
             prop_assert_eq!(&after.voters, &middle.voters);
@@ -125,12 +125,15 @@ fn check_conf(conf: &ConfState) -> Result<(), TestCaseError> {
     ] {
         prop_assert!(
             list.windows(2).all(|pair| pair[0] < pair[1]),
-            "sorted: {list:?}"
+            "not sorted: {list:?}"
         );
     }
     prop_assert!(!conf.voters.is_empty());
     for learner in &conf.learners {
-        prop_assert!(!conf.is_voter(*learner), "{learner} is both");
+        prop_assert!(
+            !conf.is_voter(*learner),
+            "{learner} is both voter and learner"
+        );
     }
     for next in &conf.learners_next {
         prop_assert!(conf.voters_outgoing.contains(next) && !conf.voters.contains(next));
@@ -322,11 +325,11 @@ fn rejected_probe_backs_off_to_hint_above_match_index() {
     let mut progress = probe(3);
     assert!(
         !progress.handle_rejection(Index(7), Index(1)),
-        "an answer to an older probe"
+        "a response to an older probe is stale"
     );
     assert!(
         !progress.handle_rejection(Index(3), Index(1)),
-        "what matches is not refused"
+        "a rejection at the match index is stale"
     );
     assert_eq!(progress.next_index, Index(10));
 }
@@ -336,7 +339,7 @@ fn rejection_in_replicate_probes_after_match_index() {
     let mut progress = replicating_progress(3, 8);
     assert!(
         !progress.handle_rejection(Index(3), Index(0)),
-        "late: that matches by now"
+        "a rejection at the match index is stale"
     );
     assert!(progress.handle_rejection(Index(7), Index(5)));
     assert_eq!(progress.next_index, Index(4));

@@ -90,7 +90,7 @@ fn invalid_options_are_rejected_with_reason() {
     let validation_error = |change: fn(&mut Options)| {
         let mut options = Options::default();
         change(&mut options);
-        options.validate().expect_err("refused").to_string()
+        options.validate().expect_err("invalid").to_string()
     };
     assert_eq!(Options::default().validate(), Ok(()));
     let message = validation_error(|o| o.heartbeat_interval = o.election_timeout);
@@ -120,7 +120,7 @@ fn invalid_options_are_rejected_with_reason() {
     );
     options.read_mode = ReadMode::Safe;
     options.clock_drift_permille = 5000;
-    assert_eq!(options.validate(), Ok(()), "no lease, no bound");
+    assert_eq!(options.validate(), Ok(()), "drift only matters for leases");
 }
 
 #[test]

@@ -259,7 +259,9 @@ impl ChaosRun {
             if let Some(Event::Nonsense { from, reason }) =
                 member.events.drain(..).find(is_invalid_message)
             {
-                return Err(format!("{id} got nonsense from {from}: {reason:?}"));
+                return Err(format!(
+                    "{id} got an invalid message from {from}: {reason:?}"
+                ));
             }
         }
         // Log Matching is the most expensive check, and a violation persists for a while, so check it only every 16
@@ -331,7 +333,7 @@ impl ChaosRun {
         let states =
             nodes.map(|node| format!("{}, {}", print::state(node), print::conf(node.conf())));
         Err(format!(
-            "Progress: nobody leads\n{}",
+            "Progress: no leader\n{}",
             states.collect::<Vec<_>>().join("\n")
         ))
     }
@@ -434,7 +436,7 @@ fn assert_properties_hold(
         let recovered = run.and_then(|mut chaos| {
             let end = chaos
                 .recover()
-                .map_err(|e| format!("seed {seed}, the end: {e}"));
+                .map_err(|e| format!("seed {seed}, recovery: {e}"));
             end.map(|()| chaos)
         });
         match recovered {
@@ -503,6 +505,6 @@ fn checks_detect_violation_with_rule_disabled() {
             ..small_options()
         };
         let broken = (0..80).find_map(|s| run(s, 3, options.clone(), ALL_FAULTS, 5_000).err());
-        assert!(broken.is_some(), "{rule:?} off breaks nothing");
+        assert!(broken.is_some(), "no violation with {rule:?} disabled");
     }
 }

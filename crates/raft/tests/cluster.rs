@@ -195,7 +195,7 @@ impl Cluster {
                 return;
             }
         }
-        panic!("the cluster does not come to rest");
+        panic!("the cluster did not stabilize");
     }
 
     /// Advances every member's clock one tick at a time, stabilizing the cluster after each.

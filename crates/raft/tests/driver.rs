@@ -61,7 +61,7 @@ fn leader_runs_only_heartbeat_and_check_quorum_timers() {
 #[test]
 fn has_ready_reports_pending_output() {
     let mut solo = test_node(&[]);
-    assert!(solo.node.has_ready(), "the start is an event");
+    assert!(solo.node.has_ready(), "starting emits an event");
     assert_eq!(solo.node.ready().events.len(), 1);
     assert!(!solo.node.has_ready());
     assert_eq!(solo.node.ready(), Ready::default());
@@ -73,7 +73,7 @@ fn has_ready_reports_pending_output() {
     solo.step_and_flush(2, 1, append_accepted(2));
     assert!(!solo.node.has_ready());
     solo.node.read_index(1).expect("a leader");
-    assert!(solo.node.has_ready(), "a round is due");
+    assert!(solo.node.has_ready(), "a heartbeat round is pending");
 }
 
 #[test]

@@ -411,7 +411,7 @@ fn conflict_search_terminates_at_index_zero() {
     });
     let sent = receiver.recv_timeout(Duration::from_secs(10));
     assert_eq!(
-        only_message(&sent.expect("an answer")),
+        only_message(&sent.expect("a response")),
         append_rejected(1, (0, 0))
     );
 }
@@ -445,8 +445,8 @@ fn votes_from_non_voters_are_not_counted() {
     for _ in 0..2 {
         solo.step_and_flush(9, 1, vote_granted());
     }
-    assert_eq!(counted(&solo, 9), 0, "a stranger has no vote");
-    assert_eq!(counted(&solo, 1), 1, "its own vote");
+    assert_eq!(counted(&solo, 9), 0, "a non-member's vote is not counted");
+    assert_eq!(counted(&solo, 1), 1, "the node's own vote is counted once");
 }
 
 #[test]
@@ -552,7 +552,7 @@ fn stale_ack_does_not_end_snapshot_state() {
     assert_eq!(
         solo.step_and_flush(2, 1, append_accepted(1)),
         [],
-        "it is not sent again"
+        "the snapshot is not resent"
     );
     assert!(matches!(
         follower_progress_state(&solo),

@@ -157,7 +157,7 @@ impl TestNode {
 
     pub fn propose(&mut self, data: &'static str) -> Vec<Envelope> {
         let data = Bytes::from_static(data.as_bytes());
-        self.node.propose(data).expect("the leader takes it");
+        self.node.propose(data).expect("the proposal is accepted");
         self.flush()
     }
 

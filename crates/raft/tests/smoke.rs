@@ -7,7 +7,7 @@ use quorum_raft::*;
 fn three_members_elect_leader_after_timeout() {
     let mut cluster = Cluster::new(3, test_options());
     cluster.tick(25);
-    let leader = cluster.leader().expect("somebody leads");
+    let leader = cluster.leader().expect("a leader is elected");
     for number in 1..=3 {
         assert_eq!(cluster.node(number).leader(), Some(leader));
         assert_eq!(cluster.node(number).commit_index(), Index(1));
@@ -35,7 +35,7 @@ fn leader_crash_fails_over_without_data_loss() {
     cluster.stabilize();
     cluster.crash(1);
     cluster.tick(45);
-    let leader = cluster.leader().expect("somebody leads").0;
+    let leader = cluster.leader().expect("a leader is elected").0;
     assert_ne!(leader, 1);
     cluster.propose(leader, "b");
     cluster.stabilize();

@@ -38,18 +38,19 @@ struct ScenarioRunner {
 #[test]
 fn scenarios_match_golden_files() {
     let folder = std::path::Path::new("tests/stories");
-    let files = std::fs::read_dir(folder).expect("the stories are there");
+    let files = std::fs::read_dir(folder).expect("the scenario folder exists");
     let mut paths: Vec<_> = files.map(|file| file.expect("readable").path()).collect();
     paths.sort();
-    assert!(paths.len() >= 60, "only {} stories", paths.len());
+    assert!(paths.len() >= 60, "only {} scenarios", paths.len());
     let fails = |path: &std::path::PathBuf| {
-        let run = || goldenscript::run(&mut ScenarioRunner::new(), path).expect("a readable story");
+        let run =
+            || goldenscript::run(&mut ScenarioRunner::new(), path).expect("a readable scenario");
         catch_unwind(AssertUnwindSafe(run)).is_err()
     };
     let failed: Vec<_> = paths.iter().filter(|path| fails(path)).collect();
     assert!(
         failed.is_empty(),
-        "these stories went another way: {failed:#?}"
+        "these scenarios differ from their golden files: {failed:#?}"
     );
 }
 

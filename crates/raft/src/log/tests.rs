@@ -108,7 +108,7 @@ fn apply_op(log: &mut Log, model: &mut Model, change: LogOp) {
         LogOp::Compact(index, tail) => {
             let index = Index(index).min(log.applied());
             if index > log.snapshot().index {
-                let term = log.term_at(index).expect("it is there").0;
+                let term = log.term_at(index).expect("not compacted").0;
                 log.compact(snapshot(index.0, term), tail);
             }
         }
@@ -169,7 +169,7 @@ proptest! {
         terms.sort();
         let (at, own) = log_with_terms(&terms).find_conflict_by_term(Index(index), Term(term));
         let fits = |i: &u64| *i == 0 || terms[*i as usize - 1] <= term;
-        let expected = (0..=index.min(terms.len() as u64)).rev().find(fits).expect("0 fits");
+        let expected = (0..=index.min(terms.len() as u64)).rev().find(fits).expect("index 0 always matches");
         prop_assert_eq!(at, Index(expected));
         prop_assert_eq!(log_with_terms(&terms).term_at(at), Some(own));
     }
@@ -195,7 +195,7 @@ fn replaced_suffix_is_durable_only_after_its_own_write() {
     assert_eq!(log.persisted(), Index(2));
     assert!(
         !log.finish_write(third.number),
-        "a receipt that comes twice"
+        "a duplicate completion changes nothing"
     );
 }
 
@@ -306,7 +306,7 @@ fn push_with_index_gap_panics() {
 }
 
 #[test]
-#[should_panic(expected = "never cut off")]
+#[should_panic(expected = "cannot truncate committed")]
 fn truncating_committed_entries_panics() {
     let mut log = log_with_terms(&[1, 1]);
     log.commit_to(Index(2), Rules::all());
@@ -332,7 +332,7 @@ fn write_reuses_cached_batch_only_on_exact_match() {
     let sent = message(2, &[1, 1]);
     take(&mut log, &sent);
     assert!(Arc::ptr_eq(&written(&mut log), &sent));
-    assert!(written(&mut log).is_empty(), "it has them");
+    assert!(written(&mut log).is_empty(), "already written");
 
     // Two messages, one write.
     take(&mut log, &message(4, &[1]));

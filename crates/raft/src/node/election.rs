@@ -231,7 +231,7 @@ impl Node {
             let reason = match (self.vote, self.leader) {
                 (Some(vote), _) => VoteRefusal::AlreadyVoted { vote },
                 (None, Some(leader)) => VoteRefusal::KnowsLeader { leader },
-                (None, None) => unreachable!("who has neither voted nor a leader has a vote"),
+                (None, None) => unreachable!("a node with no vote and no leader may vote"),
             };
             return VoteVerdict::Refused(reason);
         }
@@ -401,7 +401,7 @@ impl Node {
 
     /// Resets the known leader and the timers for a role change. If `term` is new, also adopts it and clears the vote.
     pub(super) fn enter_term(&mut self, term: Term) {
-        assert!(term >= self.term, "terms never go back");
+        assert!(term >= self.term, "the term must not decrease");
         if term > self.term {
             self.term = term;
             self.vote = None;

@@ -12,21 +12,24 @@ impl Node {
         self.log.assert_invariants();
         assert!(
             self.log.last_term() <= self.term,
-            "no entry has a higher term than the node"
+            "last entry's term exceeds the current term"
         );
         match &self.role {
             RoleState::Follower | RoleState::PreCandidate(_) => {}
             RoleState::Candidate(_) => {
-                assert_eq!(self.vote, Some(self.id), "a candidate votes for itself");
+                assert_eq!(self.vote, Some(self.id), "candidate must vote for itself");
             }
             RoleState::Leader(leader) => {
-                assert_eq!(self.leader, Some(self.id), "a leader knows who leads");
+                assert_eq!(self.leader, Some(self.id), "leader ID must be its own");
                 for (id, progress) in &leader.progress {
                     let (matched, next) = (progress.match_index, progress.next_index);
-                    assert!(matched < next, "{id} is sent nothing that it has");
+                    assert!(
+                        matched < next,
+                        "next index of {id} must exceed its match index"
+                    );
                     assert!(
                         matched <= self.log.last_index(),
-                        "{id} has stored nothing that its leader lacks"
+                        "match index of {id} is beyond the leader's log"
                     );
                 }
             }

@@ -246,7 +246,7 @@ impl Node {
         }
         let snapshot = Snapshot {
             index,
-            term: self.log.term_at(index).expect("applied entries are here"),
+            term: self.log.term_at(index).expect("index is in the log"),
             conf: self.conf_at(index),
             data,
         };

@@ -472,7 +472,7 @@ fn section_4_2_2_candidate_commits_only_if_entry_term_matches() {
     );
     solo.step(2, None, committed(Term(2)));
     assert_eq!(solo.node.commit_index(), index);
-    assert_eq!(solo.node.role(), Role::Candidate, "no change waits");
+    assert_eq!(solo.node.role(), Role::Candidate, "no change is pending");
 }
 
 /// Creates a node with two log entries, the second of which has the given payload.
@@ -508,7 +508,7 @@ fn section_4_2_2_a_candidate_that_hears_of_a_change_steps_down() {
 fn section_4_1_blocked_campaign_resets_election_timer() {
     let mut solo = node_with_second_entry(add_learner_payload(), paper_options());
     solo.step(2, None, SECOND_ENTRY_COMMITTED);
-    let timeout = solo.node.ticks_until_timer().expect("a voter waits");
+    let timeout = solo.node.ticks_until_timer().expect("an election timer");
     solo.node.tick(timeout);
     let reason = CampaignRefusal::UnappliedChange;
     let events = solo.node.ready().events;
@@ -550,7 +550,7 @@ fn section_4_2_2_voter_sends_commit_index_to_stalled_candidate() {
     let command = Payload::Command(Bytes::from_static(b"x"));
     assert!(
         !voter_sends_commit_index(command, stall_ticks, 2),
-        "nobody can lack a change"
+        "the log has no membership change"
     );
 }
 

@@ -137,7 +137,7 @@ fn section_6_4_duplicate_request_confirms_no_other_read() {
     assert_eq!(
         count_responses(&solo.step_and_flush(3, 1, response(round))),
         0,
-        "a late answer"
+        "a delayed response confirms no read"
     );
     assert_eq!(
         count_responses(&solo.step_and_flush(3, 1, response(newer))),
@@ -246,17 +246,17 @@ fn section_6_4_1_lease_starts_at_heartbeat_send_time() {
     solo.step_and_flush(2, 1, response(2));
     assert!(
         read_completes_immediately(&mut solo, 2),
-        "at 7 the lease from 2 holds"
+        "the lease from tick 2 is valid at tick 7"
     );
     solo.tick(3);
     assert!(
         read_completes_immediately(&mut solo, 3),
-        "at 10 it still does"
+        "the lease is still valid at tick 10"
     );
     solo.tick(1);
     assert!(
         !read_completes_immediately(&mut solo, 4),
-        "at 11 it is over"
+        "the lease has expired at tick 11"
     );
     // A delayed response to an older heartbeat does not shorten the lease.
     solo.step_and_flush(2, 1, response(8));
@@ -355,7 +355,7 @@ fn section_6_4_1_advancing_election_timer_respects_lease() {
         cluster.node(3).advance_election_timer(8);
         cluster.isolate(&[1]);
         cluster.tick(7);
-        cluster.node(1).read_index(7).expect("it thinks so");
+        cluster.node(1).read_index(7).expect("still acts as leader");
         cluster.stabilize();
         let committed = cluster.node(3).commit_index();
         let stale = |state: &ReadState| state.read.id == 7 && state.index < committed;

@@ -49,7 +49,7 @@ fn state_is_durable_before_response_is_sent() {
     solo.step(2, Some(4), vote_request(0, 0));
     let ready = solo.node.ready();
     assert!(ready.messages.is_empty());
-    let write = ready.write.expect("term and vote");
+    let write = ready.write.expect("a write of term and vote");
     let state = write.hard_state.expect("changed");
     assert_eq!((state.term, state.vote), (Term(4), Some(id(2))));
     assert_eq!(only_message(&write.after_sync), vote_granted());
@@ -221,7 +221,7 @@ fn request_vote_2_refused_if_candidate_log_is_behind() {
     for (index, term) in behind {
         let mut solo = test_node(&[1, 2]);
         let sent = solo.step_and_flush(2, 3, vote_request(index, term));
-        let reason = vote_rejection(&only_message(&sent)).expect("refused");
+        let reason = vote_rejection(&only_message(&sent)).expect("a rejection");
         let (last_index, last_term) = (Index(2), Term(2));
         assert_eq!(
             reason,
@@ -248,7 +248,7 @@ fn section_5_2_timeouts_cover_configured_range() {
     let mut seen = std::collections::BTreeSet::new();
     let mut solo = test_node(&[]);
     for _ in 0..300 {
-        let timeout = solo.node.ticks_until_timer().expect("a voter waits");
+        let timeout = solo.node.ticks_until_timer().expect("an election timer");
         seen.insert(timeout);
         solo.tick(timeout);
     }

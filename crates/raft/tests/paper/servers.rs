@@ -69,7 +69,7 @@ fn followers_answer_candidates_and_leaders() {
 #[test]
 fn followers_become_candidates_after_election_timeout() {
     let mut solo = test_node(&[]);
-    let timeout = solo.node.ticks_until_timer().expect("a voter waits");
+    let timeout = solo.node.ticks_until_timer().expect("an election timer");
     solo.tick(timeout - 1);
     assert_eq!(solo.node.role(), Role::Follower);
     assert_eq!(solo.node.ticks_until_timer(), Some(1));
@@ -197,7 +197,7 @@ fn candidates_begin_anew_after_election_timeout() {
     let mut solo = test_node(&[]);
     solo.node.campaign();
     solo.flush();
-    let timeout = solo.node.ticks_until_timer().expect("a candidate waits");
+    let timeout = solo.node.ticks_until_timer().expect("an election timer");
     assert!((10..20).contains(&timeout));
     let sent = solo.tick(timeout);
     assert_eq!(solo.node.term(), Term(2));
@@ -349,7 +349,9 @@ fn leaders_count_own_replica_once_durable() {
         (options_without_rule(Rule::DurableAck), 2),
     ] {
         let mut solo = sole_voter_leader(options);
-        solo.node.propose(Bytes::from_static(b"x")).expect("taken");
+        solo.node
+            .propose(Bytes::from_static(b"x"))
+            .expect("accepted");
         assert_eq!(solo.node.commit_index(), Index(committed));
     }
 }

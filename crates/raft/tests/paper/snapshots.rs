@@ -69,9 +69,9 @@ fn install_snapshot_8_restores_state_and_conf() {
     let mut solo = test_node(&[1]);
     solo.step(2, Some(2), snapshot_request(7, 2));
     let ready = solo.node.ready();
-    let snapshot = ready.snapshot.expect("to restore from");
+    let snapshot = ready.snapshot.expect("a snapshot to restore");
     assert_eq!(snapshot.data.bytes(), Bytes::from_static(b"state"));
-    assert_eq!(ready.write.expect("to store").snapshot, Some(snapshot));
+    assert_eq!(ready.write.expect("a disk write").snapshot, Some(snapshot));
     assert_eq!(solo.node.conf().voters.len(), 4);
     assert_eq!(solo.node.applied_index(), Index(7));
     assert_eq!(solo.node.commit_index(), Index(7));

@@ -84,10 +84,10 @@ fn each_property_is_violated_only_with_its_rule_disabled() {
     let mut wrong = Vec::new();
     for rule in Rule::ALL {
         if violates_property(rule, Rules::all()) {
-            wrong.push(format!("{rule:?} is on, and its property is broken"));
+            wrong.push(format!("{rule:?} is enabled, but its property is violated"));
         }
         if !violates_property(rule, Rules::all().without(rule)) {
-            wrong.push(format!("{rule:?} is off, and nothing is broken"));
+            wrong.push(format!("{rule:?} is disabled, but its property holds"));
         }
     }
     assert!(wrong.is_empty(), "{wrong:#?}");

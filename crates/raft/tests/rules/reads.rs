@@ -30,7 +30,7 @@ pub fn stale_leader_serves_stale_read(options: Options) -> bool {
     cluster.elect(1);
     cluster.isolate(&[1]);
     cluster.elect(2);
-    cluster.node(1).read_index(7).expect("it thinks so");
+    cluster.node(1).read_index(7).expect("still acts as leader");
     cluster.stabilize();
     has_stale_read(&mut cluster, 1, 7, 2)
 }
@@ -42,7 +42,7 @@ fn cluster_with_lease(options: Options) -> Cluster {
     cluster.tick(1);
     cluster.node(1).read_index(1).expect("a leader");
     cluster.process_ready(id(1));
-    assert_eq!(cluster.member(1).reads.len(), 1, "the lease works");
+    assert_eq!(cluster.member(1).reads.len(), 1, "the lease is valid");
     cluster
 }
 
@@ -55,7 +55,7 @@ pub fn expired_lease_serves_stale_read(options: Options) -> bool {
     cluster.node(3).tick(1);
     cluster.stabilize();
     assert!(is_leader(&mut cluster, 2) && is_leader(&mut cluster, 1));
-    cluster.node(1).read_index(7).expect("it thinks so");
+    cluster.node(1).read_index(7).expect("still acts as leader");
     cluster.stabilize();
     has_stale_read(&mut cluster, 1, 7, 2)
 }
@@ -73,7 +73,7 @@ pub fn lease_after_transfer_serves_stale_read(options: Options) -> bool {
     }
     cluster.stabilize();
     assert!(is_leader(&mut cluster, 2) && is_leader(&mut cluster, 1));
-    cluster.node(1).read_index(7).expect("it thinks so");
+    cluster.node(1).read_index(7).expect("still acts as leader");
     cluster.stabilize();
     has_stale_read(&mut cluster, 1, 7, 2)
 }
@@ -87,7 +87,7 @@ pub fn restarted_voter_causes_stale_read(options: Options) -> bool {
     cluster.restart(3);
     cluster.node(2).tick(20);
     cluster.stabilize();
-    cluster.node(1).read_index(7).expect("it thinks so");
+    cluster.node(1).read_index(7).expect("still acts as leader");
     cluster.stabilize();
     is_leader(&mut cluster, 2) && has_stale_read(&mut cluster, 1, 7, 2)
 }
