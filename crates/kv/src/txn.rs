@@ -256,8 +256,8 @@ impl Store {
         if has_keys {
             return all_match;
         }
-        let has_value = matches!(compare.target, CompareTarget::Value(_));
-        !has_value && compare_kv(compare, &KeyValue::default())
+        let compares_value = matches!(compare.target, CompareTarget::Value(_));
+        !compares_value && compare_kv(compare, &KeyValue::default())
     }
 }
 

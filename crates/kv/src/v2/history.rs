@@ -28,13 +28,13 @@ impl_struct_codec! {
 impl EventHistory {
     pub fn add(&mut self, event: V2Event, removed: Vec<String>) {
         let oldest = oldest_retained_index(event.node.modified_index);
-        let past = Arc::make_mut(&mut self.entries);
-        past.push(Arc::new(HistoryEntry {
+        let entries = Arc::make_mut(&mut self.entries);
+        entries.push(Arc::new(HistoryEntry {
             event,
             removed_paths: removed,
         }));
-        while past.first().is_some_and(|past| past.index() < oldest) {
-            past.remove(0);
+        while entries.first().is_some_and(|entry| entry.index() < oldest) {
+            entries.remove(0);
         }
     }
 
