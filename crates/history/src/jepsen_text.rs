@@ -22,7 +22,7 @@ fn find_client_event(line: &str) -> Option<(&str, &str)> {
     if line.trim_start().starts_with([';', '#', '{', '/']) {
         return None;
     }
-    let (mut rest, mut is_first) = (line, true);
+    let (mut rest, mut expects_event) = (line, true);
     loop {
         let (process, after) = split_first_word(rest);
         let kind = split_first_word(after).0.strip_prefix(':');
@@ -32,12 +32,12 @@ fn find_client_event(line: &str) -> Option<(&str, &str)> {
             return None;
         }
         // Where an event is expected to start, accept any type, so that a malformed event is reported and not skipped.
-        let is_type = kind.is_some_and(|kind| is_first || EVENT_TYPES.contains(&kind));
+        let is_type = kind.is_some_and(|kind| expects_event || EVENT_TYPES.contains(&kind));
         if is_type && process.parse::<u64>().is_ok() {
             return Some((process, after));
         }
         // In a log, the event starts right after the logger's name.
-        is_first = process.starts_with("jepsen.util") || is_first && process == "-";
+        expects_event = process.starts_with("jepsen.util") || expects_event && process == "-";
         rest = after;
     }
 }
@@ -52,11 +52,11 @@ pub(super) fn has_operations(text: &str) -> bool {
 
 pub(super) fn parse_history(text: &str) -> Result<History, ParseError> {
     let mut builder = JepsenHistoryBuilder::default();
-    let mut has_begun = false;
+    let mut has_events = false;
     for (line, text) in (1..).zip(text.lines()) {
         let line_error = |message: &str| ParseError::new(line, message);
         let Some((process, rest)) = find_client_event(text) else {
-            if has_begun && text.contains("jepsen.core") && text.contains("Running test") {
+            if has_events && text.contains("jepsen.core") && text.contains("Running test") {
                 return Err(line_error(
                     "a second test starts here; put each test in its own file",
                 ));
@@ -69,10 +69,10 @@ pub(super) fn parse_history(text: &str) -> Result<History, ParseError> {
             }
             continue;
         };
-        has_begun = true;
+        has_events = true;
         let (kind, rest) = split_first_word(rest);
-        let (kind, (f, rest)) = (&kind[1..], split_first_word(rest));
-        let Some(f) = f.strip_prefix(':') else {
+        let (kind, (function, rest)) = (&kind[1..], split_first_word(rest));
+        let Some(function) = function.strip_prefix(':') else {
             return Err(line_error(&format!(
                 "the function is missing; {EXPECTED_LINE_HINT}"
             )));
@@ -96,7 +96,7 @@ pub(super) fn parse_history(text: &str) -> Result<History, ParseError> {
             line,
             process: process.to_owned(),
             kind,
-            function: f,
+            function,
             value: &value,
         })?;
     }

@@ -212,13 +212,13 @@ impl<'a> RegisterHistory<'a> {
                 version: next,
                 operation: deadline.operation,
             });
-            for (kind, (RegisterWrite { from, to }, calls)) in
+            for (group, (RegisterWrite { from, to }, invocation_times)) in
                 self.indeterminate_writes.iter().enumerate()
             {
-                let is_called = calls
-                    .get(used[kind] as usize)
+                let is_invoked_in_time = invocation_times
+                    .get(used[group] as usize)
                     .is_some_and(|at| *at < deadline.time);
-                if !is_called
+                if !is_invoked_in_time
                     || from.is_some_and(|from| from != value)
                     || !self.matches_observed(next, to)
                 {
@@ -234,7 +234,7 @@ impl<'a> RegisterHistory<'a> {
                     value: Some(*to),
                     used: used.clone(),
                 };
-                state.used[kind] += 1;
+                state.used[group] += 1;
                 if visited.insert(state.clone()) {
                     stack.push(state);
                 }
