@@ -27,11 +27,11 @@ pub struct V2Request {
     pub sorted: bool,
     /// Whether to update only the TTL, keeping the value and not notifying watches.
     pub refresh: bool,
-    /// The node's expiration time in microseconds since the Unix epoch, or 0 if it never expires. The receiving member
-    /// computes it by adding the client's TTL to `time`.
+    /// The expiration time of the file or directory in microseconds since the Unix epoch, or 0 if it never expires. The
+    /// receiving member computes this time by adding the client's TTL to `time`.
     pub expiration: u64,
     /// The current time on the member that received the request, in microseconds since the Unix epoch. TTLs are
-    /// measured from this time, and [`V2Method::Sync`] deletes the nodes that have expired by then.
+    /// measured from this time, and [`V2Method::Sync`] deletes the files and directories that have expired by then.
     pub time: u64,
 }
 
@@ -41,13 +41,13 @@ pub enum V2Method {
     /// Reads a file or directory. The read goes through the Raft log only if the client passes `--quorum`.
     #[default]
     Get,
-    /// Sets, creates, updates or compare-and-swaps a node, depending on the request's `prev_*` fields.
+    /// Sets, creates, updates or compare-and-swaps a file or directory, depending on the request's `prev_*` fields.
     Put,
     /// Creates an in-order key: a file in the given directory, named after the store's next index.
     Post,
-    /// Deletes a node. If `prev_value` or `prev_index` is set, this is a compare-and-delete.
+    /// Deletes a file or directory. If `prev_value` or `prev_index` is set, this is a compare-and-delete.
     Delete,
-    /// Deletes all expired nodes. The leader proposes this request when a node has expired.
+    /// Deletes all expired files and directories. The leader proposes this request when a TTL has run out.
     Sync,
 }
 
@@ -68,35 +68,35 @@ pub enum V2Response {
 pub struct V2Event {
     /// The operation that was performed.
     pub action: V2Action,
-    /// The node that was read, or the node after the change.
+    /// The file or directory that was read, or its state after the change.
     pub node: V2Node,
-    /// The node before the change, if it existed.
+    /// The file or directory before the change, if it existed.
     pub prev_node: Option<V2Node>,
     /// The v2 store's index (a counter of changes), as reported in etcd's `X-Etcd-Index` response header.
     pub etcd_index: u64,
-    /// Whether the change only refreshed the node's TTL.
+    /// Whether the change only refreshed the TTL.
     pub refresh: bool,
 }
 
 /// The operation that a [`V2Event`] reports.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub enum V2Action {
-    /// A node was read.
+    /// A file or directory was read.
     #[default]
     Get,
-    /// A node was created by a request that requires a new path.
+    /// A file or directory was created by a request that requires a new path.
     Create,
-    /// A node was created or replaced unconditionally.
+    /// A file or directory was created, or a file was replaced unconditionally.
     Set,
     /// The value or TTL of an existing file was changed.
     Update,
-    /// A node was deleted by a client.
+    /// A file or directory was deleted by a client.
     Delete,
     /// A file was updated after its value or index matched the request's condition.
     CompareAndSwap,
     /// A file was deleted after its value or index matched the request's condition.
     CompareAndDelete,
-    /// A node was deleted because its TTL ran out.
+    /// A file or directory was deleted because its TTL ran out.
     Expire,
 }
 
@@ -167,7 +167,7 @@ impl V2Error {
     pub const NOT_FILE: u64 = 102;
     /// The error code for a path that uses a file as a directory.
     pub const NOT_DIR: u64 = 104;
-    /// The error code for an attempt to create a node that already exists.
+    /// The error code for an attempt to create a path that already exists.
     pub const NODE_EXIST: u64 = 105;
     /// The error code for an attempt to change or delete the root directory.
     pub const ROOT_READ_ONLY: u64 = 107;

@@ -26,8 +26,8 @@ impl V2Store {
         self.index
     }
 
-    /// Returns the earliest expiration time of any node, in microseconds since the Unix epoch, or `None` if no node has
-    /// a TTL.
+    /// Returns the earliest expiration time of any file or directory, in microseconds since the Unix epoch, or `None`
+    /// if nothing has a TTL.
     pub fn next_expiration(&self) -> Option<u64> {
         self.tree.first_to_expire().map(|entry| entry.expiration)
     }
@@ -131,7 +131,8 @@ impl V2Store {
         }
     }
 
-    /// Looks up the node at a normalized path. Returns `Ok(None)` for the root, which is not stored in the tree.
+    /// Looks up the file or directory at a normalized path. Returns `Ok(None)` for the root, which is not stored in the
+    /// tree.
     fn find(&self, path: &str) -> Result<Option<&Arc<TreeNode>>, V2Error> {
         let mut found = None;
         let ends = path.match_indices('/').map(|(at, _)| at).skip(1);
@@ -148,7 +149,7 @@ impl V2Store {
         Ok(found)
     }
 
-    /// Looks up a node that is about to be changed. Fails for the root, which is read-only.
+    /// Looks up a file or directory that is about to be changed. Fails for the root, which is read-only.
     fn find_writable(&self, path: &str) -> Result<Arc<TreeNode>, V2Error> {
         let entry = self.find(path)?;
         entry
@@ -298,7 +299,7 @@ impl V2Store {
         }
     }
 
-    /// Deletes the nodes that have expired by `time`, earliest first, recording one event for each.
+    /// Deletes the files and directories that have expired by `time`, earliest first, recording one event for each.
     fn delete_expired(&mut self, time: u64) {
         while let Some(entry) = self.tree.first_to_expire().cloned() {
             if entry.expiration > time {
