@@ -203,20 +203,29 @@ impl Progress {
 /// `Inflights`.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Inflight {
-    messages: VecDeque<(Index, u64)>,
+    messages: VecDeque<InflightMessage>,
+    bytes: u64,
+}
+
+/// An AppendEntries request that a follower has not acknowledged yet.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+struct InflightMessage {
+    /// The index of the last entry in the request.
+    last: Index,
+    /// The payload bytes of the request's entries.
     bytes: u64,
 }
 
 impl Inflight {
     /// Records a sent request whose entries end at `last` and have `bytes` of payload.
     pub fn add(&mut self, last: Index, bytes: u64) {
-        self.messages.push_back((last, bytes));
+        self.messages.push_back(InflightMessage { last, bytes });
         self.bytes = self.bytes.saturating_add(bytes);
     }
 
     /// Removes the requests that are covered by the follower's acknowledgement of `index`.
     pub fn free_up_to(&mut self, index: Index) {
-        while let Some((last, bytes)) = self.messages.front().copied() {
+        while let Some(InflightMessage { last, bytes }) = self.messages.front().copied() {
             if last > index {
                 break;
             }

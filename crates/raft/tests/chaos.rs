@@ -22,14 +22,21 @@ pub struct ChaosRun {
     faults: FaultOptions,
     /// The leader of each term.
     leader_by_term: BTreeMap<Term, NodeId>,
-    /// Every committed entry, and the term in which it was first seen to be committed.
-    committed: Vec<(Entry, Term)>,
+    /// Every entry seen to be committed on any member, in log order.
+    committed: Vec<CommittedEntry>,
     /// For each read, keyed by member and read ID, the highest index applied on any member when the read began.
     read_lower_bounds: BTreeMap<(NodeId, u64), Index>,
     last_request_id: u64,
     steps: u64,
     /// The number of completed reads, used to check that a run made progress.
     pub completed_reads: usize,
+}
+
+/// A log entry that some member has committed.
+struct CommittedEntry {
+    entry: Entry,
+    /// The term of the member on which the entry was first seen to be committed.
+    commit_term: Term,
 }
 
 /// The kinds of faults and operations that a randomized run may inject.
@@ -357,21 +364,24 @@ fn is_invalid_message(event: &Event) -> bool {
 /// Checks that the node's recently committed entries equal those committed on other nodes, and records new ones in
 /// `committed`.
 fn check_state_machine_safety(
-    committed: &mut Vec<(Entry, Term)>,
+    committed: &mut Vec<CommittedEntry>,
     node: &Node,
 ) -> Result<(), String> {
     let from = Index(node.commit_index().0.saturating_sub(30)).max(node.first_index());
     for entry in node.entries(from..=node.commit_index()) {
         let position = entry.index.0 as usize - 1;
-        match committed.get(position) {
-            Some((known, _)) if known == entry => {}
-            Some((known, _)) => {
+        match committed.get(position).map(|known| &known.entry) {
+            Some(known) if known == entry => {}
+            Some(known) => {
                 return Err(format!(
                     "State Machine Safety: {known:?} and {entry:?} on {}",
                     node.id()
                 ));
             }
-            None if position == committed.len() => committed.push((entry.clone(), node.term())),
+            None if position == committed.len() => committed.push(CommittedEntry {
+                entry: entry.clone(),
+                commit_term: node.term(),
+            }),
             None => {}
         }
     }
@@ -379,10 +389,10 @@ fn check_state_machine_safety(
 }
 
 /// Checks that a leader has the most recent entries that were committed in earlier terms.
-fn check_leader_completeness(committed: &[(Entry, Term)], node: &Node) -> Result<(), String> {
-    for (entry, term) in committed.iter().rev().take(30) {
+fn check_leader_completeness(committed: &[CommittedEntry], node: &Node) -> Result<(), String> {
+    for CommittedEntry { entry, commit_term } in committed.iter().rev().take(30) {
         let compacted = entry.index < node.first_index();
-        if *term < node.term() && !compacted && node.entry(entry.index) != Some(entry) {
+        if *commit_term < node.term() && !compacted && node.entry(entry.index) != Some(entry) {
             return Err(format!(
                 "Leader Completeness: {} lacks {entry:?}",
                 node.id()

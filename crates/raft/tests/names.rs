@@ -6,9 +6,12 @@ use std::path::{Path, PathBuf};
 fn list_files(folder: &Path) -> Vec<PathBuf> {
     let entries = fs::read_dir(folder).expect("a folder");
     let paths = entries.map(|entry| entry.expect("readable").path());
-    let all = paths.flat_map(|path| match path.is_dir() {
-        true => list_files(&path),
-        false => vec![path],
+    let all = paths.flat_map(|path| {
+        if path.is_dir() {
+            list_files(&path)
+        } else {
+            vec![path]
+        }
     });
     all.collect()
 }

@@ -74,7 +74,15 @@ fn arb_log_op() -> impl Strategy<Value = LogOp> {
 struct Model {
     log_terms: Vec<u64>,
     disk_terms: Vec<u64>,
-    pending_writes: VecDeque<(u64, usize, Vec<u64>)>,
+    pending_writes: VecDeque<ModelWrite>,
+}
+
+/// A disk write in the reference model that is not synced yet.
+struct ModelWrite {
+    number: u64,
+    /// The position in `disk_terms` of the first entry to write.
+    first: usize,
+    terms: Vec<u64>,
 }
 
 impl Model {
@@ -118,10 +126,19 @@ fn apply_op(log: &mut Log, model: &mut Model, change: LogOp) {
                 .first()
                 .map_or(model.log_terms.len(), |e| e.index.0 as usize - 1);
             let terms = entries.iter().map(|entry| entry.term.0).collect();
-            model.pending_writes.push_back((done.number, first, terms));
+            model.pending_writes.push_back(ModelWrite {
+                number: done.number,
+                first,
+                terms,
+            });
         }
         LogOp::Synced => {
-            if let Some((number, first, terms)) = model.pending_writes.pop_front() {
+            if let Some(ModelWrite {
+                number,
+                first,
+                terms,
+            }) = model.pending_writes.pop_front()
+            {
                 if !terms.is_empty() {
                     model.disk_terms.truncate(first);
                     model.disk_terms.extend(terms);

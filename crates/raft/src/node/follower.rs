@@ -3,7 +3,7 @@
 use super::Node;
 use crate::message::{Message, ReadRound};
 use crate::ready::{Event, InvalidMessage};
-use crate::rules::Rule;
+use crate::rules::{LogPosition, Rule};
 use crate::types::{Entry, Index, NodeId, Snapshot, Term};
 use std::sync::Arc;
 
@@ -173,13 +173,19 @@ impl Node {
 /// Returns whether a correct leader of `term` could have sent these entries: they are contiguous, and their terms
 /// neither decrease nor exceed `term`.
 fn is_well_formed(prev_index: Index, prev_term: Term, entries: &[Entry], term: Term) -> bool {
-    let mut previous = (prev_index, prev_term);
+    let mut previous = LogPosition {
+        term: prev_term,
+        index: prev_index,
+    };
     for entry in entries {
-        let contiguous = previous.0.0.checked_add(1) == Some(entry.index.0);
-        if !contiguous || entry.term < previous.1 {
+        let contiguous = previous.index.0.checked_add(1) == Some(entry.index.0);
+        if !contiguous || entry.term < previous.term {
             return false;
         }
-        previous = (entry.index, entry.term);
+        previous = LogPosition {
+            term: entry.term,
+            index: entry.index,
+        };
     }
-    previous.1 <= term
+    previous.term <= term
 }

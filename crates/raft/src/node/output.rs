@@ -16,13 +16,21 @@ pub(super) struct Outbox {
     /// Messages to send only once the node's current state is durable.
     messages_after_sync: Vec<Envelope>,
     /// Responses that need no new write, but must wait for a write that is already in flight.
-    messages_awaiting_write: Vec<(u64, Envelope)>,
+    messages_awaiting_write: Vec<DeferredMessage>,
     pub reads: Vec<ReadState>,
     events: Vec<Event>,
     /// The soft state as of the last `Ready`.
     prev_soft_state: SoftState,
     /// The hard state as of the last disk write.
     prev_hard_state: HardState,
+}
+
+/// A message that may be sent only once a disk write in flight is durable.
+#[derive(Clone, Debug)]
+struct DeferredMessage {
+    /// The sequence number of the write to wait for.
+    write_number: u64,
+    envelope: Envelope,
 }
 
 impl Outbox {
@@ -168,9 +176,10 @@ impl Node {
             ready.messages.clear();
             ready.reads.clear();
         } else {
-            match self.needs_disk_write() {
-                true => self.prepare_write(ready),
-                false => self.release_sync_responses(),
+            if self.needs_disk_write() {
+                self.prepare_write(ready);
+            } else {
+                self.release_sync_responses();
             }
             replace_contents(&mut ready.messages, &mut self.outbox.messages);
             replace_contents(&mut ready.reads, &mut self.outbox.reads);
@@ -192,12 +201,12 @@ impl Node {
         let due = outbox
             .messages_awaiting_write
             .iter()
-            .take_while(|(n, _)| *n <= done.number);
+            .take_while(|deferred| deferred.write_number <= done.number);
         let due = due.count();
         let due = outbox
             .messages_awaiting_write
             .drain(..due)
-            .map(|(_, envelope)| envelope);
+            .map(|deferred| deferred.envelope);
         outbox.messages.extend(due);
         if self.log.finish_write(done.number) {
             let last = self.log.persisted();
@@ -321,10 +330,13 @@ impl Node {
         let responses = self.outbox.messages_after_sync.drain(..);
         match self.log.last_in_flight_write() {
             None => self.outbox.messages.extend(responses),
-            Some(number) => self
-                .outbox
-                .messages_awaiting_write
-                .extend(responses.map(|a| (number, a))),
+            Some(write_number) => {
+                let deferred = responses.map(|envelope| DeferredMessage {
+                    write_number,
+                    envelope,
+                });
+                self.outbox.messages_awaiting_write.extend(deferred);
+            }
         }
     }
 

@@ -21,13 +21,24 @@ const SNAPSHOT_RETRY_ELECTION_TIMEOUTS: u64 = 5;
 
 // Responses.
 
+/// The parts of a leader's state that handling a follower's response may update.
+struct FollowerMut<'a> {
+    progress: &'a mut Progress,
+    /// The leader's flag that makes the next `Ready` check for entries to send to any follower.
+    needs_replication: &'a mut bool,
+}
+
 impl Node {
     /// Handles a follower's acknowledgement that it has persisted all entries up to `match_index`.
     pub(super) fn handle_append_accepted(&mut self, from: NodeId, match_index: Index) {
         let allow_decrease = !self.rules().is_on(Rule::MonotonicMatch);
         let first = self.log.first_index();
         let last = self.log.last_index();
-        let Some((progress, needs_replication)) = self.follower_progress_mut(from) else {
+        let Some(FollowerMut {
+            progress,
+            needs_replication,
+        }) = self.follower_progress_mut(from)
+        else {
             return;
         };
         if match_index > last {
@@ -94,7 +105,11 @@ impl Node {
         } else {
             hint_index
         };
-        let Some((progress, needs_replication)) = self.follower_progress_mut(from) else {
+        let Some(FollowerMut {
+            progress,
+            needs_replication,
+        }) = self.follower_progress_mut(from)
+        else {
             return;
         };
         let was_inactive = progress.mark_active();
@@ -122,7 +137,11 @@ impl Node {
         let clock = self.timers.clock;
         let retry_ticks =
             SNAPSHOT_RETRY_ELECTION_TIMEOUTS.saturating_mul(self.options.election_timeout);
-        let Some((progress, needs_replication)) = self.follower_progress_mut(from) else {
+        let Some(FollowerMut {
+            progress,
+            needs_replication,
+        }) = self.follower_progress_mut(from)
+        else {
             return;
         };
         let was_inactive = progress.mark_active();
@@ -145,7 +164,10 @@ impl Node {
     /// Reports that a message to follower `id` could not be delivered. Pipelined entries may have been lost, so the
     /// leader goes back to probing that follower.
     pub fn report_unreachable(&mut self, id: NodeId) {
-        if let Some((progress, needs_replication)) = self.follower_progress_mut(id)
+        if let Some(FollowerMut {
+            progress,
+            needs_replication,
+        }) = self.follower_progress_mut(id)
             && matches!(progress.state, ProgressState::Replicate(_))
         {
             progress.become_probe();
@@ -159,7 +181,7 @@ impl Node {
     /// In both cases the leader waits for the follower's next response before probing it, because installing a snapshot
     /// takes time and a failed one should not be resent immediately.
     pub fn report_snapshot(&mut self, id: NodeId, ok: bool) {
-        if let Some((progress, _)) = self.follower_progress_mut(id)
+        if let Some(FollowerMut { progress, .. }) = self.follower_progress_mut(id)
             && matches!(progress.state, ProgressState::Snapshot { .. })
         {
             if !ok {
@@ -178,7 +200,7 @@ impl Node {
     /// Returns a follower's progress and the leader's `needs_replication` flag, or `None` unless this node is the
     /// leader and `id` is another member.
     #[inline]
-    fn follower_progress_mut(&mut self, id: NodeId) -> Option<(&mut Progress, &mut bool)> {
+    fn follower_progress_mut(&mut self, id: NodeId) -> Option<FollowerMut<'_>> {
         if id == self.id {
             return None;
         }
@@ -186,10 +208,10 @@ impl Node {
             return None;
         };
         let position = leader.progress_position(id)?;
-        Some((
-            &mut leader.progress[position].1,
-            &mut leader.needs_replication,
-        ))
+        Some(FollowerMut {
+            progress: &mut leader.progress[position].1,
+            needs_replication: &mut leader.needs_replication,
+        })
     }
 }
 
