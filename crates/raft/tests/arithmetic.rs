@@ -42,19 +42,19 @@ proptest! {
     /// An election is decided only if the outcome is the same for every combination of the missing votes.
     #[test]
     fn vote_result_matches_brute_force(
-        new in arb_voters(), old in arb_voters(), answers in prop::collection::vec(0u8..3, 8),
+        new in arb_voters(), old in arb_voters(), votes in prop::collection::vec(0u8..3, 8),
     ) {
         prop_assume!(!new.is_empty());
-        let answer = |id: NodeId| match answers[id.0 as usize] {
+        let vote = |id: NodeId| match votes[id.0 as usize] {
             0 => None,
             1 => Some(false),
             _ => Some(true),
         };
-        let result = JointConfig::new(&new[..], &old, majority).vote_result(answer);
+        let result = JointConfig::new(&new[..], &old, majority).vote_result(vote);
         let (mut some_win, mut some_lose) = (false, false);
         for guess in 0u32..1 << 7 {
             let granted = (1..8).map(NodeId).filter(|id| {
-                answer(*id).unwrap_or(guess & (1 << (id.0 - 1)) != 0)
+                vote(*id).unwrap_or(guess & (1 << (id.0 - 1)) != 0)
             });
             let granted: BTreeSet<NodeId> = granted.collect();
             let wins = has_majority(&new, &granted) && has_majority(&old, &granted);
@@ -149,10 +149,10 @@ fn majority_is_half_plus_one() {
 
 #[test]
 fn empty_config_has_no_quorum() {
-    let nobody = JointConfig::new(&[][..], &[], majority);
-    assert_eq!(nobody.vote_result(|_| Some(true)), VoteResult::Lost);
-    assert_eq!(nobody.quorum_value(|_| 7), None);
-    assert!(!nobody.is_sole_voter(id(1)));
+    let empty = JointConfig::new(&[][..], &[], majority);
+    assert_eq!(empty.vote_result(|_| Some(true)), VoteResult::Lost);
+    assert_eq!(empty.quorum_value(|_| 7), None);
+    assert!(!empty.is_sole_voter(id(1)));
     let old = [id(1)];
     assert_eq!(
         JointConfig::new(&[][..], &old, majority).quorum_value(|_| 7),
@@ -246,11 +246,11 @@ fn joint_conf_changes_give_expected_state() {
     assert_eq!(auto.with_change(&ConfChange::leave()), Ok(left));
     let another = ConfChange::single(AddVoter(id(6)));
     assert_eq!(middle.with_change(&another), Err(ConfError::StillJoint));
-    let nobody = conf_change_with_steps(
+    let remove_all = conf_change_with_steps(
         &[Remove(id(1)), Remove(id(2)), Remove(id(3))],
         Transition::Auto,
     );
-    assert_eq!(start.with_change(&nobody), Err(ConfError::NoVoters));
+    assert_eq!(start.with_change(&remove_all), Err(ConfError::NoVoters));
     let none = conf(&[], &[], &[], &[]);
     let first = conf_change_with_steps(&[AddVoter(id(1))], Transition::JointExplicit);
     assert_eq!(none.with_change(&first), Err(ConfError::NoVoters));

@@ -130,8 +130,8 @@ fn node_rejects_zero_id_and_invalid_persistent_state() {
     let start =
         |disk: PersistentState| Node::new(id(1), Options::default(), disk, rng()).map(|_| ());
     assert_eq!(start(good()), Ok(()));
-    let nobody = Node::new(id(0), Options::default(), good(), rng()).map(|_| ());
-    assert_eq!(nobody, Err(OptionsError::NoId));
+    let zero_id = Node::new(id(0), Options::default(), good(), rng()).map(|_| ());
+    assert_eq!(zero_id, Err(OptionsError::NoId));
     let broken = |change: fn(&mut PersistentState)| {
         let mut disk = good();
         change(&mut disk);

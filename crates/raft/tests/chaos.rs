@@ -140,10 +140,10 @@ impl ChaosRun {
 
     fn tick(&mut self, node_id: NodeId) {
         let ticks = self.rng.random_range(1..4);
-        let even = self.faults.synchronized_clocks;
+        let synchronized = self.faults.synchronized_clocks;
         for (id, member) in &mut self.cluster.members {
             if let Some(node) = &mut member.node
-                && (even || *id == node_id)
+                && (synchronized || *id == node_id)
             {
                 node.tick(ticks);
             }

@@ -62,8 +62,8 @@ fn arb_read_context() -> impl Strategy<Value = ReadContext> {
 }
 
 fn arb_vote_verdict() -> impl Strategy<Value = VoteVerdict> {
-    let refused = VoteVerdict::Refused(VoteRefusal::MayHavePromised);
-    prop_oneof![Just(VoteVerdict::Granted), Just(refused)]
+    let rejected = VoteVerdict::Refused(VoteRefusal::MayHavePromised);
+    prop_oneof![Just(VoteVerdict::Granted), Just(rejected)]
 }
 
 fn arb_message() -> impl Strategy<Value = Message> {
@@ -239,9 +239,9 @@ proptest! {
 
     #[test]
     fn random_inputs_do_not_panic_with_rule_disabled(
-        inputs in prop::collection::vec(arb_input(), 1..40), place in 0..Rule::ALL.len(),
+        inputs in prop::collection::vec(arb_input(), 1..40), position in 0..Rule::ALL.len(),
     ) {
-        let rules = Rules::all().without(Rule::ALL[place]);
+        let rules = Rules::all().without(Rule::ALL[position]);
         run_and_check_invariants(inputs, Options { rules, ..paper_options() }, false);
     }
 }
@@ -353,7 +353,7 @@ fn snapshot_with_future_term_is_ignored() {
 
 #[test]
 fn snapshot_with_huge_index_is_ignored() {
-    for (index, taken) in [
+    for (index, accepted) in [
         (u64::MAX / 2, true),
         (u64::MAX / 2 + 1, false),
         (u64::MAX, false),
@@ -362,10 +362,10 @@ fn snapshot_with_huge_index_is_ignored() {
         solo.step_and_flush(2, 1, snapshot_request(index, 1));
         assert_eq!(
             has_invalid_message_event(&solo, 2, InvalidMessage::Malformed),
-            !taken,
+            !accepted,
             "{index}"
         );
-        assert_eq!(solo.node.last_index() == Index(index), taken, "{index}");
+        assert_eq!(solo.node.last_index() == Index(index), accepted, "{index}");
     }
 }
 
@@ -383,16 +383,16 @@ fn snapshot_at_index_zero_with_nonzero_term_is_ignored() {
             },
         )
     };
-    for (term, taken) in [(0, true), (1, false)] {
+    for (term, accepted) in [(0, true), (1, false)] {
         for mut solo in [blank(), without_rule()] {
             solo.step_and_flush(2, 1, snapshot_request(0, term));
             assert_eq!(solo.node.term_at(Index(0)), Some(Term(0)));
             assert_eq!(
                 has_invalid_message_event(&solo, 2, InvalidMessage::Malformed),
-                !taken,
+                !accepted,
                 "{term}"
             );
-            assert_eq!(solo.node.conf().voters == [id(1)], taken, "{term}");
+            assert_eq!(solo.node.conf().voters == [id(1)], accepted, "{term}");
         }
     }
 }

@@ -36,11 +36,11 @@ impl Node {
             return Ok(());
         };
         let rules = self.options.rules;
-        // Test: section_4_1_a_new_leader
+        // Test: section_4_1_new_leader
         if !rules.may_change_conf_in_term(self.has_committed_in_term()) {
             return Err(ConfChangeRefusal::NothingCommittedYet);
         }
-        // Test: section_4_1_the_next_change
+        // Test: section_4_1_next_change
         if !rules.may_change_conf_again(leader.pending_conf_index, self.log.applied()) {
             return Err(ConfChangeRefusal::Pending {
                 index: leader.pending_conf_index,
@@ -122,7 +122,7 @@ impl Node {
             self.timers.election_elapsed = 0;
         }
         self.sync_progress_with_conf();
-        // Test: section_4_1_a_smaller_majority
+        // Test: section_4_1_smaller_majority
         // If the quorum shrank, more entries may now be committed.
         self.maybe_commit();
     }
@@ -158,7 +158,7 @@ impl Node {
             return;
         };
         let rules = self.options.rules;
-        // Test: section_4_3_the_joint_configuration_is_left
+        // Test: section_4_3_joint_configuration_is_left
         if self.conf.auto_leave
             && self.conf.is_joint()
             && rules.may_change_conf_again(leader.pending_conf_index, self.log.applied())

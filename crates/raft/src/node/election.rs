@@ -54,7 +54,7 @@ impl Node {
 
     /// Starts a pre-vote, without changing the node's term or vote.
     fn become_pre_candidate(&mut self, reason: RoleReason) {
-        // Test: section_9_6_who_asks_waits_anew
+        // Test: section_9_6_pre_candidate_resets_timer
         self.reset_election_timer();
         self.leader = None;
         self.role = RoleState::PreCandidate(Vec::new());
@@ -82,7 +82,7 @@ impl Node {
     /// could crash, forget both, campaign in the same term with a shorter log, and count votes that were granted for
     /// the longer one.
     pub(super) fn become_candidate(&mut self, reason: RoleReason, transfer: bool) {
-        // Test: candidates_begin_an_election
+        // Test: candidates_increment_term_and_request_votes
         self.enter_term(self.term.next());
         self.vote = Some(self.id);
         self.role = RoleState::Candidate(Vec::new());
@@ -154,7 +154,7 @@ impl Node {
         last: LogPosition,
         transfer: bool,
     ) {
-        // Test: section_6_4_1_a_restarted_voter_waits
+        // Test: section_6_4_1_restarted_voter_waits
         let must_wait = !transfer && self.must_wait_after_restart();
         let verdict = if must_wait {
             VoteVerdict::Refused(VoteRefusal::MayHavePromised)
@@ -163,7 +163,7 @@ impl Node {
         };
         if verdict == VoteVerdict::Granted {
             self.vote = Some(from);
-            // Test: followers_wait_anew_when_they_give_their_vote
+            // Test: followers_reset_election_timer_when_granting_vote
             // The candidate is likely to win, so give it a full election timeout to send a heartbeat.
             self.timers.election_elapsed = 0;
         }
@@ -226,7 +226,7 @@ impl Node {
         is_future_term: bool,
     ) -> VoteVerdict {
         let rules = self.rules();
-        // Test: request_vote_2_refused, election_one_vote_per_term
+        // Test: request_vote_2_rejected, election_one_vote_per_term
         if !is_future_term && !rules.may_vote_for(candidate, self.vote, self.leader) {
             let reason = match (self.vote, self.leader) {
                 (Some(vote), _) => VoteRefusal::AlreadyVoted { vote },
@@ -304,7 +304,7 @@ impl Node {
         }
         // A candidate with an outdated configuration steps down. It may campaign again once the change is applied.
         let is_campaigning = !matches!(self.role, RoleState::Follower);
-        // Test: section_4_2_2_a_candidate_that_hears_of_a_change
+        // Test: section_4_2_2_candidate_steps_down
         if is_campaigning
             && !self
                 .rules()
@@ -359,7 +359,7 @@ impl Node {
             VoteResult::Pending => {}
             // Test: prevote_won
             VoteResult::Won if pre => self.become_candidate(RoleReason::PreVoteWon, false),
-            // Test: candidates_lead, election_basic
+            // Test: candidates_become_leader, election_basic
             VoteResult::Won => self.become_leader(),
             // Test: election_lost
             VoteResult::Lost => self.become_follower(self.term, None, RoleReason::ElectionLost),
@@ -391,7 +391,7 @@ impl Node {
         if !matches!(self.role, RoleState::Follower) {
             return self.become_follower(self.term, Some(from), RoleReason::FoundLeader);
         }
-        // Test: followers_wait_anew_when_they_hear_the_leader
+        // Test: followers_reset_election_timer_on_leader_message
         self.timers.election_elapsed = 0;
         if self.leader != Some(from) {
             self.leader = Some(from);

@@ -141,7 +141,7 @@ impl Node {
             confirmed.push(from);
         }
         let vote = |id: NodeId| (id == self_id || confirmed.contains(&id)).then_some(true);
-        // Test: section_6_4_a_quorum
+        // Test: section_6_4_quorum
         if config.vote_result(vote) != VoteResult::Won {
             return;
         }

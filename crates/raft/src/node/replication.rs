@@ -113,7 +113,7 @@ impl Node {
             return;
         };
         let was_inactive = progress.mark_active();
-        // Test: leaders_go_back, figure_7_f
+        // Test: leaders_decrement_next_index, figure_7_f
         if progress.handle_rejection(prev_index, hint) {
             *needs_replication = true;
             let next_index = progress.next_index;

@@ -56,7 +56,7 @@ impl Node {
                     return false;
                 }
             }
-            // Test: section_9_6_the_question_changes_nothing
+            // Test: section_9_6_pre_vote_request_leaves_voter_unchanged
             Message::PreVoteRequest { .. }
             | Message::PreVoteResponse {
                 verdict: VoteVerdict::Granted,

@@ -128,7 +128,7 @@ impl Node {
 
     fn tick_election(&mut self) {
         let timers = &mut self.timers;
-        // Test: followers_become_candidates, candidates_begin_anew
+        // Test: followers_become_candidates, candidates_start_new_election
         if timers.election_elapsed < timers.election_timeout || !self.is_promotable() {
             return;
         }
@@ -139,7 +139,7 @@ impl Node {
     fn tick_leader(&mut self) {
         if self.timers.election_elapsed >= self.options.election_timeout {
             self.timers.election_elapsed = 0;
-            // Test: section_4_2_2_a_removed_leader
+            // Test: section_4_2_2_removed_leader
             if self.is_removed_leader() {
                 return self.become_follower(self.term, None, RoleReason::Removed);
             }
@@ -149,7 +149,7 @@ impl Node {
             self.abort_transfer();
         }
         let is_leader = matches!(self.role, RoleState::Leader(_));
-        // Test: leaders_speak
+        // Test: leaders_send_heartbeats
         if is_leader && self.timers.heartbeat_elapsed >= self.options.heartbeat_interval {
             self.timers.heartbeat_elapsed = 0;
             self.send_heartbeats();
@@ -172,7 +172,7 @@ impl Node {
         for (id, progress) in &mut leader.progress {
             progress.recent_active = *id == self_id;
         }
-        // Test: section_6_2_a_leader_without_a_quorum
+        // Test: section_6_2_leader_without_quorum
         if result != VoteResult::Won {
             self.become_follower(self.term, None, RoleReason::LostQuorum);
         }

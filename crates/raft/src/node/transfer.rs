@@ -46,7 +46,7 @@ impl Node {
         let is_caught_up = leader
             .progress(id)
             .is_some_and(|progress| progress.match_index == last);
-        // Test: section_3_10_the_target_is_told
+        // Test: section_3_10_target_gets_timeout_now
         if leader.transfer_target == Some(id) && is_caught_up {
             leader.sent_timeout_now = true;
             self.send(id, Message::TimeoutNow);
@@ -58,7 +58,7 @@ impl Node {
         if self.leader != Some(from) && self.leader.is_some() {
             return self.report_invalid_message(from, InvalidMessage::SecondLeader);
         }
-        // Test: section_3_10_the_target_campaigns
+        // Test: section_3_10_target_campaigns
         if self.may_campaign() {
             // No pre-vote: the leader wants to be replaced.
             self.become_candidate(RoleReason::ToldToCampaign, true);

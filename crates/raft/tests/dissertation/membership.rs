@@ -26,7 +26,7 @@ fn section_3_10_leader_drops_proposals_during_transfer() {
 }
 
 #[test]
-fn section_3_10_the_target_is_told_once_caught_up() {
+fn section_3_10_target_gets_timeout_now_once_caught_up() {
     let mut solo = test_node(&[]);
     solo.win_election();
     solo.node.transfer_leader(id(2));
@@ -52,7 +52,7 @@ fn section_3_10_caught_up_target_gets_timeout_now_immediately() {
 }
 
 #[test]
-fn section_3_10_the_target_campaigns_without_pre_vote() {
+fn section_3_10_target_campaigns_without_pre_vote() {
     let mut solo = test_node_with_options(&[], etcd_options());
     solo.step_and_flush(2, 1, heartbeat(0));
     let sent = solo.step_and_flush(2, 1, Message::TimeoutNow);
@@ -153,7 +153,7 @@ fn section_4_1_follower_switches_conf_on_apply_unless_rule_off() {
 }
 
 #[test]
-fn section_4_1_a_smaller_majority_commits_pending_entries() {
+fn section_4_1_smaller_majority_commits_pending_entries() {
     let mut solo = start_node(disk_with_log(&[], conf_with_voters(4)), paper_options());
     solo.node.campaign();
     solo.flush();
@@ -172,7 +172,7 @@ fn section_4_1_a_smaller_majority_commits_pending_entries() {
 }
 
 #[test]
-fn section_4_1_the_next_change_waits_for_previous_apply() {
+fn section_4_1_next_change_waits_for_previous_apply() {
     let mut solo = test_node(&[]);
     solo.win_election();
     solo.step_and_flush(2, 1, append_accepted(1));
@@ -187,7 +187,7 @@ fn section_4_1_the_next_change_waits_for_previous_apply() {
 }
 
 #[test]
-fn section_4_1_a_new_leader_rejects_change_until_first_commit() {
+fn section_4_1_new_leader_rejects_change_until_first_commit() {
     let mut solo = test_node(&[1, 1]);
     solo.win_election();
     solo.step_and_flush(2, 2, append_rejected(2, (2, 1)));
@@ -232,7 +232,7 @@ fn section_4_2_1_new_members_catch_up_as_learners() {
 }
 
 #[test]
-fn section_4_2_2_a_removed_leader_steps_down_after_timeout() {
+fn section_4_2_2_removed_leader_steps_down_after_timeout() {
     let mut solo = test_node(&[]);
     solo.win_election();
     solo.step_and_flush(2, 1, append_accepted(1));
@@ -377,7 +377,7 @@ fn section_4_3_decisions_need_both_majorities() {
 }
 
 #[test]
-fn section_4_3_the_joint_configuration_is_left_on_apply() {
+fn section_4_3_joint_configuration_is_left_on_apply() {
     let mut solo = test_node(&[]);
     solo.win_election();
     solo.step_and_flush(2, 1, append_accepted(1));
@@ -406,7 +406,7 @@ fn section_4_3_the_joint_configuration_is_left_on_apply() {
 // §5 Log compaction.
 
 #[test]
-fn section_5_a_snapshot_keeps_compaction_tail() {
+fn section_5_snapshot_keeps_compaction_tail() {
     let options = Options {
         compaction_tail: 2,
         ..paper_options()
@@ -436,7 +436,7 @@ fn section_5_a_snapshot_keeps_compaction_tail() {
 }
 
 #[test]
-fn section_5_a_snapshot_is_due_after_compaction_distance() {
+fn section_5_snapshot_is_due_after_compaction_distance() {
     let options = Options {
         compaction_distance: 3,
         ..paper_options()
@@ -494,7 +494,7 @@ const SECOND_ENTRY_COMMITTED: Message = Message::Committed {
 };
 
 #[test]
-fn section_4_2_2_a_candidate_that_hears_of_a_change_steps_down() {
+fn section_4_2_2_candidate_steps_down_on_committed_conf_change() {
     let mut solo = node_with_second_entry(add_learner_payload(), paper_options());
     solo.node.campaign();
     solo.step(2, None, SECOND_ENTRY_COMMITTED);

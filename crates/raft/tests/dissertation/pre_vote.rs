@@ -32,7 +32,7 @@ fn section_9_6_pre_vote_precedes_election() {
 }
 
 #[test]
-fn section_9_6_who_asks_waits_anew_with_random_timeout() {
+fn section_9_6_pre_candidate_resets_timer_with_random_timeout() {
     let mut solo = pre_vote_node();
     let sample_timeout = |_| {
         solo.tick(5);
@@ -46,7 +46,7 @@ fn section_9_6_who_asks_waits_anew_with_random_timeout() {
 }
 
 #[test]
-fn section_9_6_answers_for_other_terms_are_not_counted() {
+fn section_9_6_responses_for_other_terms_are_not_counted() {
     let mut solo = pre_vote_node();
     solo.node.campaign();
     solo.flush();
@@ -80,7 +80,7 @@ fn section_9_6_rejected_pre_candidate_becomes_follower() {
 }
 
 #[test]
-fn section_9_6_the_question_changes_nothing_in_voter_state() {
+fn section_9_6_pre_vote_request_leaves_voter_unchanged() {
     let mut solo = pre_vote_node();
     solo.tick(5);
     let sent = solo.step_and_flush(2, 7, pre_vote_request(1, 1));

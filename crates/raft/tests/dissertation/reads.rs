@@ -5,7 +5,7 @@ use super::*;
 // §6.2 Routing requests to the leader, stale leaders.
 
 #[test]
-fn section_6_2_a_leader_without_a_quorum_steps_down() {
+fn section_6_2_leader_without_quorum_steps_down() {
     let options = Options {
         pre_vote: false,
         ..etcd_options()
@@ -66,7 +66,7 @@ fn section_6_2_any_response_marks_follower_active() {
 // §6.4 Reads.
 
 #[test]
-fn section_6_4_the_read_index_is_commit_index_at_arrival() {
+fn section_6_4_read_index_is_commit_index_at_arrival() {
     let mut cluster = Cluster::new(3, test_options());
     cluster.elect(1);
     cluster.node(1).read_index(1).expect("a leader");
@@ -77,7 +77,7 @@ fn section_6_4_the_read_index_is_commit_index_at_arrival() {
 }
 
 #[test]
-fn section_6_4_a_quorum_must_ack_read_round() {
+fn section_6_4_quorum_must_ack_read_round() {
     let disk = disk_with_log(&[], conf_with_voters(5));
     let mut solo = start_node(disk, paper_options());
     solo.node.campaign();
@@ -315,7 +315,7 @@ fn section_6_4_1_safe_read_always_needs_heartbeat_round() {
 }
 
 #[test]
-fn section_6_4_1_a_restarted_voter_waits_before_voting() {
+fn section_6_4_1_restarted_voter_waits_before_voting() {
     let mut solo = start_node(disk_with_log(&[1], conf_with_voters(3)), lease_options());
     solo.tick(9);
     assert!(solo.step_and_flush(2, 2, vote_request(1, 1)).is_empty());

@@ -192,7 +192,7 @@ fn request_vote_2_granted_again_to_same_candidate() {
 }
 
 #[test]
-fn request_vote_2_refused_if_already_voted() {
+fn request_vote_2_rejected_if_already_voted() {
     let mut solo = test_node(&[1]);
     solo.step_and_flush(2, 2, vote_request(1, 1));
     let sent = solo.step_and_flush(3, 2, vote_request(1, 1));
@@ -204,7 +204,7 @@ fn request_vote_2_refused_if_already_voted() {
 }
 
 #[test]
-fn request_vote_2_refused_if_leader_is_known() {
+fn request_vote_2_rejected_if_leader_is_known() {
     let mut solo = test_node(&[1]);
     solo.step_and_flush(2, 2, heartbeat(0));
     let sent = solo.step_and_flush(3, 2, vote_request(1, 1));
@@ -216,7 +216,7 @@ fn request_vote_2_refused_if_leader_is_known() {
 }
 
 #[test]
-fn request_vote_2_refused_if_candidate_log_is_behind() {
+fn request_vote_2_rejected_if_candidate_log_is_behind() {
     let behind = [(1, 2), (9, 1)];
     for (index, term) in behind {
         let mut solo = test_node(&[1, 2]);

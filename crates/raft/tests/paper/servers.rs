@@ -55,7 +55,7 @@ fn all_servers_follow_higher_term() {
 // Figure 2, Rules for Servers: followers.
 
 #[test]
-fn followers_answer_candidates_and_leaders() {
+fn followers_respond_to_candidates_and_leaders() {
     let mut solo = test_node(&[]);
     assert_eq!(solo.step_and_flush(2, 1, vote_request(0, 0)).len(), 1);
     assert_eq!(
@@ -80,7 +80,7 @@ fn followers_become_candidates_after_election_timeout() {
 // These tests use messages from the member's current term, because a new term would reset the timer anyway.
 
 #[test]
-fn followers_wait_anew_when_they_hear_the_leader() {
+fn followers_reset_election_timer_on_leader_message() {
     for message in [append_request((0, 0), &[], 0), heartbeat(0)] {
         let mut solo = test_node(&[]);
         solo.step_and_flush(2, 1, heartbeat(0));
@@ -91,7 +91,7 @@ fn followers_wait_anew_when_they_hear_the_leader() {
 }
 
 #[test]
-fn followers_wait_anew_when_they_give_their_vote() {
+fn followers_reset_election_timer_when_granting_vote() {
     let mut solo = test_node(&[1]);
     solo.tick(9);
     solo.step_and_flush(2, 1, vote_request(1, 1));
@@ -111,7 +111,7 @@ fn followers_keep_election_timer_when_rejecting_vote() {
 // Figure 2, Rules for Servers: candidates.
 
 #[test]
-fn candidates_begin_an_election() {
+fn candidates_increment_term_and_request_votes() {
     let mut solo = test_node(&[1, 1]);
     solo.tick(5);
     solo.node.campaign();
@@ -127,7 +127,7 @@ fn candidates_begin_an_election() {
 }
 
 #[test]
-fn candidates_lead_with_majority_of_votes() {
+fn candidates_become_leader_with_majority_of_votes() {
     for voters in 1..=7 {
         let disk = disk_with_log(&[], ConfState::from_voters((1..=voters).map(NodeId)));
         let mut solo = start_node(disk, paper_options());
@@ -193,7 +193,7 @@ fn candidates_follow_leader_of_same_term() {
 }
 
 #[test]
-fn candidates_begin_anew_after_election_timeout() {
+fn candidates_start_new_election_after_election_timeout() {
     let mut solo = test_node(&[]);
     solo.node.campaign();
     solo.flush();
@@ -207,7 +207,7 @@ fn candidates_begin_anew_after_election_timeout() {
 // Figure 2, Rules for Servers: leaders.
 
 #[test]
-fn leaders_speak_on_election_and_every_heartbeat_interval() {
+fn leaders_send_heartbeats_on_election_and_every_heartbeat_interval() {
     let mut solo = test_node(&[]);
     let sent = solo.win_election();
     assert!(messages_to(&sent, 2).iter().any(is_append));
@@ -270,7 +270,7 @@ fn leaders_send_entries_from_next_index() {
 }
 
 #[test]
-fn leaders_note_match_and_next_index_on_ack() {
+fn leaders_update_match_and_next_index_on_ack() {
     let mut solo = test_node(&[]);
     solo.win_election();
     solo.step_and_flush(2, 1, append_accepted(1));
@@ -282,7 +282,7 @@ fn leaders_note_match_and_next_index_on_ack() {
 }
 
 #[test]
-fn leaders_go_back_and_retry_after_rejection() {
+fn leaders_decrement_next_index_and_retry_after_rejection() {
     let mut solo = test_node(&[1, 1, 1]);
     solo.win_election();
     let sent = solo.step_and_flush(2, 2, append_rejected(3, (1, 1)));

@@ -123,10 +123,10 @@ pub fn unapplied_conf_change_elects_two_leaders(options: Options) -> bool {
     let mut cluster = cluster_with_spare_nodes(&options, 3);
     cluster.elect(1);
     // Members 4 and 5 are added, one after the other. Member 2 receives all messages but processes nothing.
-    let prompt = [1, 3, 4, 5];
+    let running = [1, 3, 4, 5];
     for change in [add_voter_change(4), add_voter_change(5)] {
         cluster.node(1).propose_conf_change(change).expect("valid");
-        stabilize_members(&mut cluster, &prompt);
+        stabilize_members(&mut cluster, &running);
     }
     assert_eq!(cluster.node(2).commit_index(), Index(3));
     assert_eq!(cluster.node(4).conf().voters.len(), 5);
