@@ -1,8 +1,7 @@
-//! Actions: the only way to change a run.
+//! Actions: the external inputs of a simulation run.
 //!
-//! Each fault of the simulated world is an action, so that the page, scripts and random runs break the world in the
-//! same ways, and a recording can repeat it. A fault can last for good, for a while ([`Action::During`]) or begin later
-//! ([`Action::At`]).
+//! Every fault is an action, so the UI, scripts and randomized tests inject faults in the same way, and a recording can
+//! replay them. A fault can be permanent, temporary ([`Action::During`]) or scheduled for later ([`Action::At`]).
 
 use super::address::Address;
 use super::client::ClientId;
@@ -15,297 +14,325 @@ use quorum_raft::NodeId;
 use quorum_sim::{ClockRate, DiskOptions, FlightId, SimTime};
 use serde::Serialize;
 
-/// Something that a person, a script or a host page does to the world.
+/// An external input to the simulation, such as a client request or a fault. Apply it with
+/// [`World::act`](crate::World::act).
 ///
-/// The fingerprint of a trace depends on the order of the variants: add new ones at the end. What is done to a member, to
-/// links or to a message is named there too: see [`Fault`](super::Fault).
+/// Trace hashes depend on the order of the variants, so new variants go at the end. Actions that target a member, links
+/// or a message can also be expressed as a [`Fault`](super::Fault).
 ///
 /// Later versions may add variants, so match it with a `_` arm.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub enum Action {
-    /// A client sends a request to a member.
+    /// Sends a single request from a client to a member.
     Request {
-        /// The client that sends it.
+        /// The client that sends the request.
         client: ClientId,
-        /// The member that receives it.
+        /// The member to send the request to.
         member: NodeId,
-        /// What it asks for.
+        /// The key-value request, such as a put or a range read.
         request: Request,
     },
-    /// A client runs a program: a command that somebody typed, with all its waiting and retrying.
+    /// Starts a client program, such as an `etcdctl` command, which handles its own connections, retries and timeouts.
+    #[doc(alias = "StartProcess")]
     Run {
-        /// The client on which it runs.
+        /// The client that runs the program.
         client: ClientId,
-        /// The command after parsing.
+        /// The parsed command.
         program: Box<Program>,
-        /// The command as it was typed, for people who read the recording.
+        /// The command line as the user typed it, for display. The name in `member add NAME` is also read from it.
+        #[doc(alias = "command_line")]
         typed: String,
     },
-    /// A running program receives input, such as one more line of `watch -i`.
+    /// Sends input to a running client program, such as another line of `etcdctl watch -i`.
+    #[doc(alias = "SendInput")]
     Feed {
-        /// The program, by the number of its run.
+        /// The id of the client process that receives the input.
+        #[doc(alias = "process")]
         run: ProcessId,
-        /// What it receives.
+        /// The input for the program.
         input: Input,
     },
-    /// A running program is interrupted, as with Ctrl-C.
+    /// Interrupts a running client program, like Ctrl-C.
     Interrupt {
-        /// The program, by the number of its run.
+        /// The id of the client process to interrupt.
+        #[doc(alias = "process")]
         run: ProcessId,
     },
-    /// The process of a member that was added to the cluster starts for the first time.
+    /// Starts a member for the first time, after `member add` has added it to the cluster.
     Join {
-        /// The member that was added.
+        /// The newly added member.
         member: NodeId,
     },
-    /// A client begins to send requests by itself, or stops doing so.
+    /// Starts, replaces or stops a client's workload, which generates random requests.
+    #[doc(alias = "SetWorkload")]
     SetLoad {
-        /// The client that sends them.
+        /// The client that runs the workload.
         client: ClientId,
-        /// What it sends; `None` to stop.
+        /// The new workload, or `None` to stop the current workload.
+        #[doc(alias = "workload")]
         load: Option<Workload>,
     },
-    /// The process of a member ends at once. What its disk has not synced is lost.
+    /// Kills a member's process immediately. Disk writes that haven't been synced are lost.
     Crash {
-        /// The member that crashes.
+        /// The member to crash.
         member: NodeId,
     },
-    /// A crashed member starts again from its disk.
+    /// Restarts a crashed member from the state persisted on its disk.
     Restart {
-        /// The member that crashed.
+        /// The member to restart.
         member: NodeId,
     },
-    /// The network is cut, so that only members of the same group reach each other. Members that are in no group form
-    /// one more. An earlier cut is replaced.
+    /// Partitions the network, so that only members in the same group can communicate. All unlisted members form one
+    /// additional group. Replaces any earlier partition.
     Partition {
-        /// The members on each side of the cut.
+        /// The members on each side of the partition.
         groups: Vec<Vec<NodeId>>,
     },
-    /// All links that are cut work again.
+    /// Heals all network partitions by restoring every cut link.
     Heal,
-    /// A member behaves as if its election timer had run out.
+    /// Makes a follower or candidate start an election, as if its election timeout had elapsed.
+    #[doc(alias = "Campaign")]
     TimeOutNow {
-        /// The member that asks for votes then.
+        /// The member that starts an election.
         member: NodeId,
     },
-    /// Sets how long messages take that are sent over the links from now on.
+    /// Sets the latency of network links. Messages already in flight are not affected.
+    #[doc(alias = "SetLatency")]
     SetDelay {
-        /// The links that get this delay.
+        /// The links to change.
         links: Links,
-        /// The shortest delay, in microseconds, at most [`MAX_DELAY_US`].
+        /// The minimum latency, in microseconds. At most [`MAX_DELAY_US`].
         latency_us: u64,
-        /// Up to this much is added at random, in microseconds, at most [`MAX_DELAY_US`].
+        /// The maximum random delay added to the latency, in microseconds. At most [`MAX_DELAY_US`].
         jitter_us: u64,
     },
-    /// The links lose random messages.
+    /// Makes network links drop messages at random.
     SetLoss {
-        /// The links that lose messages.
+        /// The links to change.
         links: Links,
-        /// How many messages per million. This is decided when a message would be delivered.
+        /// The probability of dropping a message, in parts per million. It is sampled when the message arrives.
         loss_ppm: u32,
     },
-    /// The links duplicate random messages. Each copy has a delay of its own.
+    /// Makes network links duplicate messages at random. Each copy is delayed independently.
     SetDuplication {
-        /// The links that duplicate messages.
+        /// The links to change.
         links: Links,
-        /// How many messages per million. This is decided when a message is sent.
+        /// The probability of duplicating a message, in parts per million. It is sampled when the message is sent.
         duplicate_ppm: u32,
     },
-    /// Nothing is delivered over the links any more, neither new messages nor those in flight. Links that were cut
-    /// before stay cut.
+    /// Cuts network links, so that they drop all messages, including those already in flight. Other cut links stay cut.
     CutLinks {
         /// The links to cut.
         links: Links,
     },
-    /// Links that are cut work again.
+    /// Restores (heals) network links that were cut.
+    #[doc(alias = "HealLinks")]
     MendLinks {
-        /// The links to repair.
+        /// The links to restore.
         links: Links,
     },
-    /// Messages that arrive at the end of the links wait there until they are released.
+    /// Makes network links buffer arriving messages instead of delivering them, until [`Action::ReleaseLinks`].
     HoldLinks {
-        /// The links that hold their messages.
+        /// The links to put on hold.
         links: Links,
     },
-    /// The messages that wait at the end of the links are delivered now, in the order in which they arrived there.
+    /// Undoes [`Action::HoldLinks`], and delivers the buffered messages in the order in which they arrived.
     ReleaseLinks {
-        /// The links that hold messages.
+        /// The links to release.
         links: Links,
     },
-    /// Every link is as it was at the start: delays, losses, copies, cuts and holds.
+    /// Resets every link to its initial latency, loss and duplication, and undoes all link cuts and link holds.
     ResetNetwork,
-    /// A message that is on its way is lost.
+    /// Drops a message that is in flight.
     DropMessage {
-        /// The message to lose.
+        /// The id of the message to drop.
         flight: FlightId,
     },
-    /// A message that is on its way stays there until it is released.
+    /// Suspends an in-flight message until [`Action::ReleaseMessage`].
     HoldMessage {
-        /// The message to hold.
+        /// The id of the message to hold.
         flight: FlightId,
     },
-    /// A message that is held by hand continues on its way.
+    /// Lets a message that was suspended by [`Action::HoldMessage`] continue to its receiver.
     ReleaseMessage {
-        /// The message that is held.
+        /// The id of the held message.
         flight: FlightId,
     },
-    /// A second copy of a message that is on its way is sent now, with a delay of its own.
+    /// Sends a copy of an in-flight message. The copy is delayed independently of the original.
     DuplicateMessage {
-        /// The message to copy.
+        /// The id of the message to duplicate.
         flight: FlightId,
     },
-    /// A message that is on its way is delivered now: before its time, and although it is held.
+    /// Delivers an in-flight message immediately, even if it isn't due yet or is on hold.
     DeliverMessage {
-        /// The message to deliver.
+        /// The id of the message to deliver.
         flight: FlightId,
     },
-    /// A member crashes while its disk writes: only half of the oldest record that is not durable reaches the disk. The
-    /// next start notices this by the checksum, and cuts the record off.
+    /// Crashes a member in the middle of a disk write, leaving a torn write: only half of the oldest unsynced
+    /// write-ahead log (WAL) record reaches the disk. On restart, the member detects the bad checksum and truncates the
+    /// record.
+    #[doc(alias = "TornWrite")]
     TearWrite {
-        /// The member that crashes.
+        /// The member to crash.
         member: NodeId,
     },
-    /// A bit of a durable record flips. Nobody notices until the member starts the next time; then it refuses to start.
+    /// Flips a bit in a durable write-ahead log (WAL) record. The corruption goes undetected until the member's next
+    /// start, which then fails.
+    #[doc(alias = "CorruptDisk")]
     DamageDisk {
-        /// The member whose disk is damaged.
+        /// The member whose disk is corrupted.
         member: NodeId,
-        /// Which record, counted from the newest, which is 0.
+        /// The position of the record to corrupt, counted from the end of the write-ahead log: 0 is the newest record.
+        #[doc(alias = "offset_from_end")]
         back: u64,
     },
-    /// The disk of a crashed member is replaced by an empty one. The member would start with the
-    /// same identity and know nothing of what it has promised: it may vote a second time in a
-    /// term and be counted as a copy of entries that it has lost. Raft (paper §5.1, "stable
-    /// storage") and etcd do not allow for this: etcd wants such a member to be removed and added
-    /// under a new identity. Here it is possible, so that it can be seen.
+    /// Replaces the disk of a crashed member with an empty disk.
+    ///
+    /// The member keeps its identity but loses its term, vote and log. If it restarts, it may vote twice in a term, and
+    /// be counted as a replica of entries that it has lost. Raft assumes stable storage (paper §5.1), and etcd requires
+    /// such a member to be removed and added again under a new identity. This action exists to demonstrate why.
     WipeDisk {
-        /// The member whose disk is replaced.
+        /// The member whose disk is wiped.
         member: NodeId,
     },
-    /// A disk stands still: nothing that it was given, or is given from now on, becomes durable.
+    /// Stalls a member's disk: no pending or future write becomes durable until [`Action::ResumeDisk`].
     StallDisk {
-        /// The member whose disk stands still.
+        /// The member whose disk stalls.
         member: NodeId,
     },
-    /// A disk that stands still goes on where it stopped.
+    /// Resumes a stalled disk, which continues with its pending writes.
     ResumeDisk {
-        /// The member whose disk goes on.
+        /// The member whose disk is stalled.
         member: NodeId,
     },
-    /// Sets how long a disk takes for what is written from now on.
+    /// Sets the latency of a member's disk for all future writes.
     SetDisk {
         /// The member whose disk changes.
         member: NodeId,
-        /// The duration of each part of a write, at most [`MAX_DELAY_US`].
+        /// The write time, fsync time and jitter, each at most [`MAX_DELAY_US`].
         disk: DiskOptions,
     },
-    /// A process stands still, as in a long garbage collection: it receives nothing, and its timers do not run out.
-    /// What is delivered to it waits, and so does the news that a write is durable. Its clock and its disk go on.
+    /// Pauses a member's process, like a long garbage collection pause. Its timers don't fire, and incoming messages
+    /// and fsync completions are queued. Its clock and disk keep running.
     Pause {
-        /// The member that is paused.
+        /// The member to pause.
         member: NodeId,
     },
-    /// A paused process goes on. First it sees that its clock has jumped, so its election timer may run out before it
-    /// reads the heartbeats that wait. Then it receives what waits, in order.
+    /// Resumes a paused member. The member first catches up with its clock, and then handles its queued messages in
+    /// order. Its election timer may therefore fire before it reads the queued heartbeats.
     Resume {
-        /// The member that was paused.
+        /// The member to resume.
         member: NodeId,
     },
-    /// A process needs time for everything that it receives, one after the other: messages, requests, the news that a
-    /// write is durable. Its timers are not delayed.
+    /// Slows down a member's process: it handles messages, requests and fsync completions one at a time, each after a
+    /// delay. Its Raft timers are not delayed.
     SlowDown {
-        /// The member that becomes slow.
+        /// The member to slow down.
         member: NodeId,
-        /// The time for each of them, in microseconds, at most [`MAX_DELAY_US`]; 0 is the normal speed.
+        /// The processing time per message or event, in microseconds. At most [`MAX_DELAY_US`]; 0 restores normal
+        /// speed.
         delay_us: u64,
     },
-    /// The clock of a member runs faster or slower from now on.
+    /// Makes a member's clock run fast or slow (clock drift).
     SetClockRate {
         /// The member whose clock changes.
         member: NodeId,
-        /// How much faster than a correct clock.
+        /// The clock's drift from simulated time, in parts per million.
         rate: ClockRate,
     },
-    /// The clock of a member is set. If it is set back, it stands still until the difference is made up.
+    /// Steps a member's clock forward or backward. After a backward step, the clock stops until it has made up the
+    /// difference, so it never runs backward.
     JumpClock {
-        /// The member whose clock is set.
+        /// The member whose clock jumps.
         member: NodeId,
-        /// By how many microseconds, forward or back, at most [`MAX_JUMP_US`].
+        /// The size of the jump, in microseconds; negative for a backward jump. At most [`MAX_JUMP_US`] in either
+        /// direction.
         by_us: i64,
     },
-    /// Something is done now and undone after a while, unless somebody has undone it before. [`Action::can_end`] says
-    /// for which actions this is possible. Only this change is undone: if the same setting was changed twice for a
-    /// while, each change ends at its own time.
+    /// Executes an action now and undoes it after a duration, unless another action has already undone it.
+    /// [`Action::can_end`] tells which actions support this.
+    ///
+    /// Overlapping temporary changes to the same setting are independent: each is undone at its own time.
+    #[doc(alias = "Temporary")]
     During {
-        /// What is done now.
+        /// The action to execute now and undo later.
         action: Box<Action>,
-        /// How long it lasts, in microseconds.
+        /// The time until the action is undone, in microseconds. Must be greater than 0.
+        #[doc(alias = "duration_us")]
         for_us: u64,
     },
-    /// Something is done later. If it is impossible then, the trace says why.
+    /// Schedules an action for a later time. If the action is invalid at that time, the trace records the rejection as
+    /// [`TraceEventKind::Refused`](crate::TraceEventKind::Refused).
+    #[doc(alias = "Schedule")]
     At {
-        /// What is done: anything but another plan.
+        /// The action to schedule. It must not be another [`Action::At`].
         action: Box<Action>,
-        /// When it is done.
+        /// The simulated time at which to execute the action.
         time: SimTime,
     },
-    /// A process is asked to end (SIGTERM). It finishes its writes first, and a leader hands over.
+    /// Shuts a member down gracefully (SIGTERM). The member finishes its disk writes first, and a leader transfers its
+    /// leadership.
+    #[doc(alias = "Shutdown")]
     Stop {
-        /// The member that stops.
+        /// The member to shut down.
         member: NodeId,
     },
-    /// A process starts with these flags, on the data directory that they name, as an operator would start it.
+    /// Starts an `etcd` process with the given command-line flags, as an operator would. The data directory named in
+    /// the flags determines which member the process becomes.
     Launch {
-        /// The machine, by the number of its usual addresses.
+        /// The machine to start the process on. Machine *n* has the default URLs of member *n*.
         machine: NodeId,
-        /// The command-line flags of etcd.
+        /// The command-line flags of the `etcd` process.
         launch: Box<Launch>,
     },
-    /// Data directories are copied, changed or deleted, or certificates are replaced.
+    /// Copies, truncates, restores or deletes a data directory, or expires or renews TLS certificates.
     Data {
-        /// What changes, and how.
+        /// The file operation to perform.
         change: Box<DataChange>,
     },
-    /// The process of a client receives a signal.
+    /// Sends a Unix signal to a client's process.
     Signal {
-        /// The client whose process receives it.
+        /// The client that receives the signal.
         client: ClientId,
-        /// Whether the process stands still, goes on or ends.
+        /// The signal, which pauses, resumes or kills the process.
         signal: Signal,
     },
-    /// Workers and controllers start, and open a [shop](crate::shop). A worker crashes when its client is killed.
+    /// Starts the [Kubernetes demo](crate::kubernetes) with its worker nodes and controllers. To crash a worker node,
+    /// send [`Signal::Kill`] to its client.
+    #[doc(alias = "StartKubernetes")]
     OpenShop {
-        /// From 1 to [`MAX_WORKERS`](crate::shop::MAX_WORKERS).
+        /// The number of worker nodes, from 1 to [`MAX_WORKERS`](crate::kubernetes::MAX_WORKERS).
         workers: u8,
-        /// How many pods should run, at most [`MAX_PODS`](crate::shop::MAX_PODS).
+        /// The desired number of Pods, at most [`MAX_PODS`](crate::kubernetes::MAX_PODS).
         pods: u8,
     },
-    /// A worker that has crashed is switched on again. It knows nothing of its pods.
+    /// Restarts a crashed worker node of the Kubernetes demo. The node comes back with no record of its Pods.
     RestartWorker {
-        /// The kubelet of the worker.
+        /// The client id of the worker node's kubelet.
         client: ClientId,
     },
 }
 
-/// A signal for the process of a client, which the cluster does not see.
+/// A Unix signal sent to a client's process. The cluster is not notified.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize)]
 pub enum Signal {
-    /// SIGSTOP: the process stands still, as in a long garbage collection. It receives and sends nothing, the leases
-    /// that it keeps alive run out, and it does not notice.
+    /// SIGSTOP: pauses the process, like a long garbage collection pause. The process neither sends nor receives
+    /// messages, so its leases can expire without it noticing.
     #[default]
     Stop,
-    /// SIGCONT: the process goes on where it stopped, and receives what has arrived meanwhile.
+    /// SIGCONT: resumes a paused process, which then handles the messages that arrived in the meantime.
     Continue,
-    /// SIGKILL: the process ends at once, without cleaning up.
+    /// SIGKILL: terminates the process immediately, without any cleanup.
     Kill,
 }
 
-/// The longest delay of a link, a disk or a process, in microseconds: one minute.
+/// The maximum delay that an action can set for a link, a disk or a process, in microseconds: one minute.
 pub const MAX_DELAY_US: u64 = 60_000_000;
 
-/// The furthest that a clock may be set at once, in microseconds: one day.
+/// The maximum size of a single clock jump, in microseconds: one day.
 pub const MAX_JUMP_US: u64 = 86_400_000_000;
 
-/// A choice of links. Each link has a direction.
+/// A set of network links. Each link carries messages in one direction only.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub enum Links {
     /// All links between members.
@@ -316,17 +343,17 @@ pub enum Links {
     From(NodeId),
     /// All links from the other members to a member.
     To(NodeId),
-    /// These links, each as sender and receiver. Between a member and a client there are two links as well.
+    /// An explicit list of `(sender, receiver)` links, which may include links between a member and a client.
     List(Vec<(Address, Address)>),
 }
 
 impl Links {
-    /// The links between two actors, in both directions.
+    /// Returns the two links between `a` and `b`, one in each direction.
     pub fn between(a: Address, b: Address) -> Links {
         Links::List(vec![(a, b), (b, a)])
     }
 
-    /// Returns whether the link from one member to another is among these.
+    /// Returns whether this set includes the link from member `from` to member `to`.
     pub fn contains(&self, from: NodeId, to: NodeId) -> bool {
         match self {
             Links::BetweenMembers => true,
@@ -339,7 +366,7 @@ impl Links {
 }
 
 impl Action {
-    /// This action, undone after `for_us` microseconds: see [`Action::During`].
+    /// Wraps this action in [`Action::During`], so that it is undone after `for_us` microseconds.
     pub fn during(self, for_us: u64) -> Action {
         Action::During {
             action: Box::new(self),
@@ -347,7 +374,7 @@ impl Action {
         }
     }
 
-    /// This action, done later: see [`Action::At`].
+    /// Wraps this action in [`Action::At`], so that it is executed at `time`.
     pub fn at(self, time: SimTime) -> Action {
         Action::At {
             action: Box::new(self),
@@ -355,7 +382,7 @@ impl Action {
         }
     }
 
-    /// The worker that this action crashes or restarts.
+    /// Returns the Kubernetes worker node that this action crashes or restarts, if any.
     pub fn target_worker(&self) -> Option<ClientId> {
         match self {
             Action::RestartWorker { client }
@@ -367,8 +394,10 @@ impl Action {
         }
     }
 
-    /// Whether the action can be done for a while ([`Action::During`]), which needs a clear way to undo it. A crash is
-    /// undone by a restart, a pause by going on, a hold by a release, and a setting by its previous value.
+    /// Returns whether this action can be undone automatically, and can therefore be used in [`Action::During`]. A
+    /// crash is undone by a restart, a pause by a resume, a hold by a release, and a changed setting by restoring its
+    /// previous value.
+    #[doc(alias = "is_reversible")]
     pub fn can_end(&self) -> bool {
         match self {
             Action::Partition { .. }

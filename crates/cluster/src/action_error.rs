@@ -1,4 +1,5 @@
-//! Errors for invalid actions. Some of these messages reach the trace: read `traced_reason.rs` before you reword one.
+//! Errors for invalid actions. Some of these messages end up in the trace, so read `traced_reason.rs` before you reword
+//! any of them.
 
 use super::action::{MAX_DELAY_US, MAX_JUMP_US};
 use super::address::Address;
@@ -14,192 +15,215 @@ use quorum_sim::{ClockRate, FlightId, PPM, SimTime};
 use thiserror::Error;
 
 localized_enums! {
-    /// Why an action is impossible. A refused action changes nothing.
+    /// The reason for rejecting an [`Action`](crate::Action). A rejected action has no effect on the simulation.
     ///
     /// Later versions may add variants, so match it with a `_` arm.
     #[derive(Clone, PartialEq, Eq, Debug, Error)]
     pub enum ActionError {
-        /// There is no such member. The second number says how many there are.
+        /// The member doesn't exist. The second field is the number of members.
         NoSuchMember(member: NodeId, last: usize) => phrase!("error.no-such-member",
             "there is no member {member}; this cluster's members are infra1 to {last}", member, last = format!("infra{last}"));
-        /// There is no such client.
+        /// The client id is not one of the clients A to Z.
         NoSuchClient(client: ClientId) => phrase!("error.no-such-client",
             "there is no {client}; clients are named A to Z", client);
-        /// A crashed member cannot crash.
+        /// The member can't be crashed because it is already down.
         AlreadyCrashed(member: NodeId) => phrase!("error.crashed-already",
             "{member} has already crashed; restart it first", member);
-        /// A running member cannot be restarted.
+        /// The member can't be started because it is already running.
         AlreadyRunning(member: NodeId) => phrase!("error.running-already",
             "{member} is running; only a crashed member can be restarted", member);
-        /// A crashed member has no process.
+        /// The action requires a running member, but the member is down.
         NotRunning(member: NodeId) => phrase!("error.not-running",
             "{member} is down; restart it first", member);
-        /// A leader has no election timer.
+        /// The member can't be forced into an election timeout because it is the leader.
         IsLeader(member: NodeId) => phrase!("error.is-leader",
             "{member} is the leader; only a follower or candidate can time out", member);
-        /// A member is named twice.
+        /// A partition lists the same member more than once.
         InTwoGroups(member: NodeId) => phrase!("error.two-groups",
             "{member} is in two groups; list each member only once", member);
-        /// All members are in one group.
+        /// A partition puts all members on the same side.
         OneSided => phrase!("error.one-sided",
             "this partition has only one side; put some members, but not all, in the group");
-        /// No link is cut.
+        /// There is no partition to heal, because no link is cut.
         NothingToHeal => phrase!("error.nothing-to-heal",
             "there is no partition to heal");
-        /// The request breaks one of etcd's limits.
+        /// The key-value request is invalid or exceeds one of etcd's limits.
         Request(#[from] error: KvError) => Phrase::untranslated(error);
-        /// There is no such program, or it has ended.
+        /// The client process doesn't exist, or has already exited.
+        #[doc(alias = "NoSuchProcess")]
         NoSuchRun(n: ProcessId) => phrase!("error.no-such-run",
             "command {n} is not running", n);
-        /// The program takes no more input.
+        /// The client process doesn't accept input. Only a watch command does.
+        #[doc(alias = "NotAcceptingInput")]
         ReadsNothing(n: ProcessId) => phrase!("error.reads-nothing",
             "command {n} is not accepting input", n);
-        /// The program is too large.
+        /// The client program has too many endpoints or watches.
         Program(#[from] error: ProgramRefusal) => error.phrase();
-        /// Too many programs run.
+        /// The limit on concurrent client processes has been reached. The field is the limit.
+        #[doc(alias = "TooManyProcesses")]
         TooManyRuns(n: usize) => phrase!("error.too-many-runs",
             "at most {n} commands can run at once", n);
-        /// The member has been started before.
+        /// The member can't join as a new member because it has been started before.
+        #[doc(alias = "AlreadyStarted")]
         HasStarted(member: NodeId) => phrase!("error.has-started",
             "{member} has already been started; if it is down, restart it instead", member);
-        /// The cluster does not know of the member.
+        /// The member can't join because it hasn't been added with `member add`.
         NotAdded(member: NodeId) => phrase!("error.not-added",
             "{member} has not been added to the cluster; run member add first", member);
-        /// Too many members were added.
+        /// The limit on the total number of members in a run, including removed members, has been reached. The field is
+        /// the limit.
         TooManyMembers(n: usize) => phrase!("error.too-many-members",
             "at most {n} members can be started in one run", n);
-        /// The options of the workload are invalid.
+        /// The workload's settings are invalid.
+        #[doc(alias = "InvalidWorkload")]
         Load(#[from] error: WorkloadError) => error.phrase();
-        /// The client has no workload.
+        /// The client has no workload to stop.
+        #[doc(alias = "NoWorkload")]
         NoLoad(client: ClientId) => phrase!("error.no-load",
             "{client} has no workload", client);
-        /// No program runs at the client.
+        /// The client can't be signaled because it has no running program, workload or pending request.
         NoProcess(client: ClientId) => phrase!("error.no-process",
             "{client} is not running a command", client);
-        /// The client is paused, so it cannot begin anything.
+        /// The action is not allowed while the client is paused (SIGSTOP).
+        #[doc(alias = "ClientPaused")]
         IsStopped(client: ClientId) => phrase!("error.is-paused-client",
             "{client} is paused; resume it first", client);
-        /// The client is not paused.
+        /// The client can't be resumed because it isn't paused.
+        #[doc(alias = "ClientNotPaused")]
         NotStopped(client: ClientId) => phrase!("error.not-paused-client",
             "{client} is not paused", client);
-        /// There is no such link.
+        /// The link doesn't exist: it would connect two clients, or a member to itself.
         NoSuchLink(from: Address, to: Address) => phrase!("error.no-such-link",
             "there is no link from {from} to {to}; a link connects two members, or a member and a client",
             from, to);
-        /// No link is named.
+        /// The action's set of links is empty.
         NoLinks => phrase!("error.no-links", "specify at least one link");
-        /// All links are cut already.
+        /// All of the given links are already cut.
         AlreadyCut => phrase!("error.already-cut",
             "these links are already cut");
-        /// None of the links is cut.
+        /// None of the given links is cut, so there is nothing to restore.
         NotCut => phrase!("error.not-cut",
             "there is nothing to restore: these links are not cut");
-        /// All links are held already.
+        /// All of the given links are already on hold (buffering their messages).
         AlreadyHeld => phrase!("error.already-held",
             "messages on these links are already being held");
-        /// None of the links is held.
+        /// None of the given links is on hold (buffering its messages), so there is nothing to release.
         NotHeld => phrase!("error.not-held",
             "there is nothing to release: no messages are being held on these links");
-        /// Every link is as it was at the start.
+        /// The network can't be reset because all links already have their initial settings.
         NothingToReset => phrase!("error.nothing-to-reset",
             "all links are already at their initial settings");
-        /// The probability is above 1, which is [`PPM`] parts per million.
+        /// A loss or duplication probability exceeds 100%, which is [`PPM`] parts per million.
+        #[doc(alias = "ProbabilityTooHigh")]
         TooProbable(n: u32) => phrase!("error.too-probable",
             "a probability cannot exceed {most} parts per million (got {n})", most = PPM, n);
-        /// A delay is too long, in microseconds.
+        /// A delay exceeds [`MAX_DELAY_US`]. The field is the delay in microseconds.
+        #[doc(alias = "DelayTooLong")]
         TooSlow(us: u64) => phrase!("error.too-slow",
             "a delay cannot exceed {most} s (got {n} ms)", most = MAX_DELAY_US / 1_000_000, n = us / 1_000);
-        /// The message has arrived, is lost, or was never sent.
+        /// The message is not in flight: it was already delivered or lost, or was never sent.
         NoSuchMessage(n: FlightId) => phrase!("error.no-such-message",
             "message {n} is not in flight", n);
-        /// The message is held by hand already.
+        /// The message is already on hold.
         MessageHeld(n: FlightId) => phrase!("error.message-held",
             "message {n} is already on hold", n);
-        /// The message is not held by hand.
+        /// The message can't be released because it wasn't put on hold with
+        /// [`Action::HoldMessage`](crate::Action::HoldMessage).
         MessageNotHeld(n: FlightId) => phrase!("error.message-not-held",
             "message {n} is not on hold", n);
-        /// The link is cut.
+        /// The message can't be delivered because its link is cut.
         LinkIsCut(from: Address, to: Address) => phrase!("error.link-is-cut",
             "the link from {from} to {to} is cut; restore it before delivering a message", from, to);
-        /// A paused process cannot do this.
+        /// The action is not allowed while the member is paused.
         IsPaused(member: NodeId) => phrase!("error.is-paused",
             "{member} is paused; resume it first", member);
-        /// The process is not paused.
+        /// The member can't be resumed because it isn't paused.
         NotPaused(member: NodeId) => phrase!("error.not-paused",
             "{member} is not paused", member);
-        /// The disk has stalled already.
+        /// The member's disk is already stalled.
         DiskStalled(member: NodeId) => phrase!("error.disk-stalled",
             "{member}'s disk is already stalled", member);
-        /// The disk has not stalled.
+        /// The member's disk can't be resumed because it isn't stalled.
         DiskNotStalled(member: NodeId) => phrase!("error.disk-not-stalled",
             "{member}'s disk is not stalled", member);
-        /// Nothing is being written, so no write can be torn.
+        /// A torn write is impossible because the member's disk has no write in progress.
+        #[doc(alias = "NoWriteInProgress")]
         NothingWritten(member: NodeId) => phrase!("error.nothing-written",
             "{member}'s disk has no write in progress, so a torn write is not possible", member);
-        /// The disk has fewer records than that.
+        /// The write-ahead log record to corrupt doesn't exist.
         NoSuchRecord { member: NodeId, records: u64 } => phrase!("error.no-such-record",
             "there is no such record; records are numbered from 0 (the newest), and {member}'s disk has {records}", member, records);
-        /// A running process uses its disk.
+        /// The disk or data directory can't be changed because a running member is using it.
         DiskInUse(member: NodeId) => phrase!("error.disk-in-use",
             "{member} is running; crash it before replacing its disk", member);
-        /// The disk is empty.
+        /// The member's disk can't be wiped because it is already empty.
         DiskIsEmpty(member: NodeId) => phrase!("error.disk-is-empty",
             "{member}'s disk is already empty", member);
-        /// There is no such data directory.
+        /// No data directory has the given name.
         NoSuchDirectory(name: String) => phrase!("error.no-such-directory",
             "there is no data directory {name}", name);
-        /// The member does not use TLS.
+        /// The member has no certificates to expire or renew, because it doesn't use TLS.
         NoCertificates(member: NodeId) => phrase!("error.no-certificates",
             "{member} has no certificates; start it with https URLs first", member);
-        /// The certificates have expired already, or are still valid: nothing would change.
+        /// The member's certificates are already in the requested state (expired or valid).
         SameCertificates(member: NodeId) => phrase!("error.same-certificates",
             "this would have no effect on {member}'s certificates", member);
-        /// The snapshot cannot be restored, for this reason.
+        /// The snapshot backup can't be restored. The field is the error message.
         CannotRestore(why: String) => Phrase::untranslated(why);
-        /// The rate of a clock is too low or too high.
+        /// The clock drift is outside the range from [`ClockRate::SLOWEST`] to [`ClockRate::FASTEST`].
         ClockRate(rate: ClockRate) => phrase!("error.clock-rate",
             "clock drift must be between {least} and {most} ppm (got {n})",
             least = ClockRate::SLOWEST.0, most = ClockRate::FASTEST.0, n = rate.0);
-        /// A clock may not be set that far forwards or backwards.
+        /// The clock jump exceeds [`MAX_JUMP_US`] in either direction.
         ClockJump => phrase!("error.clock-jump",
             "a clock cannot jump by more than {n} h at a time", n = MAX_JUMP_US / 3_600_000_000);
-        /// The action cannot be limited to a while, because nothing about it can be undone.
+        /// The action can't be given a duration because it can't be undone.
+        #[doc(alias = "NotReversible")]
         CannotEnd => phrase!("error.cannot-end",
             "this action cannot be undone, so it cannot have a duration");
-        /// The action would be undone at once: its duration is 0.
+        /// The duration of a temporary fault is 0.
+        #[doc(alias = "ZeroDuration")]
         NoTime => phrase!("error.no-time", "the duration must be greater than 0");
-        /// A planned action cannot plan another one.
+        /// A scheduled action would itself schedule another action.
+        #[doc(alias = "NestedSchedule")]
         PlanOfPlan => phrase!("error.plan-of-plan",
             "a scheduled action cannot schedule another action");
-        /// The planned time, which comes first, has passed already.
+        /// An action is scheduled for a time in the past. The fields are the requested time and the current time.
         InThePast(time: SimTime, now: SimTime) => phrase!("error.in-the-past",
             "{time} is in the past; the current time is {now}", time, now);
-        /// Too many actions are planned.
+        /// The limit on scheduled actions has been reached. The field is the limit.
+        #[doc(alias = "TooManyScheduledActions")]
         TooManyPlans(n: usize) => phrase!("error.too-many-plans",
             "at most {n} actions can be scheduled at once", n);
-        /// A shop has too few or too many workers, or too many pods.
+        /// The number of worker nodes or Pods for the Kubernetes demo is out of range.
+        #[doc(alias = "InvalidKubernetesSize")]
         ShopSize => phrase!("error.shop-size",
             "the Kubernetes demo supports 1 to {workers} worker nodes and up to {pods} Pods", workers = MAX_WORKERS, pods = MAX_PODS);
-        /// There is a shop already.
+        /// The Kubernetes demo is already running.
+        #[doc(alias = "KubernetesAlreadyRunning")]
         HasShop => phrase!("error.has-shop", "the Kubernetes demo is already running");
-        /// There is no shop.
+        /// The action requires the Kubernetes demo, which isn't running.
+        #[doc(alias = "KubernetesNotRunning")]
         NoShop => phrase!("error.no-shop", "the Kubernetes demo is not running; start it first");
-        /// The shop has fewer workers.
+        /// The Kubernetes demo has no worker node with this number.
         NoSuchWorker(client: ClientId) => phrase!("error.no-such-worker", "{client} does not exist in the Kubernetes demo", client);
-        /// Only workers crash and restart. The controllers run on every control-plane machine.
+        /// The client can't be crashed or restarted because it isn't a Kubernetes worker node. The controllers can't
+        /// crash, since they are assumed to run on every control plane node.
+        #[doc(alias = "NotAWorker")]
         NoWorker(client: ClientId) => phrase!("error.no-worker",
             "{client} cannot be crashed or restarted; only worker nodes and members can", client);
-        /// The worker is down already.
+        /// The Kubernetes worker node can't be crashed because it is already down.
         WorkerIsDown(client: ClientId) => phrase!("error.worker-is-down",
             "{client} is already down; restart it first", client);
-        /// The worker runs already.
+        /// The Kubernetes worker node can't be restarted because it is already running.
+        #[doc(alias = "WorkerAlreadyRunning")]
         WorkerRuns(client: ClientId) => phrase!("error.worker-runs",
             "{client} is already running; crash it first", client);
     }
 }
 
 impl ActionError {
-    /// Returns whether the action will never be possible, whatever happens.
+    /// Returns whether the action is invalid regardless of future events, so that retrying it later can't succeed.
     pub fn is_permanent(&self) -> bool {
         use ActionError::*;
         match self {
@@ -221,7 +245,7 @@ impl ActionError {
     }
 }
 
-/// Refuses delays that are longer than [`MAX_DELAY_US`].
+/// Checks that no delay exceeds [`MAX_DELAY_US`].
 pub(super) fn check_delays<const N: usize>(delays_us: [u64; N]) -> Result<(), ActionError> {
     match delays_us.into_iter().find(|us| *us > MAX_DELAY_US) {
         Some(us) => Err(ActionError::TooSlow(us)),

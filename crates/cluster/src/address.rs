@@ -1,16 +1,16 @@
-//! The senders and receivers of messages.
+//! Network addresses of members and clients.
 
 use super::client::ClientId;
 use quorum_raft::NodeId;
 use serde::Serialize;
 use std::fmt;
 
-/// A sender or receiver of messages.
+/// The sender or receiver of a message on the simulated network.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize)]
 pub enum Address {
-    /// A member.
+    /// A cluster member.
     Member(NodeId),
-    /// A client.
+    /// A client of the cluster.
     Client(ClientId),
 }
 
@@ -26,7 +26,7 @@ impl From<ClientId> for Address {
     }
 }
 
-/// Each address is a number, in the same order: members have ids below 2⁶³.
+/// Maps each address to a unique number, preserving order. Member ids must be below 2⁶³.
 impl From<Address> for u64 {
     fn from(address: Address) -> u64 {
         match address {
@@ -36,7 +36,7 @@ impl From<Address> for u64 {
     }
 }
 
-/// `infra1` or `client A`.
+/// Formats the address as a name, such as `infra1` or `client A`.
 impl fmt::Display for Address {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

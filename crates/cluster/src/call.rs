@@ -1,5 +1,4 @@
-//! The calls of clients, and their answers: the methods of etcd's gRPC services and the paths of
-//! its version 2 API, typed.
+//! Typed requests and responses for etcd's client API: the gRPC methods, and the HTTP paths of the v2 API.
 
 use super::identity::MemberInfo;
 use bytes::Bytes;
@@ -10,116 +9,116 @@ use quorum_kv::{
 };
 use serde::Serialize;
 
-/// A call from a client. Most of them are methods of etcd's gRPC services.
+/// An API call from a client to a member. Most variants correspond to a method of etcd's gRPC services.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub enum Call {
-    /// A request that the store answers: keys, transactions, leases granted and revoked, users and
-    /// roles, alarms, keys of the version 2 API.
+    /// A request handled by the key-value store: keys, transactions, lease grants and revocations, users and roles,
+    /// alarms, and v2 keys.
     Store(Request),
-    /// A stream of events. It is answered by [`CallResponseBody::Watch`]es until it is cancelled.
+    /// Opens a watch stream. The member sends [`CallResponseBody::Watch`] messages until the watch is canceled.
     Watch(WatchCall),
-    /// Renews a lease: it gets its whole time to live again.
+    /// Renews a lease, resetting it to its full time to live.
     LeaseKeepAlive(LeaseId),
-    /// Asks how much time a lease has left.
+    /// Returns the remaining time to live of a lease.
     LeaseTimeToLive(TimeToLive),
-    /// Lists all leases, the one that expires first before the others.
+    /// Lists all leases in order of expiry, soonest first.
     LeaseList,
-    /// Lists the members; `true` asks for a linearizable answer.
+    /// Lists the cluster's members. The field is whether the read is linearizable.
     MemberList(bool),
-    /// Adds a member; its process is started later.
+    /// Adds a member to the cluster's membership. The new member's process has to be started separately.
     MemberAdd(NewMember),
     /// Removes the member with this id.
     MemberRemove(u64),
-    /// Changes the URLs at which the other members reach a member.
+    /// Changes a member's peer URLs.
     MemberUpdate(MemberUrls),
     /// Promotes the learner with this id to a voter.
     MemberPromote(u64),
-    /// Asks for the status of the member that is called.
+    /// Returns the status of the member that receives the call.
     #[default]
     Status,
-    /// Asks for the hash of all keys with their history up to a revision; 0 means the newest.
+    /// Returns a hash of all keys and their history up to the given revision; 0 means the latest revision.
     HashKv(i64),
-    /// Makes the member that is called release the space that deleted keys took.
+    /// Defragments the receiving member's database, releasing unused space.
     Defragment,
-    /// Asks for the whole store of the member that is called.
+    /// Returns a snapshot backup of the receiving member's entire store.
     Snapshot,
-    /// Transfers the leadership to the member with this id. Only the leader accepts this call.
+    /// Transfers leadership to the member with this id. Only the leader accepts this call.
     MoveLeader(u64),
-    /// The version 2 API: who leads (`GET /v2/members/leader`).
+    /// Returns the current leader (v2 API: `GET /v2/members/leader`).
     V2Leader,
-    /// The version 2 API: whether the member can get an entry committed (`GET /health`).
+    /// Checks whether the member can get an entry committed (v2 API: `GET /health`).
     V2Health,
-    /// The version 2 API: the next change of a key (`GET ?wait=true`).
+    /// Waits for the next change to a key (v2 API: `GET ?wait=true`).
     V2Wait(V2Wait),
-    /// The version 2 API: a read of the member's own store, possibly stale (without `--quorum`).
+    /// Reads from the member's local store, which may be stale (v2 API: a `get` without `--quorum`).
     V2Get(V2Request),
 }
 
-/// A watch, and whether it needs a leader.
+/// The arguments of [`Call::Watch`].
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct WatchCall {
     /// The keys and events to watch.
     pub request: WatchRequest,
-    /// If set, the stream ends with "no leader" when the member has known no leader for three
-    /// election timeouts (`WithRequireLeader`).
+    /// Whether the stream fails with "no leader" once the member has had no leader for three election timeouts
+    /// (clientv3's `WithRequireLeader`).
     pub require_leader: bool,
 }
 
 /// The keys and events to watch (etcd's `WatchCreateRequest`).
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct WatchRequest {
-    /// The first key.
+    /// The key to watch, or the first key of the range.
     pub key: Bytes,
-    /// The end of the range, excluded. Empty for the one key; a single zero byte for all keys from
-    /// `key` on.
+    /// The exclusive end of the range. Empty to watch only `key`; a single zero byte to watch all keys from `key`
+    /// onward.
     pub range_end: Bytes,
-    /// The first revision whose changes are sent; 0 for those from now on.
+    /// The first revision to send events for, or 0 to watch only future changes.
     pub start_revision: i64,
-    /// Whether events contain the previous value, too.
+    /// Whether each event includes the key's previous value.
     pub prev_kv: bool,
-    /// Whether the member reports now and then up to which revision it has sent everything.
+    /// Whether the member periodically reports the revision up to which it has sent all events.
     pub progress_notify: bool,
-    /// Whether puts are left out.
+    /// Whether put events are filtered out.
     pub no_put: bool,
-    /// Whether deletes are left out.
+    /// Whether delete events are filtered out.
     pub no_delete: bool,
 }
 
-/// Asks how much time a lease has left.
+/// A request for the remaining time to live of a lease (etcd's `LeaseTimeToLiveRequest`).
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct TimeToLive {
     /// The id of the lease.
     pub id: LeaseId,
-    /// Whether the answer lists the keys that are attached to the lease.
+    /// Whether the response lists the keys attached to the lease.
     pub keys: bool,
 }
 
-/// A member to add.
+/// A request to add a member to the cluster (etcd's `MemberAddRequest`).
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct NewMember {
-    /// The URLs at which the other members will reach it.
+    /// The URLs at which the other members will reach the new member.
     pub peer_urls: Vec<String>,
-    /// Whether it joins as a learner.
+    /// Whether the new member joins as a non-voting learner.
     pub learner: bool,
 }
 
-/// New peer URLs for a member.
+/// A request to change a member's peer URLs (etcd's `MemberUpdateRequest`).
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct MemberUrls {
-    /// The id of the member.
+    /// The etcd id of the member to update.
     pub id: u64,
-    /// The URLs at which the other members reach it from now on.
+    /// The new URLs at which the other members reach this member.
     pub peer_urls: Vec<String>,
 }
 
-/// Waits for the next change of a key of the version 2 API.
+/// A request to wait for the next change to a key in etcd's v2 API.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct V2Wait {
     /// The path of the key.
     pub key: String,
-    /// Whether changes below the key count, too.
+    /// Whether changes to the key's descendants also end the wait.
     pub recursive: bool,
-    /// The first index that counts; `None` for changes from now on.
+    /// The lowest modification index to report (`waitIndex`), or `None` to wait for a future change.
     pub index: Option<u64>,
 }
 
@@ -144,107 +143,107 @@ impl_struct_codec! {
 
 serde_as_bytes!(Call);
 
-/// The answer to a [`Call`].
+/// A member's successful response to a [`Call`].
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 pub struct CallResponse {
-    /// The member that answers, with its revision and its term.
+    /// The response header, with the responding member's id, revision and term.
     pub header: Header,
-    /// The content, which depends on the call.
+    /// The response body, whose variant depends on the call.
     pub body: CallResponseBody,
 }
 
-/// The beginning of every answer (etcd's `ResponseHeader`).
+/// The header of every response (etcd's `ResponseHeader`).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default, Serialize)]
 pub struct Header {
     /// The id of the cluster.
     pub cluster_id: u64,
-    /// The id of the member that answers.
+    /// The etcd id of the responding member.
     pub member_id: u64,
-    /// The revision of its store; 0 where etcd does not fill it in.
+    /// The revision of the responding member's store, or 0 for calls where etcd leaves it unset.
     pub revision: u64,
-    /// The term of the member.
+    /// The Raft term of the responding member.
     pub raft_term: u64,
 }
 
-/// The content of an answer, by the call that it belongs to.
+/// The body of a response. The variant depends on the [`Call`].
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 pub enum CallResponseBody {
-    /// The answer to [`Call::Store`].
+    /// The response to [`Call::Store`].
     Store(Response),
-    /// A message of the stream that answers [`Call::Watch`].
+    /// A message on the stream opened by [`Call::Watch`].
     Watch(Box<WatchResponse>),
-    /// The answer to [`Call::LeaseKeepAlive`].
+    /// The response to [`Call::LeaseKeepAlive`].
     KeptAlive {
         /// The id of the lease.
         id: LeaseId,
-        /// Its time to live in seconds; 0 if there is no such lease.
+        /// The lease's new time to live in seconds, or 0 if the lease doesn't exist.
         ttl: i64,
     },
-    /// The answer to [`Call::LeaseTimeToLive`].
+    /// The response to [`Call::LeaseTimeToLive`].
     TimeToLive {
         /// The id of the lease.
         id: LeaseId,
-        /// The seconds that it has left; -1 if there is no such lease.
+        /// The remaining time to live in seconds, or -1 if the lease doesn't exist.
         ttl: i64,
-        /// The seconds for which it was granted.
+        /// The time to live that the lease was granted with, in seconds.
         granted_ttl: i64,
-        /// The keys that are attached to it, if the call asked for them.
+        /// The keys attached to the lease. Empty unless the call requested them.
         keys: Vec<Bytes>,
     },
-    /// The answer to [`Call::LeaseList`]: the ids.
+    /// The response to [`Call::LeaseList`]: the ids of all leases.
     Leases(Vec<LeaseId>),
-    /// The answer to the calls that list or change members.
+    /// The response to a call that lists or changes the cluster's members.
     Members {
-        /// The member that was added; `None` for other calls.
+        /// The new member in a response to [`Call::MemberAdd`]; `None` for other calls.
         member: Option<Box<MemberInfo>>,
-        /// All members, after the change.
+        /// All members of the cluster, after any change made by the call.
         members: Vec<MemberInfo>,
     },
-    /// The answer to [`Call::Status`].
+    /// The response to [`Call::Status`].
     Status(Box<Status>),
-    /// The answer to [`Call::HashKv`].
+    /// The response to [`Call::HashKv`].
     HashKv {
-        /// The hash, which is equal on all healthy members.
+        /// The hash of the keys and their history. All healthy members return the same hash.
         hash: u32,
-        /// The revision up to which the store is compacted; -1 if it never was.
+        /// The revision of the last compaction, or -1 if the store has never been compacted.
         compact_revision: i64,
     },
-    /// The answer to [`Call::Defragment`] and [`Call::MoveLeader`].
+    /// An empty response, returned by [`Call::Defragment`] and [`Call::MoveLeader`].
     Done,
-    /// The answer to [`Call::Snapshot`]: the output of [`quorum_kv::Store::save`].
+    /// The response to [`Call::Snapshot`]: the output of [`quorum_kv::Store::save`].
     Snapshot(Bytes),
-    /// The answer to [`Call::V2Leader`]; `None` if no leader is known.
+    /// The response to [`Call::V2Leader`]; `None` if the member doesn't know of a leader.
     Leader(Option<Box<MemberInfo>>),
-    /// The answer to [`Call::V2Health`].
+    /// The response to [`Call::V2Health`]: whether the member is healthy.
     Health(bool),
-    /// The answer to [`Call::V2Wait`] and [`Call::V2Get`].
+    /// The response to [`Call::V2Wait`] and [`Call::V2Get`].
     V2(V2Response),
-    /// The answer to a login. The client sends this token with every later call. As with etcd's
-    /// signed tokens, a member needs nothing else to know the caller.
+    /// The response to a login: an auth token that the client sends with every later call. Like etcd's signed tokens,
+    /// it identifies the user without any server-side session.
     Token(Caller),
 }
 
-/// A message of a watch stream.
+/// A message on a watch stream.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize)]
 pub struct WatchResponse {
-    /// True in the first message: the watch is set up.
+    /// Whether this is the stream's first message, which confirms that the watch was created.
     pub created: bool,
-    /// Why the stream has ended, in etcd's words; `None` while it goes on.
+    /// etcd's reason for canceling the watch, or `None` while the watch is active.
     pub canceled: Option<String>,
-    /// The revision up to which the store is compacted, if the stream has ended for that reason.
+    /// The store's compaction revision if the watch was canceled because of compaction, and otherwise 0.
     pub compact_revision: u64,
-    /// The changes, in order. All events of a revision come together.
+    /// The key changes, in revision order. The events of a revision are never split across messages.
     pub events: Vec<Event>,
 }
 
 /// The status of a member (etcd's `StatusResponse`).
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 pub struct Status {
-    /// The size of its database, in bytes.
+    /// The size of the member's database, in bytes.
     pub db_size: u64,
-    /// The bytes of the database that are in use.
+    /// The part of the database that holds live data, in bytes.
     pub db_size_in_use: u64,
-    /// The id of the leader; 0 if the member knows none.
+    /// The etcd id of the leader, or 0 if the member doesn't know of a leader.
     pub leader: u64,
     /// The commit index of the member.
     pub raft_index: u64,
@@ -252,14 +251,14 @@ pub struct Status {
     pub raft_term: u64,
     /// The index of the last entry that the member has applied.
     pub raft_applied_index: u64,
-    /// Problems of the member, in etcd's words: alarms, no leader.
+    /// etcd's messages for the member's current problems, such as active alarms or a missing leader.
     pub errors: Vec<String>,
     /// Whether the member is a learner.
     pub is_learner: bool,
 }
 
 impl Call {
-    /// The request to the store, if the call is one.
+    /// Returns the key-value request if this is a [`Call::Store`].
     pub fn request(&self) -> Option<&Request> {
         match self {
             Call::Store(request) => Some(request),
@@ -267,7 +266,7 @@ impl Call {
         }
     }
 
-    /// Returns whether the call changes which members there are, or which of them vote.
+    /// Returns whether the call adds, removes or promotes a member.
     pub fn changes_members(&self) -> bool {
         matches!(
             self,
@@ -275,7 +274,7 @@ impl Call {
         )
     }
 
-    /// A short name for the call, for display.
+    /// Returns a short display name for the call, such as "watch".
     pub fn name(&self) -> &'static str {
         match self {
             Call::Store(request) => request.name(),
@@ -300,7 +299,7 @@ impl Call {
         }
     }
 
-    /// Returns whether the call may change something, so that sending it twice may do so twice.
+    /// Returns whether the call may modify state, in which case sending it twice may apply it twice.
     pub fn is_write(&self) -> bool {
         match self {
             Call::Store(request) => request.is_write(),
@@ -314,8 +313,8 @@ impl Call {
         }
     }
 
-    /// Returns whether etcd's client library sends the call again when it may have been carried out
-    /// already. That goes for reads and some writes (`repeatable` in clientv3).
+    /// Returns whether etcd's client library retries the call even if it may already have been executed. This holds for
+    /// reads and a few writes (`repeatable` in clientv3).
     pub(super) fn is_repeatable(&self, behaviour: Behaviour) -> bool {
         let repeatable = match self {
             Call::Store(Request::Auth(request)) => matches!(
@@ -332,14 +331,14 @@ impl Call {
             Call::MoveLeader(_) => true,
             _ => false,
         };
-        // A transaction is never repeated, even if it only reads.
+        // Transactions are never retried, even if they are read-only.
         let never = matches!(self, Call::Store(Request::Txn(_))) && behaviour.txns_are_sent_once();
         !never && (!self.is_write() || repeatable && behaviour.clients_retry_like_etcd())
     }
 }
 
 impl CallResponse {
-    /// The response of the store, if the call was a request to it.
+    /// Returns the key-value response if the call was a [`Call::Store`].
     pub fn response(&self) -> Option<&Response> {
         match &self.body {
             CallResponseBody::Store(response) => Some(response),
@@ -347,7 +346,7 @@ impl CallResponse {
         }
     }
 
-    /// The revision of the store that answered.
+    /// Returns the store revision from the response header.
     pub fn revision(&self) -> Revision {
         Revision(self.header.revision)
     }

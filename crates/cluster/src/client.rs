@@ -1,4 +1,4 @@
-//! Clients: actors outside the cluster that send requests and wait for answers.
+//! Client ids, and the operations that clients perform on the cluster with their outcomes and errors.
 
 use super::call::{Call, CallResponse};
 use quorum_base::{Localize, Phrase, impl_localized_display, phrase};
@@ -8,12 +8,13 @@ use quorum_sim::SimTime;
 use serde::Serialize;
 use std::sync::Arc;
 
-/// The id of a client, counted from 0 and shown as a letter. Those of a [shop](crate::shop) have names.
+/// The id of a client. Ids 0 to 25 are displayed as the letters A to Z. The clients of the [Kubernetes
+/// demo](crate::kubernetes) have higher ids and are displayed by name.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize)]
 pub struct ClientId(pub u8);
 
 impl ClientId {
-    /// The number of clients with letters.
+    /// The number of ordinary clients, which are named A to Z.
     pub const COUNT: u8 = 26;
 }
 
@@ -34,29 +35,32 @@ impl Localize for ClientId {
 
 impl_localized_display!(ClientId);
 
-/// The id of an operation, unique in a run and counted from 1.
+/// The id of a client operation. Ids start at 1 and are unique within a simulation run.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize)]
 pub struct OperationId(pub u64);
 
-/// One request of a client and what became of it.
+/// A client request, with its invocation time and, once it has completed, its outcome.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Operation {
     /// The id of the operation.
     pub id: OperationId,
-    /// The client that asks.
+    /// The client that sent the request.
     pub client: ClientId,
-    /// The member that was asked.
+    /// The member that the request was sent to.
     pub member: NodeId,
-    /// The call, with its arguments.
+    /// The API method and its arguments.
     pub call: Arc<Call>,
-    /// When the client sent the call.
+    /// The time at which the client sent the request.
+    #[doc(alias = "invoked_at")]
     pub called: SimTime,
-    /// When the answer arrived or the client gave up; `None` while it waits.
+    /// The time at which the client received a response or gave up, and the outcome. `None` while the operation is
+    /// pending.
+    #[doc(alias = "completed")]
     pub returned: Option<(SimTime, Outcome)>,
 }
 
 impl Operation {
-    /// The request to the store, if the call is one.
+    /// Returns the key-value request if the call is a [`Call::Store`].
     pub fn request(&self) -> Option<&Request> {
         self.call.request()
     }
@@ -65,80 +69,82 @@ impl Operation {
 /// The result of an operation.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub enum Outcome {
-    /// The member answered. For a stream, this is the last answer before it ended.
+    /// The member responded successfully. For a stream, this is the last response before the stream ended.
+    #[doc(alias = "Succeeded")]
     Answered(Arc<CallResponse>),
-    /// The member refused, or the client's time limit ran out. Unless [`ClientError::is_definite_failure`],
-    /// a write may have happened all the same, or may still happen.
+    /// The member returned an error, or the client timed out. Unless [`ClientError::is_definite_failure`] is true, the
+    /// outcome is indeterminate: a write may have taken effect, or may still take effect later.
     Failed(ClientError),
 }
 
-/// The error that a client gets instead of an answer, in etcd's words.
+/// An error returned to a client. The messages match etcd's.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize, thiserror::Error)]
 pub enum ClientError {
-    /// The client's own time limit ran out (etcdctl's `--command-timeout`).
+    /// The client's deadline passed before a response arrived (etcdctl's `--command-timeout`).
     #[error("context deadline exceeded")]
     DeadlineExceeded,
-    /// The caller stopped waiting for the answer.
+    /// The client canceled the request before a response arrived.
     #[error("context canceled")]
     Canceled,
-    /// The member gave up waiting for the entry to commit.
+    /// The member timed out waiting for the request to commit.
     #[error("etcdserver: request timed out")]
     RequestTimedOut,
-    /// The leader has too many uncommitted entries, or the member is too far behind.
+    /// The leader has too many uncommitted entries, or the member is too far behind in applying committed entries.
     #[error("etcdserver: too many requests")]
     TooManyRequests,
-    /// The member does not lead and forwarding is switched off, or only a leader can do this.
+    /// The member is not the leader, and either proposal forwarding is disabled or the call requires the leader.
     #[error("etcdserver: not leader")]
     NotLeader,
-    /// The store refuses the request.
+    /// The key-value store rejected the request.
+    #[doc(alias = "Rejected")]
     #[error("{0}")]
     Refused(#[from] KvError),
-    /// The member knows no leader, and the call needs one.
+    /// The call requires a leader, but the member doesn't know of one.
     #[error("etcdserver: no leader")]
     NoLeader,
-    /// The leader changed while the member waited for it.
+    /// The leader changed while a linearizable read was pending.
     #[error("etcdserver: leader changed")]
     LeaderChanged,
-    /// The member's process ended while the call was under way.
+    /// The member's process exited while the call was in flight.
     #[error("error reading from server: EOF")]
     ConnectionLost,
-    /// Learners answer only serializable reads and questions about themselves.
+    /// The member is a learner, and learners serve only a few local calls, such as serializable reads and status.
     #[error("etcdserver: rpc not supported for learner")]
     NotSupportedForLearner,
-    /// The leadership cannot go to a member that does not vote.
+    /// The target of a leadership transfer is not a voter.
     #[error("etcdserver: bad leader transferee")]
     BadTransferee,
-    /// The leadership was not handed over in time.
+    /// The leadership transfer didn't complete in time.
     #[error("etcdserver: request timed out, leader transfer took too long")]
     TimeoutLeaderTransfer,
-    /// Too few members would be left, or a member that was added has not started.
+    /// The membership change was rejected because too few voters are healthy (`--strict-reconfig-check`).
     #[error("etcdserver: unhealthy cluster")]
     UnhealthyCluster,
-    /// Too few started members would be left for a quorum.
+    /// The membership change was rejected because too few started members would remain to form a quorum.
     #[error("etcdserver: re-configuration failed due to not enough started members")]
     NotEnoughStarted,
-    /// The cluster has this member already.
+    /// The cluster already has a member with this id.
     #[error("etcdserver: member ID already exist")]
     MemberExists,
-    /// Another member has one of the URLs already.
+    /// Another member already uses one of the peer URLs.
     #[error("etcdserver: Peer URLs already exists")]
     PeerUrlExists,
-    /// There is no such member.
+    /// The cluster has no member with this id.
     #[error("etcdserver: member not found")]
     MemberNotFound,
-    /// The member would have no URLs.
+    /// The membership change specifies no peer URLs.
     #[error("etcdserver: given member URLs are invalid")]
     BadUrls,
-    /// Only learners are promoted.
+    /// The member to promote is not a learner.
     #[error("etcdserver: can only promote a learner member")]
     NotLearner,
-    /// The learner has not caught up.
+    /// The learner can't be promoted because it hasn't caught up with the leader.
     #[error("etcdserver: can only promote a learner member which is in sync with leader")]
     LearnerNotReady,
-    /// The cluster has a learner already, and etcd allows one.
+    /// The cluster already has a learner, and etcd allows only one.
     #[error("etcdserver: too many learner members in cluster")]
     TooManyLearners,
-    /// No process listens at the member's address: the request has reached nobody.
+    /// No process is listening at the member's address, so the request was never received.
     #[error("connect: connection refused")]
     ConnectionRefused,
 }
@@ -149,13 +155,14 @@ impl ClientError {
         self == ClientError::Refused(KvError::AuthNotEnabled)
     }
 
-    /// Returns whether the token is no longer valid, so that the client has to log in again.
+    /// Returns whether the auth token is no longer valid, so that the client has to log in again.
     pub(super) fn is_stale_token(self) -> bool {
         let (invalid, old) = (KvError::InvalidAuthToken, KvError::AuthOldRevision);
         self == ClientError::Refused(invalid) || self == ClientError::Refused(old)
     }
 
-    /// Returns whether the request was certainly not executed, and never will be.
+    /// Returns whether the request definitely didn't take effect and never will. For other errors, such as timeouts,
+    /// the outcome is indeterminate.
     pub fn is_definite_failure(self) -> bool {
         !matches!(
             self,

@@ -1,5 +1,4 @@
-//! The data of log entries: a client's request with the id of its operation, or a record of the
-//! cluster's own.
+//! State machine commands: the payloads of Raft log entries.
 
 use super::call::MemberUrls;
 use super::client::OperationId;
@@ -10,51 +9,54 @@ use quorum_base::codec::{
 use quorum_kv::{Caller, Request};
 use quorum_raft::{Envelope, Message, Payload};
 
-/// The data of a log entry.
+/// A state machine command, stored as the payload of a Raft log entry.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Command {
-    /// The operation, so that the member that took the request recognises its own entry when it
-    /// is applied (etcd's request id); 0 for what no client asked for.
+    /// The id of the client operation (etcd's request id), or 0 for a command that the cluster generated itself. When
+    /// the entry is applied, the member that received the request uses this id to respond to the client.
     pub operation: OperationId,
     /// The user on whose behalf the entry is applied.
     pub caller: Caller,
-    /// What the entry does when it is applied.
+    /// The change that applying the entry makes.
+    #[doc(alias = "kind")]
     pub order: CommandKind,
 }
 
-/// What a log entry does when it is applied.
+/// The change that a [`Command`] makes to the state machine.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub enum CommandKind {
-    /// A request to the store.
+    /// Executes a request against the key-value store.
     Request(Request),
-    /// A member has started, and announces its name and its client URLs.
+    /// Records the name and client URLs of a member that has just started.
     Publish(Publish),
-    /// The peer URLs of a member change.
+    /// Changes a member's peer URLs (`member update`).
+    #[doc(alias = "UpdateMember")]
     MoveMember(MemberUrls),
-    /// All members run this version of etcd. The first leader proposes this.
+    /// Records the etcd version that all members run. The first leader proposes this command.
     #[default]
     ClusterVersion,
 }
 
-/// The name and the client URLs of a member (etcd's `ClusterMemberAttrSet`).
+/// The name and client URLs that a member announces to the cluster when it starts (etcd's `ClusterMemberAttrSet`).
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Publish {
-    /// The id of the member.
+    /// The etcd id of the member.
     pub member: u64,
-    /// The number of the start, by which a process recognises its own record.
+    /// The member's incarnation (its count of process starts), which lets a process recognize its own announcement.
+    #[doc(alias = "incarnation")]
     pub start: u64,
     /// The name of the member.
     pub name: String,
-    /// The URLs at which clients reach it.
+    /// The URLs at which clients reach the member.
     pub client_urls: Vec<String>,
 }
 
-/// The context of a membership change in the log.
+/// The etcd-specific data attached to a Raft configuration change.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct ConfChangeContext {
-    /// The operation that asked for the change.
+    /// The client operation that requested the change.
     pub operation: OperationId,
-    /// The URLs at which a new member will be reached.
+    /// The peer URLs of the member being added.
     pub peer_urls: Vec<String>,
 }
 
@@ -75,17 +77,17 @@ impl_struct_codec! {
 }
 
 impl Command {
-    /// Encodes the data of an entry, without spare capacity since entries are kept for long.
+    /// Encodes the command as a log entry payload. The buffer has no spare capacity, since log entries are long-lived.
     pub fn encode(self) -> Bytes {
         encode_owned(self).into_boxed_slice().into()
     }
 
-    /// Decodes the data of an entry; `None` if it is no command.
+    /// Decodes a log entry payload. Returns `None` if the bytes are not a valid command.
     pub fn decode(data: &Bytes) -> Option<Command> {
         decode_shared(data)
     }
 
-    /// The request to the store, if the entry is one.
+    /// Returns the key-value request if this command is a [`CommandKind::Request`].
     pub fn request(&self) -> Option<&Request> {
         match &self.order {
             CommandKind::Request(request) => Some(request),
@@ -95,7 +97,8 @@ impl Command {
 }
 
 impl OperationId {
-    /// The operation of a client that a log entry carries out; `None` if no client asked for it.
+    /// Returns the id of the client operation that produced a log entry, or `None` if the entry didn't come from a
+    /// client.
     pub fn from_payload(entry: &Payload) -> Option<OperationId> {
         let operation = match entry {
             Payload::Command(data) => Command::decode(data)?.operation,
@@ -105,7 +108,7 @@ impl OperationId {
         (operation != OperationId::default()).then_some(operation)
     }
 
-    /// Returns whether a member forwards this operation to the leader with a message.
+    /// Returns whether `envelope` is a proposal that forwards this operation to the leader.
     pub(crate) fn is_proposed_in(self, envelope: &Envelope) -> bool {
         let Message::Propose { entries } = &envelope.message else {
             return false;

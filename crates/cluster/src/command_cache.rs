@@ -1,4 +1,5 @@
-//! A cache of decoded commands: all members apply the same entries, one member soon after the other.
+//! A cache of decoded commands. All members apply the same log entries at about the same time, so each entry usually
+//! has to be decoded only once.
 
 use super::command::Command;
 use bytes::Bytes;
@@ -6,23 +7,23 @@ use quorum_raft::Index;
 use std::fmt;
 use std::sync::Arc;
 
-/// The number of commands that are kept, of consecutive entries.
+/// The number of cache slots. A log entry uses the slot at its index modulo this number.
 const CAPACITY: usize = 64;
 
-/// The last commands with the bytes that they were read from.
+/// A direct-mapped cache of recently decoded commands, each stored with the bytes that it was decoded from.
 #[derive(Default)]
 pub(super) struct CommandCache {
     slots: Vec<Option<(Bytes, Arc<Command>)>>,
 }
 
-/// The cache is no part of the state: a copy begins empty.
+/// Clones start empty, because the cache is not part of the simulation state.
 impl Clone for CommandCache {
     fn clone(&self) -> CommandCache {
         CommandCache::default()
     }
 }
 
-/// The cache is not shown either, so that a run looks the same however it was reached.
+/// Omits the contents, so that equal worlds have the same debug output whether or not their caches are warm.
 impl fmt::Debug for CommandCache {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("RecentCommands")
@@ -30,7 +31,7 @@ impl fmt::Debug for CommandCache {
 }
 
 impl CommandCache {
-    /// The command of an entry; `None` if the data are no command.
+    /// Returns the decoded command of the log entry at `index`, or `None` if `data` is not a valid command.
     pub fn get_or_decode(&mut self, index: Index, data: &Bytes) -> Option<Arc<Command>> {
         if self.slots.is_empty() {
             self.slots.resize(CAPACITY, None);
@@ -71,7 +72,7 @@ mod tests {
             let again = cache.get_or_decode(Index(number), &data).unwrap();
             assert!(Arc::ptr_eq(&read, &again));
         }
-        // Another leader may have put another entry there.
+        // A new leader may have overwritten the entry at this index.
         let data = command(9).encode();
         assert_eq!(*cache.get_or_decode(Index(7), &data).unwrap(), command(9));
         assert!(

@@ -1,68 +1,72 @@
-//! What an operator can do to data directories. The tools work on files, so no process needs to
-//! run.
+//! Operator changes to data directories and certificates. These are file operations, so they don't need a running
+//! member.
 
 use bytes::Bytes;
 use quorum_base::codec::{impl_enum_codec, impl_struct_codec};
 use serde::Serialize;
 
-/// A change of data directories, which have names such as `infra1.etcd`.
+/// An operator's change to a data directory (such as `infra1.etcd`) or to a machine's TLS certificates.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 pub enum DataChange {
-    /// Copies a directory, which may be in use (`cp -r`).
+    /// Copies a data directory (`cp -r`). The source may be in use by a running member.
     Copy(DataCopy),
-    /// Deletes a directory (`rm -rf`).
+    /// Deletes the data directory with this name (`rm -rf`).
     Remove(String),
-    /// Cuts off the end of a log.
+    /// Truncates the write-ahead log (WAL) in a data directory.
+    #[doc(alias = "TruncateWal")]
     CutLog(LogCut),
-    /// Creates a directory from a snapshot (`etcdutl snapshot restore`).
+    /// Creates a data directory from a snapshot backup (`etcdutl snapshot restore`).
     Restore(Restore),
-    /// Lets the certificates on a machine expire, or renews them.
+    /// Expires or renews the TLS certificates on a machine.
     Certificates(Certificates),
 }
 
-/// One data directory becomes a copy of another.
+/// The source and destination for copying a data directory.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize)]
 pub struct DataCopy {
-    /// The directory to copy.
+    /// The name of the directory to copy.
     pub from: String,
-    /// The name of the copy. A directory of this name is replaced.
+    /// The name of the copy. An existing directory with this name is replaced.
     pub to: String,
 }
 
-/// The last bytes of a log are cut off.
+/// A truncation of the write-ahead log (WAL) in a data directory.
+#[doc(alias = "WalTruncation")]
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize)]
 pub struct LogCut {
-    /// The directory with the log.
+    /// The name of the data directory.
     pub directory: String,
-    /// The number of bytes to cut off.
+    /// The number of bytes to remove from the end of the write-ahead log.
     pub bytes: u64,
 }
 
-/// The TLS certificates of the member on a machine.
+/// The new state of the TLS certificates on a machine.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize)]
 pub struct Certificates {
-    /// The number of the machine: that of the member whose usual addresses it has.
+    /// The number of the machine. Machine *n* has the default URLs of member *n*.
     pub machine: u64,
-    /// Whether they have expired. Then no new connection to the member is possible, but those that
-    /// exist stay.
+    /// Whether the certificates are expired. Expired certificates prevent new connections to the member, but existing
+    /// connections stay open.
     pub expired: bool,
 }
 
-/// A data directory that is created from a snapshot, for a member of a new cluster.
+/// The arguments of `etcdutl snapshot restore`, which creates the data directory for a member of a new cluster from a
+/// snapshot backup.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize)]
 pub struct Restore {
-    /// `--data-dir`
+    /// The data directory to create (`--data-dir`).
     pub directory: String,
-    /// The snapshot, as [`Store::save`](quorum_kv::Store::save) returns it.
+    /// The snapshot backup, as returned by [`Store::save`](quorum_kv::Store::save).
     #[serde(skip)]
     pub snapshot: Bytes,
-    /// `--name`
+    /// The name of the restored member (`--name`).
     pub name: String,
-    /// `--initial-cluster`
+    /// The members of the new cluster, as `NAME=URL,NAME=URL` (`--initial-cluster`).
     pub initial_cluster: String,
-    /// `--initial-cluster-token`
+    /// The token from which the new member and cluster ids are derived (`--initial-cluster-token`).
     pub token: String,
-    /// `--bump-revision`. Everything before the new revision then counts as compacted.
+    /// The amount to add to the store's revision (`--bump-revision`). After a bump, all earlier revisions count as
+    /// compacted.
     pub bump_revision: u64,
 }
 

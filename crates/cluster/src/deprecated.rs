@@ -1,5 +1,5 @@
-//! Names of the first release that have changed since. A program that was written for them still
-//! compiles and works; each name says what replaces it. The project itself uses none of them.
+//! Deprecated aliases for released names, kept for backward compatibility. Each alias names its replacement. Quorum
+//! itself uses none of them.
 #![deprecated(note = "each name in here says what it is called now")]
 
 use super::client::ClientId;
@@ -30,16 +30,16 @@ use quorum_kv::{KeyValue, LeaseId, Revision};
 use quorum_raft::{ConfState, NodeId, Payload, PersistentState, SnapshotData};
 use quorum_sim::{DiskOptions, Flight, FlightId, SimTime};
 
-/// Now [`Workload`].
+/// Deprecated alias for [`Workload`].
 #[deprecated(note = "now `cluster::Workload`")]
 pub type Load = Workload;
 
-// A re-export and not an alias, so that the variants can be imported as before.
+// A re-export rather than a type alias, because enum variants can't be imported through a type alias.
 #[deprecated(note = "now `cluster::WorkloadError`")]
 pub use super::workload::WorkloadError as LoadError;
 
 impl World {
-    /// Now [`World::workload_of`].
+    /// Deprecated alias for [`World::workload_of`].
     #[deprecated(note = "now `World::workload_of`")]
     pub fn load_of(&self, client: ClientId) -> Option<&Workload> {
         self.workload_of(client)

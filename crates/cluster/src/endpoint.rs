@@ -1,25 +1,28 @@
-//! Endpoints as a client names them, and which member listens there.
+//! Matching of client endpoints to the URLs that members listen on. A client's TLS setup is encoded as a prefix of the
+//! endpoint string.
 
 use super::identity::parse_local_port;
 use quorum_base::Behaviour;
 
-/// Marks an endpoint that a client with valid certificates talks to with TLS.
+/// The prefix for an endpoint that the client connects to over TLS with trusted certificates.
 const TRUSTED_TLS_PREFIX: &str = "tls+";
-/// Marks an endpoint without a scheme that any other client talks to with TLS. No member answers that.
+/// The prefix for a schemeless endpoint that the client connects to over TLS without trusted certificates. Such a
+/// connection always fails.
 const UNTRUSTED_TLS_PREFIX: &str = "HTTPS://";
 
-/// How a client talks to its endpoints.
+/// The transport security of a client's connections.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Security {
-    /// Without TLS.
+    /// Plaintext, without TLS.
     Plain,
-    /// With TLS, and both sides trust each other.
+    /// TLS, where the client and the member trust each other's certificates.
     Trusted,
-    /// With TLS, and one side does not trust the other.
+    /// TLS, where at least one side doesn't trust the other's certificate.
     Untrusted,
 }
 
-/// Marks an endpoint for a program that talks to it in this way.
+/// Encodes a client's TLS setup as a prefix of `endpoint`, for use in
+/// [`Program::endpoints`](crate::Program::endpoints).
 pub fn with_tls_prefix(endpoint: &str, security: Security) -> String {
     match security {
         Security::Trusted => format!("{TRUSTED_TLS_PREFIX}{endpoint}"),
@@ -30,7 +33,8 @@ pub fn with_tls_prefix(endpoint: &str, security: Security) -> String {
     }
 }
 
-/// Marks a URL that the member at `endpoint` has named, since the client shows the same certificates there.
+/// Copies the trusted-TLS prefix of `endpoint` to an `https` URL discovered through that endpoint, since the client
+/// uses the same certificates for both.
 pub(super) fn inherit_tls_prefix(endpoint: &str, url: String) -> String {
     match endpoint.starts_with(TRUSTED_TLS_PREFIX) && url.starts_with("https://") {
         true => with_tls_prefix(&url, Security::Trusted),
@@ -38,7 +42,7 @@ pub(super) fn inherit_tls_prefix(endpoint: &str, url: String) -> String {
     }
 }
 
-/// The endpoint as it was typed, without the mark of [`with_tls_prefix`].
+/// Removes the prefix added by [`with_tls_prefix`], returning the endpoint as the user typed it.
 pub fn strip_tls_prefix(endpoint: &str) -> &str {
     let prefixes = [TRUSTED_TLS_PREFIX, UNTRUSTED_TLS_PREFIX].into_iter();
     let stripped = prefixes
@@ -47,7 +51,7 @@ pub fn strip_tls_prefix(endpoint: &str) -> &str {
     stripped.unwrap_or(endpoint)
 }
 
-/// Returns whether a client that calls this endpoint reaches the member that listens at this URL.
+/// Returns whether a client that dials `endpoint` can connect to a member listening on `url`.
 pub(super) fn matches_listen_url(endpoint: &str, url: &str, behaviour: Behaviour) -> bool {
     let (is_trusted, address) = match endpoint.strip_prefix(TRUSTED_TLS_PREFIX) {
         Some(address) => (true, address),
@@ -63,13 +67,13 @@ pub(super) fn matches_listen_url(endpoint: &str, url: &str, behaviour: Behaviour
     if !behaviour.parses_endpoints_like_etcdctl() {
         return client_port.is_some() && parse_local_port(address) == client_port;
     }
-    // An endpoint without a scheme cannot have a path. An empty host means this machine.
+    // An endpoint without a scheme can't have a path. An empty host means localhost.
     let port = match address.strip_prefix(':') {
         Some(port) => port.parse().ok(),
         None if scheme.is_empty() && address.contains('/') => None,
         None => parse_local_port(address),
     };
-    // A member also takes calls at the port where it listens to other members, which is the next one.
+    // A member also serves clients on its peer port, which is the client port plus one.
     let peer_port = client_port.and_then(|port| port.checked_add(1));
     port.is_some() && (port == client_port || port == peer_port)
 }
@@ -99,7 +103,7 @@ mod tests {
                 "{endpoint}"
             );
         }
-        // There is no port after the last one.
+        // The peer port must not wrap around from 65535 to 0.
         assert!(!matches_listen_url(
             ":0",
             "http://127.0.0.1:65535",

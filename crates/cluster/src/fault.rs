@@ -1,7 +1,7 @@
-//! Faults: what can be done to a member, to links or to a message.
+//! Faults that can be injected into a member, into network links or into a single message.
 //!
-//! Scripts, buttons, random runs and the world have these nouns in common. A run is told of an [`Action`], and records
-//! it: the table below says which action each fault is, and is read in both directions.
+//! Scripts, the UI and randomized tests describe faults with these types, while the simulation executes and records
+//! [`Action`]s. The `define_faults!` table below converts between the two in both directions.
 
 use super::action::{Action, Links};
 use super::data_change::{Certificates, DataChange, DataCopy};
@@ -11,112 +11,128 @@ use super::options::WorldOptions;
 use quorum_raft::NodeId;
 use quorum_sim::{ClockRate, DiskOptions, FlightId, LinkChange};
 
-/// A fault, or what ends one, with what it is done to.
+/// A fault, or the repair of a fault, together with its target.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Fault {
-    /// Something is done to a member.
+    /// A fault injected into a member.
     Member(NodeId, MemberFault),
-    /// Something is done to links.
+    /// A fault injected into a set of network links.
     Links(Links, LinkFault),
-    /// Something is done to a message that is on its way.
+    /// A fault injected into a single in-flight message.
     Message(FlightId, MessageFault),
 }
 
-/// What can be done to a member.
+/// A fault, repair or operator action that targets one member. [`MemberFault::action`] converts it to an [`Action`].
 ///
 /// Later versions may add variants, so match it with a `_` arm.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum MemberFault {
-    /// `isolate`: nothing from or to the other members is delivered.
+    /// Cuts all links between the member and the other members. In scripts: `isolate`.
     Isolate,
-    /// `rejoin`: undoes `isolate`.
+    /// Restores all links between the member and the other members. In scripts: `rejoin`.
     Rejoin,
-    /// `pause`: the process stands still.
+    /// Pauses the member's process, like a long garbage collection pause. In scripts: `pause`.
     Pause,
-    /// `resume`: a paused process goes on.
+    /// Resumes the member's paused process. In scripts: `resume`.
     Resume,
-    /// `slow 5ms`: this many microseconds for everything that it receives.
+    /// Delays the member's handling of each message or event by this many microseconds. In scripts: `slow 5ms`.
     Slow(u64),
-    /// `clock 10% fast`
+    /// Makes the member's clock run fast or slow (clock drift). In scripts: `clock 10% fast`.
     ClockRate(ClockRate),
-    /// `clock forward 2s`, in microseconds.
+    /// Steps the member's clock by this many microseconds, backward if negative. In scripts: `clock forward 2s`.
     ClockJump(i64),
-    /// `disk sync 20ms`
+    /// Sets the latency of the member's disk. In scripts: `disk sync 20ms`.
     Disk(DiskOptions),
-    /// `stall`: its disk stands still.
+    /// Stalls the member's disk, so that no write becomes durable. In scripts: `stall`.
     Stall,
-    /// `unstall`: its disk goes on.
+    /// Resumes the member's stalled disk. In scripts: `unstall`.
     Unstall,
-    /// `tear`: crash in the middle of a write.
+    /// Crashes the member in the middle of a disk write, leaving a torn write. In scripts: `tear`.
+    #[doc(alias = "TornWrite")]
     Tear,
-    /// `damage record 2`, counted back from the newest, which is 0.
+    /// Corrupts a write-ahead log record, counted from the end: 0 is the newest. In scripts: `damage record 2`.
+    #[doc(alias = "Corrupt")]
     Damage(u64),
-    /// `wipe`: its disk is replaced by an empty one.
+    /// Replaces the crashed member's disk with an empty disk. In scripts: `wipe`.
     Wipe,
-    /// `stop`: the process is asked to end (SIGTERM).
+    /// Shuts the member down gracefully (SIGTERM). In scripts: `stop`.
+    #[doc(alias = "Shutdown")]
     Stop,
-    /// `start-alone`: with `--force-new-cluster`.
+    /// Starts the member as a single-member cluster with `--force-new-cluster`. In scripts: `start-alone`.
+    #[doc(alias = "ForceNewCluster")]
     StartAlone,
-    /// `start-kubeadm`: with the flags that kubeadm uses.
+    /// Starts etcd with the flags that kubeadm uses for a single control plane node. In scripts: `start-kubeadm`.
     StartKubeadm,
-    /// `keep`: its data directory is copied.
+    /// Copies the member's data directory to [`backup_data_dir`]. In scripts: `keep`.
+    #[doc(alias = "BackUpDataDir")]
     Keep,
-    /// `put-back`: its data directory is replaced by the copy that `keep` made.
+    /// Replaces the member's data directory with the backup made by [`MemberFault::Keep`]. In scripts: `put-back`.
+    #[doc(alias = "RestoreDataDir")]
     PutBack,
-    /// `start-existing`: as a new member of a cluster that is running.
+    /// Starts the member with `--initial-cluster-state=existing`, to join a running cluster. In scripts:
+    /// `start-existing`.
     StartExisting,
-    /// `expire`: its certificates run out.
+    /// Expires the member's TLS certificates. In scripts: `expire`.
     Expire,
-    /// `renew`: it gets new certificates.
+    /// Renews the member's expired TLS certificates. In scripts: `renew`.
     Renew,
-    /// `join`: after it was added, it starts for the first time.
+    /// Starts the member for the first time, after `member add` has added it to the cluster. In scripts: `join`.
     Join,
-    /// `crash`: the process ends at once.
+    /// Kills the member's process immediately. In scripts: `crash`.
     Crash,
-    /// `restart`: a crashed member starts again from its disk.
+    /// Restarts the crashed member from its disk. In scripts: `restart`.
     Restart,
-    /// `time-out`: it behaves as if its election timer had run out.
+    /// Makes the member start an election, as if its election timeout had elapsed. In scripts: `time-out`.
+    #[doc(alias = "Campaign")]
     TimeOut,
 }
 
-/// What can be done to links.
+/// A fault or repair that targets network links.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum LinkFault {
-    /// `cut`: nothing is delivered any more.
+    /// Cuts the links, so that they drop all messages. In scripts: `cut`.
     Cut,
-    /// `mend`: undoes `cut`.
+    /// Restores (heals) cut links. In scripts: `mend`.
+    #[doc(alias = "Heal")]
     Mend,
-    /// `hold`: messages wait at the end of the link.
+    /// Makes the links buffer arriving messages instead of delivering them. In scripts: `hold`.
     Hold,
-    /// `release`: the messages that wait are delivered.
+    /// Undoes [`LinkFault::Hold`], and delivers the buffered messages. In scripts: `release`.
     Release,
-    /// `delay 20ms jitter 5ms`, in microseconds.
+    /// Sets the links' latency and jitter, both in microseconds. In scripts: `delay 20ms jitter 5ms`.
     Delay(u64, u64),
-    /// `lose 10%`, in parts per million.
+    /// Sets the probability of dropping a message, in parts per million. In scripts: `lose 10%`.
+    #[doc(alias = "PacketLoss")]
     Lose(u32),
-    /// `duplicate 10%`, in parts per million.
+    /// Sets the probability of duplicating a message, in parts per million. In scripts: `duplicate 10%`.
     Duplicate(u32),
 }
 
-/// What can be done to a message that is on its way.
+/// A fault that targets a single in-flight message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum MessageFault {
-    /// `drop messages`
+    /// Drops the message. In scripts: `drop messages`.
     Drop,
-    /// `hold messages`
+    /// Suspends the message until it is released. In scripts: `hold messages`.
     Hold,
-    /// `release messages`
+    /// Lets a held message continue to its receiver. In scripts: `release messages`.
     Release,
-    /// `duplicate messages`
+    /// Sends a copy of the message. In scripts: `duplicate messages`.
     Duplicate,
-    /// `deliver messages`
+    /// Delivers the message immediately. In scripts: `deliver messages`.
     Deliver,
 }
 
-/// Defines by a table the number of each fault in recordings, which [`Action`] it is, and whether it can end by itself.
-/// Numbers never change, and no other action has the same one. After the table of a noun come its variants that stand for
-/// an action of another kind. The actions that are no faults are named first: `World::check`, `World::execute_action` and
-/// `wire::action` of the timeline have a line for each of these. Each variant has to be somewhere, or this does not compile.
+/// Generates the conversions between [`Fault`] and [`Action`] from a table.
+///
+/// The `none` block lists the actions that are not faults. Each of them needs its own match arm in `World::check`,
+/// `World::execute_action` and the timeline crate's `wire::action`.
+///
+/// Each fault enum then has two blocks. A row of the first block gives a fault's tag in recordings, its `Action`
+/// variant, and whether it can be temporary (`ends`). Tags must never change, and must be unique among all actions. The
+/// second block lists the faults that are shorthand for some other action.
+///
+/// A variant that is missing from the table is a compile error.
 macro_rules! define_faults {
     (none { $($none:ident)+ } $($object:ident($of:ident: $id:ty = $blank:expr) $noun:ident {
         $($number:literal: $fault:ident $(($($value:ident),+))? => $action:ident, ends: $can_end:literal;)+
@@ -124,7 +140,8 @@ macro_rules! define_faults {
         $($other:ident => $made_of:expr;)*
     })+) => {
         impl Action {
-            /// The fault that this is; `None` if it is none of those that [`Fault`] has.
+            /// Converts this action to a [`Fault`]. Returns `None` unless the action is a fault of a member, of links
+            /// or of a message.
             pub fn fault(&self) -> Option<Fault> {
                 Some(match self {
                     $(Action::$none { .. })|+ => return None,
@@ -135,7 +152,8 @@ macro_rules! define_faults {
                 })
             }
 
-            /// What the table of faults says: the number in recordings, and whether it can end. `None` if this is none.
+            /// Returns the fault's numeric tag in recordings, and whether the fault can be temporary. Returns `None` if
+            /// this action is not a [`Fault`].
             pub fn fault_row(&self) -> Option<(u32, bool)> {
                 match self {
                     $(Action::$none { .. })|+ => None,
@@ -145,7 +163,9 @@ macro_rules! define_faults {
         }
 
         impl Fault {
-            /// The fault with this number in recordings. What it is done to, and its parameters, are to be filled in.
+            /// Returns the fault with the given numeric tag in recordings, or `None` if no fault has that tag. The
+            /// fault's target and parameters are placeholders for the caller to fill in.
+            #[doc(alias = "from_tag")]
             pub fn numbered(number: u32) -> Option<Fault> {
                 Some(match number {
                     $($($number => {
@@ -158,7 +178,7 @@ macro_rules! define_faults {
         }
 
         $(impl $noun {
-            /// The action that does this.
+            /// Returns the action that injects this fault into the given target.
             pub fn action(self, $of: $id) -> Action {
                 match self {
                     $($noun::$fault $(($($value),+))? => Action::$action { $of, $($($value),+)? },)+
@@ -227,7 +247,7 @@ define_faults! {
 }
 
 impl Fault {
-    /// The action that does this.
+    /// Returns the action that injects this fault.
     pub fn action(self) -> Action {
         match self {
             Fault::Member(member, fault) => fault.action(member),
@@ -238,8 +258,9 @@ impl Fault {
 }
 
 impl MemberFault {
-    /// What makes a member healthy again, whatever of the table was done to it, with a disk this fast. A disk that was
-    /// damaged or replaced stays so.
+    /// Returns the repairs that undo every temporary member fault: resume the process and the disk, reset the disk
+    /// latency to `disk`, reset the process speed and the clock rate, and restart. They don't repair a corrupted or
+    /// wiped disk.
     pub fn recovery_steps(disk: DiskOptions) -> impl Iterator<Item = MemberFault> + Clone {
         [
             MemberFault::Resume,
@@ -252,7 +273,7 @@ impl MemberFault {
         .into_iter()
     }
 
-    /// The words of scripts for the faults that need nothing but their members.
+    /// The script keywords for member faults that take no parameters, each paired with its fault.
     pub const SCRIPT_KEYWORDS: [(&str, MemberFault); 16] = [
         ("start-existing", MemberFault::StartExisting),
         ("expire", MemberFault::Expire),
@@ -273,7 +294,7 @@ impl MemberFault {
     ];
 }
 
-/// The setting of a link that a fault changes.
+/// Converts a link fault to the change that it makes to a link's settings.
 impl From<LinkFault> for LinkChange {
     fn from(fault: LinkFault) -> LinkChange {
         match fault {
@@ -291,7 +312,7 @@ impl From<LinkFault> for LinkChange {
     }
 }
 
-/// The data directory into which `keep` copies that of a member.
+/// Returns the name of the directory that [`MemberFault::Keep`] copies a member's data directory to.
 pub fn backup_data_dir(member: NodeId) -> String {
     format!("{}.kept", default_data_dir(&default_name(member)))
 }

@@ -1,13 +1,12 @@
-//! The flags that would start a member in a real cluster.
+//! The `etcd` command-line flags that would start a simulated member in a real cluster.
 
 use super::identity::{MemberInfo, default_peer_url};
 use super::launch::Launch;
 use super::world::World;
 use quorum_raft::{NodeId, Options};
 
-/// The name and the value of each flag of the `etcd` that would be this member, in the order of
-/// etcd's documentation. Flags with etcd's default value are left out. Empty if there is no such
-/// member.
+/// Returns the `etcd` flags that would start `member` in a real cluster, as name-value pairs in the order of etcd's
+/// documentation. Optional flags with default values are omitted. Returns an empty list if the member doesn't exist.
 pub fn member_flags(world: &World, member: NodeId) -> Vec<(&'static str, String)> {
     let Some(found) = world.member(member) else {
         return Vec::new();
@@ -19,7 +18,7 @@ pub fn member_flags(world: &World, member: NodeId) -> Vec<(&'static str, String)
     let unstarted = membership.iter().find(is_unstarted_here).map(|(id, _)| *id);
     let options = world.options();
     let launch = match (found.server(), unstarted, found.launch_config()) {
-        // The cluster waits for a new member on this machine: it is started as `member add` has said.
+        // A new member was added for this machine but hasn't started, so use the flags that `member add` prints.
         (None, Some(new), _) => {
             let defaults = Launch::for_machine(found.machine(), options);
             Launch {
@@ -51,7 +50,8 @@ pub fn member_flags(world: &World, member: NodeId) -> Vec<(&'static str, String)
     [specific, shared].concat()
 }
 
-/// All members with their URLs, among them a new one whose name nobody knows yet.
+/// Formats `membership` as an `--initial-cluster` value. The `new` member hasn't published a name yet, so it is listed
+/// as `new_name`.
 fn format_initial_cluster(
     membership: &[(NodeId, MemberInfo)],
     new: NodeId,
@@ -65,7 +65,7 @@ fn format_initial_cluster(
     parts.join(",")
 }
 
-/// The flags with which somebody has started a member, except for its data directory.
+/// Returns a launch configuration as `etcd` flags (name-value pairs), omitting `--data-dir`.
 pub fn launch_flags(launch: &Launch) -> Vec<(&'static str, String)> {
     let state = if launch.existing { "existing" } else { "new" };
     let mut flags = vec![
@@ -96,7 +96,7 @@ pub fn launch_flags(launch: &Launch) -> Vec<(&'static str, String)> {
     flags
 }
 
-/// Those that all members of a world have, as far as they differ from etcd's defaults.
+/// Returns the flags for the cluster-wide options that differ from etcd's defaults.
 fn non_default_flags(world: &World) -> Vec<(&'static str, String)> {
     let options = world.options();
     let (actual, default) = (&options.raft, Options::default());

@@ -1,29 +1,29 @@
-//! What etcd calls its members: ids, names and URLs.
+//! Member ids, names and URLs.
 //!
-//! Inside, members are numbered from 1 ([`NodeId`]). Clients see ids like those of etcd, which are
-//! hashes. The first three members have the ids that etcd computes for the three of its `Procfile`,
-//! so that they look familiar.
+//! Internally, members are numbered from 1 ([`NodeId`]). Clients see etcd-style 64-bit ids, which are hashes. To look
+//! familiar, the first three members have the same ids as the three members in etcd's `Procfile`.
 
 use quorum_base::codec::impl_struct_codec;
 use quorum_raft::NodeId;
 use serde::Serialize;
 
-/// The id of the first cluster of a world, as clients see it.
+/// The etcd cluster id of the cluster that a simulation starts with.
 pub const CLUSTER_ID: u64 = 0xef37_ad9d_c622_a7c4;
 
-/// The member that a data directory belongs to. etcd writes this at the first start, and no flag changes it later.
+/// The identity of the member that owns a data directory. etcd writes it on the first start, and no flag can change it
+/// later.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct DataDirOwner {
-    /// The number of the member in Raft.
+    /// The member's Raft node id.
     pub node: NodeId,
-    /// The id by which clients know the member.
+    /// The member's etcd id, as shown to clients.
     pub member: u64,
-    /// The id of the cluster that the member is part of.
+    /// The etcd id of the member's cluster.
     pub cluster: u64,
 }
 
 impl DataDirOwner {
-    /// A member of the first cluster of a world.
+    /// Returns the identity of `node` in the cluster that the simulation starts with.
     pub(crate) fn in_initial_cluster(node: NodeId) -> DataDirOwner {
         DataDirOwner {
             node,
@@ -33,16 +33,16 @@ impl DataDirOwner {
     }
 }
 
-/// What the cluster knows about one of its members.
+/// A member's entry in the cluster membership, as shown by `etcdctl member list`.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize)]
 pub struct MemberInfo {
-    /// The id by which clients know the member.
+    /// The member's etcd id, as shown to clients.
     pub id: u64,
-    /// The name of the member; empty until it has started.
+    /// The member's name. Empty until the member has started.
     pub name: String,
-    /// The URLs at which the other members reach it.
+    /// The URLs at which the other members reach this member.
     pub peer_urls: Vec<String>,
-    /// The URLs at which clients reach it; none until it has started.
+    /// The URLs at which clients reach this member. Empty until the member has started.
     pub client_urls: Vec<String>,
     /// Whether the member is a learner.
     pub is_learner: bool,
@@ -50,7 +50,7 @@ pub struct MemberInfo {
 
 impl_struct_codec! { MemberInfo { id, name, peer_urls, client_urls, is_learner } }
 
-/// The id by which clients know a member. Ids sort like the numbers of the members.
+/// Returns the etcd id that clients see for a Raft node id. The mapping preserves order.
 pub fn member_id(member: NodeId) -> u64 {
     match member.0 {
         1 => 0x8211_f1d0_f64f_3269,
@@ -60,7 +60,7 @@ pub fn member_id(member: NodeId) -> u64 {
     }
 }
 
-/// Mixes the bits of a number until they look random (the finalizer of splitmix64).
+/// Scrambles the bits of `number` with the SplitMix64 finalizer.
 fn splitmix64(number: u64) -> u64 {
     let mut bits = number.wrapping_add(0x9e37_79b9_7f4a_7c15);
     bits = (bits ^ (bits >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
@@ -68,7 +68,7 @@ fn splitmix64(number: u64) -> u64 {
     bits ^ (bits >> 31)
 }
 
-/// The port at which a member listens to clients; it listens to members at the next one.
+/// Returns a member's default client port. The default peer port is one higher.
 fn client_port(member: u64) -> u64 {
     match member {
         1 => 2379,
@@ -77,22 +77,22 @@ fn client_port(member: u64) -> u64 {
     }
 }
 
-/// The name that a member has unless it is started with another one: `infra1`.
+/// Returns a member's default name, such as `infra1`.
 pub fn default_name(member: NodeId) -> String {
     format!("infra{member}")
 }
 
-/// The URL at which the other members reach a member unless it is started with another one.
+/// Returns a member's default peer URL, such as `http://127.0.0.1:2380`.
 pub fn default_peer_url(member: NodeId) -> String {
     format!("http://127.0.0.1:{}", client_port(member.0) + 1)
 }
 
-/// The URL at which clients reach a member unless it is started with another one.
+/// Returns a member's default client URL, such as `http://127.0.0.1:2379`.
 pub fn default_client_url(member: NodeId) -> String {
     format!("http://127.0.0.1:{}", client_port(member.0))
 }
 
-/// Hashes strings to an id that looks like those of etcd.
+/// Hashes strings to an etcd-style 64-bit id.
 pub(super) fn hash_to_id(parts: impl IntoIterator<Item = impl AsRef<str>>) -> u64 {
     let mut bits = 0xcbf2_9ce4_8422_2325;
     for part in parts {
@@ -103,26 +103,28 @@ pub(super) fn hash_to_id(parts: impl IntoIterator<Item = impl AsRef<str>>) -> u6
     splitmix64(bits)
 }
 
-/// The machine that has this peer URL: the number of the member whose usual URL it is.
+/// Returns the machine whose default peer port is the port in `peer_url`. Machine *n* has the default URLs of member
+/// *n*.
 pub(super) fn machine_by_peer_url(peer_url: &str) -> Option<NodeId> {
     let port = u64::from(parse_local_port(peer_url)?);
     find_machine_by_port(|client_port| client_port + 1 == port)
 }
 
-/// The machine on which a process listens at this address, to members or to clients.
+/// Returns the machine whose default client or peer port is the port in `address`. Machine *n* has the default URLs of
+/// member *n*.
 pub fn machine_listening_at(address: &str) -> Option<NodeId> {
     let port = u64::from(parse_local_port(address)?);
     find_machine_by_port(|client_port| client_port == port || client_port + 1 == port)
 }
 
-/// The first machine whose usual port for clients is like this.
+/// Returns the first machine whose default client port satisfies `predicate`.
 fn find_machine_by_port(predicate: impl Fn(u64) -> bool) -> Option<NodeId> {
     let mut machines = (1..64).map(NodeId);
     machines.find(|machine| predicate(client_port(machine.0)))
 }
 
-/// The port of an address like `127.0.0.1:2379` or `http://localhost:2379/`; `None` if the address
-/// is invalid, or on another machine.
+/// Parses the port of a localhost address, such as `127.0.0.1:2379` or `http://localhost:2379/`. Returns `None` if the
+/// address is invalid or names another host.
 pub(super) fn parse_local_port(address: &str) -> Option<u16> {
     let address = address.split_once("://").map_or(address, |(_, rest)| rest);
     let (host, port) = address.split('/').next()?.rsplit_once(':')?;

@@ -1,4 +1,5 @@
-//! Enums of which each variant is a sentence, such as errors: the English stands beside the variant that says it.
+//! Macros for enums with a translatable message per variant, such as errors. The English text is written next to its
+//! variant.
 
 use super::address::Address;
 use super::client::{ClientId, OperationId};
@@ -8,7 +9,8 @@ use quorum_kv::Revision;
 use quorum_raft::{ConfState, Index, NodeId, Term};
 use quorum_sim::{FlightId, SimTime};
 
-/// Defines enums with `Say` and `Display`. After each variant comes what it says, usually a [`phrase!`].
+/// Defines enums that implement `Localize` and `Display`. Each variant is followed by `=>` and an expression for its
+/// message, usually a `phrase!`.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! localized_enums {
@@ -40,7 +42,7 @@ macro_rules! localized_enums {
     )+};
 }
 
-/// Like [`quorum_base::phrase!`], but the value of a placeholder can be left out if a variable has its name.
+/// Like [`quorum_base::phrase!`], but accepts `name` as shorthand for the argument `name = name.to_phrase_value()`.
 macro_rules! phrase {
     ($key:literal, $english:literal $(, $place:ident $(= $value:expr)?)* $(,)?) => {
         quorum_base::phrase!($key, $english $(, $place = phrase!(@value $place $($value)?))*)
@@ -49,12 +51,12 @@ macro_rules! phrase {
     (@value $place:ident $value:expr) => { $value };
 }
 
-/// What sentences call a value.
+/// A value that can fill a placeholder in a translatable message.
 pub(super) trait ToPhraseValue {
     fn to_phrase_value(&self) -> Value;
 }
 
-/// Says what sentences call the values of a type.
+/// Implements [`ToPhraseValue`] for each listed type, using the given conversion expression.
 macro_rules! impl_to_phrase_value {
     ($($($type:ty)|+: $value:ident => $named:expr;)+) => {$($(
         impl $crate::localized_enums::ToPhraseValue for $type {

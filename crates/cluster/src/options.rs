@@ -1,4 +1,4 @@
-//! The options of a world.
+//! The configuration of a simulation run.
 
 use super::localized_enums::{localized_enums, phrase};
 use quorum_base::{Behaviour, Phrase};
@@ -6,57 +6,61 @@ use quorum_raft::NodeId;
 use quorum_sim::{DiskOptions, LinkOptions};
 use thiserror::Error;
 
-/// The most members that a cluster can start with.
+/// The maximum number of members that a cluster can start with.
 pub const MAX_MEMBERS: usize = 25;
 
-/// The longest duration that an option can have, in microseconds: one hour.
+/// The maximum value of any duration in [`WorldOptions`], in microseconds: one hour.
 pub const MAX_DURATION_US: u64 = 3_600_000_000;
 
-/// The length of a tick of a member's clock, in microseconds.
+/// The length of one Raft tick on a member's clock, in microseconds.
 pub const TICK_US: u64 = 1_000;
 
-/// Everything that determines a run, besides its seed and its actions.
+/// The configuration of a simulation. Together with the seed and the actions, it fully determines a run.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct WorldOptions {
-    /// How many members the cluster starts with, from 1 to [`MAX_MEMBERS`].
+    /// The initial number of members, from 1 to [`MAX_MEMBERS`].
     pub members: usize,
-    /// The options of Raft. A tick is a millisecond of the member's clock.
+    /// The Raft options of every member. Timeouts are in ticks, and a tick is one millisecond on the member's clock.
     pub raft: quorum_raft::Options,
-    /// Delays and losses on the links between members.
+    /// The latency, loss and duplication of the links between members.
     pub network: LinkOptions,
-    /// Delays and losses on the links between clients and members.
+    /// The latency, loss and duplication of the links between clients and members.
     pub client_network: LinkOptions,
-    /// The speed of every member's disk.
+    /// The latency of every member's disk.
     pub disk: DiskOptions,
-    /// How long a client waits for an answer, in microseconds (etcdctl's `--command-timeout`).
+    /// The time that a client waits for a response, in microseconds (etcdctl's `--command-timeout`).
     pub client_timeout_us: u64,
-    /// How long a member waits for a request to commit, in microseconds, before it tells the
-    /// client that the request timed out. In etcd 5 s plus two election timeouts.
+    /// The time that a member waits for a request to commit before it returns a timeout error, in microseconds. etcd
+    /// uses 5 s plus two election timeouts.
     pub request_timeout_us: u64,
-    /// Whether clients retry as etcd's client library does. It is off in runs that were recorded
-    /// before they did: there, a request is sent once, and no client learns that a process is gone.
+    /// Whether clients retry failed single requests ([`Action::Request`](crate::Action::Request)) like etcd's client
+    /// library. If `false`, as in old recordings, such a request is sent once, and its client isn't notified when the
+    /// member's process exits.
     pub client_retries: bool,
-    /// Whether members treat clients exactly as etcd does, where the default world is simpler: a
-    /// process announces its name through the log and serves clients only when that is applied,
-    /// reads that wait while the leader changes fail, so that the client asks again, and a removed
-    /// member ends although nobody else may know of its removal.
+    /// Whether members follow etcd exactly in three cases that the simulation otherwise simplifies:
+    ///
+    /// - A starting member publishes its name through the log, and serves clients only once that entry is applied.
+    /// - Pending reads fail when the leader changes, so that the client retries them.
+    /// - A removed member exits even if no other member knows of the removal yet.
     pub as_etcd: bool,
-    /// The largest size of a member's database, in bytes (`--quota-backend-bytes`); 0 for no limit.
+    /// The maximum size of a member's database, in bytes (`--quota-backend-bytes`), or 0 for no limit.
     pub quota_bytes: u64,
-    /// How close the behaviour of members and clients is to etcd. A recorded run keeps the edition
-    /// that it was made with, so that it plays as it did. 0 is the behaviour before [`EDITION`] was
-    /// 1.
+    /// The version of the simulated behaviour, from 0 to [`EDITION`]. Later editions are closer to etcd. A recording
+    /// keeps the edition that it was made with, so that it always replays identically.
     pub edition: u64,
 }
 
-/// The current [`WorldOptions::edition`]. [`Behaviour`] says what changed in each.
+/// The latest version of the simulated behaviour, and the default for [`WorldOptions::edition`]. [`Behaviour`] lists
+/// the changes in each edition.
 pub const EDITION: u64 = 4;
 
 impl Default for WorldOptions {
-    /// Five members in a lab network, with the election timeouts of the Raft paper (150 to 300 ms,
-    /// §9.3). Everything else keeps etcd's proportions: a heartbeat is a fraction of the election
-    /// timeout, a client waits for five of the longest election timeouts, and a member waits longer
-    /// than its clients.
+    /// Returns options for five members on a local network, with the Raft paper's election timeouts of 150 to 300 ms
+    /// (§9.3).
+    ///
+    /// The other timings keep etcd's proportions: the heartbeat interval is a fraction of the election timeout, the
+    /// client timeout is five times the maximum election timeout, and the member's request timeout is longer than the
+    /// client's.
     fn default() -> Self {
         WorldOptions {
             members: 5,
@@ -92,25 +96,25 @@ impl Default for WorldOptions {
 }
 
 localized_enums! {
-    /// Why options are refused.
+    /// An error returned for invalid [`WorldOptions`].
     #[derive(Clone, PartialEq, Eq, Debug, Error)]
     pub enum WorldOptionsError {
-        /// Too few or too many members.
+        /// The number of members is not between 1 and [`MAX_MEMBERS`].
         Members(n: usize) => phrase!("error.members",
             "a cluster must have between 1 and {most} members (got {n})", most = MAX_MEMBERS, n);
-        /// A time is too long. `what` is the name of the option, in words.
+        /// A duration exceeds [`MAX_DURATION_US`].
         TooLong { what: &'static str, us: u64 } => phrase!("error.too-long",
             "{what} cannot exceed one hour (got {n} microseconds)", what = Phrase::from_english(what), n = us);
-        /// The options ask for an edition that this version of the program does not know.
+        /// The edition is newer than [`EDITION`], the latest that this version of Quorum supports.
         Edition(n: u64) => phrase!("error.edition",
             "edition {n} of the simulated etcd rules is not supported; this version of Quorum supports 0 to {most}", most = EDITION, n);
-        /// The protocol's options are refused.
+        /// The Raft options are invalid.
         Raft(#[from] error: quorum_raft::OptionsError) => error.phrase();
     }
 }
 
 impl WorldOptions {
-    /// The default world with another number of members.
+    /// Returns the default options with the given number of members.
     pub fn with_members(members: usize) -> WorldOptions {
         WorldOptions {
             members,
@@ -118,7 +122,8 @@ impl WorldOptions {
         }
     }
 
-    /// Three members with the timings of etcd on one machine: what `etcdctl` sessions run against.
+    /// Returns options for three members on one machine with etcd's default timeouts. `etcdctl` sessions use these
+    /// options.
     pub fn etcd() -> WorldOptions {
         let quick = LinkOptions {
             latency_us: 200,
@@ -145,15 +150,16 @@ impl WorldOptions {
         }
     }
 
-    /// What members and clients do in this edition.
+    /// Returns the behaviour flags for [`WorldOptions::edition`], which tell which changes to the simulated etcd are
+    /// enabled.
     pub fn behaviour(&self) -> Behaviour {
         Behaviour::of_edition(self.edition)
     }
 
-    /// Checks every option.
+    /// Checks that all options are within their limits.
     ///
     /// # Errors
-    /// The first invalid option, with the values that are allowed.
+    /// Returns an error for the first invalid option. Its message states the allowed values.
     pub fn validate(&self) -> Result<(), WorldOptionsError> {
         if !(1..=MAX_MEMBERS).contains(&self.members) {
             return Err(WorldOptionsError::Members(self.members));
@@ -168,7 +174,7 @@ impl WorldOptions {
         Ok(self.raft.validate()?)
     }
 
-    /// All options that are times, in microseconds.
+    /// Returns the display name and the value in microseconds of each option that [`MAX_DURATION_US`] limits.
     fn durations(&self) -> [(&'static str, u64); 11] {
         let ticks = |ticks: u64| ticks.saturating_mul(TICK_US);
         let (network, clients, raft) = (&self.network, &self.client_network, &self.raft);
@@ -190,13 +196,13 @@ impl WorldOptions {
         ]
     }
 
-    /// How long a member waits for a read index before it asks again, in microseconds: half an
-    /// election timeout, as in etcd (500 ms of 1 s).
+    /// Returns the time that a member waits for a ReadIndex response before it retries, in microseconds. As in etcd,
+    /// this is half the election timeout.
     pub fn read_retry_us(&self) -> u64 {
         self.raft.election_timeout * TICK_US / 2
     }
 
-    /// The ids of the members that the cluster starts with.
+    /// Returns the ids of the cluster's initial members.
     pub fn member_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
         (1..=self.members as u64).map(NodeId)
     }

@@ -1,10 +1,9 @@
-//! Programs: what a client does from the moment when somebody types a command until the command
-//! ends.
+//! Client programs, which simulate `etcdctl` commands from start to exit.
 //!
-//! A [`Program`] is data. The world runs it on the client's actor, as etcd's client library and
-//! `etcdctl` would: it connects to the endpoints, asks, waits, asks again where that is safe, and
-//! gives up when its time is over. What comes out are [`ProgramEvent`]s, in the trace as
-//! [`Fact::Ran`](super::Fact::Ran).
+//! A [`Program`] is plain data. The simulation runs it as a client process that behaves like `etcdctl` and etcd's
+//! client library: it connects to its endpoints, sends requests, retries when that is safe, and gives up at its
+//! deadline. The process reports [`ProgramEvent`]s, which appear in the trace as
+//! [`TraceEventKind::Ran`](super::TraceEventKind::Ran).
 
 use super::call::{Call, CallResponse, Header, MemberUrls, NewMember, V2Wait, WatchRequest};
 use super::client::ClientError;
@@ -14,11 +13,12 @@ use quorum_base::codec::{decode, encode, impl_enum_codec, impl_struct_codec, ser
 use quorum_kv::{DecodeError, LeaseId, Request};
 use serde::Serialize;
 
-/// The id of a run of a program, unique in a world and counted from 1.
+/// The id of a client process (a running [`Program`]). Ids start at 1 and are unique within a simulation run.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct ProcessId(pub u64);
 
-/// Prints `RunId(1)`: the golden files of links and the output of `quorum-headless chaos` contain the released name.
+/// Prints `RunId(1)`, the type's former name, because golden files and the output of `quorum-headless chaos` depend on
+/// it.
 impl std::fmt::Debug for ProcessId {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.debug_tuple("RunId").field(&self.0).finish()
@@ -29,149 +29,151 @@ impl_to_phrase_value! {
     ProcessId: id => id.0;
 }
 
-/// A question of a program. Several operations may be needed to answer it.
+/// The id of a remote procedure call (RPC) made by a client process. An RPC keeps its id across retries, while each
+/// attempt is a separate [`Operation`](crate::Operation).
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize)]
 pub struct RpcId {
-    /// The run that asks.
+    /// The client process that makes the RPC.
+    #[doc(alias = "process")]
     pub run: ProcessId,
-    /// The number of the question in that run, from 1.
+    /// The sequence number of the RPC within its process, starting at 1.
     pub number: u64,
 }
 
-/// A command, with the settings that `etcdctl` takes from its flags.
+/// A parsed `etcdctl` command for a simulated client to run: a subcommand and the global flags.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Program {
-    /// The addresses to talk to, as typed: `127.0.0.1:2379`, `http://localhost:22379`.
+    /// The addresses to connect to (`--endpoints`), such as `127.0.0.1:2379` or `http://localhost:22379`.
     pub endpoints: Vec<String>,
-    /// The user who asks (`--user`); `None` without a login.
+    /// The credentials to log in with (`--user`), or `None` to skip authentication.
     pub user: Option<Login>,
-    /// The time limit of a call, in microseconds (`--command-timeout`; in version 2, the limit for
-    /// the whole command). Some jobs ignore it.
+    /// The timeout for each call, in microseconds (`--command-timeout`). For the v2 API, it limits the whole command.
+    /// Some subcommands ignore it.
     pub command_timeout_us: u64,
-    /// What the command does.
+    /// The subcommand to execute.
+    #[doc(alias = "subcommand")]
     pub job: ClientSubcommand,
 }
 
-/// A user with a password.
+/// The credentials with which a client logs in.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Login {
     /// The name of the user.
     pub name: String,
-    /// The password, as typed.
+    /// The password, in plaintext.
     pub password: String,
 }
 
-/// What a command does.
+/// The `etcdctl` subcommand that a [`Program`] executes.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub enum ClientSubcommand {
-    /// One call to any endpoint. The event is [`ProgramEvent::Answered`].
+    /// Sends one call to any endpoint, and reports the response as [`ProgramEvent::Answered`].
     Call(Call),
-    /// The same without the command timeout: `txn`, `snapshot save`, `lease list`, `lease
-    /// timetolive`, `lease keep-alive --once` and all `user` and `role` commands wait for as long
-    /// as it takes.
+    /// Sends one call to any endpoint, without a timeout. Used for `txn`, `snapshot save`, `lease list`, `lease
+    /// timetolive`, `lease keep-alive --once`, and all `user` and `role` commands.
+    #[doc(alias = "CallWithoutTimeout")]
     Patient(Call),
-    /// The same call to each endpoint, one after the other, each with the command timeout:
-    /// `endpoint status`, `endpoint hashkv`, `defrag`. For each endpoint there is an
-    /// [`ProgramEvent::Answered`] or a [`ProgramEvent::Failed`].
+    /// Sends a call to each endpoint in turn, each time with the command timeout. Used for `endpoint status`, `endpoint
+    /// hashkv` and `defrag`. Reports [`ProgramEvent::Answered`] or [`ProgramEvent::Failed`] for each endpoint.
+    #[doc(alias = "EachEndpoint")]
     Each(Call),
-    /// The same for all members that the endpoints know, instead of the endpoints (`--cluster`).
+    /// Like [`ClientSubcommand::Each`], but fetches the member list and sends the call to every member (`--cluster`).
     EachMember(Call),
-    /// Asks all endpoints at once whether they can get an entry committed. For each there is a
-    /// [`ProgramEvent::Health`].
+    /// Checks concurrently whether each endpoint can get an entry committed (`endpoint health`). Reports a
+    /// [`ProgramEvent::Health`] for each endpoint.
     Health,
-    /// The same for all members that the endpoints know (`--cluster`).
+    /// Like [`ClientSubcommand::Health`], but fetches the member list and checks every member (`--cluster`).
     HealthOfMembers,
-    /// Watches keys until all watches are cancelled or the program is interrupted. As with etcd's
-    /// client library, a watch whose member is gone goes on at another one.
-    /// [`Action::Feed`](super::Action::Feed) can add more watches.
+    /// Watches keys until all watches are canceled or the program is interrupted. As in etcd's client library, a watch
+    /// fails over to another member if its member goes down. [`Action::Feed`](super::Action::Feed) can add more
+    /// watches.
     Watch(Vec<WatchRequest>),
-    /// Keeps a lease alive until it is gone or the program is interrupted.
+    /// Keeps renewing a lease until the lease expires or is revoked, or the program is interrupted.
     KeepAlive(LeaseId),
-    /// Waits for a lock: [`ProgramEvent::Locked`].
+    /// Waits to acquire a distributed lock (`etcdctl lock`), and then reports [`ProgramEvent::Locked`].
     Lock(Lock),
-    /// Campaigns in an election, and leads until the program is interrupted. The event is
-    /// [`ProgramEvent::Answered`] with the key of this candidate.
+    /// Campaigns in an application-level election (`etcdctl elect`). After winning, reports the candidate's key as
+    /// [`ProgramEvent::Answered`], and stays the leader until the program is interrupted.
     Elect(Elect),
-    /// Reports who wins the elections of this name, until the program is interrupted: each time a
-    /// [`ProgramEvent::Answered`] with the winner's key.
+    /// Observes the application-level election with this name until the program is interrupted (`etcdctl elect
+    /// --listen`). Reports each winner's key as [`ProgramEvent::Answered`].
     Observe(Bytes),
-    /// Looks for the leader among the endpoints, and asks it to transfer the leadership to the
-    /// member with this id: [`ProgramEvent::Moved`] or [`ProgramEvent::NoLeaderEndpoint`].
+    /// Finds the leader among the endpoints, and requests a leadership transfer to the member with this id. Reports
+    /// [`ProgramEvent::Moved`] or [`ProgramEvent::NoLeaderEndpoint`].
     MoveLeader(u64),
-    /// Adds a member: [`ProgramEvent::Answered`].
+    /// Adds a member to the cluster, and reports the response as [`ProgramEvent::Answered`].
     MemberAdd(NewMember),
-    /// Disarms all alarms: a [`ProgramEvent::Answered`] for each.
+    /// Disarms all alarms (`alarm disarm`), and reports a [`ProgramEvent::Answered`] for each alarm.
     #[default]
     Disarm,
-    /// Shows a user and its roles (`user get --detail`): the answer about the user, then one about
-    /// each role, in the order of the names.
+    /// Fetches a user and its roles (`user get --detail`). Reports the response for the user, and then a response for
+    /// each role, sorted by role name.
     UserDetail(String),
-    /// Enables authentication. The role of root is created and granted if it is missing. One
+    /// Enables authentication, creating the `root` role and granting it to the root user if necessary. Reports one
     /// [`ProgramEvent::Answered`].
     AuthEnable,
-    /// A command of the version 2 API. It first asks the endpoints for the members, and then the
-    /// members for the answer. If none answers, it fails with [`ProgramError::Unavailable`].
+    /// Runs a command of the v2 API. It fetches the member list from the endpoints, and then sends its request to those
+    /// members. It fails with [`ProgramError::Unavailable`] if none of them responds.
     V2(V2ClientSubcommand),
 }
 
-/// A lock to wait for.
+/// The arguments of `etcdctl lock`, which acquires a distributed lock.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Lock {
     /// The name of the lock.
     pub name: Bytes,
-    /// The time to live of the lease, in seconds (`--ttl`).
+    /// The time to live of the lock's lease, in seconds (`--ttl`).
     pub ttl: i64,
-    /// Whether the lock is held until the program is interrupted. If not, it is released at once,
-    /// as after a command that takes no time.
+    /// Whether to hold the lock until the program is interrupted. If `false`, the lock is released as soon as it is
+    /// acquired, as if the command run under the lock had exited immediately.
     pub hold: bool,
 }
 
-/// An election to win.
+/// The arguments of `etcdctl elect`, which campaigns in an application-level election (unrelated to Raft elections).
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Elect {
     /// The name of the election.
     pub name: Bytes,
-    /// The value that the winner proclaims.
+    /// The value that this candidate publishes if it wins.
     pub proposal: Bytes,
-    /// The time to live of the lease, in seconds.
+    /// The time to live of the candidate's lease, in seconds.
     pub ttl: i64,
 }
 
-/// What a command of the version 2 API does.
+/// An `etcdctl` subcommand for the v2 API.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub enum V2ClientSubcommand {
-    /// One call: [`ProgramEvent::Answered`].
+    /// Sends one call, and reports the response as [`ProgramEvent::Answered`].
     Call(Call),
-    /// Waits for the next change of a key: [`ProgramEvent::Answered`].
+    /// Waits for the next change to a key, and reports it as [`ProgramEvent::Answered`].
     Watch(V2Wait),
-    /// Reports all changes of a key from now on (`--forever`).
+    /// Reports every future change to a key (`watch --forever`).
     WatchForever(V2Wait),
-    /// Lists the members, and which of them leads: two [`ProgramEvent::Answered`], the list and the
-    /// leader.
+    /// Lists the members. Reports two [`ProgramEvent::Answered`] events: the member list, and then the leader.
     #[default]
     Members,
-    /// Lists the members, then asks for `/health` at each: a [`ProgramEvent::Answered`] with the
-    /// list, then for each client URL a [`ProgramEvent::Answered`] or [`ProgramEvent::Failed`].
+    /// Checks `/health` on every member. Reports the member list as [`ProgramEvent::Answered`], followed by
+    /// [`ProgramEvent::Answered`] or [`ProgramEvent::Failed`] for each client URL.
     ClusterHealth,
-    /// Adds a member with this peer URL: [`ProgramEvent::Answered`] with the members before, then
-    /// with the new one and those after.
+    /// Adds a member with this peer URL. Reports two [`ProgramEvent::Answered`] events: the old member list, and then
+    /// the new member with the updated list.
     MemberAdd(String),
-    /// Removes a member: [`ProgramEvent::Answered`] with the members before, then, if it is among
-    /// them, with those after.
+    /// Removes the member with this id. Reports the old member list as [`ProgramEvent::Answered`] and then, if the
+    /// member was in it, the updated list.
     MemberRemove(u64),
-    /// Changes the peer URLs of a member: the same events.
+    /// Changes a member's peer URLs. Reports the same events as [`V2ClientSubcommand::MemberRemove`].
     MemberUpdate(MemberUrls),
 }
 
-/// Input for a running program.
+/// Input for a running client program.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub enum Input {
-    /// Adds a watch (a line of `watch -i`).
+    /// Adds a watch, like typing a `watch` line in `etcdctl watch -i`.
     Watch(WatchRequest),
-    /// Asks for the progress of all watches (`progress` in `watch -i`).
+    /// Requests a progress notification for all watches, like typing `progress` in `etcdctl watch -i`.
     #[default]
     Progress,
-    /// Ends the process at once, without cleaning up: its locks are held until its lease expires.
+    /// Kills the process without any cleanup. Its locks stay held until its lease expires.
     Exit,
 }
 
@@ -198,112 +200,120 @@ impl_struct_codec! {
 
 serde_as_bytes!(Program, Input);
 
-/// An event that a program reports.
+/// An event reported by a running client program: the structured equivalent of `etcdctl`'s output.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 pub enum ProgramEvent {
-    /// The program is set up: all watches are created, a lock is held or waited for, an election is
-    /// waited for, or a lease was kept alive once.
+    /// A long-running program has finished its setup: it has created all its watches, has acquired or is waiting for a
+    /// lock, is waiting in an election, or has renewed its lease once.
     Ready,
-    /// A call was answered.
+    /// A call received a successful response.
+    #[doc(alias = "Response")]
     Answered {
-        /// The endpoint, if the program asks each of them; otherwise empty.
+        /// The endpoint that responded, if the program queries each endpoint separately. Otherwise empty.
         endpoint: String,
-        /// The answer. For a watch: events, progress, or the end.
+        /// The response to the call.
+        #[doc(alias = "response")]
         answer: CallResponse,
     },
-    /// A watch has received a message: events, progress (no events), or its end.
+    /// A watch received a message: key changes, a progress notification (without events), or a cancellation.
+    #[doc(alias = "WatchResponse")]
     Watched {
-        /// The number of the watch in the program, from 0.
+        /// The index of the watch within the program, starting at 0.
         watch: u64,
-        /// The answer; its body is [`CallResponseBody::Watch`](super::CallResponseBody::Watch).
+        /// The watch message. Its body is a [`CallResponseBody::Watch`](super::CallResponseBody::Watch).
+        #[doc(alias = "response")]
         answer: CallResponse,
     },
-    /// An endpoint failed, and the program goes on with the next.
+    /// A call to one endpoint failed. The program continues with the next endpoint.
     Failed {
-        /// The endpoint.
+        /// The endpoint that failed.
         endpoint: String,
-        /// Why it failed.
+        /// The cause of the failure.
         error: ProgramError,
     },
     /// The result of a health check.
     Health {
-        /// The endpoint.
+        /// The endpoint that was checked.
         endpoint: String,
         /// The duration of the check, in microseconds.
         took_us: u64,
-        /// The problem, in etcd's words; `None` if the endpoint is healthy.
+        /// etcd's error message, or `None` if the endpoint is healthy.
         error: Option<String>,
     },
-    /// The program holds a lock.
+    /// The program acquired its lock.
     Locked {
-        /// The answer to the last read of the program's own key.
+        /// The response to the program's last read of its lock key.
+        #[doc(alias = "response")]
         answer: CallResponse,
-        /// The key of this program, which stands for the lock.
+        /// The key that this program created, which represents its ownership of the lock.
         key: Bytes,
     },
-    /// A lease was kept alive.
+    /// The program renewed a lease.
     KeptAlive {
-        /// The header of the answer, with the member that gave it.
+        /// The response header, which identifies the responding member.
         header: Header,
         /// The id of the lease.
         id: LeaseId,
-        /// Its time to live, in seconds.
+        /// The lease's new time to live, in seconds.
         ttl: i64,
     },
-    /// A lease that the program wanted to keep alive is gone.
+    /// The lease that the program was keeping alive has expired or been revoked.
+    #[doc(alias = "LeaseExpired")]
     LeaseGone {
         /// The id of the lease.
         id: LeaseId,
     },
-    /// The leadership was transferred.
+    /// A leadership transfer (`move-leader`) succeeded.
+    #[doc(alias = "LeadershipTransferred")]
     Moved {
         /// The id of the old leader.
         from: u64,
         /// The id of the new leader.
         to: u64,
     },
-    /// None of the endpoints leads.
+    /// A leadership transfer (`move-leader`) is impossible because none of the endpoints is the leader.
     NoLeaderEndpoint,
-    /// The program has ended. This is its last event.
+    /// The program exited. This is always its last event.
+    #[doc(alias = "Exited")]
     Ended(ProgramExit),
 }
 
-/// How a program ended.
+/// The exit status of a client program.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 pub enum ProgramExit {
-    /// The program did everything that it had to do. (Calls to single endpoints may have failed.)
+    /// The program ran to completion. Calls to individual endpoints may still have failed.
     Done,
-    /// The program gave up.
+    /// The program exited with an error.
     Failed(ProgramError),
-    /// The program was interrupted, and has cleaned up.
+    /// The program was interrupted, and exited after cleaning up.
     Interrupted,
 }
 
-/// Why a program, or a part of it, failed.
+/// An error in a client program, or in one of its calls.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 pub enum ProgramError {
-    /// A call failed.
+    /// A call to the cluster failed.
     Call(ClientError),
-    /// The client could not log in (`--user`); etcdctl ends with exit code 2.
+    /// The client couldn't log in (`--user`). etcdctl exits with code 2 in this case.
     Login(ClientError),
-    /// The endpoints did not name the members (`--cluster`).
+    /// The member list couldn't be fetched from the endpoints (`--cluster`).
     Members(ClientError),
-    /// The server cancelled a watch; the event before this one says why.
+    /// The server canceled a watch. The preceding [`ProgramEvent::Watched`] contains the reason.
     WatchCanceled,
-    /// The lease of a lock or an election ran out before it was won.
+    /// The session's lease expired before the program acquired its lock or won its election.
     SessionExpired,
     /// The program has no endpoints.
     NoEndpoints,
-    /// A snapshot can only be taken from a single endpoint.
+    /// `snapshot save` requires exactly one endpoint, but was given the listed endpoints.
     ManyEndpoints(Vec<String>),
-    /// The version 2 API: no endpoint answered.
+    /// No endpoint responded to a v2 API command.
     Unavailable {
-        /// Whether already the question for the members failed.
+        /// Whether the failure occurred while fetching the member list, before the actual request was sent.
         at_sync: bool,
-        /// The address and the failure of each endpoint, in the order in which they were asked.
+        /// The address and failure of each endpoint, in the order in which they were tried.
         endpoints: Vec<(String, V2Failure)>,
     },
-    /// The version 2 API: the endpoint could not be reached, in a command that asks each of them.
+    /// An endpoint was unreachable during a v2 API command that queries each endpoint separately.
     V2(V2Failure),
 }
 
@@ -313,35 +323,35 @@ impl From<ClientError> for ProgramError {
     }
 }
 
-/// Why an endpoint of the version 2 API gave no answer.
+/// The reason why an endpoint failed to respond to a v2 API request.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize)]
 pub enum V2Failure {
-    /// No process listens there.
+    /// The connection was refused, because no process is listening at the endpoint.
     Refused,
-    /// The answer's header did not come in time.
+    /// The client timed out waiting for the response header.
     HeaderTimeout,
-    /// The member knows no leader.
+    /// The member doesn't know of a leader.
     NoLeader,
 }
 
 localized_enums! {
-    /// Why a program is refused before it begins.
+    /// The reason for rejecting a client program before it starts.
     #[derive(Clone, Copy, PartialEq, Eq, Debug, thiserror::Error)]
     pub enum ProgramRefusal {
-        /// Too many endpoints or watches.
+        /// The number of endpoints or watches exceeds [`Program::MAX_ENDPOINTS_OR_WATCHES`].
         TooMany(n: usize) => phrase!("error.program",
             "a command cannot have more than {most} endpoints or watches (got {n})", most = Program::MAX_ENDPOINTS_OR_WATCHES, n);
     }
 }
 
 impl Program {
-    /// The most endpoints of a program, and the most watches with which it can begin.
+    /// The maximum number of endpoints, and the maximum number of initial watches, in a program.
     pub const MAX_ENDPOINTS_OR_WATCHES: usize = 256;
 
-    /// Checks the limits.
+    /// Checks the number of endpoints and watches.
     ///
     /// # Errors
-    /// The first limit that is exceeded.
+    /// Returns an error if either number exceeds [`Program::MAX_ENDPOINTS_OR_WATCHES`].
     pub fn validate(&self) -> Result<(), ProgramRefusal> {
         let watches = match &self.job {
             ClientSubcommand::Watch(watches) => watches.len(),
@@ -358,7 +368,7 @@ impl Program {
     /// etcdctl's default `--command-timeout`, in microseconds.
     pub const COMMAND_TIMEOUT_US: u64 = 5_000_000;
 
-    /// A command with the default settings.
+    /// Creates a program with the default timeout and without credentials.
     pub fn new(endpoints: Vec<String>, job: ClientSubcommand) -> Program {
         Program {
             endpoints,
@@ -368,7 +378,7 @@ impl Program {
         }
     }
 
-    /// A command that sends one request to the store.
+    /// Creates a program that sends a single key-value request.
     pub fn request(endpoints: Vec<String>, request: Request) -> Program {
         Program::new(endpoints, ClientSubcommand::Call(Call::Store(request)))
     }
@@ -381,7 +391,7 @@ impl Program {
     /// Deserializes a program.
     ///
     /// # Errors
-    /// The bytes were not made by [`Program::encode`].
+    /// Returns an error if the bytes were not produced by [`Program::encode`].
     pub fn decode(bytes: &[u8]) -> Result<Program, DecodeError> {
         decode(bytes)
     }
@@ -396,7 +406,7 @@ impl Input {
     /// Deserializes an input.
     ///
     /// # Errors
-    /// The bytes were not made by [`Input::encode`].
+    /// Returns an error if the bytes were not produced by [`Input::encode`].
     pub fn decode(bytes: &[u8]) -> Result<Input, DecodeError> {
         decode(bytes)
     }

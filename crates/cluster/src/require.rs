@@ -1,6 +1,6 @@
-//! A condition as a result.
+//! A helper for validation code.
 
-/// Refuses something unless a condition is fulfilled.
+/// Returns `Ok(())` if `condition` holds, and `Err(error)` otherwise.
 pub(super) fn require<E>(condition: bool, error: E) -> Result<(), E> {
     if condition { Ok(()) } else { Err(error) }
 }

@@ -1,30 +1,32 @@
-//! When a client asks again, and which member: the rules of etcd's client library (clientv3's
-//! `retry_interceptor.go`) and of gRPC below it.
+//! The client retry and load balancing policy, modeled on etcd's client library (clientv3's `retry_interceptor.go`) and
+//! gRPC.
 //!
-//! All clients follow these rules. How they carry them out differs, and shows in the trace: a
-//! program connects before it asks ([`ClientProgram`](super::running::ClientProgram)), each attempt of a workload is an
-//! operation of its own, and a single request stays the same operation however often it is sent
-//! ([`World`](super::World)).
+//! All clients share this policy, but their retries look different in the trace:
+//!
+//! - A program ([`ClientProgram`](super::client_runtime::ClientProgram)) opens a connection before it sends a request.
+//! - A workload starts a new operation for each attempt.
+//! - A single request ([`Action::Request`](super::Action::Request)) keeps the same operation for all attempts.
 
 use super::client::{ClientError, OperationId};
 use quorum_raft::NodeId;
 use quorum_sim::SimTime;
 
-/// The most attempts for one request (clientv3's `defaultUnaryMaxRetries`).
+/// The maximum number of attempts for one request (clientv3's `defaultUnaryMaxRetries`).
 const MAX_ATTEMPTS: u32 = 100;
 
-/// How long a client waits when it has asked a quorum of members without success, in microseconds
-/// (clientv3's `defaultBackoffWaitBetween`).
+/// The backoff after a client has tried a quorum of members without success, in microseconds (clientv3's
+/// `defaultBackoffWaitBetween`).
 const BACKOFF_US: u64 = 25_000;
 
-/// How long a client waits before it first tries to connect again, in microseconds (gRPC's base
-/// delay). Each further wait is 1.6 times as long, up to two minutes.
+/// The delay before a client's first reconnection attempt, in microseconds (gRPC's base delay). Each further delay is
+/// 1.6 times longer, up to [`REDIAL_MAX_US`].
 const REDIAL_BASE_US: u64 = 1_000_000;
 const REDIAL_MAX_US: u64 = 120_000_000;
 
-/// Returns whether a request is sent again after this error. A repeatable request is, if the member
-/// could not answer (gRPC's code `Unavailable`). Any other request is only if it has reached no
-/// process, since it may have been carried out (`isSafeRetry` of clientv3).
+/// Returns whether a request may be retried after `error` (clientv3's `isSafeRetry`).
+///
+/// A repeatable request, such as a read, is retried whenever the member is unavailable (gRPC's `Unavailable`). Any
+/// other request is retried only if it never reached a server, since it might otherwise be executed twice.
 pub(super) fn is_safe_retry(error: ClientError, repeatable: bool) -> bool {
     match error {
         ClientError::ConnectionRefused => true,
@@ -36,7 +38,7 @@ pub(super) fn is_safe_retry(error: ClientError, repeatable: bool) -> bool {
     }
 }
 
-/// Counts how many times a request was sent.
+/// The number of times that a request has been sent.
 #[derive(Clone, Copy, Default, Debug)]
 pub(super) struct AttemptCounter(u32);
 
@@ -54,23 +56,21 @@ impl AttemptCounter {
         self.0 < MAX_ATTEMPTS
     }
 
-    /// How long the client waits before the next attempt, in microseconds. `None` if it asks
-    /// another of the `members` at once, since it has asked less than a quorum of them since the
-    /// last wait.
+    /// Returns the backoff before the next attempt, in microseconds, or `None` to try the next member immediately. A
+    /// client backs off each time it has tried a quorum of the `members`.
     pub fn backoff_us(self, members: usize) -> Option<u64> {
         let quorum = members as u32 / 2 + 1;
         self.0.is_multiple_of(quorum).then_some(BACKOFF_US)
     }
 }
 
-/// The places of `count` members in the order in which they are asked, beginning with the one whose
-/// turn it is.
+/// Returns the indexes `0..count` in round-robin order, beginning at `start` modulo `count`.
 pub(super) fn round_robin(start: u64, count: usize) -> impl Iterator<Item = usize> {
     let all = count as u64;
     (0..all).map(move |n| ((start + n) % all) as usize)
 }
 
-/// Counts how many times in a row a member could not be reached.
+/// The number of consecutive failed attempts to connect to a member.
 #[derive(Clone, Copy, Default, Debug)]
 pub(super) struct DialFailures(u32);
 
@@ -79,8 +79,8 @@ impl DialFailures {
         self.0 += 1;
     }
 
-    /// How long a client waits before it tries to connect again, in microseconds, after one more
-    /// failure.
+    /// Returns the delay before reconnecting after the next failure, in microseconds. The delay grows exponentially
+    /// with the number of earlier failures.
     pub fn redial_delay_us(self) -> u64 {
         let mut wait = REDIAL_BASE_US;
         for _ in 0..self.0.min(16) {
@@ -90,22 +90,23 @@ impl DialFailures {
     }
 }
 
-/// A member that could not be reached.
+/// A member that the client failed to connect to.
 #[derive(Clone, Debug)]
 struct UnreachableMember {
     member: NodeId,
     failures: DialFailures,
-    /// When the client tries to connect again.
+    /// The time at which the client may try to connect again.
     redial_at: SimTime,
 }
 
-/// The connections of a client that knows several members. It skips one that is gone until it is
-/// time to connect again.
+/// A client-side round-robin load balancer. It skips an unreachable member until that member's reconnection delay has
+/// passed.
 #[derive(Clone, Default, Debug)]
 pub(super) struct Balancer(Vec<UnreachableMember>);
 
 impl Balancer {
-    /// The member whose turn it is, or the next one that is not gone.
+    /// Picks the member at round-robin position `turn`, or the next reachable member after it. If all members are
+    /// unreachable, picks the member at `turn` anyway.
     pub fn pick_member(&self, members: &[NodeId], turn: u64, now: SimTime) -> NodeId {
         let is_unreachable =
             |id: &NodeId| self.0.iter().any(|g| g.member == *id && now < g.redial_at);
@@ -117,7 +118,7 @@ impl Balancer {
         order.find(|id| !is_unreachable(id)).unwrap_or(first)
     }
 
-    /// Notes that a member could not be reached.
+    /// Records a failed connection to `member`, and starts its reconnection delay.
     pub fn mark_unreachable(&mut self, member: NodeId, now: SimTime) {
         let index = self
             .0
@@ -132,20 +133,20 @@ impl Balancer {
             self.0.len() - 1
         });
         let unreachable = &mut self.0[index];
-        // Otherwise this is the same loss, reported once more.
+        // Failures reported during the delay belong to the same outage, so they don't extend the delay.
         if now >= unreachable.redial_at {
             unreachable.redial_at = now.after(unreachable.failures.redial_delay_us());
             unreachable.failures.increment();
         }
     }
 
-    /// Notes that a member has answered.
+    /// Records a response from `member`, which resets its reconnection delay.
     pub fn mark_reachable(&mut self, member: NodeId) {
         self.0.retain(|unreachable| unreachable.member != member);
     }
 }
 
-/// The latest attempt of a request that its client has not finished.
+/// The latest attempt of a request that the client hasn't completed or given up on yet.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Attempt {
     /// The operation that this attempt retries; `None` for the first attempt.
@@ -196,7 +197,7 @@ mod tests {
         let mut balancer = Balancer::default();
         let (lost, later) = (SimTime(5), SimTime(1_000_005));
         balancer.mark_unreachable(members[1], lost);
-        // The same loss does not make the wait longer.
+        // A second report of the same outage doesn't extend the delay.
         balancer.mark_unreachable(members[1], SimTime(6));
         let pick = |balancer: &Balancer, now| balancer.pick_member(&members, 4, now);
         assert_eq!(pick(&balancer, lost), members[2]);
@@ -205,7 +206,7 @@ mod tests {
         assert_eq!(pick(&balancer, later.after(1_599_999)), members[2]);
         balancer.mark_reachable(members[1]);
         assert_eq!(pick(&balancer, later), members[1]);
-        // If all are gone, the one whose turn it is gets asked.
+        // If all members are unreachable, the balancer falls back to plain round robin.
         for member in members {
             balancer.mark_unreachable(member, later);
         }

@@ -1,6 +1,7 @@
-//! The trace: everything that happens in a run, as a list of facts. It is the only way out of a
-//! world: everything that is drawn, printed or checked comes from the trace, or from the state that
-//! it explains.
+//! The trace: the sequence of events that happen in a simulation run.
+//!
+//! The trace is the simulation's only output. Everything that is drawn, printed or checked comes from the trace, or
+//! from the state that the traced events led to.
 
 use super::action::Action;
 use super::address::Address;
@@ -14,38 +15,40 @@ use quorum_sim::{Flight, FlightId, SimTime};
 use serde::Serialize;
 use std::sync::Arc;
 
-/// A fact, with its time and its step.
+/// An event in the trace of a simulation run.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub struct TraceEvent {
-    /// When it happened.
+    /// The simulated time of the event.
     pub time: SimTime,
-    /// The step that it belongs to: steps are the events and actions of a run, counted from 1.
-    /// One step can have many facts.
+    /// The simulation step that produced the event, starting at 1. A step handles one scheduled event or one action,
+    /// and can produce many trace events.
     pub step: u64,
-    /// What happened.
+    /// The kind of event, with its details.
+    #[doc(alias = "kind")]
     pub fact: TraceEventKind,
 }
 
-/// What happened.
+/// The kind and details of a [`TraceEvent`].
 ///
-/// The hash of a trace depends on the order of the variants, here and in all types that a fact
-/// contains. So new variants go last.
+/// Trace hashes depend on the order of the variants, both in this enum and in every type that it contains, so new
+/// variants go at the end.
 ///
 /// Later versions may add variants, so match it with a `_` arm.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub enum TraceEventKind {
-    /// An action from outside was carried out.
+    /// An external [`Action`] was executed.
+    #[doc(alias = "ActionExecuted")]
     Acted(Box<Action>),
-    /// A member started, for the first time or again.
+    /// A member's process started or restarted.
     Started {
         /// The member that started.
         member: NodeId,
     },
-    /// A member crashed.
+    /// A member's process crashed or exited.
     Crashed {
-        /// The member that crashed.
+        /// The member whose process ended.
         member: NodeId,
-        /// How many writes were not synced, and are lost.
+        /// The number of disk writes that were lost because they hadn't been synced.
         lost_writes: usize,
     },
     /// A message was sent.
@@ -56,12 +59,12 @@ pub enum TraceEventKind {
         from: Address,
         /// The receiver.
         to: Address,
-        /// When it arrives, unless it is held or lost.
+        /// The time at which the message will arrive, unless it is held or lost.
         arrives: SimTime,
-        /// The content.
+        /// The message's payload.
         packet: Arc<Packet>,
     },
-    /// A message arrived.
+    /// A message was delivered to its receiver.
     Delivered {
         /// The id of the message.
         flight: FlightId,
@@ -69,12 +72,12 @@ pub enum TraceEventKind {
         from: Address,
         /// The receiver.
         to: Address,
-        /// When it was sent.
+        /// The time at which the message was sent.
         sent: SimTime,
-        /// The content.
+        /// The message's payload.
         packet: Arc<Packet>,
     },
-    /// A message was lost at the end of its way.
+    /// A message was lost instead of being delivered.
     Lost {
         /// The id of the message.
         flight: FlightId,
@@ -82,85 +85,91 @@ pub enum TraceEventKind {
         from: Address,
         /// The receiver.
         to: Address,
-        /// When it was sent.
+        /// The time at which the message was sent.
         sent: SimTime,
-        /// The content.
+        /// The message's payload.
         packet: Arc<Packet>,
-        /// Why it was lost.
+        /// The cause of the loss.
         reason: LossReason,
     },
-    /// A member's Raft node learned or decided something.
+    /// A member's Raft node reported a protocol event, such as a role change, a vote or a commit.
+    #[doc(alias = "RaftEvent")]
     Learned {
-        /// The member whose node it is.
+        /// The member whose Raft node reported the event.
         member: NodeId,
-        /// What the node learned or decided.
+        /// The Raft protocol event.
         event: Event,
     },
-    /// A member handed a write to its disk.
+    /// A member submitted a write to its disk. The write is not durable until [`TraceEventKind::Synced`].
+    #[doc(alias = "WriteSubmitted")]
     Wrote {
-        /// The member.
+        /// The member that submitted the write.
         member: NodeId,
-        /// The indexes of the first and the last entry, if it holds entries.
+        /// The indexes of the first and last log entry in the write, or `None` if it contains no entries.
         entries: Option<(Index, Index)>,
-        /// When the disk has all of it. A power failure would still lose it.
+        /// The time at which the write completes, before the fsync. A power failure at that time would still lose it.
         written_at: SimTime,
-        /// When it will be durable, unless the disk stalls before.
+        /// The time at which the fsync completes and the write becomes durable, unless the disk stalls first.
         synced_at: SimTime,
     },
-    /// A write became durable.
+    /// A disk write was fsynced, and is now durable.
     Synced {
-        /// The member.
+        /// The member that owns the disk.
         member: NodeId,
-        /// The indexes of the first and the last entry, if it holds entries.
+        /// The indexes of the first and last log entry in the write, or `None` if it contains no entries.
         entries: Option<(Index, Index)>,
     },
-    /// A member applied an entry to its store.
+    /// A member applied a committed log entry to its store.
     Applied {
-        /// The member.
+        /// The member that applied the entry.
         member: NodeId,
-        /// The index of the entry.
+        /// The log index of the entry.
         index: Index,
-        /// The operation that the entry belongs to; `None` for entries of Raft's own.
+        /// The client operation that produced the entry, or `None` for an internal entry such as a no-op.
         operation: Option<OperationId>,
-        /// The revision of the store afterwards.
+        /// The store's revision after applying the entry.
         revision: Revision,
     },
-    /// A client sent a request.
+    /// A client invoked an operation by sending a request.
+    #[doc(alias = "Invoked")]
     Called {
         /// The id of the operation.
         operation: OperationId,
-        /// The client.
+        /// The client that sent the request.
         client: ClientId,
-        /// The member to which it is sent.
+        /// The member that the request was sent to.
         member: NodeId,
-        /// The call, with its arguments.
+        /// The API method and its arguments.
         call: Arc<Call>,
-        /// The question of a program to which the request belongs, perhaps not for the first time;
-        /// `None` if no program asks.
+        /// The client program's RPC that this operation is an attempt of; retries share the same id. `None` if the
+        /// request didn't come from a client program.
+        #[doc(alias = "rpc")]
         question: Option<RpcId>,
     },
-    /// A member holds a request, since it knows no leader.
+    /// A member queued a client request because it doesn't know of a leader.
+    #[doc(alias = "RequestQueued")]
     Held {
-        /// The member that holds it.
+        /// The member that queued the request.
         member: NodeId,
-        /// The operation of the request.
+        /// The id of the queued operation.
         operation: OperationId,
     },
-    /// An operation ended for its client.
+    /// A client operation completed with a response, an error or a timeout.
+    #[doc(alias = "Completed")]
     Returned {
         /// The id of the operation.
         operation: OperationId,
-        /// The client.
+        /// The client that invoked the operation.
         client: ClientId,
-        /// How it ended.
+        /// The response or the error.
         outcome: Outcome,
     },
-    /// A property that must always hold was violated in this step. The world does not check
-    /// properties: an observer of the run appends this fact after the step.
+    /// A safety property was violated in this step. A [`World`](crate::World) never emits this event itself: the code
+    /// that runs the checkers appends it after the step.
     Violated(Box<Violation>),
-    /// The network made a second copy of a message. It counts as sent.
+    /// The network duplicated a message. The copy gets this event instead of a [`TraceEventKind::Sent`].
     Duplicated {
-        /// The id of the original.
+        /// The id of the original message.
         original: FlightId,
         /// The id of the copy.
         flight: FlightId,
@@ -168,12 +177,12 @@ pub enum TraceEventKind {
         from: Address,
         /// The receiver.
         to: Address,
-        /// When the copy arrives, if it arrives.
+        /// The time at which the copy will arrive, unless it is held or lost.
         arrives: SimTime,
-        /// The content.
+        /// The message's payload.
         packet: Arc<Packet>,
     },
-    /// A message is held on its way, or has reached a receiver that does not handle it yet.
+    /// A message's delivery is delayed, because it is on hold or its receiver is paused or busy.
     Waiting {
         /// The id of the message.
         flight: FlightId,
@@ -181,45 +190,51 @@ pub enum TraceEventKind {
         from: Address,
         /// The receiver.
         to: Address,
-        /// The content.
+        /// The message's payload.
         packet: Arc<Packet>,
-        /// Why it waits.
+        /// The cause of the delay.
         reason: WaitReason,
     },
-    /// A crash left half of a record on a disk.
+    /// A crash left a torn (partially written) record in a member's write-ahead log.
+    #[doc(alias = "TornWrite")]
     Torn {
-        /// The member whose disk it is.
+        /// The member that crashed.
         member: NodeId,
     },
-    /// A member that starts found half of a record at the end of its disk, and cut it off.
+    /// A starting member found a torn record at the end of its write-ahead log, and truncated it.
+    #[doc(alias = "WalRepaired")]
     Repaired {
-        /// The member.
+        /// The member that repaired its write-ahead log.
         member: NodeId,
     },
-    /// A process refused to start, or ended by itself.
+    /// A member's process failed to start, or exited with a fatal error.
     FailedToStart {
-        /// The member.
+        /// The member whose process failed.
         member: NodeId,
-        /// Its last message, in etcd's words.
+        /// The process's final log message, worded as in etcd.
         error: String,
     },
-    /// A program of a client reports an event.
+    /// A running client program reported an event, such as a response or its exit.
+    #[doc(alias = "ProcessEvent")]
     Ran {
         /// The client that runs the program.
         client: ClientId,
-        /// The run of the program.
+        /// The id of the client process.
+        #[doc(alias = "process")]
         run: ProcessId,
-        /// The event.
+        /// The event that the program reported.
         event: Box<ProgramEvent>,
     },
-    /// A fault with a limited duration has ended.
+    /// A temporary fault ([`Action::During`]) reached the end of its duration and was undone.
+    #[doc(alias = "FaultEnded")]
     Ended {
-        /// The action that had caused the fault.
+        /// The action that injected the fault.
         action: Box<Action>,
     },
-    /// A planned action was impossible when its time came.
+    /// A scheduled action ([`Action::At`]) was rejected because it was invalid when it became due.
+    #[doc(alias = "ActionRejected")]
     Refused {
-        /// The planned action.
+        /// The rejected action.
         action: Box<Action>,
         /// The error message. It is part of the trace hash, so its wording never changes.
         reason: String,
@@ -257,12 +272,13 @@ impl TraceEventKind {
     }
 }
 
-/// Why a message waits.
+/// The reason why a message's delivery is delayed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 pub enum WaitReason {
-    /// Its link is held.
+    /// The message's link is on hold ([`Action::HoldLinks`]).
     LinkHeld,
-    /// The message itself is held.
+    /// The individual message is on hold ([`Action::HoldMessage`]).
+    #[doc(alias = "MessageHeld")]
     Hand,
     /// The receiving process is paused.
     Paused,
@@ -270,75 +286,83 @@ pub enum WaitReason {
     Busy,
 }
 
-/// What the network carries. Copies and facts share it.
+/// A reference-counted packet, shared by the in-flight message, its duplicates and its trace events.
 pub(super) type SharedPacket = Arc<Packet>;
 
-/// The content of a message.
+/// The payload of a message on the simulated network.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub enum Packet {
-    /// Member to member: a message of Raft.
+    /// A Raft message between two members.
     Raft(Envelope),
-    /// Client to member: a call. Members also forward calls to the leader in this way.
+    /// A call from a client to a member, or from a member that forwards the call to the leader.
     Request {
         /// The id of the operation.
         operation: OperationId,
-        /// The call, with its arguments.
+        /// The API method and its arguments.
         call: Arc<Call>,
-        /// The user who asks.
+        /// The user on whose behalf the call is made.
         caller: Caller,
     },
-    /// The answer to a request.
+    /// A member's response to a [`Packet::Request`].
     Response {
-        /// The operation that is answered.
+        /// The id of the operation that this packet responds to.
         operation: OperationId,
-        /// The answer, or an error in its place.
+        /// The response, or the error that the call failed with.
         result: Result<Arc<CallResponse>, ClientError>,
     },
-    /// Member to client: a message of a stream.
+    /// A message from a member to a client on an open stream, such as a watch.
+    #[doc(alias = "StreamResponse")]
     Streamed {
-        /// The operation that began the stream.
+        /// The operation that opened the stream.
         operation: OperationId,
-        /// The number of the message in its stream, from 1, so that a lost one is noticed.
+        /// The message's sequence number in the stream, starting at 1. The client uses it to detect lost messages.
+        #[doc(alias = "sequence_number")]
         number: u64,
-        /// The content.
+        /// The streamed response.
+        #[doc(alias = "response")]
         answer: Arc<CallResponse>,
     },
-    /// Client to member: a message about a stream that is under way.
+    /// A control message from a client to a member on an open stream, such as a watch.
+    #[doc(alias = "StreamRequest")]
     Upstream {
-        /// The operation that began the stream.
+        /// The operation that opened the stream.
         operation: OperationId,
-        /// What the client wants.
+        /// The client's request: a cancellation, a ping or a progress request.
+        #[doc(alias = "request")]
         note: StreamRequest,
     },
-    /// Member to member: you were removed from the cluster.
+    /// A notice from another member that the receiver has been removed from the cluster.
     Removed,
-    /// Client to member: a program opens a connection.
+    /// A client process's request to open a connection to a member.
     Dial {
-        /// The run of the program.
+        /// The client process that is connecting.
+        #[doc(alias = "process")]
         run: ProcessId,
     },
-    /// Member to client: the connection is open.
+    /// A member's confirmation that it has accepted a client's connection.
     Accepted {
-        /// The run of the program.
+        /// The client process that opened the connection.
+        #[doc(alias = "process")]
         run: ProcessId,
     },
-    /// The machine of a member to a client: no process listens here, or the one that did is gone.
+    /// A notice to a client that its connection was refused or closed, because the member isn't serving or has exited.
     Closed {
-        /// The run of the program.
+        /// The client process that owns the connection.
+        #[doc(alias = "process")]
         run: ProcessId,
     },
 }
 
-/// What a client wants of a stream.
+/// A control message that a client sends on an open stream, such as a watch.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize)]
 pub enum StreamRequest {
-    /// The member shall end the stream.
+    /// Cancels the stream.
     Cancel,
-    /// The member shall answer, if it is still there. The answer is a message without events that
-    /// does not count.
+    /// Checks that the member is still alive. The member responds with an empty message that doesn't advance the
+    /// stream's sequence number.
     Ping,
-    /// The member shall say up to which revision it has sent everything, in a message without
-    /// events.
+    /// Requests a progress notification: a message without events that reports the revision up to which all events have
+    /// been sent.
     Progress,
 }
 
@@ -353,7 +377,8 @@ impl Packet {
         }
     }
 
-    /// Returns whether it brings an operation to a member: from its client, or from a member that forwards it.
+    /// Returns whether this packet carries the request of operation `wanted`, either from its client or forwarded by a
+    /// member.
     pub fn carries_request(&self, wanted: OperationId) -> bool {
         match self {
             Packet::Request { operation, .. } => *operation == wanted,
@@ -363,24 +388,30 @@ impl Packet {
     }
 }
 
-/// Why a message was lost.
+/// The reason why a message was lost.
 ///
 /// Later versions may add variants, so match it with a `_` arm.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 pub enum LossReason {
-    /// Its link was cut when it would have arrived.
+    /// The link was cut at the time the message would have arrived.
+    #[doc(alias = "Partitioned")]
     Cut,
     /// The receiver was down when the message arrived, or crashed before it handled the message.
     ReceiverCrashed,
-    /// Its link loses messages at random.
+    /// A lossy link dropped the message at random.
+    #[doc(alias = "RandomLoss")]
     Chance,
-    /// An action from outside dropped it.
+    /// An [`Action::DropMessage`] dropped the message.
     Dropped,
-    /// The receiver has got the message already: this is a copy.
+    /// The message is a duplicate of a request that was already delivered. As with TCP, a request is delivered at most
+    /// once.
+    #[doc(alias = "Duplicate")]
     Repeated,
-    /// The sender belongs to another cluster than the receiver.
+    /// The sender and the receiver belong to different clusters.
+    #[doc(alias = "ClusterIdMismatch")]
     OtherCluster,
-    /// The certificate of one side has expired, and the two have no connection yet.
+    /// The message needed a new TLS connection, but the sender's or receiver's certificate has expired.
+    #[doc(alias = "CertificateExpired")]
     Expired,
 }
 
@@ -388,7 +419,7 @@ pub enum LossReason {
 mod tests {
     use super::*;
 
-    /// Every step creates facts and moves them around, so rare and large ones are boxed.
+    /// Every step creates and moves trace events, so large and rare variants must be boxed.
     #[test]
     fn trace_event_kind_fits_in_72_bytes() {
         assert!(

@@ -1,19 +1,20 @@
-//! The reason in [`TraceEventKind::Refused`](super::TraceEventKind::Refused).
+//! Stable error messages for [`TraceEventKind::Refused`](super::TraceEventKind::Refused).
 //!
-//! The reason is part of the trace hash, which submissions are identified by, so it keeps the wording of the first
-//! release. Before you reword an [`ActionError`], add its current text here.
+//! The message is part of the trace hash, which identifies student submissions, so it must keep the wording of the
+//! first release. Before you reword an [`ActionError`], add its current text here.
 
 use super::action_error::ActionError;
 use quorum_base::{Localize, Phrase};
 
 impl ActionError {
-    /// Returns the message as the trace records it.
+    /// Returns the error message to record in the trace. Unlike the displayed message, its wording never changes.
     pub(super) fn traced_reason(&self) -> String {
         self.phrase().render(&released_template)
     }
 }
 
-/// Returns the released text of a message that has been reworded, or else its current text.
+/// Returns the originally released template for a message that has since been reworded, or otherwise its current
+/// template.
 #[rustfmt::skip]
 fn released_template(phrase: &Phrase) -> &'static str {
     match phrase.key {

@@ -1,9 +1,8 @@
-//! Violations: a property that must always hold did not, with the two claims that contradict each
-//! other.
+//! Safety properties and their violations.
 //!
-//! Plain data. The crate `check` finds violations, and `timeline` puts them into the trace as
-//! [`Fact::Violated`](super::Fact::Violated). The words come from the `Display` of [`Violation`]
-//! and [`Observation`].
+//! These types are plain data. The `check` crate finds violations, and the `timeline` crate adds them to the trace as
+//! [`TraceEventKind::Violated`](super::TraceEventKind::Violated). Their messages come from the `Display`
+//! implementations of [`Violation`] and [`Observation`].
 
 use super::observation::Observation;
 use quorum_base::{Localize, Phrase, Value, phrase};
@@ -11,35 +10,36 @@ use quorum_sim::SimTime;
 use serde::Serialize;
 use std::fmt;
 
-/// Defines [`Property`] by a table: the name of each, for display, where it comes from, and what it demands, in one
-/// sentence.
+/// Defines [`Property`] from a table that gives each property's display name, source and one-sentence definition.
 macro_rules! define_properties {
     ($($property:ident => $name:literal, $origin:literal, $sentence:literal;)+) => {
-        /// What must hold in every run in which all rules of Raft are in force.
+        /// A safety property that must hold in every simulation run, unless a Raft rule has been switched off.
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize)]
         pub enum Property {
             $(#[doc = concat!($sentence, " (", $origin, ")")] $property,)+
         }
 
         impl Property {
-            /// All properties, in the order in which they are shown.
+            /// All properties, in display order.
             pub const ALL: [Property; 15] = [$(Property::$property),+];
 
-            /// The name of the property, for display.
+            /// Returns the property's display name, such as "Election Safety".
             pub fn name(self) -> &'static str {
                 match self {
                     $(Property::$property => $name,)+
                 }
             }
 
-            /// Where the property comes from, such as a section of the paper.
+            /// Returns the source that defines the property, such as a section of the Raft paper.
+            #[doc(alias = "source")]
             pub fn origin(self) -> &'static str {
                 match self {
                     $(Property::$property => $origin,)+
                 }
             }
 
-            /// What the property demands, in one sentence.
+            /// Returns the property's definition in one sentence.
+            #[doc(alias = "definition")]
             pub fn sentence(self) -> &'static str {
                 match self {
                     $(Property::$property => $sentence,)+
@@ -83,8 +83,7 @@ define_properties! {
 }
 
 impl Property {
-    /// The sentence that says that the property is violated, by two claims that contradict each
-    /// other.
+    /// Returns the message for a violation of this property, given the texts of the two contradicting observations.
     pub fn violation_message(self, earlier: Value, later: Value) -> Phrase {
         phrase!(
             "claim.violated",
@@ -102,18 +101,18 @@ impl fmt::Display for Property {
     }
 }
 
-/// A property that did not hold.
+/// A violation of a safety property, shown by two observations that contradict each other.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub struct Violation {
     /// The property that was violated.
     pub property: Property,
     /// The observation that came first.
     pub earlier: Evidence,
-    /// The observation that contradicts it.
+    /// The later observation, which contradicts the earlier observation.
     pub later: Evidence,
 }
 
-/// Leaves out the steps and times, which the page shows beside the sentence.
+/// Omits the step numbers and times, which the UI displays separately.
 impl Localize for Violation {
     fn phrase(&self) -> Phrase {
         let [earlier, later] = [&self.earlier, &self.later].map(|evidence| evidence.claim.phrase());
@@ -122,7 +121,7 @@ impl Localize for Violation {
     }
 }
 
-/// `Election Safety is violated: infra1 leads term 2 (step 7, 0.012 s), and infra2 leads …`
+/// Formats the violation as `Election Safety is violated: infra1 is the leader of term 2 (step 7, 0.012 s), but …`.
 impl fmt::Display for Violation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Violation {
@@ -134,14 +133,15 @@ impl fmt::Display for Violation {
     }
 }
 
-/// A claim, with the step and the time at which it was observed.
+/// An observation that supports a [`Violation`], with the step and time at which it was made.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub struct Evidence {
-    /// The step of the run, counted from 1.
+    /// The simulation step in which the observation was made, starting at 1.
     pub step: u64,
-    /// The time of that step.
+    /// The simulated time at which the observation was made.
     pub time: SimTime,
-    /// What was observed.
+    /// The observation itself.
+    #[doc(alias = "observation")]
     pub claim: Observation,
 }
 

@@ -1,4 +1,4 @@
-//! Workloads: requests that a client sends by itself, again and again.
+//! Settings for workloads, in which a client continuously generates random requests.
 
 use super::localized_enums::{localized_enums, phrase};
 use quorum_base::codec::{
@@ -7,40 +7,44 @@ use quorum_base::codec::{
 use quorum_raft::NodeId;
 use thiserror::Error;
 
-/// Describes the requests that a client makes up. They are drawn from a random stream of their own,
-/// so that they do not change when something else in the world does.
+/// The settings of a workload, in which a client continuously generates random requests. Each workload has its own
+/// random number stream, so unrelated changes to the simulation don't affect its requests.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Workload {
-    /// The average number of requests per second, from 1 to [`Workload::MAX_PER_SECOND`]. The gaps
-    /// between them vary from nothing to twice the mean.
+    /// The average number of requests per second, from 1 to [`Workload::MAX_PER_SECOND`]. The interval between requests
+    /// is uniformly distributed between zero and twice the mean.
     pub per_second: u64,
-    /// The number of keys, from 1 to [`Workload::MAX_KEYS`]: `load/0`, `load/1`, ….
+    /// The number of distinct keys, from 1 to [`Workload::MAX_KEYS`]. The keys are named `load/0`, `load/1`, and so on.
     pub keys: u64,
-    /// How the keys are chosen.
+    /// The distribution from which each request's key is sampled.
+    #[doc(alias = "distribution")]
     pub choice: KeyChoice,
-    /// The percentage of requests that read.
+    /// The percentage of requests that are reads.
     pub reads: u64,
-    /// The percentage of requests that compare and swap: they put a new value if the key is still
-    /// as the client last saw it. The remaining requests put a new value in any case.
+    /// The percentage of requests that are compare-and-swaps, which write a key only if it is unchanged since the
+    /// client last saw it. Requests that are neither reads nor compare-and-swaps are plain puts.
+    #[doc(alias = "compare_and_swap")]
     pub swaps: u64,
-    /// The smallest size of a value, in bytes.
+    /// The minimum size of a written value, in bytes. Shorter values are padded.
     pub value_bytes: u64,
-    /// The members that are asked, in turn; empty for all members.
+    /// The members to send requests to, in round-robin order. Empty means all members.
     pub members: Vec<NodeId>,
-    /// The percentage of reads that may be stale (serializable reads).
+    /// The percentage of reads that are serializable (possibly stale) rather than linearizable.
+    #[doc(alias = "serializable")]
     pub stale: u64,
-    /// The percentage of puts with a lease. The client grants itself a lease, uses it for
-    /// [`Workload::PUTS_PER_LEASE`] puts, and then revokes it or lets it expire, in turn.
+    /// The percentage of puts that attach a lease. The client uses each lease for [`Workload::PUTS_PER_LEASE`] puts,
+    /// and then alternately lets it expire or revokes it.
     pub leased: u64,
 }
 
-/// How keys are chosen.
+/// The distribution from which a workload samples its keys.
+#[doc(alias = "KeyDistribution")]
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub enum KeyChoice {
     /// All keys are equally likely.
     #[default]
     Uniform,
-    /// The first key is the most likely, the second half as likely, the third a third as likely, …
+    /// A Zipf distribution: the *n*th key is sampled with a probability proportional to 1/*n*.
     Zipf,
 }
 
@@ -61,43 +65,43 @@ impl Default for Workload {
 }
 
 localized_enums! {
-    /// Why a workload is refused.
+    /// An error returned for an invalid [`Workload`].
     #[derive(Clone, Copy, PartialEq, Eq, Debug, Error)]
     pub enum WorkloadError {
-        /// Too few or too many requests.
+        /// The request rate is not between 1 and [`Workload::MAX_PER_SECOND`].
         Rate(n: u64) => phrase!("error.workload-rate",
             "a client's request rate must be between 1 and {most} per second (got {n})", most = Workload::MAX_PER_SECOND, n);
-        /// Too few or too many keys.
+        /// The number of keys is not between 1 and [`Workload::MAX_KEYS`].
         Keys(n: u64) => phrase!("error.workload-keys",
             "a workload must use between 1 and {most} keys (got {n})", most = Workload::MAX_KEYS, n);
-        /// Reads and swaps together are more than 100 percent.
+        /// The percentages of reads and compare-and-swaps add up to more than 100.
         Shares(n: u64) => phrase!("error.workload-shares",
             "reads and compare-and-swaps together cannot exceed 100% (got {n}%)", n);
-        /// The stale reads, or the puts with a lease, are more than 100 percent.
+        /// The percentage of serializable reads, or of puts with a lease, exceeds 100.
         Share(n: u64) => phrase!("error.workload-share",
             "the percentage of serializable reads, or of puts with a lease, cannot exceed 100% (got {n}%)", n);
-        /// The values are too large.
+        /// The value size exceeds [`Workload::MAX_VALUE_BYTES`].
         Value(n: u64) => phrase!("error.workload-value",
             "a workload's value size cannot exceed {most} bytes (got {n})", most = Workload::MAX_VALUE_BYTES, n);
     }
 }
 
 impl Workload {
-    /// The most requests in a second.
+    /// The maximum request rate, in requests per second.
     pub const MAX_PER_SECOND: u64 = 1_000;
-    /// The most keys.
+    /// The maximum number of distinct keys.
     pub const MAX_KEYS: u64 = 1_000;
-    /// The largest value, in bytes.
+    /// The maximum value size, in bytes.
     pub const MAX_VALUE_BYTES: u64 = 65_536;
-    /// The number of puts for which a lease is used.
+    /// The number of puts that share one lease before the workload moves on to a new lease.
     pub const PUTS_PER_LEASE: u64 = 8;
-    /// The time to live of such a lease, in seconds. Members may make it longer.
+    /// The time to live that a workload requests for its leases, in seconds. Members may grant a longer one.
     pub const LEASE_SECONDS: i64 = 2;
 
-    /// Checks the limits.
+    /// Checks that all settings are within their limits.
     ///
     /// # Errors
-    /// The first invalid number, with what is allowed.
+    /// Returns an error for the first invalid setting. Its message states the allowed range.
     pub fn validate(&self) -> Result<(), WorkloadError> {
         let shares = self.reads.saturating_add(self.swaps);
         if !(1..=Workload::MAX_PER_SECOND).contains(&self.per_second) {
@@ -118,8 +122,8 @@ impl Workload {
 
 impl_enum_codec! { KeyChoice { 0 => Uniform, 1 => Zipf } }
 
-/// The last fields are written only if they are used: links of the first release do not have them,
-/// and must be written as they were read.
+/// Omits `stale` and `leased` if both are 0. Runs shared as URLs by the first release lack these fields, and must
+/// re-encode to the same bytes.
 impl Codec for Workload {
     fn code(&mut self, coder: &mut Coder<'_>) {
         self.per_second.code(coder);
@@ -151,7 +155,7 @@ impl Workload {
     /// Deserializes a workload.
     ///
     /// # Errors
-    /// The bytes were not made by [`Workload::encode`].
+    /// Returns an error if the bytes were not produced by [`Workload::encode`].
     pub fn decode(bytes: &[u8]) -> Result<Workload, DecodeError> {
         decode(bytes)
     }

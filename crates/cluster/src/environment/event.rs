@@ -1,4 +1,4 @@
-//! Events that will happen, and effects that have to wait.
+//! Scheduled simulation events, timers, and the deferred side effects of members.
 
 use crate::address::Address;
 use crate::client::{ClientId, OperationId};
@@ -7,83 +7,83 @@ use crate::trace::{SharedPacket, TraceEventKind};
 use quorum_raft::NodeId;
 use quorum_sim::{FaultId, FlightId, SimTime};
 
-/// An event in the queue.
+/// An event in the simulation's event queue.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum ScheduledEvent {
-    /// A message arrives.
+    /// A message reaches the end of its link.
     MessageArrival(FlightId),
-    /// An alarm of a member's process, which is known by the number of its start. A process that
-    /// started later ignores it.
+    /// A member's timer fires. The `u64` is the incarnation (count of process starts) that set the timer, so that a
+    /// restarted process ignores old timers.
     MemberTimer(NodeId, u64, MemberTimer),
-    /// The time limit of a client's operation is reached.
+    /// A client operation reaches its deadline.
     ClientTimeout(OperationId),
-    /// A client sends a request again.
+    /// A client retries a single request.
     RetryRequest(OperationId),
-    /// A client's workload sends its next request.
+    /// A workload sends its next request. The `u64` is the workload's id.
     WorkloadRequest(ClientId, u64),
-    /// A client's workload sends a request again.
+    /// A workload retries a request. The numbers are the workload's id and the request's sequence number.
     WorkloadRetry(ClientId, u64, u64),
-    /// A timer of a program runs out.
+    /// A client process's timer fires.
     ProcessTimer(ProcessId, ProcessTimer),
-    /// A planned action is due, or a fault ends.
+    /// A scheduled action becomes due, or a temporary fault ends.
     TimedAction(FaultId),
 }
 
-/// Something that a member wants to happen, and that waits until the member has acted: see
+/// A member's side effect that is deferred until the member has finished handling the current event. See
 /// [`Effects`](super::Effects).
 #[derive(Clone, Debug)]
 pub(crate) enum Effect {
-    /// Adds a fact to the trace.
+    /// Appends an event to the trace.
     Emit(TraceEventKind),
     /// Sends a message.
     Send(Address, SharedPacket),
-    /// Plans an event.
+    /// Adds an event to the event queue.
     Schedule(SimTime, ScheduledEvent),
-    /// Ends the process, because the member was removed from the cluster.
+    /// Terminates the member's process because the member was removed from the cluster.
     ExitRemoved,
-    /// Ends the process with an error, which is its last message.
+    /// Terminates the member's process with a fatal error message.
     ExitWithError(String),
-    /// Ends the process, as it was asked to.
+    /// Terminates the member's process at the end of a graceful shutdown.
     Shutdown,
 }
 
-/// The reason for which a member wants to be called later.
+/// A timer of a member's process, other than Raft's election and heartbeat timers.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum MemberTimer {
-    /// The oldest write is durable.
+    /// The oldest pending disk write has become durable.
     DiskSynced,
-    /// The process has time for the next item in its inbox.
+    /// The process is ready to handle the next item in its inbox.
     ProcessInbox,
-    /// A request has reached its time limit.
+    /// A client request has reached the member's request timeout.
     RequestTimedOut(OperationId),
-    /// A read index was asked for, and there may be no answer yet.
+    /// A ReadIndex request is due to be retried, if it still has no response.
     RetryReadIndex(OperationId),
-    /// There may have been no leader since this time.
+    /// Watches that require a leader are due to be canceled, if the member has had no leader since the given time.
     NoLeaderTimeout(SimTime),
-    /// A new process checks whether others are there, so that it need not wait long for a leader. The number is that of
-    /// the checks left.
+    /// A newly started process checks whether its peers are up, and if so shortens its first election timeout. The
+    /// field is the number of checks remaining.
     AdvanceElectionTicks(u8),
-    /// The process announces its name again, if the last attempt got lost.
+    /// The process publishes its name and client URLs again, in case the last proposal was lost.
     RetryPublish,
-    /// The member was removed a while ago, so its process should end.
+    /// The grace period after the member's removal from the cluster has elapsed, so its process should exit.
     ExitAfterRemoval,
-    /// The process was asked to end, and stops waiting for another member to take over.
+    /// A graceful shutdown stops waiting for the leadership transfer, and the process exits.
     ShutdownTimeout,
 }
 
-/// The reason for which a program wants to be called later.
+/// A timer of a client process.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum ProcessTimer {
-    /// The time limit of a question.
+    /// The RPC with this sequence number reaches its deadline.
     RpcDeadline(u64),
-    /// A question is to be sent again.
+    /// The RPC with this sequence number is due to be retried.
     RetryRpc(u64),
-    /// Checks whether the member at the other end of a stream is still there.
+    /// The streaming RPC with this sequence number is due to check that its member is still alive.
     PingStream(u64),
-    /// A connection is to be tried again.
+    /// The connection with this index is due to be dialed again.
     Redial(usize),
-    /// A lease is to be renewed.
+    /// The process's lease is due to be renewed.
     LeaseKeepAlive,
-    /// A program of a shop is to say that it is alive.
+    /// A Kubernetes component is due to renew its Lease object, which shows that it is alive.
     KubernetesHeartbeat,
 }

@@ -1,7 +1,8 @@
-//! The environment of members and programs: the time, the network between them, the queue of future events, and the trace.
+//! The environment that members and client processes run in: simulated time, the network, the event queue and the
+//! trace.
 //!
-//! A member that acts gets an [`Effects`] for what it wants to happen, a program an [`ProgramContext`]. They see nothing else of
-//! the world.
+//! A member accesses the environment through [`Effects`], and a client process through a [`ProgramContext`]. Neither
+//! can see any other part of the simulation.
 
 mod event;
 mod program_context;
@@ -23,24 +24,26 @@ use quorum_sim::{
 };
 use std::sync::Arc;
 
-/// The part of a world that its members and programs act on.
+/// The simulation state that members and client processes share: time, the network, the event queue and the trace.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Environment {
     pub(super) seed: u64,
     pub(super) now: SimTime,
     pub(super) steps: u64,
-    /// Future events. The first one always means something: see `World::drop_stale_events`.
+    /// The scheduled events. The first event is never stale; see `World::drop_stale_events`.
     pub(super) queue: EventQueue<ScheduledEvent>,
     pub(super) network: Network<Address, SharedPacket>,
-    /// What new links between clients and members are like.
+    /// The options for newly created links between clients and members.
     client_network: LinkOptions,
-    /// Requests of which a copy is on its way, and whether one has arrived: TCP delivers a request once.
+    /// The requests that were duplicated or resent, each mapped to whether a copy has been delivered. As with TCP, only
+    /// one copy of a request is delivered.
     pub(super) duplicate_requests: SmallMap<RequestKey, bool>,
     pub(super) trace: Vec<TraceEvent>,
-    /// How many operations have begun.
+    /// The number of client operations started so far.
     operation_count: u64,
     command_cache: CommandCache,
-    /// Effects that wait until a member has acted, see [`Effects`]. Empty between steps.
+    /// The side effects waiting for the current member to finish handling its event; see [`Effects`]. Empty between
+    /// steps.
     deferred_effects: Vec<Effect>,
 }
 
@@ -57,8 +60,8 @@ impl Environment {
         self.emit_with(|| kind);
     }
 
-    /// Like `note`, for a fact that is built in place. Every message has several facts, and one that is built elsewhere
-    /// has to be moved: a processor waits for that until it can read as a whole what it has just written in pieces.
+    /// Like [`Environment::emit`], but constructs the event in place in the trace. This is faster: moving a freshly
+    /// built event stalls the CPU (a store-forwarding stall), and every message produces several events.
     #[inline]
     pub(super) fn emit_with(&mut self, make: impl FnOnce() -> TraceEventKind) {
         let (time, step) = (self.now, self.steps);
@@ -92,7 +95,7 @@ impl Environment {
         }
     }
 
-    /// Called when the network has made a copy of a message.
+    /// Traces a duplicate that the network has made of a message, and schedules the duplicate's arrival.
     pub(super) fn schedule_duplicate(&mut self, original: FlightId, copy: FlightId) {
         let Some(flight) = self.network.flight(copy) else {
             return;
@@ -112,13 +115,13 @@ impl Environment {
         self.schedule_arrival(copy, arrives);
     }
 
-    /// The id for an operation that begins now.
+    /// Allocates the id for a new client operation.
     pub(super) fn next_operation_id(&mut self) -> OperationId {
         self.operation_count += 1;
         OperationId(self.operation_count)
     }
 
-    /// Creates the links between a client and a member, unless they exist.
+    /// Creates the two links between a client and a member, unless they already exist.
     pub(super) fn ensure_client_links(&mut self, client: ClientId, member: NodeId) {
         let (client_address, member_address) = (Address::Client(client), Address::Member(member));
         if self.network.link(client_address, member_address).is_some() {
@@ -139,27 +142,29 @@ impl Environment {
             .schedule(arrives, ScheduledEvent::MessageArrival(flight));
     }
 
-    /// Cancels the arrival of a message.
+    /// Removes a message's arrival from the event queue.
     pub(super) fn cancel_arrival(&mut self, flight: FlightId) {
         self.queue.cancel(
             &|event| matches!(event, ScheduledEvent::MessageArrival(other) if *other == flight),
         );
     }
 
-    /// Takes the effects that had to wait until a member had acted.
+    /// Takes the side effects that were deferred while a member handled an event. Returns `None` if there are none.
     pub(super) fn take_deferred_effects(&mut self) -> Option<Vec<Effect>> {
         (!self.deferred_effects.is_empty()).then(|| std::mem::take(&mut self.deferred_effects))
     }
 }
 
-/// Takes what a member wants to happen. It happens at once and in order, except for the end of a process, which
-/// concerns the whole world: that, and everything after it, waits until the member has acted.
+/// A member's handle for side effects: sending messages, setting timers and emitting trace events.
+///
+/// Side effects are executed immediately and in order. The exception is a process exit, which needs access to the whole
+/// world. The exit and all later side effects are deferred until the member has finished handling the current event.
 #[derive(Debug)]
 pub(super) struct Effects<'a> {
     pub(super) now: SimTime,
     environment: &'a mut Environment,
     member_id: NodeId,
-    /// The number of the member's process.
+    /// The member's count of process starts. Timers are tagged with it, so that a restarted process ignores old timers.
     incarnation: u64,
 }
 
@@ -177,17 +182,18 @@ impl<'a> Effects<'a> {
         }
     }
 
-    /// Called when the member has started again: its alarms belong to the new process from now on.
+    /// Updates the incarnation after the member has restarted, so that later timers belong to the new process.
     pub(super) fn set_incarnation(&mut self, incarnation: u64) {
         self.incarnation = incarnation;
     }
 
-    /// Ends the process, or says that it has ended.
+    /// Defers a process exit, or the trace event that reports it, until the member has finished handling the current
+    /// event. All later side effects are deferred too.
     pub(super) fn defer(&mut self, effect: Effect) {
         self.environment.deferred_effects.push(effect);
     }
 
-    /// Adds a fact to the trace, unless it is the end of a process.
+    /// Appends an event to the trace. Use [`Effects::defer`] instead for the event that reports a process exit.
     #[inline]
     pub(super) fn emit(&mut self, make: impl FnOnce() -> TraceEventKind) {
         match self.environment.deferred_effects.is_empty() {
@@ -196,7 +202,7 @@ impl<'a> Effects<'a> {
         }
     }
 
-    /// Calls the member at this time, unless it crashes before.
+    /// Sets a timer that fires at `time`, unless the member crashes first.
     pub(super) fn set_timer(&mut self, time: SimTime, timer: MemberTimer) {
         let event = ScheduledEvent::MemberTimer(self.member_id, self.incarnation, timer);
         if self.environment.deferred_effects.is_empty() {
@@ -208,8 +214,8 @@ impl<'a> Effects<'a> {
         }
     }
 
-    /// Like [`Effects::emit`], for everything that a member's node has learned. (To add the facts one by one would move
-    /// each of them twice.)
+    /// Drains the events of a member's Raft node into the trace. This is faster than calling [`Effects::emit`] for each
+    /// event, which would move every event twice.
     #[inline(never)]
     pub(super) fn emit_raft_events(&mut self, member: NodeId, events: &mut Vec<Event>) {
         let kinds = events
@@ -244,7 +250,8 @@ impl<'a> Effects<'a> {
         }
     }
 
-    /// Decodes the command of an entry; `None` if the data are no command.
+    /// Decodes the command in a log entry, using a cache shared by all members. Returns `None` if `data` is not a valid
+    /// command.
     pub(super) fn decode_command(&mut self, index: Index, data: &Bytes) -> Option<Arc<Command>> {
         self.environment.command_cache.get_or_decode(index, data)
     }

@@ -1,4 +1,4 @@
-//! What a running program sees of the world.
+//! A client process's interface to the simulation.
 
 use super::{Environment, ProcessTimer, ScheduledEvent};
 use crate::call::CallResponse;
@@ -9,19 +9,20 @@ use quorum_base::Behaviour;
 use quorum_raft::NodeId;
 use quorum_sim::SimTime;
 
-/// Takes what a running program wants to happen, which happens at once.
+/// A client process's handle for side effects: sending messages, setting timers and emitting trace events. All side
+/// effects are executed immediately.
 pub(crate) struct ProgramContext<'a> {
     pub now: SimTime,
     pub behaviour: Behaviour,
     pub process_id: ProcessId,
     pub client: ClientId,
     pub environment: &'a mut Environment,
-    /// Finds the member that listens at an endpoint.
+    /// Resolves an endpoint to the member that listens there.
     pub resolve_endpoint: &'a dyn Fn(&str) -> Option<NodeId>,
 }
 
 impl ProgramContext<'_> {
-    /// Notes that an operation has ended.
+    /// Records the completion of an operation in the trace.
     pub fn emit_returned(&mut self, operation: OperationId, outcome: Outcome) {
         self.environment.emit(TraceEventKind::Returned {
             operation,
@@ -30,7 +31,7 @@ impl ProgramContext<'_> {
         });
     }
 
-    /// Reports an event of the program.
+    /// Records an event of this client process in the trace.
     pub fn emit(&mut self, event: ProgramEvent) {
         self.environment.emit(TraceEventKind::Ran {
             client: self.client,
@@ -39,7 +40,7 @@ impl ProgramContext<'_> {
         });
     }
 
-    /// Reports the answer to a call of the whole program.
+    /// Reports a response as a [`ProgramEvent::Answered`] that isn't attributed to a particular endpoint.
     pub fn emit_response(&mut self, response: CallResponse) {
         let endpoint = String::new();
         self.emit(ProgramEvent::Answered {
@@ -54,7 +55,8 @@ impl ProgramContext<'_> {
         self.environment.send(from, to, packet.into());
     }
 
-    /// Calls the program at this time, or now if that has passed: the client may have been stopped.
+    /// Sets a timer that fires at `at`, or immediately if that time has passed, which can happen after the client was
+    /// paused.
     pub fn set_timer(&mut self, at: SimTime, timer: ProcessTimer) {
         let event = ScheduledEvent::ProcessTimer(self.process_id, timer);
         self.environment.queue.schedule(at.max(self.now), event);

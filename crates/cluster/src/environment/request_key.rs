@@ -1,16 +1,16 @@
-//! Requests that must be handled only once, although several copies may be on their way.
+//! Deduplication keys for requests, which must be handled at most once even if several copies are in flight.
 
 use crate::client::OperationId;
 use crate::trace::Packet;
 use quorum_raft::{Envelope, Message, NodeId};
 
-/// Identifies a message that must be handled only once: a request of a client, or a proposal that a
-/// member forwards to the leader, since a second copy would become a second log entry. All other
-/// messages between members can be repeated without harm.
+/// A deduplication key for a message that must be handled at most once: a client request, or a proposal forwarded to
+/// the leader. A second copy of either would create a second log entry. All other messages between members are safe to
+/// deliver twice.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(crate) struct RequestKey {
     operation: OperationId,
-    /// The member that forwards it; `None` if a client sends it.
+    /// The member that forwarded the proposal, or `None` for a request sent by a client.
     forwarded_by: Option<NodeId>,
 }
 
@@ -31,7 +31,7 @@ impl RequestKey {
                 message: Message::Propose { entries },
                 ..
             }) => {
-                // Entries that no client asked for do no harm twice.
+                // Internal entries have no client operation, and are safe to append twice.
                 let operation = OperationId::from_payload(&entries.first()?.payload)?;
                 let forwarded_by = Some(*from);
                 Some(RequestKey {

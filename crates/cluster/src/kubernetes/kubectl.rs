@@ -1,4 +1,4 @@
-//! What `kubectl` asks of etcd.
+//! The simulated `kubectl` commands, and the etcd requests that they send.
 
 use super::{API_SERVER_ENDPOINT, keys, prefix_range};
 use crate::options::WorldOptions;
@@ -7,38 +7,39 @@ use quorum_kv::{
     Compare, CompareResult, CompareTarget, PutRequest, Request, RequestOp, TxnRequest,
 };
 
-/// A command of `kubectl`. Each is one request.
+/// A `kubectl` command in the Kubernetes demo. Each command sends one request to etcd.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Kubectl {
-    /// `kubectl get pods`
+    /// Lists the objects of one resource type, as in `kubectl get pods`.
     Get(Resource),
-    /// `kubectl scale deployment shop --replicas=4`
+    /// Sets the desired number of Pods, as in `kubectl scale deployment shop --replicas=4`.
     Scale(u8),
-    /// `kubectl delete pod shop-1`
+    /// Deletes the Pod with this name, as in `kubectl delete pod shop-1`.
     DeletePod(String),
 }
 
-/// What `kubectl get` lists.
+/// A Kubernetes resource type that `kubectl get` can list.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Resource {
-    /// `pods`
+    /// Pods (`kubectl get pods`).
     Pods,
-    /// `nodes`
+    /// Worker nodes (`kubectl get nodes`).
     Nodes,
-    /// `deployments`
+    /// Deployments (`kubectl get deployments`).
     Deployments,
 }
 
 impl Kubectl {
-    /// Returns whether a program is one that [`Kubectl::program`] has made.
+    /// Returns whether `program` was created by [`Kubectl::program`].
     pub fn is_kubectl_program(program: &Program) -> bool {
         program.endpoints == [API_SERVER_ENDPOINT]
     }
 
-    /// The program for [`ClientId::KUBECTL`](crate::ClientId::KUBECTL). It waits longer than the member, so that it gets etcd's
-    /// own error.
+    /// Returns the client program that executes this command, to be run by
+    /// [`ClientId::KUBECTL`](crate::ClientId::KUBECTL). Its timeout is longer than the member's, so that it reports
+    /// etcd's timeout error rather than its own.
     pub fn program(&self, options: &WorldOptions) -> Program {
         Program {
             command_timeout_us: options.request_timeout_us + options.client_timeout_us,
@@ -48,7 +49,7 @@ impl Kubectl {
 
     fn to_request(&self) -> Request {
         match self {
-            // Whether a pod has started follows from the lease of its worker, so each list needs more than its own keys.
+            // Read all objects, because a Pod's status depends on its node's Lease as well as on its own key.
             Kubectl::Get(_) => prefix_range(keys::REGISTRY_PREFIX),
             Kubectl::Scale(pods) => Request::Txn(TxnRequest {
                 compare: vec![Compare {

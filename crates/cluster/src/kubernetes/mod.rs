@@ -1,10 +1,12 @@
-//! A small Kubernetes above etcd: a shop whose pods run on workers.
+//! The Kubernetes demo: a minimal Kubernetes on top of the simulated etcd cluster, running the Pods of an online shop.
 //!
-//! [`Action::OpenShop`](crate::Action::OpenShop) starts a kubelet on each worker, and the controllers. They are clients of
-//! etcd, and so is [`Kubectl`]. The API server is no process, but the rule by which these clients find a member. The customers
-//! are no process either: one stands at each address that the workers know.
+//! [`Action::OpenShop`](crate::Action::OpenShop) starts the controllers, and a kubelet on each worker node. These
+//! components and [`Kubectl`] are ordinary etcd clients. The API server is not simulated as a process; it is only the
+//! policy that routes these clients to a member. Customers aren't simulated either: the demo counts one customer per
+//! Service endpoint known to the worker nodes.
 //!
-//! [`World::kubernetes`](crate::World::kubernetes) says how the shop is, and `docs/shop.md` what it leaves out.
+//! [`World::kubernetes_status`](crate::World::kubernetes_status) returns the demo's current state. `docs/shop.md` lists
+//! what the demo leaves out.
 
 mod kubectl;
 mod objects;
@@ -18,130 +20,146 @@ pub(crate) use objects::{keys, prefix_range};
 
 use crate::client::ClientId;
 
-/// The most workers of a shop.
+/// The maximum number of worker nodes in the Kubernetes demo.
 pub const MAX_WORKERS: u8 = 5;
 
-/// The most pods of a shop.
+/// The maximum number of Pods in the Kubernetes demo.
 pub const MAX_PODS: u8 = 12;
 
-/// The endpoint at which the clients of a shop find a member.
+/// The placeholder endpoint of the Kubernetes clients. The simulation resolves it to a member, as a load-balanced API
+/// server would.
 pub(crate) const API_SERVER_ENDPOINT: &str = "api-server";
 
-/// The clients of a shop come after those with letters.
+/// The ids of the Kubernetes demo's clients, which are higher than those of the clients A to Z.
 impl ClientId {
-    /// The client that runs the commands of [`Kubectl`].
+    /// The client that runs [`Kubectl`] commands.
     pub const KUBECTL: ClientId = ClientId(32);
 
-    /// The controller manager and the scheduler, in one.
+    /// The client that acts as both the Kubernetes controller manager and the scheduler.
     pub const CONTROLLERS: ClientId = ClientId(33);
 
-    /// The kubelet of a worker, by its number from 1.
+    /// Returns the client id of the kubelet on the given worker node. Worker nodes are numbered from 1.
     pub const fn worker(number: u8) -> ClientId {
         ClientId(ClientId::CONTROLLERS.0.saturating_add(number))
     }
 
-    /// The number of the worker, if this client is one.
+    /// Returns the worker node's number if this client is a kubelet.
     pub fn worker_number(self) -> Option<u8> {
         let number = self.0.checked_sub(ClientId::CONTROLLERS.0)?;
         (1..=MAX_WORKERS).contains(&number).then_some(number)
     }
 
-    /// Returns whether this is a worker or the controllers: a client that asks by itself, as long as it runs.
+    /// Returns whether this client is a kubelet or the Kubernetes controllers. These clients keep sending requests for
+    /// as long as they run.
     pub fn is_kube_component(self) -> bool {
         self == ClientId::CONTROLLERS || self.worker_number().is_some()
     }
 
-    /// Returns whether this client asks through the API server.
+    /// Returns whether this client reaches etcd through the Kubernetes API server: kubectl, a kubelet or the
+    /// controllers.
     pub fn is_kubernetes_client(self) -> bool {
         self == ClientId::KUBECTL || self.is_kube_component()
     }
 }
 
-/// How a shop is at a moment.
+/// The state of the Kubernetes demo at one point in time.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct KubernetesStatus {
-    /// All workers, `worker1` first.
+    /// All worker nodes, in order from `worker1`.
     pub workers: Vec<Worker>,
-    /// What the controllers do.
+    /// The current activity of the Kubernetes controllers.
     pub controllers: Controllers,
-    /// How many pods should run, as the controllers last read it; `None` without a deployment.
+    /// The Deployment's desired number of Pods, as last read by the controllers. `None` if there is no Deployment.
+    #[doc(alias = "desired_replicas")]
     pub wanted: Option<u64>,
-    /// How many pods they believe to be well.
+    /// The number of Pods that the controllers consider available.
+    #[doc(alias = "available_replicas")]
     pub seen: usize,
 }
 
-/// A machine that runs pods.
+/// The state of a Kubernetes worker node, a machine that runs Pods.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct Worker {
-    /// Its kubelet.
+    /// The client id of the node's kubelet.
     pub client: ClientId,
-    /// Whether it has power.
+    /// Whether the node is up.
+    #[doc(alias = "is_running")]
     pub runs: bool,
-    /// Its pods, oldest first: those that run, and those that only the others believe to be there.
+    /// The node's Pods, oldest first. Includes Pods that aren't running, but that the other worker nodes still believe
+    /// to be on this node.
     pub pods: Vec<Pod>,
 }
 
-/// A pod on a worker.
+/// The state of a Pod on a Kubernetes worker node.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct Pod {
-    /// The number in its name.
+    /// The number in the Pod's name, such as 7 for `shop-7`.
     pub number: u64,
-    /// Whether it really runs.
+    /// Whether the Pod is actually running, regardless of what etcd says.
+    #[doc(alias = "is_running")]
     pub runs: bool,
-    /// Whether customers are sent to it.
+    /// Whether the Pod is one of the Service's endpoints, and therefore receives customer traffic.
+    #[doc(alias = "is_endpoint")]
     pub has_address: bool,
-    /// Whether it has just been added to those with which the shop was opened.
+    /// Whether the Pod was started recently, and is not one of the demo's initial Pods.
     pub is_new: bool,
 }
 
-/// What the controllers do.
+/// The current activity of the Kubernetes controllers.
+#[doc(alias = "ControllerStatus")]
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Controllers {
-    /// They have not written the deployment yet.
+    /// The controllers are starting up, and haven't created the Deployment yet.
+    #[doc(alias = "Starting")]
     Open,
-    /// They compare what runs with what is written, and change it.
+    /// The controllers are working normally, reconciling the actual state with the desired state.
+    #[doc(alias = "Reconciling")]
     Act,
-    /// They wait in case a worker that has crashed comes back: for so many microseconds in all.
+    /// The controllers are waiting for a crashed worker node to come back. The field is the total length of the wait,
+    /// in microseconds.
     Wait(u64),
-    /// They have given up their lease, since etcd does not answer. When it does, they count all times anew.
+    /// The controllers have lost their leader Lease because etcd isn't responding. Once etcd responds again, they
+    /// restart all their timeouts.
+    #[doc(alias = "EtcdUnavailable")]
     HearNothing,
-    /// The same, since etcd refuses their writes.
+    /// The controllers have lost their leader Lease because etcd rejects their writes.
+    #[doc(alias = "WritesRejected")]
     AreRefused,
 }
 
 impl KubernetesStatus {
-    /// The pods of all workers.
+    /// Returns the Pods on all worker nodes.
     pub fn pods(&self) -> impl Iterator<Item = &Pod> {
         self.workers.iter().flat_map(|worker| &worker.pods)
     }
 
-    /// How many pods really run.
+    /// Returns the number of Pods that are actually running.
     pub fn running_pods(&self) -> usize {
         self.pods().filter(|pod| pod.runs).count()
     }
 
-    /// How many customers are served.
+    /// Returns the number of customers being served: one for each Service endpoint whose Pod is running.
     pub fn served_customers(&self) -> usize {
         self.pods().filter(|pod| pod.is_serving()).count()
     }
 
-    /// How many customers get no answer.
+    /// Returns the number of customers who get no response: one for each Service endpoint whose Pod isn't running.
     pub fn waiting_customers(&self) -> usize {
         self.pods().filter(|pod| pod.is_dead_endpoint()).count()
     }
 }
 
 impl Pod {
-    /// Returns whether a customer is served here.
+    /// Returns whether the Pod is running and receives customer traffic.
     pub fn is_serving(&self) -> bool {
         self.has_address && self.runs
     }
 
-    /// Returns whether a customer is sent here, and gets no answer.
+    /// Returns whether the Pod still receives customer traffic although it isn't running.
     pub fn is_dead_endpoint(&self) -> bool {
         self.has_address && !self.runs
     }

@@ -1,10 +1,11 @@
-//! What a shop keeps in etcd. The keys are those of Kubernetes; the values are short text instead of protobuf.
+//! The Kubernetes objects that the demo stores in etcd. The keys are the same as in Kubernetes, but the values are
+//! short strings instead of protobuf.
 
 use super::{MAX_PODS, MAX_WORKERS};
 use quorum_kv::{KeyValue, RangeRequest, Request, Revision, prefix_end};
 use std::collections::BTreeMap;
 
-/// Keys, and the beginnings of keys that end with a name.
+/// The etcd keys of Kubernetes objects. A key that ends in `/` is a prefix for object names.
 pub(crate) mod keys {
     pub const REGISTRY_PREFIX: &str = "/registry/";
     pub const DEPLOYMENT: &str = "/registry/deployments/default/shop";
@@ -15,45 +16,47 @@ pub(crate) mod keys {
     pub const CONTROLLERS_LEASE: &str = "/registry/leases/kube-system/kube-controller-manager";
 }
 
-/// The objects of a shop, as somebody has read them. Other keys, and values that make no sense, count as missing.
+/// A client's view of the Kubernetes objects in etcd. Unknown keys and malformed values are ignored.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
 pub struct Objects {
-    /// How many pods should run, at most [`MAX_PODS`]; `None` without a deployment.
+    /// The Deployment's desired number of Pods, at most [`MAX_PODS`]. `None` if there is no Deployment.
+    #[doc(alias = "desired_replicas")]
     pub wanted: Option<u64>,
-    /// The pods, by the numbers in their names.
+    /// The Pod objects, keyed by the number in the Pod's name.
     pub pods: BTreeMap<u64, PodObject>,
-    /// The workers, by their numbers.
+    /// The Node objects, keyed by worker node number.
     pub nodes: BTreeMap<u8, NodeObject>,
-    /// The pods to which customers are sent.
+    /// The numbers of the Pods that are Service endpoints, and therefore receive customer traffic.
+    #[doc(alias = "endpoints")]
     pub addresses: Vec<u64>,
-    /// The revision of the latest change that is known.
+    /// The latest etcd revision that this view reflects.
     pub revision: Revision,
 }
 
-/// What is written about a pod.
+/// A Kubernetes Pod object, as stored in etcd.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct PodObject {
-    /// The worker that has to run it; `None` while there is none.
+    /// The number of the worker node that the Pod is assigned to, or `None` if the Pod is unscheduled.
     pub worker: Option<u8>,
     mod_revision: Revision,
 }
 
-/// What is written about a worker.
+/// A Kubernetes Node object and its Lease, as stored in etcd.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
 pub struct NodeObject {
-    /// Whether the controllers believe it to be well; `None` if they have not said.
+    /// Whether the controllers have marked the node as `Ready`. `None` if they haven't set a status yet.
     pub ready: Option<bool>,
-    /// When they said so.
+    /// The revision at which the controllers last wrote the node's status.
     pub(crate) status_revision: Revision,
-    /// When it last wrote its lease.
+    /// The revision at which the node last renewed its Lease.
     pub(crate) lease_revision: Revision,
 }
 
 impl Objects {
-    /// The objects among these keys, which were read at a revision.
+    /// Parses the Kubernetes objects from key-value pairs that were read at `revision`.
     pub fn from_kvs(kvs: &[KeyValue], revision: Revision) -> Objects {
         let mut objects = Objects::default();
         for kv in kvs {
@@ -65,7 +68,7 @@ impl Objects {
         }
     }
 
-    /// Notes that a key has got a value, or was deleted.
+    /// Updates the objects for a put of `key`, or for its deletion if `value` is `None`.
     pub(crate) fn apply_change(&mut self, key: &[u8], value: Option<&[u8]>, revision: Revision) {
         self.revision = self.revision.max(revision);
         let key = str::from_utf8(key).unwrap_or_default();
@@ -94,20 +97,21 @@ impl Objects {
         }
     }
 
-    /// The numbers of the pods that a worker has to run.
+    /// Returns the numbers of the Pods assigned to a worker node.
     pub fn pods_of(&self, worker: u8) -> impl Iterator<Item = u64> {
         let pods = self.pods.iter();
         let assigned = pods.filter(move |(_, pod)| pod.worker == Some(worker));
         assigned.map(|(number, _)| *number)
     }
 
-    /// Returns whether a pod was started. A worker reports that by writing its lease once more.
+    /// Returns whether a Pod has started. A worker node reports this by renewing its Lease after the Pod was assigned
+    /// to it.
     pub fn has_started(&self, pod: &PodObject) -> bool {
         self.node_of(pod)
             .is_some_and(|node| node.lease_revision > pod.mod_revision)
     }
 
-    /// The numbers of the pods that have started, on workers that are believed to be well.
+    /// Returns the numbers of the Pods that have started and whose worker node is `Ready`.
     pub fn available_pods(&self) -> Vec<u64> {
         let is_available = |pod: &PodObject| {
             self.has_started(pod) && self.node_of(pod).is_some_and(NodeObject::is_ready)
@@ -127,25 +131,25 @@ impl NodeObject {
     }
 }
 
-/// Returns whether a key only says "I am alive". A lease of Kubernetes is no lease of etcd, but a key that somebody
-/// writes again and again.
+/// Returns whether `key` holds a Kubernetes Lease object. Unlike an etcd lease, this is an ordinary key, which a
+/// component rewrites periodically to show that it is alive.
 pub fn is_lease_key(key: &[u8]) -> bool {
     key.starts_with(keys::NODE_LEASES.as_bytes()) || key == keys::CONTROLLERS_LEASE.as_bytes()
 }
 
-/// `shop-7`
+/// Returns the name of the Pod with this number, such as `shop-7`.
 pub fn pod_name(number: u64) -> String {
     format!("shop-{number}")
 }
 
-/// The number in `shop-7`.
+/// Parses the number from a Pod name such as `shop-7`. Returns `None` for any other name.
 pub fn pod_number(name: &str) -> Option<u64> {
     let number: u32 = name.strip_prefix("shop-")?.parse().ok()?;
-    // `shop-07` is another key.
+    // Reject non-canonical names: `shop-07` is a different key from `shop-7`.
     (pod_name(number.into()) == name).then_some(number.into())
 }
 
-/// The number in `worker3`.
+/// Parses the number from a worker node name such as `worker3`.
 fn parse_worker_number(name: &str) -> Option<u8> {
     match name.strip_prefix("worker")?.as_bytes() {
         [digit @ b'1'..=b'9'] => Some(digit - b'0').filter(|number| *number <= MAX_WORKERS),
@@ -153,7 +157,7 @@ fn parse_worker_number(name: &str) -> Option<u8> {
     }
 }
 
-/// Reads all keys that begin like this, linearizably.
+/// Returns a linearizable range request for all keys that start with `prefix`.
 pub(crate) fn prefix_range(prefix: &'static str) -> Request {
     Request::Range(RangeRequest {
         key: prefix.into(),

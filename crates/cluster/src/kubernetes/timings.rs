@@ -1,28 +1,36 @@
-//! How long the programs of a shop wait.
+//! The intervals and timeouts of the Kubernetes demo.
 
 use crate::options::{TICK_US, WorldOptions};
 
-/// The times of a shop, in microseconds. They are shorter than those of Kubernetes, and grow with the election timeout:
-/// as in a real cluster, an election is over before the controllers give up.
+/// The intervals and timeouts of the Kubernetes demo, in microseconds.
+///
+/// They are shorter than in Kubernetes, and scale with the Raft election timeout. As in a real cluster, an etcd leader
+/// election finishes before the controllers lose their Lease.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct Timings {
-    /// A worker writes its lease this often. In Kubernetes: 10 s. No program waits longer for an answer.
+    /// The interval at which a worker node renews its Lease (10 s in Kubernetes). It is also the longest time that a
+    /// Kubernetes component waits for a response.
     pub worker_renews_us: u64,
-    /// The controllers write theirs this often. In Kubernetes: 2 s.
+    /// The interval at which the controllers renew their leader Lease (2 s in Kubernetes).
     pub controllers_renew_us: u64,
-    /// They give up after this time without success. In Kubernetes: 10 s.
+    /// The time without a successful renewal after which the controllers give up their leader Lease (10 s in
+    /// Kubernetes).
+    #[doc(alias = "renew_deadline")]
     pub gives_up_us: u64,
-    /// The pods of a worker lose their addresses when it has been silent for this time. In Kubernetes: 50 s.
+    /// The time without a Lease renewal after which a worker node is marked `NotReady`, and its Pods are removed from
+    /// the Service endpoints (50 s in Kubernetes).
+    #[doc(alias = "node_monitor_grace_period")]
     pub silent_us: u64,
-    /// They are replaced this much later. In Kubernetes: 300 s.
+    /// The time that a worker node stays `NotReady` before its Pods are evicted and replaced (300 s in Kubernetes).
+    #[doc(alias = "pod_eviction_timeout")]
     pub replaced_us: u64,
 }
 
 impl Timings {
-    /// The times in a world with these options.
+    /// Derives the timings from the maximum election timeout in `options`.
     pub fn from_options(options: &WorldOptions) -> Timings {
-        // A tenth of a second with the timers of the lessons.
+        // The base unit is 0.1 s with the default election timeouts, which the lessons use.
         let tenth = options.raft.election_timeout_max.max(300) * TICK_US / 3;
         Timings {
             worker_renews_us: 5 * tenth,

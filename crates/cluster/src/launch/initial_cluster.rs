@@ -1,18 +1,18 @@
-//! `--initial-cluster`: the first members of a cluster. The checks are those of `etcd` and `snapshot restore`, in their
-//! order and with their messages.
+//! Parsing and validation of etcd's `--initial-cluster` flag. The checks match those of `etcd` and `snapshot restore`,
+//! including their order and error messages.
 
 use super::check_url;
 use quorum_base::{SharedSort, quote};
 
-/// The members that the flag names.
+/// A parsed `--initial-cluster` flag: the names and peer URLs of a cluster's initial members.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct InitialCluster(Vec<(String, String)>);
 
 impl InitialCluster {
-    /// Parses `NAME=URL,NAME=URL`.
+    /// Parses a flag value of the form `NAME=URL,NAME=URL`.
     ///
     /// # Errors
-    /// The first invalid URL.
+    /// Returns etcd's error message for the first invalid URL.
     pub fn parse(flag: &str) -> Result<InitialCluster, String> {
         let parts = flag.split(',').filter(|part| !part.is_empty());
         let member = |part: &str| {
@@ -25,12 +25,12 @@ impl InitialCluster {
         ))
     }
 
-    /// The members: a name and a URL each, in the order of the flag.
+    /// Returns the `(name, peer URL)` pairs in the order in which the flag lists them.
     pub fn members(&self) -> impl Iterator<Item = (&str, &str)> {
         self.0.iter().map(|(name, url)| (&name[..], &url[..]))
     }
 
-    /// The URLs that the flag gives a member, sorted.
+    /// Returns the peer URLs of the member called `name`, sorted.
     pub fn urls_of(&self, name: &str) -> Vec<String> {
         let urls = self.members().filter(|(member, _)| *member == name);
         let mut urls: Vec<String> = urls.map(|(_, url)| url.to_owned()).collect();
@@ -38,7 +38,7 @@ impl InitialCluster {
         urls
     }
 
-    /// The number of different names.
+    /// Returns the number of members. A name that is listed with several URLs counts once.
     pub fn len(&self) -> usize {
         let mut names: Vec<&str> = self.members().map(|(name, _)| name).collect();
         names.shared_sort();
@@ -46,15 +46,15 @@ impl InitialCluster {
         names.len()
     }
 
-    /// Returns whether the flag names no member.
+    /// Returns whether the flag lists no members.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// Checks that a member is listed (`hasLocalMember`).
+    /// Checks that the flag lists a member called `name` (etcd's `hasLocalMember`).
     ///
     /// # Errors
-    /// etcd's message, if it is not.
+    /// Returns etcd's error message if the member is not listed.
     pub fn check_has_member(&self, name: &str) -> Result<(), String> {
         match self.members().any(|(member, _)| member == name) {
             true => Ok(()),
@@ -65,10 +65,11 @@ impl InitialCluster {
         }
     }
 
-    /// Checks that a member is listed with the URLs that it advertises to the others (`advertiseMatchesCluster`).
+    /// Checks that the peer URLs listed for `name` equal the member's advertised `urls` (etcd's
+    /// `advertiseMatchesCluster`).
     ///
     /// # Errors
-    /// etcd's message, if it is not.
+    /// Returns etcd's error message if the URLs differ.
     pub fn check_advertised_urls(&self, name: &str, urls: &[String]) -> Result<(), String> {
         let listed = self.urls_of(name);
         let mut advertised = urls.to_vec();
@@ -77,10 +78,10 @@ impl InitialCluster {
             .map_err(|reason| url_mismatch_message(name, &advertised, &listed, &reason))
     }
 
-    /// Checks that no URL is listed twice (`checkDuplicateURL`).
+    /// Checks that no URL is listed twice (etcd's `checkDuplicateURL`).
     ///
     /// # Errors
-    /// etcd's message, if one is.
+    /// Returns etcd's error message if there is a duplicate URL.
     pub fn has_no_duplicates(&self) -> Result<(), String> {
         let mut urls: Vec<&str> = self.members().map(|(_, url)| url).collect();
         urls.shared_sort();
@@ -95,10 +96,11 @@ impl InitialCluster {
     }
 }
 
-/// Checks that the URLs are the same (`URLStringsEqual`). Host names are not resolved, since there is no DNS here.
+/// Checks that two sorted URL lists are equal (etcd's `URLStringsEqual`). Host names are compared as text, since the
+/// simulation has no DNS.
 ///
 /// # Errors
-/// The difference.
+/// Returns etcd's description of the first difference.
 pub(crate) fn check_urls_equal(a: &[String], b: &[String]) -> Result<(), String> {
     if a.len() != b.len() {
         return Err(format!("len({}) != len({})", quote_urls(a), quote_urls(b)));

@@ -1,4 +1,4 @@
-//! Starting a member as an operator does: the flags of `etcd`, and what it checks before it begins.
+//! The command-line flags of an `etcd` process, and the checks that etcd performs on them at startup.
 
 mod initial_cluster;
 mod urls;
@@ -13,46 +13,47 @@ use quorum_base::codec::impl_struct_codec;
 use quorum_raft::NodeId;
 use serde::Serialize;
 
-/// The token of the first cluster of a world (`--initial-cluster-token`).
+/// The `--initial-cluster-token` of the cluster that a simulation starts with.
 pub const CLUSTER_TOKEN: &str = "etcd-cluster-1";
 
-/// The flags of an `etcd` process that matter in a simulation.
+/// The command-line flags for starting an `etcd` process, limited to those that affect the simulation.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize)]
 pub struct Launch {
-    /// `--name`
+    /// The member's name (`--name`).
     pub name: String,
-    /// `--data-dir`
+    /// The member's data directory (`--data-dir`).
     pub data_dir: String,
-    /// `--listen-client-urls`
+    /// The URLs on which the member listens for clients (`--listen-client-urls`).
     pub listen_client_urls: Vec<String>,
-    /// `--advertise-client-urls`
+    /// The client URLs that the member advertises to the cluster (`--advertise-client-urls`).
     pub client_urls: Vec<String>,
-    /// `--initial-advertise-peer-urls`
+    /// The peer URLs that the member advertises to the cluster (`--initial-advertise-peer-urls`).
     pub peer_urls: Vec<String>,
-    /// `--initial-cluster`, as it was typed
+    /// The cluster's initial members, as unparsed `NAME=URL,NAME=URL` text (`--initial-cluster`).
     pub initial_cluster: String,
-    /// `--initial-cluster-token`
+    /// The token from which a new cluster's member and cluster ids are derived (`--initial-cluster-token`).
     pub token: String,
-    /// `--initial-cluster-state=existing`
+    /// Whether the member joins an existing cluster instead of bootstrapping a new one
+    /// (`--initial-cluster-state=existing`).
     pub existing: bool,
-    /// `--force-new-cluster`
+    /// Whether the member removes all other members and forms a cluster of its own (`--force-new-cluster`).
     pub force_new_cluster: bool,
-    /// Settings that differ from the options of the world.
+    /// The tuning flags that override [`WorldOptions`] for this process.
     pub settings: LaunchSettings,
 }
 
-/// Settings of a process. 0 stands for the value in the options of the world.
+/// The tuning flags of an `etcd` process, which override [`WorldOptions`]. A value of 0 means no override.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize)]
 pub struct LaunchSettings {
-    /// `--heartbeat-interval`, in milliseconds
+    /// The heartbeat interval in milliseconds (`--heartbeat-interval`), or 0 for the cluster-wide value.
     pub heartbeat_ms: u64,
-    /// `--election-timeout`, in milliseconds
+    /// The election timeout in milliseconds (`--election-timeout`), or 0 for the cluster-wide value.
     pub election_ms: u64,
-    /// `--snapshot-count`
+    /// The number of log entries between Raft snapshots (`--snapshot-count`), or 0 for the cluster-wide value.
     pub snapshot_count: u64,
-    /// `--quota-backend-bytes`
+    /// The maximum database size in bytes (`--quota-backend-bytes`), or 0 for the cluster-wide value.
     pub quota_bytes: u64,
-    /// `--pre-vote=false`
+    /// Whether pre-vote is disabled (`--pre-vote=false`).
     pub no_pre_vote: bool,
 }
 
@@ -63,13 +64,13 @@ impl_struct_codec! {
     LaunchSettings { heartbeat_ms, election_ms, snapshot_count, quota_bytes, no_pre_vote }
 }
 
-/// The data directory of a member that is started without `--data-dir`.
+/// Returns the data directory that etcd uses without `--data-dir`: `NAME.etcd`.
 pub fn default_data_dir(name: &str) -> String {
     format!("{name}.etcd")
 }
 
 impl Launch {
-    /// The flags of a machine's member in the first cluster of a world.
+    /// Returns the flags that start the member on `machine` as part of the simulation's initial cluster.
     pub fn for_machine(machine: NodeId, options: &WorldOptions) -> Launch {
         let initial_members = options.member_ids();
         let initial_members =
@@ -87,7 +88,7 @@ impl Launch {
         }
     }
 
-    /// The flags of an `etcd` that is started without any.
+    /// Returns etcd's defaults, which apply when it is started without any flags.
     pub fn default_flags() -> Launch {
         let [client, peer] = ["http://localhost:2379", "http://localhost:2380"].map(str::to_owned);
         Launch {
@@ -100,19 +101,22 @@ impl Launch {
         }
     }
 
-    /// The machine to which the first peer URL belongs.
+    /// Returns the machine that the first peer URL points to, or `None` if the URL isn't the address of a simulated
+    /// machine.
     pub fn machine(&self) -> Option<NodeId> {
         machine_by_peer_url(self.peer_urls.first()?)
     }
 
-    /// The flags with which kubeadm starts the only member of a control plane.
+    /// Returns the flags that kubeadm uses for etcd on a single control plane node.
     pub fn kubeadm() -> Launch {
         Launch::control_plane(NodeId(1), 1)
     }
 
-    /// The flags with which a member runs that kubeadm has set up, on one of the machines of a control plane. They found
-    /// the cluster together, where kubeadm adds one after the other. Their names are short, so that the logs have room
-    /// for them. Each machine has its data in `/var/lib/etcd`; here all directories need names of their own.
+    /// Returns kubeadm-style flags for the member on `machine`, in a control plane of `members` nodes.
+    ///
+    /// The setup differs from kubeadm's in three ways. The members bootstrap the cluster together, instead of being
+    /// added one by one. Their names are shortened to fit the log display. And every machine but the first appends its
+    /// number to `/var/lib/etcd`, because data directory names must be unique within a simulation.
     pub fn control_plane(machine: NodeId, members: usize) -> Launch {
         let to_https = |url: String| url.replacen("http:", "https:", 1);
         let name = |machine: NodeId| match members {
@@ -139,7 +143,7 @@ impl Launch {
         }
     }
 
-    /// The options of the world, with the settings of this process.
+    /// Returns the cluster-wide options with this process's overrides applied.
     pub(super) fn effective_options(&self, world: &WorldOptions) -> WorldOptions {
         let mut options = world.clone();
         let set = |option: &mut u64, value: u64| {

@@ -1,8 +1,11 @@
-//! Which URLs etcd accepts.
+//! URL validation that matches etcd's.
 
 use quorum_base::quote;
 
-/// Checks a URL as etcd's `types.NewURLs` does, with its messages and those of Go's `net/url`.
+/// Validates a URL like etcd's `types.NewURLs`.
+///
+/// # Errors
+/// Returns the same error message as etcd, or as Go's `net/url` if the URL can't be parsed.
 pub fn check_url(url: &str) -> Result<(), String> {
     let quoted = quote(url.as_bytes());
     let (scheme, rest) = match url.split_once(':') {

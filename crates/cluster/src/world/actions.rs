@@ -1,4 +1,4 @@
-//! Carries out actions.
+//! Execution of actions.
 
 use super::super::action::{Action, Links};
 use super::super::action_error::ActionError;
@@ -15,10 +15,10 @@ use quorum_sim::{FaultId, Link, LinkChange, LinkOptions};
 use std::sync::Arc;
 
 impl World {
-    /// Does something to the world, as a step of its own.
+    /// Validates and executes an action. This counts as one simulation step.
     ///
     /// # Errors
-    /// The action is impossible now, with the reason. Nothing has changed then.
+    /// Returns an error if the action is invalid in the current state. In that case, nothing changes.
     pub fn act(&mut self, action: Action) -> Result<(), ActionError> {
         self.check(&action)?;
         self.environment.steps += 1;
@@ -28,7 +28,8 @@ impl World {
         Ok(())
     }
 
-    /// Carries out an action that [`World::check`] allows: for good, or until `fault` ends.
+    /// Executes an action that has passed [`World::check`]. If `fault` is set, the change is temporary and is undone
+    /// when that fault ends.
     pub(super) fn execute_action(&mut self, action: Action, fault: Option<FaultId>) {
         match action {
             Action::Request {
@@ -86,8 +87,8 @@ impl World {
         }
     }
 
-    /// Starts the process of an added member for the first time. If its peer URL is the usual one of some member, it
-    /// gets the addresses of that member, unless they are taken.
+    /// Starts a newly added member for the first time. If its peer URL is the default URL of a free machine, the member
+    /// runs on that machine and uses the machine's addresses.
     fn start_added_member(&mut self, id: NodeId) {
         let machine = self.machine_for_added_member(id).unwrap_or(id);
         let name = self.added_member_name(id);
@@ -96,8 +97,8 @@ impl World {
         self.start_member(id);
     }
 
-    /// Remembers the name in `etcdctl member add NAME`. The members are not told of it: a member tells its name itself
-    /// when it starts.
+    /// Remembers the name given in `etcdctl member add NAME`, for when the member starts. As in etcd, the request
+    /// doesn't carry the name; a member publishes its own name on startup.
     fn record_added_name(&mut self, subcommand: &ClientSubcommand, command_line: &str) {
         if self.options.behaviour().added_members_keep_names()
             && let ClientSubcommand::MemberAdd(new) = subcommand
@@ -108,7 +109,8 @@ impl World {
         }
     }
 
-    /// The name that an added member will have: the one that it was added with, if that is known and free.
+    /// Returns the name for a newly added member: the name given to `member add` if it is known and unused, or
+    /// otherwise a default name.
     fn added_member_name(&self, id: NodeId) -> String {
         let url = self.added_member_peer_url(id);
         let known = url.and_then(|url| self.added_member_names.get(url));
@@ -117,7 +119,8 @@ impl World {
         free.cloned().unwrap_or_else(default)
     }
 
-    /// The member whose usual peer URL an added member has, if no running member has the name that belongs to it.
+    /// Returns the machine whose default peer URL a newly added member uses, unless a running member already has that
+    /// machine's default name.
     fn machine_for_added_member(&self, id: NodeId) -> Option<NodeId> {
         let url = self.added_member_peer_url(id)?;
         let is_free = |id: NodeId| !self.is_name_taken(&default_name(id));
@@ -137,14 +140,15 @@ impl World {
         self.members.iter().any(has_name)
     }
 
-    /// The members that were added and have never been started, and the names that they will have.
+    /// Returns the members that have been added but never started, each with the name that it will start with.
     pub fn unstarted_members(&self) -> Vec<(NodeId, String)> {
         let added = self.membership().into_iter().map(|(id, _)| id);
         let added = added.filter(|id| self.member(*id).is_none());
         added.map(|id| (id, self.added_member_name(id))).collect()
     }
 
-    /// The members of the cluster, as known to the running member that has applied most of the log.
+    /// Returns the cluster membership according to the running member with the highest applied index. Empty if no
+    /// member is running.
     pub fn membership(&self) -> Vec<(NodeId, MemberInfo)> {
         let servers = self.members.iter().filter_map(Member::server);
         let best = servers.max_by_key(|server| server.node().applied_index());
@@ -153,7 +157,7 @@ impl World {
         members.map(|(id, info)| (id, info.clone())).collect()
     }
 
-    /// The members of the cluster, as each running member knows them.
+    /// Returns each running member's view of the cluster membership.
     pub(super) fn membership_views(&self) -> impl Iterator<Item = &ClusterMembership> {
         let servers = self.members.iter().filter_map(Member::server);
         servers.map(Server::membership)
@@ -166,7 +170,7 @@ impl World {
         self.start_member(id);
     }
 
-    /// Cuts exactly the links between members of different groups.
+    /// Cuts the links between members in different groups, and restores all other links between members.
     fn partition(&mut self, groups: &[Vec<NodeId>], fault: Option<FaultId>) {
         let side = |id: NodeId| groups.iter().position(|group| group.contains(&id));
         for (from, to) in self.member_links() {
@@ -192,7 +196,7 @@ impl World {
         self.release_held_messages();
     }
 
-    /// Changes every link for good.
+    /// Permanently applies the changes returned by `changes` to every link.
     fn change_all_links(&mut self, changes: impl Fn(&Link) -> Vec<LinkChange>) {
         self.last_healed_at = self.environment.now;
         let links = self.environment.network.links();
@@ -205,14 +209,14 @@ impl World {
         self.release_held_messages();
     }
 
-    /// All ordered pairs of members.
+    /// Returns the `(sender, receiver)` pairs of all links between members.
     pub(super) fn member_links(&self) -> Vec<(NodeId, NodeId)> {
         let ids = || self.members.ids();
         let pairs = ids().flat_map(|from| ids().map(move |to| (from, to)));
         pairs.filter(|(from, to)| from != to).collect()
     }
 
-    /// The links that are meant, even if they do not exist.
+    /// Expands `links` to `(sender, receiver)` pairs, without checking that the links exist.
     pub(super) fn resolve_links(&self, links: &Links) -> Vec<(Address, Address)> {
         if let Links::List(list) = links {
             return list.clone();
@@ -225,7 +229,7 @@ impl World {
     }
 }
 
-/// What makes a link as it was at the start.
+/// Returns the changes that reset a link to its initial settings.
 fn link_reset_changes(defaults: LinkOptions) -> Vec<LinkChange> {
     vec![
         LinkChange::Delay {
@@ -239,7 +243,7 @@ fn link_reset_changes(defaults: LinkOptions) -> Vec<LinkChange> {
     ]
 }
 
-/// Flags of `etcdctl member add` that have no value behind them.
+/// The flags of `etcdctl member add` that take no value.
 const BOOLEAN_FLAGS: [&str; 8] = [
     "--",
     "--debug",
@@ -251,7 +255,7 @@ const BOOLEAN_FLAGS: [&str; 8] = [
     "--learner",
 ];
 
-/// The name in `etcdctl member add NAME --peer-urls URL`, also if it comes last.
+/// Extracts `NAME` from `etcdctl member add NAME --peer-urls URL`. The name may also come after the flags.
 fn parse_member_add_name(command_line: &str) -> Option<String> {
     let mut words = command_line.split_whitespace();
     words.find(|word| *word == "add")?;

@@ -1,4 +1,5 @@
-//! Whether anybody can write, and whether a write is still on its way.
+//! Availability queries, answered from the simulation's global view: whether the cluster can serve writes and reads,
+//! and whether a write is still in flight.
 
 use super::World;
 use crate::address::Address;
@@ -9,20 +10,20 @@ use quorum_raft::{Node, NodeId, Role};
 use quorum_sim::PPM;
 
 impl World {
-    /// Returns whether a write that is sent now would be confirmed, although from now on no fault
-    /// begins or ends and no election timer runs out. It may take long, and not every client may be
-    /// able to send it.
+    /// Returns whether the cluster is available for writes: a write sent now would eventually be acknowledged, assuming
+    /// that no fault begins or ends and no election timer fires. The write may be slow, and may be possible only for
+    /// some clients.
     ///
-    /// That takes a leader that exchanges messages with a majority of the voters whose disks work,
-    /// and that a client reaches, perhaps through a member that forwards. While an alarm is set,
-    /// members refuse writes.
+    /// This requires a leader that can exchange messages with a quorum of voters with working disks. Some client must
+    /// be able to reach that leader, either directly or through a member that forwards proposals. No alarm may be
+    /// active, since members reject writes during an alarm.
     pub fn is_write_available(&self) -> bool {
         self.members()
             .any(|member| self.can_commit_writes(member) && self.is_in_main_cluster(member))
     }
 
-    /// Returns whether a write can still reach the log of a leader: a message carries it there, or a member holds it. A member
-    /// proposes a write only once, so otherwise it is in a log already, or never will be.
+    /// Returns whether a write can still reach a leader's log, because a message carries it or a member has queued it.
+    /// Members propose a write only once, so any other write is either already in a log or never will be.
     pub fn is_write_in_flight(&self, write: OperationId) -> bool {
         let mut servers = self.members().filter_map(Member::server);
         self.messages_in_flight()
@@ -30,7 +31,8 @@ impl World {
             || servers.any(|server| server.has_unsent_write(write))
     }
 
-    /// Returns whether a member could answer a linearizable read: it follows a leader that has a majority.
+    /// Returns whether `member` could serve a linearizable read: it can reach its leader, and that leader can reach a
+    /// quorum.
     pub(super) fn can_serve_linearizable_read(&self, member: &Member) -> bool {
         let known = member.server().and_then(|server| server.node().leader());
         let leader = known.and_then(|id| self.members.get(id));
@@ -52,15 +54,15 @@ impl World {
         node.role() == Role::Leader
             && node.transfer_target().is_none()
             && server.store().alarms().is_empty()
-            // While nothing waits for the disk of the leader, it leads on. The next write makes the
-            // others replace it.
+            // A leader with a stalled disk keeps leading until it has to persist something. It then blocks on that
+            // write, and the other members elect a new leader.
             && !(leader.settings().stalled && node.awaits_disk())
             && self.can_reach_quorum(node)
             && self.is_reachable_by_clients(leader.id())
     }
 
-    /// Returns whether the leader exchanges messages with enough voters that can store what it
-    /// sends. During a joint change, both halves need a majority.
+    /// Returns whether `leader` can exchange messages with a quorum of voters that are able to persist entries. A joint
+    /// configuration needs a majority in both of its halves.
     fn can_reach_quorum(&self, leader: &Node) -> bool {
         let follows = |voter: &&NodeId| {
             self.members.get(**voter).is_some_and(|member| {
@@ -79,7 +81,7 @@ impl World {
             .all(|half| half.iter().filter(follows).count() >= majority(half.len()))
     }
 
-    /// Returns whether a client reaches the leader, directly or through a member that forwards.
+    /// Returns whether any client can reach `leader`, either directly or through a member that forwards proposals.
     fn is_reachable_by_clients(&self, leader: NodeId) -> bool {
         let has_client_link = |member: NodeId| {
             let clients = (0..ClientId::COUNT).map(ClientId);
@@ -95,8 +97,8 @@ impl World {
                 })
     }
 
-    /// Returns whether messages between the two arrive both ways. The links of a client are created
-    /// by its first request.
+    /// Returns whether messages between `a` and `b` are delivered in both directions. A client link that doesn't exist
+    /// yet counts as working, because such links are created on first use.
     fn can_communicate(&self, a: Address, b: Address) -> bool {
         let arrives = |from: Address, to: Address| {
             let Some(link) = self.environment.network.link(from, to) else {
@@ -108,7 +110,7 @@ impl World {
         a == b || arrives(a, b) && arrives(b, a)
     }
 
-    /// Returns whether a member belongs to the cluster that counts.
+    /// Returns whether `member` belongs to the main cluster; see [`World::main_cluster`].
     fn is_in_main_cluster(&self, member: &Member) -> bool {
         let cluster = member.data_dir_owner().cluster;
         self.members()
@@ -117,7 +119,7 @@ impl World {
     }
 }
 
-/// Returns whether a member's process runs, and is not paused.
+/// Returns whether a member's process is running and not paused.
 fn is_running_unpaused(member: &Member) -> bool {
     member.server().is_some() && !member.settings().paused
 }

@@ -1,4 +1,4 @@
-//! Checks whether an action is possible.
+//! Validation of actions.
 
 use super::super::action::{Action, Links};
 use super::super::action_error::{ActionError, check_delays};
@@ -15,14 +15,14 @@ use quorum_raft::NodeId;
 use quorum_sim::{Flight, FlightId, HeldBy, LinkSettings, PPM};
 use std::collections::BTreeSet;
 
-/// How many members there can be in the course of a run, those that were removed included.
+/// The maximum number of members over the course of a run, including removed members.
 const MAX_TOTAL_MEMBERS: usize = 60;
 
 impl World {
-    /// Checks whether an action is possible now.
+    /// Checks whether an action is valid in the current state, without executing it.
     ///
     /// # Errors
-    /// The reason why it is impossible.
+    /// Returns the error that [`World::act`] would reject the action with.
     pub fn check(&self, action: &Action) -> Result<(), ActionError> {
         match action {
             Action::Request {
@@ -117,7 +117,7 @@ impl World {
         }
     }
 
-    /// The member must have been added, and never started.
+    /// Checks that `member` has been added to the cluster but never started, and that the member limit isn't reached.
     fn check_join(&self, member: NodeId) -> Result<(), ActionError> {
         require(
             self.member(member).is_none(),
@@ -131,7 +131,7 @@ impl World {
         require(has_capacity, ActionError::TooManyMembers(MAX_TOTAL_MEMBERS))
     }
 
-    /// No process may be running on the machine.
+    /// Checks that no process is running on `machine`, and that the member limit isn't reached.
     fn check_launch(&self, machine: NodeId) -> Result<(), ActionError> {
         let is_running = self
             .member_on_machine(machine)
@@ -200,7 +200,8 @@ impl World {
         }
     }
 
-    /// Delays and shares have to be possible. Everything else has to make a difference to at least one of the links.
+    /// Checks that a link fault is valid: a delay or probability must be within its limit, and any other fault must
+    /// change at least one link.
     fn check_link_fault(&self, links: &Links, fault: LinkFault) -> Result<(), ActionError> {
         let ends = self.require_links(links)?;
         let mut settings = ends.iter().map(|ends| self.link_settings(*ends));
@@ -237,7 +238,8 @@ impl World {
             .ok_or(ActionError::NoSuchMember(id, self.members.len()))
     }
 
-    /// All of these links must be possible, and there must be at least one.
+    /// Expands `links` to `(sender, receiver)` pairs, checking that there is at least one link and that all of them are
+    /// valid.
     fn require_links(&self, links: &Links) -> Result<Vec<(Address, Address)>, ActionError> {
         if let Links::Of(id) | Links::From(id) | Links::To(id) = links {
             self.require_member(*id)?;
@@ -257,7 +259,8 @@ impl World {
         Ok(ends)
     }
 
-    /// The settings of a link. One that does not exist yet has the default ones, and is open.
+    /// Returns a link's settings. A link that doesn't exist yet has the default settings, so it is neither cut nor
+    /// held.
     fn link_settings(&self, (from, to): (Address, Address)) -> LinkSettings {
         let link = self.environment.network.link(from, to);
         link.map_or_else(LinkSettings::default, |link| *link.settings())

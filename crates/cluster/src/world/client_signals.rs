@@ -1,4 +1,4 @@
-//! Signals to the process of a client: it is stopped, continued, or killed.
+//! Pausing, resuming and killing client processes with Unix signals.
 
 use super::super::action::Signal;
 use super::super::action_error::ActionError;
@@ -10,15 +10,15 @@ use super::super::trace::SharedPacket;
 use super::{ScheduledEvent, World};
 use quorum_sim::{FaultId, Flight, FlightId};
 
-/// A stopped process, with what it will handle when it continues, in order.
+/// A client paused by SIGSTOP, with the messages and timers that it will handle in order once it resumes.
 #[derive(Clone, Debug, Default)]
 pub(super) struct PausedClient {
     deferred: Vec<DeferredInput>,
-    /// The fault that stopped it, if it continues by itself.
+    /// The temporary fault that paused the client, or `None` if the client won't resume automatically.
     pub fault: Option<FaultId>,
 }
 
-/// A message or an event that a stopped process has not noticed yet.
+/// A message or timer event that is queued until a paused client resumes.
 #[derive(Clone, Debug)]
 enum DeferredInput {
     Message(FlightId, Flight<Address, SharedPacket>),
@@ -26,13 +26,13 @@ enum DeferredInput {
 }
 
 impl World {
-    /// Returns whether the process of a client is stopped.
+    /// Returns whether a client is paused by [`Signal::Stop`].
+    #[doc(alias = "is_paused")]
     pub fn is_stopped(&self, client: ClientId) -> bool {
         self.paused_clients.get(&client).is_some()
     }
 
-    /// Returns whether a client has a process: a program, a workload, or a request that has no
-    /// answer yet.
+    /// Returns whether a client is active: it has a running program, a workload or a pending request.
     pub fn has_process(&self, client: ClientId) -> bool {
         self.processes
             .values()
@@ -55,7 +55,7 @@ impl World {
         }
     }
 
-    /// Checks that a client is not stopped: a stopped process does nothing new.
+    /// Checks that a client isn't paused, since a paused client can't start anything new.
     pub(super) fn check_not_paused(&self, client: ClientId) -> Result<(), ActionError> {
         require(!self.is_stopped(client), ActionError::IsStopped(client))
     }
@@ -88,8 +88,8 @@ impl World {
         }
     }
 
-    /// Ends everything that the client does, without cleaning up: it holds its locks until their
-    /// leases expire.
+    /// Terminates a client's programs, workload and pending requests without any cleanup. Its locks stay held until
+    /// their leases expire.
     fn kill_client(&mut self, client: ClientId) {
         self.paused_clients.remove(&client);
         self.set_workload(client, None, None);
@@ -112,7 +112,7 @@ impl World {
         }
     }
 
-    /// Keeps an event for later if it concerns a stopped process. Otherwise returns the event.
+    /// Queues `event` and returns `None` if the event belongs to a paused client. Otherwise returns the event.
     pub(super) fn defer_if_paused(&mut self, event: ScheduledEvent) -> Option<ScheduledEvent> {
         if self.paused_clients.is_empty() {
             return Some(event);
@@ -141,7 +141,7 @@ impl World {
         }
     }
 
-    /// Keeps a message for a stopped client.
+    /// Queues a message for a paused client, to be delivered when the client resumes.
     pub(super) fn defer_message(
         &mut self,
         client: ClientId,

@@ -1,4 +1,5 @@
-//! Connections to members: what a machine tells clients if its process is gone, or was never there.
+//! Connection failures: refused and closed connections when a member is down, and TLS failures when a certificate has
+//! expired.
 
 use super::World;
 use crate::address::Address;
@@ -10,14 +11,13 @@ use quorum_raft::NodeId;
 use quorum_sim::{Flight, SimTime};
 
 impl World {
-    /// Returns whether no new connection to a machine is possible, since its certificates have
-    /// expired.
+    /// Returns whether a machine's TLS certificates have expired, which prevents new connections to it.
     pub fn has_expired_certificates(&self, machine: NodeId) -> bool {
         self.certs_expired_at.get(&machine).is_some()
     }
 
-    /// Returns whether a message needs a new connection that is impossible, since a certificate has
-    /// expired. Connections that existed before go on.
+    /// Returns whether delivering a message needs a new connection that an expired certificate prevents. Connections
+    /// opened before the expiry keep working.
     pub(super) fn is_blocked_by_expired_cert(
         &self,
         flight: &Flight<Address, SharedPacket>,
@@ -25,7 +25,7 @@ impl World {
     ) -> bool {
         let from = match (flight.from, &*flight.payload) {
             (Address::Member(from), _) => from,
-            // Each single request of a client opens a connection of its own.
+            // Each single request from a client opens a new connection.
             (_, Packet::Request { operation, .. })
                 if self.pending_operations.get(operation).is_some() =>
             {
@@ -39,7 +39,8 @@ impl World {
         !self.has_tls_trust(from, to)
     }
 
-    /// Returns whether two members can connect to each other, or are still connected from before a certificate expired.
+    /// Returns whether TLS allows two members to communicate: either both have valid certificates, or their connection
+    /// predates the expiry.
     pub fn has_tls_trust(&self, a: NodeId, b: NodeId) -> bool {
         let ends = [a, b].map(|id| self.members.get(id));
         let ends = ends.iter().flatten();
@@ -49,7 +50,7 @@ impl World {
         !expired.any(|at| since >= *at)
     }
 
-    /// Called when a process has ended: its machine closes the connections that it had.
+    /// Closes the connections of a member whose process has exited, and notifies the affected clients.
     pub(super) fn close_connections(&mut self, member: NodeId) {
         let next = self.environment.network.next_id();
         self.first_message_after_exit.insert(member, next);
@@ -67,8 +68,7 @@ impl World {
         self.fail_pending_requests(member);
     }
 
-    /// Called when a packet of a client reaches a machine on which no process listens: the machine
-    /// says so.
+    /// Responds with a connection error to a client packet that reached a member that is down.
     pub(super) fn refuse_connection(&mut self, member: NodeId, client: ClientId, packet: &Packet) {
         if let Packet::Request { operation, .. } = packet
             && self.reject_request(member, client, *operation)
@@ -87,8 +87,8 @@ impl World {
         }
     }
 
-    /// Refuses a request to a machine on which no process listens. Returns whether the client is
-    /// told.
+    /// Fails a single request or workload request that reached a member that is down. Returns whether an error was sent
+    /// to the client.
     fn reject_request(&mut self, member: NodeId, client: ClientId, operation: OperationId) -> bool {
         if self.pending_operations.get(&operation).is_none()
             || !self.sees_connection_errors(client, operation)
@@ -100,19 +100,21 @@ impl World {
             false => ClientError::ConnectionLost,
         };
         if error.is_definite_failure() && self.is_workload_operation(client, operation) {
-            // The request is never sent again, so a copy that was refused must not arrive later.
+            // This operation has definitely failed, so a duplicate of its request must not be delivered later.
             self.suppress_duplicates(operation);
         }
         self.send(member, client, Packet::response(operation, Err(error)));
         true
     }
 
-    /// Returns whether a client is told that a process is gone.
+    /// Returns whether the client of `operation` gets a connection error when the member is down, rather than waiting
+    /// for its timeout.
     fn sees_connection_errors(&self, client: ClientId, operation: OperationId) -> bool {
         self.options.client_retries || self.is_workload_operation(client, operation)
     }
 
-    /// Called when a process is gone: tells the clients that wait for its answers.
+    /// Sends [`ClientError::ConnectionLost`] to the clients waiting for a response from a member whose process has
+    /// exited.
     fn fail_pending_requests(&mut self, member: NodeId) {
         let pending = self
             .pending_operations

@@ -1,4 +1,5 @@
-//! Data directories, and processes that an operator starts on them.
+//! Data directory management, and member startup: bootstrapping a cluster, joining a cluster and restoring a snapshot
+//! backup.
 
 use super::World;
 use crate::data_change::{DataChange, Restore};
@@ -15,21 +16,22 @@ use quorum_raft::{
 };
 use std::sync::Arc;
 
-/// Founders of a cluster get numbers from here on if their machine has none of the usual addresses, or if a member on
-/// another machine has their number.
+/// The base of the fallback node ids for a new cluster's initial members. A member normally uses its machine's number
+/// as its node id. It gets a fallback id if its peer URL matches no machine, or if a member on another machine already
+/// has that id.
 const FALLBACK_NODE_ID_BASE: u64 = 100;
 
-/// The highest revision with which a snapshot can be restored, so that the store has room to grow.
+/// The maximum revision of a restored store, which leaves room for later revisions.
 const MAX_RESTORE_REVISION: u64 = 1 << 60;
 
-/// The founders of a cluster, as the flags of each of them say.
+/// The id and initial members of a new cluster, as derived from the bootstrap flags.
 struct BootstrapCluster {
     cluster_id: u64,
     members: Vec<(NodeId, MemberInfo)>,
 }
 
 impl World {
-    /// All data directories: the name, whether a process uses it, and the contents.
+    /// Returns all data directories, sorted by name, as `(name, whether a running member uses it, contents)`.
     pub fn data_dirs(&self) -> Vec<(String, bool, Directory)> {
         let mut all: Vec<_> = self
             .detached_data_dirs
@@ -50,14 +52,15 @@ impl World {
         all
     }
 
-    /// The member that has a data directory.
+    /// Returns the member whose disk holds the named data directory. If several do, prefers a running member, and then
+    /// the most recently started.
     pub fn data_dir_holder(&self, directory: &str) -> Option<NodeId> {
         let holds = |member: &&Member| member.has_data() && member.data_dir() == directory;
         let newest = |member: &&Member| (member.server().is_some(), member.started_at, member.id());
         Some(self.members.iter().filter(holds).max_by_key(newest)?.id())
     }
 
-    /// The member whose process runs on a machine, or last ran there.
+    /// Returns the member that is running on `machine`, or else the member that last ran there.
     pub fn member_on_machine(&self, machine: NodeId) -> Option<&Member> {
         let is_on_machine = |member: &&Member| member.machine() == machine;
         let newest = |member: &&Member| {
@@ -71,7 +74,8 @@ impl World {
         self.members.iter().filter(is_on_machine).max_by_key(newest)
     }
 
-    /// The message in the log of a running process that does not serve clients; `None` if it does.
+    /// Returns etcd's log message explaining why a running member isn't serving clients. Returns `None` if the member
+    /// is serving or is down.
     pub fn not_serving_reason(&self, id: NodeId) -> Option<&'static str> {
         let member = self.members.get(id)?;
         if member.server()?.is_serving() {
@@ -115,7 +119,7 @@ impl World {
                     true => self.certs_expired_at.insert(machine, self.environment.now),
                     false => {
                         self.certs_expired_at.remove(&machine);
-                        // Connections that were impossible are tried again.
+                        // Members retry the connections that the expired certificate had prevented.
                         self.last_healed_at = self.environment.now;
                     }
                 }
@@ -128,7 +132,7 @@ impl World {
         }
     }
 
-    /// A copy of the data directory with this name.
+    /// Returns a copy of the named data directory, or `None` if it doesn't exist.
     pub(super) fn clone_data_dir(&self, name: &str) -> Option<Directory> {
         let held = self
             .data_dir_holder(name)
@@ -144,7 +148,7 @@ impl World {
         }
     }
 
-    /// Starts a process on a machine, with these flags.
+    /// Starts an `etcd` process on `machine` with the given flags, or records why the process fails to start.
     pub(super) fn launch_member(&mut self, machine: NodeId, mut launch: Launch) {
         match self.attach_data_dir(machine, &launch) {
             Ok(id) => {
@@ -152,7 +156,7 @@ impl World {
                     if launch.force_new_cluster {
                         member.force_new_cluster();
                     }
-                    // What is done once is not done at the next start.
+                    // `--force-new-cluster` applies only to this start, not to later restarts.
                     launch.force_new_cluster = false;
                     member.set_launch_config(machine, launch);
                 });
@@ -168,8 +172,8 @@ impl World {
         }
     }
 
-    /// Finds the member that a process becomes with its data directory: the owner of the one that is there, or a new
-    /// member.
+    /// Prepares the data directory for a starting process, and returns the member that the process will run as: the
+    /// directory's owner if the directory exists, or otherwise a newly bootstrapped member.
     fn attach_data_dir(&mut self, machine: NodeId, launch: &Launch) -> Result<NodeId, String> {
         let data = match self.detached_data_dirs.remove(&launch.data_dir) {
             Some(data) => data,
@@ -206,7 +210,7 @@ impl World {
         Ok(id)
     }
 
-    /// Adds a member that has never been started, unless there is one with this id.
+    /// Creates a member in the unstarted state, unless a member with this id already exists.
     pub(super) fn ensure_member(&mut self, id: NodeId, machine: NodeId) -> NodeId {
         if self.members.get(id).is_none() {
             let mut ids: Vec<NodeId> = self.members.ids().collect();
@@ -223,7 +227,8 @@ impl World {
         id
     }
 
-    /// Creates the data directory of a process that starts without one, after etcd's checks in etcd's order.
+    /// Creates the data directory for a process that starts without one. Performs the same checks as etcd, in the same
+    /// order.
     fn bootstrap_data_dir(&self, machine: NodeId, launch: &Launch) -> Result<Directory, String> {
         let cluster = InitialCluster::parse(&launch.initial_cluster)
             .map_err(|reason| format!("error setting up initial cluster: {reason}"))?;
@@ -252,7 +257,7 @@ impl World {
         Ok(Directory::new(owner, start))
     }
 
-    /// Creates the data directory of a member that joins a running cluster, to which it was added before.
+    /// Creates the data directory for a member that joins a running cluster after `member add`.
     fn join_existing_cluster(
         &self,
         machine: NodeId,
@@ -299,8 +304,8 @@ impl World {
             member,
             cluster: peer.data_dir_owner().cluster,
         };
-        // The member begins as the first ones did, and gets the rest from the log. If they began with a snapshot, it
-        // gets one, too.
+        // The new member starts from the same state as the initial members, and catches up from the log. If the cluster
+        // started from a snapshot, the new member starts empty and is sent a snapshot.
         let peer_start = peer.clone_data_directory().base_state;
         let start = match peer_start.snapshot.index {
             Index(0) => peer_start,
@@ -309,7 +314,8 @@ impl World {
         Ok(Directory::new(owner, start))
     }
 
-    /// The first of the other members that answers, with the members that it knows (`GetClusterFromRemotePeers`).
+    /// Returns the first reachable peer listed in `cluster`, with that peer's view of the membership (etcd's
+    /// `GetClusterFromRemotePeers`).
     fn fetch_cluster_from_peers(
         &self,
         machine: NodeId,
@@ -333,7 +339,8 @@ impl World {
         })
     }
 
-    /// The founders of a cluster. Each of them computes this from its own flags, and gets the same result.
+    /// Derives a new cluster's id and initial members from the bootstrap flags. Every initial member computes the same
+    /// result from its own flags.
     fn bootstrap_cluster(&self, cluster: &InitialCluster, token: &str) -> BootstrapCluster {
         let mut members: Vec<(NodeId, MemberInfo)> = Vec::new();
         for (name, url) in cluster.members() {
@@ -381,10 +388,10 @@ impl World {
         }
     }
 
-    /// The data directory that `snapshot restore` creates.
+    /// Builds the data directory that `snapshot restore` would create.
     ///
     /// # Errors
-    /// Why it cannot be created.
+    /// Returns an error message if the flags or the snapshot are invalid.
     pub(super) fn restore_data_dir(&self, restore: &Restore) -> Result<Directory, String> {
         let cluster = InitialCluster::parse(&restore.initial_cluster)?;
         cluster.check_has_member(&restore.name)?;
@@ -395,7 +402,7 @@ impl World {
         let bootstrap = self.bootstrap_cluster(&cluster, &restore.token);
         let owner = bootstrap.data_dir_owner(&restore.name);
         let store = store.into_restored(restore.bump_revision);
-        // As in etcd, it looks as if the first entries of the log had added the members.
+        // As in etcd, the restored state looks as if the log had started by adding the members.
         let (index, term) = (Index(1), self.first_entry_term(bootstrap.cluster_id));
         let mut start = PersistentState::new(ConfState::from_voters(bootstrap.node_ids()));
         start.snapshot = bootstrap.initial_snapshot(index, term, store);
@@ -408,7 +415,8 @@ impl World {
         Ok(Directory::new(owner, start))
     }
 
-    /// The term of a cluster's first entry, on which all members agree; 1 if no data directory has it any more.
+    /// Returns the term of the first log entry of `cluster`, which all members must agree on. Returns 1 if no data
+    /// directory has that entry.
     fn first_entry_term(&self, cluster: u64) -> Term {
         let held = self.members.iter().filter(|member| member.starts() > 0);
         let all = self
@@ -425,8 +433,8 @@ impl World {
         terms.next().unwrap_or(Term(1))
     }
 
-    /// The machine and the flags with which a member starts if its own data are missing, or were replaced by those of
-    /// another one.
+    /// Returns the machine and flags for a full launch if a member can't simply restart, because its data directory is
+    /// missing or has been replaced. Returns `None` if a normal restart is possible.
     pub(super) fn relaunch_if_data_lost(&self, id: NodeId) -> Option<(NodeId, Launch)> {
         let member = self.members.get(id)?;
         let is_empty = !member.has_data() && self.options.behaviour().empty_disk_fails_startup();
@@ -438,7 +446,8 @@ impl World {
         Some((member.machine(), launch))
     }
 
-    /// The flags of a member that was started without any. One that was added later joins the existing cluster.
+    /// Returns the implied flags of a member that was started without explicit flags. A member that was added later
+    /// gets the flags for joining an existing cluster.
     fn default_launch(&self, member: &Member) -> Launch {
         let mut launch = Launch::for_machine(member.machine(), &self.options);
         launch.existing = !self.options.member_ids().any(|first| first == member.id());
@@ -456,13 +465,14 @@ impl World {
         launch
     }
 
-    /// The member whose running process uses a data directory, so that it cannot be changed.
+    /// Returns the running member that is using a data directory, if any. A directory can't be modified while it is in
+    /// use.
     pub(super) fn member_using_data_dir(&self, directory: &str) -> Option<NodeId> {
         let holder = self.data_dir_holder(directory)?;
         self.members.get(holder)?.server().map(|_| holder)
     }
 
-    /// Asks a process to end.
+    /// Begins a graceful shutdown of a member (SIGTERM).
     pub(super) fn stop_member(&mut self, id: NodeId) {
         self.update_active_peers(id);
         self.with_member(id, |member, out| member.stop_gracefully(out));
@@ -474,7 +484,7 @@ impl BootstrapCluster {
         self.members.iter().map(|(id, _)| *id)
     }
 
-    /// The founder with this name, which was checked to exist.
+    /// Returns the identity of the initial member called `name`. Panics if there is no such member.
     fn data_dir_owner(&self, name: &str) -> DataDirOwner {
         let named = self.members.iter().find(|(_, info)| info.name == name);
         let (node, info) = named.expect("the flags name the member itself");
@@ -485,7 +495,7 @@ impl BootstrapCluster {
         }
     }
 
-    /// The snapshot with which the cluster begins.
+    /// Returns the snapshot that the new cluster starts from, which holds `store` and the initial membership.
     fn initial_snapshot(&self, index: Index, term: Term, mut store: Store) -> Arc<Snapshot> {
         store.advance_v2_index(self.members.len() as u64);
         let membership = ClusterMembership::from_initial_members(self.members.clone());
@@ -498,7 +508,7 @@ impl BootstrapCluster {
     }
 }
 
-/// The text by which etcd's log describes a cluster.
+/// Formats a cluster's membership as etcd does in its log messages.
 fn format_cluster(peer: &Member, membership: &ClusterMembership) -> String {
     let members = membership.members().map(|(_, info)| {
         format!(

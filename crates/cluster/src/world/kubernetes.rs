@@ -1,4 +1,5 @@
-//! The shop of a world: starts its programs, stands for its API server, and says how it is.
+//! The world's part of the Kubernetes demo: starts the components, stands in for the API server, and reports the demo's
+//! status.
 
 use super::World;
 use crate::action_error::ActionError;
@@ -15,24 +16,26 @@ use quorum_raft::NodeId;
 use quorum_sim::{FaultId, SmallMap};
 use std::collections::BTreeSet;
 
-/// What a world keeps of its shop, besides the programs.
+/// The state of the Kubernetes demo that isn't kept in its components' client processes.
 #[derive(Clone, Debug, Default)]
 pub(super) struct KubernetesState {
     worker_count: u8,
     initial_pod_count: u8,
-    /// The workers that are down, each with the fault that ends this by itself.
+    /// The worker nodes that are down. A node that will restart automatically is mapped to the temporary fault that
+    /// crashed it.
     crashed_workers: SmallMap<ClientId, Option<FaultId>>,
-    /// What the last worker knew that crashed. Customers still go there when no worker knows anything.
+    /// The newest objects known to any worker node at the time of the last crash. They determine where customer traffic
+    /// goes when no running node has read anything from etcd.
     last_known_objects: Objects,
 }
 
 impl World {
-    /// Returns whether a shop was opened.
+    /// Returns whether the Kubernetes demo has been started.
     pub fn has_kubernetes(&self) -> bool {
         self.kubernetes.is_some()
     }
 
-    /// How the shop is, if there is one.
+    /// Returns the current state of the Kubernetes demo, or `None` if the demo hasn't been started.
     pub fn kubernetes_status(&self) -> Option<KubernetesStatus> {
         let state = self.kubernetes.as_ref()?;
         let component = self.kube_component(ClientId::CONTROLLERS)?;
@@ -60,7 +63,7 @@ impl World {
         process.kube_component.as_deref()
     }
 
-    /// The newest objects that a worker has read.
+    /// Returns the most recent view of the Kubernetes objects that any worker node has read.
     fn latest_worker_objects<'a>(&'a self, state: &'a KubernetesState) -> &'a Objects {
         let kubelets =
             (1..=state.worker_count).filter_map(|it| self.kube_component(ClientId::worker(it)));
@@ -79,7 +82,7 @@ impl World {
                 ComponentRole::Controllers(_) => None,
             });
         let has_address = |pod: &u64| known.addresses.contains(pod);
-        // A worker that runs may only be about to hear of a pod.
+        // A running node may not have seen a newly assigned Pod yet, so list such a Pod only if it receives traffic.
         let believed = known.pods_of(number);
         let believed = believed.filter(|pod| running.is_none() || has_address(pod));
         let local = running.into_iter().flat_map(|running| running.keys());
@@ -105,8 +108,8 @@ impl World {
         }
     }
 
-    /// The member that a client of the shop reaches if it connects now. Each control-plane machine has an API server that
-    /// asks its own member, and a load balancer prefers those that get answers.
+    /// Returns the member that a Kubernetes client would reach if it connected now. This models an API server on each
+    /// control plane node that uses its local member, behind a load balancer that prefers healthy API servers.
     pub(super) fn api_server_backend(&self, client: ClientId) -> Option<NodeId> {
         let health = |member: &Member| {
             let node = member.server().map(|server| server.node());
@@ -135,7 +138,7 @@ impl World {
         require(!self.has_kubernetes(), ActionError::HasShop)
     }
 
-    /// Checks that a client of a shop exists.
+    /// Checks that the Kubernetes demo is running and includes `client`.
     pub(super) fn check_kubernetes_client(&self, client: ClientId) -> Result<(), ActionError> {
         let state = self.kubernetes.as_ref().ok_or(ActionError::NoShop)?;
         let exists = client
@@ -144,7 +147,7 @@ impl World {
         require(exists, ActionError::NoSuchWorker(client))
     }
 
-    /// Checks that a client is a worker that runs, or one that does not.
+    /// Checks that `client` is a worker node, and that it is up if `expect_running` is true and down otherwise.
     pub(super) fn check_worker_state(
         &self,
         client: ClientId,
@@ -179,7 +182,7 @@ impl World {
             return;
         };
         state.crashed_workers.remove(&client);
-        // The workers write one after the other.
+        // Stagger the worker nodes' Lease renewals across the renewal period.
         let period_us = Timings::from_options(&self.options).worker_renews_us;
         let first_us =
             period_us + period_us * u64::from(number - 1) / u64::from(state.worker_count);
@@ -205,7 +208,8 @@ impl World {
         });
     }
 
-    /// Must be called before the process of a client is killed.
+    /// Records the crash of a worker node, and saves the newest Kubernetes objects known to any node. Must be called
+    /// before the kubelet's process is killed, which discards its objects.
     pub(super) fn record_worker_crash(&mut self, client: ClientId, fault: Option<FaultId>) {
         let Some(state) = self
             .kubernetes
@@ -221,7 +225,7 @@ impl World {
         }
     }
 
-    /// Returns whether a worker is down because of this fault.
+    /// Returns whether a worker node is down because of the given temporary fault.
     pub(super) fn is_worker_crashed_by(&self, client: ClientId, fault: FaultId) -> bool {
         let crashed = self
             .kubernetes

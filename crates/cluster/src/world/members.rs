@@ -1,22 +1,22 @@
-//! The members of a world, and when the timers of their nodes run out.
+//! The collection of all members, with their Raft timers.
 //!
-//! Every message looks up its receiver several times, and almost every event moves a timer. So members are found by
-//! their index, and their timers are kept with them and not in the queue.
+//! This is on the hot path: every message looks up its receiver several times, and almost every event resets a timer.
+//! Members are therefore looked up by index, and their Raft timers are stored here rather than in the event queue.
 
 use crate::member::Member;
 use quorum_raft::NodeId;
 use quorum_sim::{EventKey, SimTime};
 use std::ops::Index;
 
-/// The members in the order of their ids.
+/// All members of the simulation with their Raft timers, sorted by id.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Members {
     slots: Vec<MemberSlot>,
-    /// The timer that runs out first. Every step asks for it.
+    /// The Raft timer that fires first, cached because every simulation step needs it.
     earliest_timer: Option<(NodeId, EventKey)>,
 }
 
-/// A member, with the time at which the next timer of its node runs out.
+/// A member, and the time at which its next Raft timer (election or heartbeat) fires.
 #[derive(Clone, Debug)]
 struct MemberSlot {
     member: Member,
@@ -34,7 +34,7 @@ impl Members {
         Some(&mut self.slots[index].member)
     }
 
-    /// All members, in the order of their ids.
+    /// Returns all members, sorted by id.
     pub fn iter(&self) -> impl Iterator<Item = &Member> {
         self.slots.iter().map(|slot| &slot.member)
     }
@@ -51,19 +51,19 @@ impl Members {
         self.slots.len()
     }
 
-    /// Adds a member, whose id must be new.
+    /// Adds a member. Its id must not be in use.
     pub fn add(&mut self, member: Member) {
         let (id, timer) = (member.id(), None);
         let index = self.ids().take_while(|other| *other < id).count();
         self.slots.insert(index, MemberSlot { member, timer });
     }
 
-    /// The member whose timer runs out first.
+    /// Returns the member whose Raft timer fires first, with the timer's position in the event order.
     pub fn earliest_timer(&self) -> Option<(NodeId, EventKey)> {
         self.earliest_timer
     }
 
-    /// Notes that a member's timer has run out.
+    /// Clears a member's Raft timer after it has fired.
     pub fn clear_timer(&mut self, id: NodeId) {
         if let Some(index) = self.index_of(id) {
             self.slots[index].timer = None;
@@ -71,8 +71,8 @@ impl Members {
         }
     }
 
-    /// Sets a member's timer to when its node needs it, but not before now. `reserve` gives it a place among the
-    /// events.
+    /// Sets a member's timer to its Raft node's next deadline, or to `now` if that has passed. `reserve` allocates the
+    /// timer's position in the event order, which breaks ties with queued events.
     pub fn set_timer(
         &mut self,
         id: NodeId,
@@ -90,7 +90,7 @@ impl Members {
         *timer = at.map(reserve);
         match (*timer, self.earliest_timer) {
             (Some(key), Some((_, first))) if key < first => self.earliest_timer = Some((id, key)),
-            // Most timers are postponed, and were not the first.
+            // The common case: this timer neither was nor is the earliest, so the cached value is still correct.
             (_, Some((first, _))) if first != id => {}
             _ => self.update_earliest_timer(),
         }
@@ -103,7 +103,7 @@ impl Members {
     }
 
     fn index_of(&self, id: NodeId) -> Option<usize> {
-        // Ids count from 1, but a member that was added may never have been started.
+        // Ids start at 1 and are usually contiguous. An added member that was never started leaves a gap.
         let index = id.0.wrapping_sub(1) as usize;
         match self.slots.get(index) {
             Some(slot) if slot.member.id() == id => Some(index),
@@ -115,8 +115,10 @@ impl Members {
 impl Index<NodeId> for Members {
     type Output = Member;
 
+    /// Returns the member with this id.
+    ///
     /// # Panics
-    /// If there is no such member.
+    /// Panics if the member doesn't exist.
     fn index(&self, id: NodeId) -> &Member {
         self.get(id).expect("the member is there")
     }

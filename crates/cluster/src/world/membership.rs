@@ -1,12 +1,12 @@
-//! The membership of the cluster, as an observer sees it who knows all members.
+//! Cluster membership queries, answered from the simulation's global view of all members.
 
 use super::World;
 use crate::member::{Member, Server, conf_state_at};
 use quorum_raft::{ConfState, Index, NodeId, Payload, Role};
 
 impl World {
-    /// The configuration of the cluster: that of the leader; without a leader, that of the running
-    /// member that has applied most; if none runs, the one on the disks.
+    /// Returns the cluster's Raft configuration according to the leader. Without a leader, uses the running member with
+    /// the highest applied index. If no member is running, uses the disk with the highest commit index.
     pub fn conf_state(&self) -> ConfState {
         match self.most_up_to_date_member() {
             Some((_, server)) => server.node().conf().clone(),
@@ -19,8 +19,8 @@ impl World {
         }
     }
 
-    /// Returns whether all members go by the same configuration, and no change of it is in a log. A
-    /// member that has not applied a change yet still campaigns by the old one.
+    /// Returns whether all members use the same Raft configuration, and no log holds an unapplied configuration change.
+    /// This matters because a member that hasn't applied a change still campaigns under the old configuration.
     pub fn is_membership_stable(&self) -> bool {
         let conf = self.conf_state();
         let mut members = self.members().filter(|member| !member.was_removed());
@@ -40,7 +40,8 @@ impl World {
         })
     }
 
-    /// The cluster that counts, if several run side by side: the one in which most members run.
+    /// Returns the id of the main cluster, which is the cluster with the most running members. Several clusters can
+    /// coexist, for example after a snapshot restore.
     pub fn main_cluster(&self) -> Option<u64> {
         let weight = |cluster: &u64| {
             let members = self.members_of(*cluster);
@@ -54,14 +55,14 @@ impl World {
         clusters.max_by_key(weight)
     }
 
-    /// The members whose data directories belong to a cluster.
+    /// Returns the members whose data directories belong to the cluster with this id.
     pub fn members_of(&self, cluster: u64) -> impl Iterator<Item = &Member> {
         let members = self.members();
         members.filter(move |member| member.data_dir_owner().cluster == cluster)
     }
 
-    /// The leader that a majority of a cluster could follow: that of the highest term. (If the main cluster has no leader,
-    /// [`World::leader`] is that of another one.)
+    /// Returns the leader with the highest term in the cluster with this id. Unlike [`World::leader`], this never falls
+    /// back to the leader of another cluster.
     pub fn leader_of(&self, cluster: u64) -> Option<&Member> {
         let term = |member: &Member| {
             let node = member.server()?.node();
@@ -71,7 +72,7 @@ impl World {
         leaders.max_by_key(|leader| term(leader))
     }
 
-    /// The running member that knows the configuration best.
+    /// Returns the leader or, if there is none, the running member with the highest applied index.
     fn most_up_to_date_member(&self) -> Option<(&Member, &Server)> {
         let applied = |member: &&Member| Some(member.server()?.node().applied_index());
         let best = self
@@ -80,10 +81,11 @@ impl World {
         Some((best, best.server()?))
     }
 
-    /// The members that were removed from the cluster, whether they know it or not.
+    /// Returns the members that have been removed from the cluster, including those that haven't learned of their
+    /// removal.
     pub fn removed_members(&self) -> Vec<NodeId> {
         let conf = self.conf_state();
-        // A member of another cluster was not removed from this one.
+        // Members of other clusters aren't in this configuration either, but they weren't removed from it.
         let cluster = self
             .most_up_to_date_member()
             .map(|(member, _)| member.data_dir_owner().cluster);
@@ -94,7 +96,7 @@ impl World {
         gone.map(Member::id).collect()
     }
 
-    /// The members to show: all except those that were removed and do not run.
+    /// Returns the members to display: all members except those that are both removed and down.
     pub fn visible_members(&self) -> impl Iterator<Item = &Member> {
         let removed = self.removed_members();
         let is_gone =

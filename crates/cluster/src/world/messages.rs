@@ -1,4 +1,4 @@
-//! Messages on their way: how they are sent and arrive, and actions on a single one.
+//! Message delivery and deduplication, and faults that target a single message.
 
 use super::super::address::Address;
 use super::super::client::{Operation, OperationId, Outcome};
@@ -12,7 +12,7 @@ use quorum_raft::NodeId;
 use quorum_sim::{Flight, FlightId, LinkVerdict};
 
 impl World {
-    /// Handles a message that has come to the end of its way.
+    /// Handles a message that has reached the end of its link: delivers it, holds it or records its loss.
     pub(super) fn handle_arrival(&mut self, id: FlightId) {
         let verdict = self
             .environment
@@ -58,8 +58,8 @@ impl World {
         }
     }
 
-    /// Returns whether a member was sent a message over a connection to a process that has ended since. The new process
-    /// may have other data, as after a restore.
+    /// Returns whether a peer message was sent to an earlier process of member `to` that has since exited. Such a
+    /// message must not reach the new process, which may have different data, for example after a restore.
     fn is_for_exited_process(&self, id: FlightId, from: Address, to: NodeId) -> bool {
         let is_older = |first: &FlightId| id < *first;
         matches!(from, Address::Member(_))
@@ -67,7 +67,7 @@ impl World {
             && self.first_message_after_exit.get(&to).is_some_and(is_older)
     }
 
-    /// Returns whether a message comes from a member of another cluster. Members ignore those.
+    /// Returns whether the sender is a member of a different cluster than `to`. Members ignore such messages.
     fn is_from_other_cluster(&self, from: Address, to: NodeId) -> bool {
         match from {
             Address::Member(from) => {
@@ -99,7 +99,8 @@ impl World {
         });
     }
 
-    /// Delivers a message to a receiver that is running.
+    /// Delivers a message to a running receiver. Drops a duplicate request instead, and queues the message if the
+    /// receiving member is paused or busy.
     pub(super) fn deliver(&mut self, id: FlightId, flight: Flight<Address, SharedPacket>) {
         if self.check_and_mark_duplicate(&flight.payload) {
             return self.emit(TraceEventKind::lost(id, flight, LossReason::Repeated));
@@ -144,13 +145,14 @@ impl World {
         }
     }
 
-    /// Tells a member who is connected to it, before it judges the health of the cluster.
+    /// Tells a member which peers it is connected to, and since when. The member needs this to check the cluster's
+    /// health.
     pub(super) fn update_active_peers(&mut self, id: NodeId) {
         let connected =
             |other: &&Member| self.connected(id, other.id()) && self.connected(other.id(), id);
         let since = |other: &Member| {
             let running = other.running_since()?;
-            // A connection is no older than either of its ends.
+            // A connection can't be older than the process at either end.
             let local_since = self.members.get(id).and_then(Member::running_since);
             let local_since = local_since
                 .filter(|_| {
@@ -171,8 +173,8 @@ impl World {
         }
     }
 
-    /// Sends a request again. Only one copy of a write may ever be delivered; a read that failed
-    /// may be delivered again.
+    /// Resends the request of a pending operation. A write is still delivered at most once across all attempts, while a
+    /// failed read may be delivered again.
     pub(super) fn resend_request(&mut self, operation: &Operation) {
         let packet = Packet::Request {
             operation: operation.id,
@@ -186,7 +188,7 @@ impl World {
         self.send(operation.client, operation.member, packet);
     }
 
-    /// Returns whether a copy of this request has reached a process.
+    /// Returns whether any copy of a duplicated or resent request has been delivered.
     pub(super) fn was_copy_delivered(&self, operation: OperationId) -> bool {
         self.environment
             .duplicate_requests
@@ -194,7 +196,7 @@ impl World {
             == Some(&true)
     }
 
-    /// Makes sure that no copy of this request that is still on its way gets delivered.
+    /// Prevents the delivery of any copies of a request that are still in flight.
     pub(super) fn suppress_duplicates(&mut self, operation: OperationId) {
         let key = RequestKey::from_client(operation);
         if let Some(delivered) = self.environment.duplicate_requests.get_mut(&key) {
@@ -202,8 +204,8 @@ impl World {
         }
     }
 
-    /// Returns whether a copy of this request was delivered before, and notes that one is now. TCP
-    /// delivers a request once.
+    /// Marks a request as delivered, and returns whether a copy had been delivered before. As with TCP, a request must
+    /// be delivered at most once.
     fn check_and_mark_duplicate(&mut self, packet: &Packet) -> bool {
         if self.environment.duplicate_requests.is_empty() {
             return false;
@@ -213,22 +215,22 @@ impl World {
         delivered.is_some_and(|delivered| std::mem::replace(delivered, true))
     }
 
-    /// Delivers the messages that waited at the end of links that are not held any more.
+    /// Schedules the immediate arrival of the messages buffered on links that are no longer on hold.
     pub(super) fn release_held_messages(&mut self) {
         for id in self.environment.network.release_all(self.environment.now) {
             self.environment.schedule_arrival(id, self.environment.now);
         }
     }
 
-    /// Takes a message off the network.
+    /// Removes an in-flight message from the network, and cancels its arrival.
     fn take_message(&mut self, id: FlightId) -> Option<Flight<Address, SharedPacket>> {
         let flight = self.environment.network.take(id)?;
         self.environment.cancel_arrival(id);
         Some(flight)
     }
 
-    /// Drops everything that a member has sent: it was in another cluster then, and its connections
-    /// ended with that process.
+    /// Drops all in-flight messages from a member that is restarting in a different cluster. The messages belong to its
+    /// old cluster, and their connections closed when its old process exited.
     pub(super) fn drop_messages_from(&mut self, member: NodeId) {
         let flights = self.environment.network.flights();
         let sent = flights.filter(|(_, flight)| flight.from == Address::Member(member));
@@ -240,7 +242,7 @@ impl World {
         }
     }
 
-    /// Does something to a message that is on its way.
+    /// Applies a fault to an in-flight message.
     pub(super) fn apply_message_fault(&mut self, id: FlightId, fault: MessageFault) {
         match fault {
             MessageFault::Drop => {

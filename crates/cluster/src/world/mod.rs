@@ -1,8 +1,8 @@
-//! The world: members and clients, the network between them, and the queue of future events.
+//! The simulation's top-level state and event loop.
 //!
-//! A run is a pure function of options, seed and actions. Time passes in steps: a step is either
-//! the next event of the queue ([`World::step`]) or an action from outside ([`World::act`]), and
-//! each leaves its facts in the trace.
+//! A simulation run is a pure function of its options, seed and actions. It advances in steps. A step either handles
+//! the next scheduled event ([`World::step`]) or executes an external action ([`World::act`]), and records what
+//! happened in the trace.
 
 mod actions;
 mod availability;
@@ -42,39 +42,46 @@ use std::sync::Arc;
 use timed_actions::TimedAction;
 use workloads::ActiveWorkload;
 
-/// A cluster, its clients and everything around them.
+/// A deterministic simulation of an etcd cluster, its clients and the network between them.
+///
+/// Inject requests and faults with [`World::act`], advance simulated time with [`World::step`] or
+/// [`World::advance_to`], and read what happened with [`World::take_trace`]. See the [crate documentation](crate) for
+/// an example.
 #[derive(Debug)]
 pub struct World {
     options: WorldOptions,
     environment: Environment,
     members: Members,
+    /// The incomplete operations of single requests and workloads. Client processes track their own operations.
     pending_operations: SmallMap<OperationId, Box<Operation>>,
-    /// Which of the waiting operations have failed, and are sent again.
+    /// The retry state of the pending operations that have failed at least once.
     retries: SmallMap<OperationId, RetryState>,
     processes: SmallMap<ProcessId, ClientProgram>,
     process_count: u64,
     workloads: SmallMap<ClientId, ActiveWorkload>,
     workload_count: u64,
-    /// The clients whose processes are stopped.
+    /// The clients that are paused by SIGSTOP.
     paused_clients: SmallMap<ClientId, PausedClient>,
-    /// When a link between members was last repaired, or a certificate renewed.
+    /// The last time that a link was restored or a certificate was renewed. No connection between members counts as
+    /// older than this.
     last_healed_at: SimTime,
-    /// Faults with a limited duration, and planned actions.
+    /// The temporary faults and scheduled actions that are still pending.
     timed_actions: SmallMap<FaultId, TimedAction>,
     fault_count: u64,
-    /// Data directories that belong to no member, by name.
+    /// The data directories that aren't on any member's disk, such as backups, keyed by name.
     detached_data_dirs: SmallMap<String, Directory>,
-    /// The machines whose certificates have expired, and since when.
+    /// The expiry time for each machine whose TLS certificates have expired.
     certs_expired_at: SmallMap<NodeId, SimTime>,
-    /// Members whose process has ended, and the first message that was sent after the last time.
+    /// For each member that has exited, the id of the first message sent after its latest exit. Messages with lower ids
+    /// were addressed to an earlier process.
     first_message_after_exit: SmallMap<NodeId, FlightId>,
-    /// The names with which `etcdctl` has added members, by their first peer URL.
+    /// The names given to `etcdctl member add`, keyed by the new member's first peer URL.
     added_member_names: SmallMap<String, String>,
     kubernetes: Option<Box<KubernetesState>>,
 }
 
-// A derived `clone` is `#[inline]`, so each crate that calls it compiles its own copy, of 40 kB of Wasm. A page would load
-// one or two of them, depending on the build.
+// Written by hand because a derived `clone` is `#[inline]`. Each calling crate would compile its own copy, about 40 kB
+// of Wasm, and the web app would load one or two copies depending on the build.
 impl Clone for World {
     #[inline(never)]
     fn clone(&self) -> World {
@@ -102,10 +109,10 @@ impl Clone for World {
 }
 
 impl World {
-    /// A new cluster at time 0: all members have just started.
+    /// Creates a simulation at time 0, in which all members have just started. `seed` determines all random choices.
     ///
     /// # Errors
-    /// The options are invalid.
+    /// Returns an error if the options are invalid.
     pub fn new(options: WorldOptions, seed: u64) -> Result<World, WorldOptionsError> {
         options.validate()?;
         let mut world = World {
@@ -137,45 +144,45 @@ impl World {
         Ok(world)
     }
 
-    /// The options of the run.
+    /// Returns the options that the simulation was created with.
     pub fn options(&self) -> &WorldOptions {
         &self.options
     }
 
-    /// The seed of the run.
+    /// Returns the random seed that the simulation was created with.
     pub fn seed(&self) -> u64 {
         self.environment.seed
     }
 
-    /// The current time of the simulation.
+    /// Returns the current simulated time.
     pub fn now(&self) -> SimTime {
         self.environment.now
     }
 
-    /// The number of steps that the run has had: events and actions.
+    /// Returns the number of simulation steps so far. Each handled event and each action counts as one step.
     pub fn steps(&self) -> u64 {
         self.environment.steps
     }
 
-    /// When the next event is due; `None` if nothing will happen without an action.
+    /// Returns the time of the next scheduled event, or `None` if nothing more will happen without an action.
     pub fn next_time(&self) -> Option<SimTime> {
         let timer = self.members.earliest_timer().map(|(_, key)| key);
         let event = self.environment.queue.peek().map(|(key, _)| key);
         timer.into_iter().chain(event).min().map(EventKey::time)
     }
 
-    /// All members in the order of their ids.
+    /// Returns all members, including crashed and removed members, sorted by id.
     pub fn members(&self) -> impl Iterator<Item = &Member> {
         self.members.iter()
     }
 
-    /// The member with this id, whether it runs or not.
+    /// Returns the member with this id, whether it is running or not.
     pub fn member(&self, id: NodeId) -> Option<&Member> {
         self.members.get(id)
     }
 
-    /// The running leader of the highest term, if there is one. A cluster that was founded beside a larger one does not
-    /// count, unless only that one has a leader: see [`World::main_cluster`].
+    /// Returns the running leader with the highest term, if any. If several clusters coexist and have leaders, the
+    /// cluster with the most running members takes precedence; see [`World::main_cluster`].
     pub fn leader(&self) -> Option<&Member> {
         let size = |leader: &Member| {
             let of_cluster = |member: &&Member| {
@@ -195,34 +202,35 @@ impl World {
         largest.map(|(member, _)| member)
     }
 
-    /// All messages that are on their way, in the order in which they were sent, except that those
-    /// that are or were held come first.
+    /// Returns all in-flight messages in the order in which they were sent, except that messages that are or were on
+    /// hold come first.
     pub fn messages_in_flight(
         &self,
     ) -> impl Iterator<Item = (FlightId, &Flight<Address, SharedPacket>)> {
         self.environment.network.flights()
     }
 
-    /// Returns whether messages from one member to another would arrive now.
+    /// Returns whether the link from member `from` to member `to` exists and isn't cut. A member is always connected to
+    /// itself.
     pub fn connected(&self, from: NodeId, to: NodeId) -> bool {
         let link = self.environment.network.link(from.into(), to.into());
         from == to || link.is_some_and(|link| !link.settings().cut)
     }
 
-    /// All links, by sender and receiver. Those of a client are created by its first request.
+    /// Returns all network links, each with its `(sender, receiver)` pair. A client's links are created on first use.
     pub fn links(&self) -> impl Iterator<Item = ((Address, Address), &Link)> {
         self.environment.network.links()
     }
 
-    /// The operations that wait for an answer, oldest first.
+    /// Returns the operations of single requests and workloads that are waiting for a response, oldest first.
     pub fn pending_operations(&self) -> impl Iterator<Item = &Operation> {
         self.pending_operations
             .values()
             .map(|operation| &**operation)
     }
 
-    /// Makes copies of the world cheaper: members share the memory of what they have in common.
-    /// Nothing that can be seen changes.
+    /// Deduplicates the log entries and store data that members have in common, so that clones of the world are
+    /// cheaper. This has no observable effect on the simulation.
     pub fn share_memory(&mut self) {
         let logs = self
             .members()
@@ -241,8 +249,8 @@ impl World {
         }
     }
 
-    /// Returns whether all running members have applied the same entries, so that [`World::share_memory`]
-    /// finds most.
+    /// Returns whether all running members have the same applied index. [`World::share_memory`] is most effective in
+    /// this state.
     pub fn is_converged(&self) -> bool {
         let servers = self.members().filter_map(Member::server);
         let mut applied = servers.map(|server| server.node().applied_index());
@@ -250,20 +258,20 @@ impl World {
         applied.all(|index| Some(index) == first)
     }
 
-    /// Takes the facts since the last call.
+    /// Removes and returns the trace events recorded since the last call.
     pub fn take_trace(&mut self) -> Vec<TraceEvent> {
         std::mem::take(&mut self.environment.trace)
     }
 
-    /// Like [`World::take_trace`], for a caller that does this after every step: the facts replace
-    /// the contents of the list, whose memory is used again.
+    /// Like [`World::take_trace`], but replaces the contents of `events` and reuses its allocation. This is faster when
+    /// the trace is read after every step.
     pub fn swap_trace(&mut self, events: &mut Vec<TraceEvent>) {
         events.clear();
         std::mem::swap(&mut self.environment.trace, events);
     }
 
-    /// Runs the next event. Returns `false` if there is none: nothing will ever happen again
-    /// without an action.
+    /// Advances simulated time to the next scheduled event, and handles that event. Returns `false` if no event is
+    /// scheduled, in which case nothing more will happen without an action.
     pub fn step(&mut self) -> bool {
         let timer = self.members.earliest_timer();
         let next = self.environment.queue.peek().map(|(key, _)| key);
@@ -300,8 +308,7 @@ impl World {
                 }
             }
             ScheduledEvent::ClientTimeout(operation) => {
-                // The time limit travels with the call, so the member knows, too, when it is
-                // reached.
+                // The deadline is sent along with the call, so the member also knows that the call has expired.
                 let target = self
                     .pending_operations
                     .get(&operation)
@@ -328,9 +335,8 @@ impl World {
         }
     }
 
-    /// Drops events from the front of the queue that mean nothing any more: the time limits and the
-    /// retries of operations that have ended. (To look for each when its operation ends would cost
-    /// more.)
+    /// Drops the timeouts and retries of completed operations from the front of the event queue. This is cheaper than
+    /// searching the queue whenever an operation completes.
     #[inline]
     fn drop_stale_events(&mut self) {
         while let Some((
@@ -343,14 +349,15 @@ impl World {
         }
     }
 
-    /// Returns whether an operation has not ended. (Not inlined into the loop above: every step
-    /// goes through that, and seldom asks.)
+    /// Returns whether an operation is still pending. Not inlined, because its caller runs on every step but rarely
+    /// needs this check.
     #[inline(never)]
     fn is_operation_pending(&self, operation: OperationId) -> bool {
         self.pending_operations.get(&operation).is_some()
     }
 
-    /// Runs all events that are due until `time`, and stays there.
+    /// Handles all events that are due up to and including `time`, and then advances simulated time to `time`. Does
+    /// nothing if `time` is in the past.
     pub fn advance_to(&mut self, time: SimTime) {
         while self.next_time().is_some_and(|next| next <= time) {
             self.step();
@@ -358,8 +365,8 @@ impl World {
         self.environment.now = self.environment.now.max(time);
     }
 
-    /// Lets time pass until `time` without running events. Returns `false`, and changes nothing, if
-    /// an event is due before, or if that time is over.
+    /// Advances simulated time to `time` without handling any events. Returns `false` and changes nothing if an event
+    /// is due before `time`, or if `time` is in the past.
     pub fn wait_until(&mut self, time: SimTime) -> bool {
         let possible =
             time >= self.environment.now && self.next_time().is_none_or(|next| time <= next);
@@ -369,7 +376,7 @@ impl World {
         possible
     }
 
-    /// Creates the links between all members.
+    /// Creates any missing links between the given members.
     fn ensure_member_links(&mut self, ids: &[NodeId]) {
         for from in ids.iter().copied() {
             for to in ids.iter().copied().filter(|to| *to != from) {
@@ -383,7 +390,7 @@ impl World {
         }
     }
 
-    /// Sends a request of a client.
+    /// Starts a client operation: sends the request and schedules its timeout.
     fn begin_operation(
         &mut self,
         client: ClientId,
@@ -421,7 +428,7 @@ impl World {
         id
     }
 
-    /// Ends an operation for its client, unless it has ended before.
+    /// Completes a client operation with `outcome`, unless the operation has already completed.
     fn finish_operation(&mut self, operation: OperationId, outcome: Outcome) {
         let Some(ended) = self.pending_operations.remove(&operation) else {
             return;
@@ -436,7 +443,7 @@ impl World {
         self.maybe_retry_workload_request(&ended, &outcome);
     }
 
-    /// Starts the process of a member.
+    /// Starts a member's process from the state on its disk.
     fn start_member(&mut self, id: NodeId) {
         let (options, seed) = (self.options.clone(), self.seed());
         self.with_member(id, |member, out| {
@@ -444,7 +451,7 @@ impl World {
         });
     }
 
-    /// Lets a member act, and carries out what follows from it.
+    /// Calls `act` on a member, and then executes its deferred side effects. Does nothing if the member doesn't exist.
     fn with_member(&mut self, id: NodeId, act: impl FnOnce(&mut Member, &mut Effects)) {
         if let Some(member) = self.members.get_mut(id) {
             let mut out = Effects::new(&mut self.environment, id, member.starts());
@@ -453,8 +460,7 @@ impl World {
         }
     }
 
-    /// Carries out the effects that had to wait, and sets the member's timer to when its node needs
-    /// it.
+    /// Executes a member's deferred side effects, and reschedules its Raft timer.
     fn finish_member_step(&mut self, id: NodeId) {
         if let Some(deferred) = self.environment.take_deferred_effects() {
             self.execute_effects(id, deferred);
@@ -464,7 +470,7 @@ impl World {
             .set_timer(id, self.environment.now, |at| queue.reserve(at));
     }
 
-    /// Carries out the effects that had to wait until a member had acted.
+    /// Executes the side effects that were deferred while a member handled an event.
     fn execute_effects(&mut self, id: NodeId, effects: Vec<Effect>) {
         for effect in effects {
             match effect {

@@ -1,4 +1,5 @@
-//! The programs that clients run.
+//! Management of client processes (running [`Program`]s): starting them, routing packets to them and resolving their
+//! endpoints.
 
 use super::super::client::{ClientId, OperationId};
 use super::super::client_runtime::ClientProgram;
@@ -14,22 +15,24 @@ use quorum_base::Behaviour;
 use quorum_raft::NodeId;
 use quorum_sim::{SimTime, SmallMap};
 
-/// The most programs that can run at the same time.
+/// The maximum number of client programs that can run at the same time.
 pub(super) const MAX_PROCESSES: usize = 1_000;
 
-/// A running program, for observers.
+/// A read-only view of a running client program.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct RunningProgram<'a> {
-    /// The id of the run.
+    /// The id of the client process.
+    #[doc(alias = "process")]
     pub run: ProcessId,
-    /// The client that runs it.
+    /// The client that runs the program.
     pub client: ClientId,
-    /// The program, with its endpoints and its job.
+    /// The program, with its endpoints and subcommand.
     pub program: &'a Program,
 }
 
 impl World {
-    /// The running programs, oldest first. The kubelets and the controllers of a shop are not among them.
+    /// Returns the running client programs, oldest first. The Kubernetes demo's kubelets and controllers are not
+    /// included.
     pub fn programs(&self) -> impl Iterator<Item = RunningProgram<'_>> {
         let commands = self
             .processes
@@ -42,25 +45,25 @@ impl World {
         })
     }
 
-    /// The program of a run; `None` if it has ended.
+    /// Returns the program that a client process is running, or `None` if the process has exited.
     pub fn program(&self, process: ProcessId) -> Option<&Program> {
         self.processes
             .get(&process)
             .map(|process| &*process.program)
     }
 
-    /// The id that the next run will get.
+    /// Returns the id that the next client process will get.
     pub fn next_process_id(&self) -> ProcessId {
         ProcessId(self.process_count + 1)
     }
 
-    /// The member that listens at an address, or would if it ran.
+    /// Returns the member that listens at `endpoint`, or that would listen there if it were running.
     pub fn resolve_endpoint(&self, endpoint: &str) -> Option<NodeId> {
         let behaviour = self.options.behaviour();
         find_listener(&self.members, &self.certs_expired_at, behaviour, endpoint)
     }
 
-    /// Starts a program.
+    /// Starts `program` as a new client process.
     pub(super) fn start_program(&mut self, client: ClientId, program: Program) {
         let id = self.add_process(client, program);
         self.with_process(id, |process, out| process.start(out));
@@ -74,7 +77,7 @@ impl World {
         id
     }
 
-    /// Passes a packet on to the program that it is meant for.
+    /// Routes a packet from a member to the client process that it is addressed to.
     pub(super) fn deliver_to_process(&mut self, from: NodeId, packet: &Packet) {
         match packet {
             Packet::Accepted { run: process } => {
@@ -109,14 +112,14 @@ impl World {
         }
     }
 
-    /// The program that waits for an answer to this operation.
+    /// Returns the client process that is waiting for the response to `operation`.
     pub(super) fn process_for_operation(&self, operation: OperationId) -> Option<ProcessId> {
         let is_caller =
             |(_, process): &(&ProcessId, &ClientProgram)| process.is_awaiting(operation);
         self.processes.iter().find(is_caller).map(|(id, _)| *id)
     }
 
-    /// Lets a program act.
+    /// Calls `act` on a client process, and removes the process if it exits. Does nothing if the process doesn't exist.
     pub(super) fn with_process(
         &mut self,
         id: ProcessId,
@@ -159,8 +162,8 @@ fn find_listener(
         let trusted = !url.starts_with("https") || expired.get(&member.machine()).is_none();
         trusted && matches_listen_url(endpoint, url, behaviour)
     };
-    // A member that was started without addresses listens at the usual port of its own machine, which is not the one
-    // that is meant.
+    // A member started without URL flags listens on etcd's default port, whichever machine it runs on. Prefer the
+    // member whose machine the port belongs to.
     let uses_default_port = |member: &Member| {
         let default_url = default_client_url(member.machine());
         !behaviour.endpoint_prefers_default_port()

@@ -1,6 +1,8 @@
-//! Retries of single requests ([`Action::Request`](crate::Action)). Such a request names one
-//! member, and the same operation is sent there until it is answered or its time is over.
-//! Workloads and programs use a new operation for each attempt; the queries here relate those.
+//! Retries of single requests ([`Action::Request`](crate::Action::Request)).
+//!
+//! A single request is resent to the same member, as the same operation, until it gets a response or times out.
+//! Workloads and client programs instead start a new operation for each attempt; [`World::previous_attempt`] and
+//! [`World::awaits_retry`] link those attempts together.
 
 use super::World;
 use crate::client::{ClientError, Operation, OperationId};
@@ -8,24 +10,25 @@ use crate::environment::ScheduledEvent;
 use crate::retry::{Attempt, AttemptCounter, DialFailures, is_safe_retry};
 use quorum_sim::SimTime;
 
-/// An operation that has failed, and will be sent again.
+/// The retry state of a single request that has failed at least once.
 #[derive(Clone, Copy, Default, Debug)]
 pub(super) struct RetryState {
     attempts: AttemptCounter,
-    /// How many times in a row no process was there.
+    /// The number of consecutive attempts whose connection was refused.
     dial_failures: DialFailures,
-    /// When it is sent again; `None` while an attempt is under way.
+    /// The time of the next attempt, or `None` while an attempt is in flight.
     retry_at: Option<SimTime>,
 }
 
 impl World {
-    /// When an operation that has failed is sent again; `None` if it is not, or is under way.
+    /// Returns the time at which a failed single request ([`Action::Request`](crate::Action::Request)) will be resent.
+    /// Returns `None` if no retry is scheduled, including while an attempt is in flight.
     pub fn next_retry_time(&self, operation: OperationId) -> Option<SimTime> {
         self.retries.get(&operation)?.retry_at
     }
 
-    /// Returns the failed operation that `operation` retries; `None` for a first attempt, and once the
-    /// client has finished the request or sent it again.
+    /// Returns the failed operation that `operation` is a retry of. Returns `None` for a first attempt, and once the
+    /// client has finished the request or retried it again.
     pub fn previous_attempt(&self, operation: &Operation) -> Option<OperationId> {
         self.find_attempt(operation)?.previous
     }
@@ -45,7 +48,7 @@ impl World {
             .or_else(of_program)
     }
 
-    /// Decides whether the client sends an operation again after this error, and plans that.
+    /// Schedules a retry of a single request if `error` allows one. Returns whether a retry is scheduled.
     pub(super) fn maybe_schedule_retry(&mut self, id: OperationId, error: ClientError) -> bool {
         let Some(operation) = self.pending_operations.get(&id) else {
             return false;
@@ -60,7 +63,7 @@ impl World {
         }
         let mut retry = self.retries.get(&id).copied().unwrap_or_default();
         if retry.retry_at.is_some() {
-            // This is the same failure, reported once more.
+            // A retry is already scheduled, so this error is a second report of the same failure.
             return true;
         }
         retry.attempts.increment();
@@ -75,7 +78,7 @@ impl World {
             }
             _ => {
                 retry.dial_failures = DialFailures::default();
-                // A single member is a quorum, so there is always a wait.
+                // The request has only one member to try, so the client backs off after every attempt.
                 retry.attempts.backoff_us(1).unwrap_or(0)
             }
         };
@@ -88,7 +91,7 @@ impl World {
         true
     }
 
-    /// Sends an operation again, since its time has come.
+    /// Resends a single request whose backoff has elapsed.
     pub(super) fn retry_operation(&mut self, id: OperationId) {
         if let Some(retry) = self.retries.get_mut(&id)
             && let Some(operation) = self.pending_operations.get(&id)

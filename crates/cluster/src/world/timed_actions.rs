@@ -1,4 +1,4 @@
-//! Temporary faults, and actions that are planned for later.
+//! Temporary faults ([`Action::During`]) and scheduled actions ([`Action::At`]).
 
 use super::super::action::{Action, Signal};
 use super::super::action_error::ActionError;
@@ -8,37 +8,38 @@ use super::{ScheduledEvent, World};
 use quorum_raft::NodeId;
 use quorum_sim::{FaultId, FlightId, HeldBy, SimTime};
 
-/// How many plans there can be at a time.
+/// The maximum number of actions that can be scheduled at the same time.
 const MAX_SCHEDULED_ACTIONS: usize = 1_000;
 
-/// Something that happens by itself later.
+/// An action that will be executed or undone automatically at a later time.
 #[derive(Clone, Debug)]
 pub(super) enum TimedAction {
-    /// An action that is done later.
+    /// An action to execute at the given time.
     Scheduled(Action, SimTime),
-    /// A fault that is undone later.
+    /// A fault that has been injected, and will be undone at `until`.
     TemporaryFault {
         action: Action,
         until: SimTime,
-        /// For a crash: how often the member had been started. If that has changed, somebody has restarted it.
+        /// For a crash, the member's count of process starts at the time of the crash. If the count changes, the member
+        /// has already been restarted.
         incarnation: u64,
     },
 }
 
-/// A temporary fault that is not over.
+/// A temporary fault ([`Action::During`]) that is still in effect.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ActiveFault<'a> {
-    /// Its number, counted over all temporary faults and plans.
+    /// The fault's id, unique among all temporary faults and scheduled actions in a run.
     pub id: FaultId,
-    /// The action that caused it.
+    /// The action that injected the fault.
     pub action: &'a Action,
-    /// When it will be undone.
+    /// The time at which the fault will be undone.
     pub until: SimTime,
 }
 
 impl World {
-    /// The temporary faults that are not over, oldest first. Those that somebody has undone before their time are left
-    /// out.
+    /// Returns the temporary faults that are still in effect, oldest first. Faults that another action has undone early
+    /// are not included.
     pub fn active_faults(&self) -> impl Iterator<Item = ActiveFault<'_>> {
         self.timed_actions
             .iter()
@@ -57,7 +58,7 @@ impl World {
             })
     }
 
-    /// The planned actions and when they are due, in the order in which they were planned.
+    /// Returns the pending scheduled actions with their due times, in the order in which they were scheduled.
     pub fn scheduled_actions(&self) -> impl Iterator<Item = (&Action, SimTime)> {
         self.timed_actions.values().filter_map(|timed| match timed {
             TimedAction::Scheduled(action, time) => Some((action, *time)),
@@ -82,13 +83,13 @@ impl World {
             ActionError::TooManyPlans(MAX_SCHEDULED_ACTIONS),
         )?;
         match self.check(action) {
-            // What is impossible now may be possible then.
+            // An action that is invalid now may be valid by the time it is due, so reject only permanent errors.
             Err(error) if error.is_permanent() => Err(error),
             _ => Ok(()),
         }
     }
 
-    /// Begins a temporary fault.
+    /// Executes `action`, and schedules it to be undone after `for_us` microseconds.
     pub(super) fn begin_temporary_fault(&mut self, action: Action, for_us: u64) {
         let id = self.next_fault_id();
         let until = self.environment.now.after(for_us);
@@ -119,7 +120,7 @@ impl World {
         FaultId(self.fault_count)
     }
 
-    /// Does what was planned for now, or ends a fault.
+    /// Executes a scheduled action that has become due, or undoes a temporary fault that has expired.
     pub(super) fn handle_timed_action(&mut self, id: FaultId) {
         match self.timed_actions.remove(&id) {
             None => {}
@@ -147,7 +148,7 @@ impl World {
         }
     }
 
-    /// Whether the fault still has an effect that can be undone.
+    /// Returns whether a temporary fault still has an effect to undo.
     fn is_fault_active(&self, id: FaultId, action: &Action, incarnation: u64) -> bool {
         if let Some(crashed) = crash_target(action).and_then(|id| self.member(id)) {
             return crashed.server().is_none() && crashed.starts() == incarnation;
@@ -196,7 +197,7 @@ impl World {
         }
     }
 
-    /// If the message was held for a while, the end of that is cancelled: the message has already been released.
+    /// Cancels the automatic release of a temporarily held message, because the message is being released now.
     pub(super) fn cancel_hold_expiry(&mut self, held: FlightId) {
         let queue = &mut self.environment.queue;
         self.timed_actions.retain(|id, timed| match timed {
@@ -214,7 +215,7 @@ impl World {
     }
 }
 
-/// The member that an action crashes.
+/// Returns the member that `action` crashes, if any.
 fn crash_target(action: &Action) -> Option<NodeId> {
     match action {
         Action::Crash { member } | Action::TearWrite { member } => Some(*member),

@@ -1,4 +1,4 @@
-//! The requests that a workload makes up.
+//! Random request generation for workloads.
 
 use crate::call::Call;
 use crate::client::{ClientId, Outcome};
@@ -12,23 +12,23 @@ use quorum_sim::rng_stream;
 use rand::RngExt;
 use rand_pcg::Pcg32;
 
-/// The weight of the first key with [`KeyChoice::Zipf`]: large, so that the weights of the later
-/// ones differ, too.
+/// The weight of the first key under [`KeyChoice::Zipf`]. It is large so that the integer weights of the later keys
+/// remain distinct.
 const ZIPF_BASE_WEIGHT: u64 = 1 << 32;
 
-/// Makes up the requests of a client, and the time between them.
+/// A generator of a workload's random requests, and of the delays between them.
 #[derive(Clone, Debug)]
 pub(super) struct RequestGenerator {
     pub workload: Workload,
-    /// The number of the workload in the run.
+    /// The workload's id, unique within a simulation run.
     pub workload_id: u64,
     client: ClientId,
     rng: Pcg32,
-    /// The number of requests that were made up.
+    /// The number of requests generated so far.
     request_count: u64,
-    /// The revision at which the client last saw each key; 0 for one that it never saw.
+    /// The revision at which the client last saw each key, indexed by key number; 0 if it hasn't seen the key.
     seen_revisions: Vec<i64>,
-    /// The lease in use, and for how many puts it was used: 0 while it is still being granted.
+    /// The lease that the workload's puts currently attach, with the number of puts that have used it so far.
     current_lease: Option<(LeaseId, u64)>,
     lease_count: u64,
 }
@@ -53,13 +53,14 @@ impl RequestGenerator {
         }
     }
 
-    /// The time until the next request, in microseconds.
+    /// Samples the delay until the next request, in microseconds.
     pub fn next_delay_us(&mut self) -> u64 {
         let twice = 2_000_000 / self.workload.per_second;
         self.rng.random_range(0..=twice).max(1)
     }
 
-    /// Called when a request has ended: remembers what the client saw of the key.
+    /// Records the key revision from a completed request, for use in later compare-and-swaps. Also forgets the current
+    /// lease if the request failed because a lease wasn't found.
     pub fn record_outcome(&mut self, call: &Call, outcome: &Outcome) {
         let Outcome::Answered(call_response) = outcome else {
             if *outcome == Outcome::Failed(KvError::LeaseNotFound.into()) {
@@ -90,7 +91,7 @@ impl RequestGenerator {
         };
     }
 
-    /// Makes up a request. Returns it with its number, which decides who is asked.
+    /// Generates the next request. Also returns the request's sequence number, which selects the member to send it to.
     pub fn next_request(&mut self) -> (Request, u64) {
         let sequence_number = self.request_count;
         self.request_count += 1;
@@ -134,7 +135,8 @@ impl RequestGenerator {
         (Request::Txn(swap), sequence_number)
     }
 
-    /// A put with a lease, or the grant or the end of a lease that has to come first.
+    /// Returns the next request in the lease cycle: a lease grant, then [`Workload::PUTS_PER_LEASE`] puts with that
+    /// lease, and finally either a revocation or a plain put that leaves the lease to expire.
     fn next_leased_request(&mut self, key: Bytes, value: Bytes) -> Request {
         let Some((id, puts)) = &mut self.current_lease else {
             self.lease_count += 1;
@@ -170,7 +172,7 @@ impl RequestGenerator {
         })
     }
 
-    /// A value that no other request writes.
+    /// Returns a value that no other request in the run writes.
     fn unique_value(&self) -> Bytes {
         let mut value = format!(
             "{}.{}.{}",

@@ -1,7 +1,7 @@
-//! Workloads: clients that send requests by themselves.
+//! Execution of workloads, in which a client continuously generates random requests.
 //!
-//! Such a client knows several members. It asks them in turn, and skips one whose connection is
-//! gone until it is time to connect again. Each of its attempts is an operation of its own.
+//! A workload client sends its requests to several members in round-robin order, and skips an unreachable member until
+//! it is time to reconnect. Each attempt of a request is a separate operation.
 
 mod generator;
 
@@ -16,35 +16,35 @@ use quorum_raft::NodeId;
 use quorum_sim::{FaultId, SimTime};
 use std::sync::Arc;
 
-/// A client with a workload.
+/// The state of a running workload.
 #[derive(Clone, Debug)]
 pub(super) struct ActiveWorkload {
     generator: RequestGenerator,
-    /// The requests that have no answer yet.
+    /// The requests that are waiting for a response or a retry.
     pending_requests: Vec<PendingRequest>,
-    /// Which members can be reached.
+    /// The load balancer, which tracks the members that are unreachable.
     balancer: Balancer,
-    /// The fault that began the workload, if it ends by itself.
+    /// The temporary fault that started the workload, or `None` if the workload won't stop automatically.
     pub fault: Option<FaultId>,
 }
 
-/// A request that has no answer yet.
+/// A workload request that is waiting for a response or a retry.
 #[derive(Clone, Debug)]
 struct PendingRequest {
-    /// The number of the request in the workload.
+    /// The request's position in the workload, starting at 0.
     sequence_number: u64,
     /// The operation of the latest attempt.
     operation: OperationId,
-    /// The operation of the attempt before the latest.
+    /// The operation of the previous attempt, or `None` during the first attempt.
     previous_operation: Option<OperationId>,
     call: Arc<Call>,
-    /// When the first attempt was made.
+    /// The time of the first attempt, from which the request's timeout is measured.
     started_at: SimTime,
     attempts: AttemptCounter,
 }
 
 impl World {
-    /// The workload of a client; `None` if it has none.
+    /// Returns the workload that a client is running, if any.
     pub fn workload_of(&self, client: ClientId) -> Option<&Workload> {
         let active = self.workloads.get(&client);
         active.map(|active| &active.generator.workload)
@@ -72,7 +72,7 @@ impl World {
         self.schedule_workload_request(client);
     }
 
-    /// Plans the next request of a workload.
+    /// Schedules the next request of a client's workload after a random delay.
     fn schedule_workload_request(&mut self, client: ClientId) {
         if let Some(active) = self.workloads.get_mut(&client) {
             let at = self.environment.now.after(active.generator.next_delay_us());
@@ -81,7 +81,8 @@ impl World {
         }
     }
 
-    /// The client's work, if it still is this workload: an alarm for an earlier one means nothing.
+    /// Returns the client's workload if its id is `workload_id`. The id check makes events scheduled by an earlier
+    /// workload have no effect.
     fn active_workload_mut(
         &mut self,
         client: ClientId,
@@ -91,7 +92,7 @@ impl World {
         (active.generator.workload_id == workload_id).then_some(active)
     }
 
-    /// Makes up and sends the next request of a workload.
+    /// Generates and sends the next request of a workload, and schedules the following request.
     pub(super) fn issue_workload_request(&mut self, client: ClientId, workload_id: u64) {
         let now = self.environment.now;
         let Some(active) = self.active_workload_mut(client, workload_id) else {
@@ -111,7 +112,7 @@ impl World {
         self.schedule_workload_request(client);
     }
 
-    /// Sends a request to the member whose turn it is.
+    /// Sends an attempt of the pending request at `index` to the next member in round-robin order.
     fn send_workload_attempt(&mut self, client: ClientId, index: usize) {
         let all: Vec<NodeId> = self.members.ids().collect();
         let (now, timeout_us) = (self.environment.now, self.options.client_timeout_us);
@@ -134,8 +135,8 @@ impl World {
         }
     }
 
-    /// Called when an operation has ended. If it belongs to a workload, the client may send the
-    /// request again.
+    /// Handles a completed operation if it belongs to a workload: updates the load balancer, and either retries the
+    /// request or removes it from the pending requests.
     pub(super) fn maybe_retry_workload_request(&mut self, ended: &Operation, outcome: &Outcome) {
         let (now, timeout_us) = (self.environment.now, self.options.client_timeout_us);
         let Some(active) = self.workloads.get_mut(&ended.client) else {
@@ -183,7 +184,7 @@ impl World {
         }
     }
 
-    /// Sends a request of a workload again, if there is time left.
+    /// Retries a workload request, unless its deadline has passed.
     pub(super) fn retry_workload_request(
         &mut self,
         client: ClientId,
@@ -208,14 +209,14 @@ impl World {
         self.send_workload_attempt(client, index);
     }
 
-    /// Remembers what a workload has seen of a key.
+    /// Passes the outcome of an operation to the client's request generator, which tracks the revisions of the keys.
     pub(super) fn record_workload_outcome(&mut self, operation: &Operation, outcome: &Outcome) {
         if let Some(active) = self.workloads.get_mut(&operation.client) {
             active.generator.record_outcome(&operation.call, outcome);
         }
     }
 
-    /// Looks up `operation`, if it is the latest attempt of an open request of the client's workload.
+    /// Returns the attempt for `operation` if it is the latest attempt of a pending request in the client's workload.
     pub(super) fn workload_attempt(
         &self,
         client: ClientId,
