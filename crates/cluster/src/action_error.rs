@@ -151,7 +151,12 @@ localized_enums! {
         NothingWritten(member: NodeId) => phrase!("error.nothing-written",
             "{member}'s disk has no write in progress, so a torn write is not possible", member);
         /// The write-ahead log record to corrupt doesn't exist.
-        NoSuchRecord { member: NodeId, records: u64 } => phrase!("error.no-such-record",
+        NoSuchRecord {
+            /// The member whose disk was to be corrupted.
+            member: NodeId,
+            /// The number of durable records in the member's write-ahead log.
+            records: u64,
+        } => phrase!("error.no-such-record",
             "there is no such record; records are numbered from 0 (the newest), and {member}'s disk has {records}", member, records);
         /// The disk or data directory can't be changed because a running member is using it.
         DiskInUse(member: NodeId) => phrase!("error.disk-in-use",

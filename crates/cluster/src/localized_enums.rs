@@ -18,7 +18,7 @@ macro_rules! localized_enums {
         $(#[$doc:meta])*
         $variant:ident
             $(($($(#[$from:meta])* $item:ident: $type:ty),+))?
-            $({ $($field:ident: $of:ty),+ })?
+            $({ $($(#[$field_attr:meta])* $field:ident: $of:ty),+ $(,)? })?
             => $said:expr;
     )+})+) => {$(
         $(#[$about])*
@@ -26,7 +26,11 @@ macro_rules! localized_enums {
             $(#[$doc])*
             $variant
                 $(($($(#[$from])* $type),+))?
-                $({$(#[allow(missing_docs, reason = "the sentence says what it is")] $field: $of),+})?,
+                $({$(
+                    #[allow(missing_docs, reason = "field docs are optional in this macro")]
+                    $(#[$field_attr])*
+                    $field: $of
+                ),+})?,
         )+}
 
         impl quorum_base::Localize for $name {

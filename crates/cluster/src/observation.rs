@@ -23,50 +23,142 @@ localized_enums! {
     pub enum Observation {
         /// A member is the leader of a term.
         #[doc(alias = "IsLeader")]
-        Leads { member: NodeId, term: Term } => phrase!("claim.leads",
+        Leads {
+            /// The leader.
+            member: NodeId,
+            /// The term in which the member is the leader.
+            term: Term,
+        } => phrase!("claim.leads",
             "{member} is the leader of term {term}", member, term);
         /// A member voted for a candidate in a term.
-        Voted { member: NodeId, candidate: NodeId, term: Term } => phrase!("claim.voted",
+        Voted {
+            /// The member that granted its vote.
+            member: NodeId,
+            /// The candidate that received the vote.
+            candidate: NodeId,
+            /// The term of the election.
+            term: Term,
+        } => phrase!("claim.voted",
             "{member} votes for {candidate} in term {term}", member, candidate, term);
         /// A member's log contains an entry.
         #[doc(alias = "HasEntry")]
-        Holds { member: NodeId, index: Index, term: Term, prev_term: Term, digest: u64 } => phrase!("claim.holds",
+        Holds {
+            /// The member whose log contains the entry.
+            member: NodeId,
+            /// The log index of the entry.
+            index: Index,
+            /// The term of the entry.
+            term: Term,
+            /// The term of the preceding log entry.
+            prev_term: Term,
+            /// A hash of the entry's payload.
+            digest: u64,
+        } => phrase!("claim.holds",
             "{member} has entry {index} from term {term} (hash {digest}), preceded by an entry from term {before}",
             member, index, term, digest = short_digest(*digest), before = prev_term);
         /// A member's log is missing an entry that it should contain.
         #[doc(alias = "MissingEntry")]
-        Lacks { member: NodeId, term: Term, index: Index, instead: Option<Term> } => match instead {
+        Lacks {
+            /// The member whose log is missing the entry.
+            member: NodeId,
+            /// The member's term at the time of the observation.
+            term: Term,
+            /// The log index of the missing entry.
+            index: Index,
+            /// The term of the entry found at that index instead, or `None` if there is no entry.
+            #[doc(alias = "actual_term")]
+            instead: Option<Term>,
+        } => match instead {
             None => phrase!("claim.lacks",
                 "{member} is in term {term} and has no entry at index {index}", member, term, index),
             Some(other) => phrase!("claim.lacks-instead",
                 "{member} is in term {term} and has an entry from term {other} at index {index}", member, term, other, index),
         };
         /// A member considers an entry committed.
-        Committed { member: NodeId, term: Term, index: Index, entry_term: Term } => phrase!("claim.committed",
+        Committed {
+            /// The member that considers the entry committed.
+            member: NodeId,
+            /// The member's term when it learned of the commit.
+            term: Term,
+            /// The log index of the entry.
+            index: Index,
+            /// The term of the entry.
+            entry_term: Term,
+        } => phrase!("claim.committed",
             "{member} is in term {term} and considers entry {index} (from term {of}) committed",
             member, term, index, of = entry_term);
         /// A member has applied all log entries up to an index.
-        Applied { member: NodeId, index: Index, prefix: u64, revision: Revision } => phrase!("claim.applied",
+        Applied {
+            /// The member that applied the entries.
+            member: NodeId,
+            /// The log index of the last applied entry.
+            index: Index,
+            /// A hash of all log entries up to and including `index`.
+            #[doc(alias = "prefix_hash")]
+            prefix: u64,
+            /// The store's revision after applying the entries.
+            revision: Revision,
+        } => phrase!("claim.applied",
             "{member} has applied entries up to {index} (hash {digest}) and is at revision {revision}",
             member, index, digest = short_digest(*prefix), revision);
         /// A member has taken or received a snapshot.
-        Snapshotted { member: NodeId, index: Index, term: Term, digest: u64 } => phrase!("claim.snapshotted",
+        Snapshotted {
+            /// The member that has the snapshot.
+            member: NodeId,
+            /// The index of the last log entry that the snapshot covers.
+            index: Index,
+            /// The term of the last log entry that the snapshot covers.
+            term: Term,
+            /// A hash of the snapshot's data and configuration.
+            digest: u64,
+        } => phrase!("claim.snapshotted",
             "{member} has a snapshot up to entry {index} from term {term} (hash {digest})",
             member, index, term, digest = short_digest(*digest));
         /// An entry is persisted only on the listed members, which are not a quorum.
-        DurableOn { index: Index, members: Vec<NodeId>, conf: ConfState } => phrase!("claim.durable-on",
+        DurableOn {
+            /// The log index of the entry.
+            index: Index,
+            /// The members that have persisted the entry.
+            members: Vec<NodeId>,
+            /// The cluster configuration that determines the quorum.
+            conf: ConfState,
+        } => phrase!("claim.durable-on",
             "entry {index} is persisted on {members}, which is not a quorum of {conf}", index, members, conf);
         /// One of a member's monotonic counters, such as its term or commit index, has the given value.
         #[doc(alias = "CounterValue")]
-        Stands { member: NodeId, counter: Counter, value: u64 } => phrase!("claim.stands",
+        Stands {
+            /// The member that the counter belongs to.
+            member: NodeId,
+            /// The counter that was observed.
+            counter: Counter,
+            /// The counter's value.
+            value: u64,
+        } => phrase!("claim.stands",
             "{member}'s {counter} is {n}", member, counter, n = value);
         /// A leader believes that a follower has persisted all entries up to an index (the paper's `matchIndex`).
         #[doc(alias = "MatchIndex")]
-        Matches { leader: NodeId, term: Term, member: NodeId, index: Index } => phrase!("claim.matches",
+        Matches {
+            /// The leader that tracks the follower's progress.
+            leader: NodeId,
+            /// The leader's term.
+            term: Term,
+            /// The follower.
+            member: NodeId,
+            /// The leader's match index for the follower.
+            index: Index,
+        } => phrase!("claim.matches",
             "{leader}, leader of term {term}, believes {member} has persisted entries up to {index}",
             leader, term, member, index);
         /// An entry is missing from a member's disk.
-        NotDurable { member: NodeId, index: Index, instead: Option<Term> } => match instead {
+        NotDurable {
+            /// The member whose disk is missing the entry.
+            member: NodeId,
+            /// The log index of the missing entry.
+            index: Index,
+            /// The term of the entry found at that index instead, or `None` if there is no entry.
+            #[doc(alias = "actual_term")]
+            instead: Option<Term>,
+        } => match instead {
             None => phrase!("claim.not-durable",
                 "{member}'s disk has no entry at index {index}", member, index),
             Some(other) => phrase!("claim.not-durable-instead",
@@ -74,40 +166,90 @@ localized_enums! {
         };
         /// A member uses the given cluster configuration to determine quorums.
         #[doc(alias = "ActiveConfig")]
-        InForce { member: NodeId, conf: ConfState } => phrase!("claim.in-force",
+        InForce {
+            /// The member that uses the configuration.
+            member: NodeId,
+            /// The member's active cluster configuration.
+            conf: ConfState,
+        } => phrase!("claim.in-force",
             "{member} needs a majority of {conf}", member, conf);
         /// A message arrived at its receiver.
-        Arrived { flight: FlightId } => phrase!("claim.arrived",
+        Arrived {
+            /// The id of the message.
+            flight: FlightId,
+        } => phrase!("claim.arrived",
             "message {n} arrives", n = flight.0);
         /// A message is not in flight: it was never sent, or was already delivered or lost.
         #[doc(alias = "NotInFlight")]
-        NotUnderWay { flight: FlightId } => phrase!("claim.not-under-way",
+        NotUnderWay {
+            /// The id of the message.
+            flight: FlightId,
+        } => phrase!("claim.not-under-way",
             "message {n} was never sent or is no longer in flight", n = flight.0);
         /// A message was sent with a different sender, receiver or content than it arrived with.
         #[doc(alias = "SentDifferently")]
-        SentOtherwise { flight: FlightId } => phrase!("claim.sent-otherwise",
+        SentOtherwise {
+            /// The id of the message.
+            flight: FlightId,
+        } => phrase!("claim.sent-otherwise",
             "message {n} was sent with different contents", n = flight.0);
         /// A client received a response with the given store revision.
         #[doc(alias = "ObservedRevision")]
-        Saw { operation: OperationId, revision: Revision } => phrase!("claim.saw",
+        Saw {
+            /// The operation that received the response.
+            operation: OperationId,
+            /// The store revision in the response.
+            revision: Revision,
+        } => phrase!("claim.saw",
             "operation {n} returns revision {revision}", n = operation.0, revision);
         /// The responses to these operations are linearizable.
         #[doc(alias = "Linearizable")]
-        Ordered { operations: Vec<OperationId> } => phrase!("claim.ordered",
+        Ordered {
+            /// The last operations of the longest linearization that the checker found. Empty if not even the first
+            /// operation could be linearized.
+            operations: Vec<OperationId>,
+        } => phrase!("claim.ordered",
             "the earlier responses are consistent with each other");
         /// The responses to these operations are not linearizable: no order of the operations explains all of them.
         #[doc(alias = "NotLinearizable")]
-        Contradict { operations: Vec<OperationId> } => phrase!("claim.contradict",
+        Contradict {
+            /// The conflicting operations, in the order in which they completed.
+            operations: Vec<OperationId>,
+        } => phrase!("claim.contradict",
             "the response to operation {n} contradicts the earlier responses, no matter how the operations are ordered",
             n = operations.last().map_or(0, |operation| operation.0));
         /// A key had the given state at a store revision.
         #[doc(alias = "KeyState")]
-        Stood { revision: u64, key: Bytes, print: Option<(u64, u64)> } => describe_key_state(revision, key, *print);
+        Stood {
+            /// The store revision at which the key had this state.
+            revision: u64,
+            /// The key.
+            key: Bytes,
+            /// The key's modification revision and the hash of its value, or `None` if the key didn't exist.
+            #[doc(alias = "digest")]
+            print: Option<(u64, u64)>,
+        } => describe_key_state(revision, key, *print);
         /// A read response reported the given state for a key at a store revision.
-        Read { operation: OperationId, revision: u64, key: Bytes, print: Option<(u64, u64)> } => phrase!("claim.told-that",
+        Read {
+            /// The read operation.
+            operation: OperationId,
+            /// The store revision that the response claims to show.
+            revision: u64,
+            /// The key that was read.
+            key: Bytes,
+            /// The reported modification revision and the hash of the reported value, or `None` if the key was reported
+            /// as absent.
+            #[doc(alias = "digest")]
+            print: Option<(u64, u64)>,
+        } => phrase!("claim.told-that",
             "operation {n} reports that {claim}", n = operation.0, claim = describe_key_state(revision, key, *print));
         /// A revision changed the given watched keys.
-        Changed { revision: u64, keys: Vec<Bytes> } => match &keys[..] {
+        Changed {
+            /// The store revision that made the changes.
+            revision: u64,
+            /// The watched keys that the revision changed. Empty if it changed none of them.
+            keys: Vec<Bytes>,
+        } => match &keys[..] {
             [] => phrase!("claim.changed-none",
                 "revision {revision} does not change any watched key", revision),
             keys => phrase!("claim.changed",
@@ -115,12 +257,25 @@ localized_enums! {
         };
         /// A watch has received all events before a revision.
         #[doc(alias = "WatchProgress")]
-        Knows { operation: OperationId, before: u64 } => phrase!("claim.knows",
+        Knows {
+            /// The operation that opened the watch.
+            operation: OperationId,
+            /// The first revision that the watch hasn't received yet.
+            #[doc(alias = "next_revision")]
+            before: u64,
+        } => phrase!("claim.knows",
             "the watch (operation {n}) received all events before revision {revision}",
             n = operation.0, revision = before);
         /// A watch reported the keys that a revision changed, or that there were no events up to a revision.
         #[doc(alias = "WatchReported")]
-        Told { operation: OperationId, revision: u64, keys: Vec<Bytes> } => match &keys[..] {
+        Told {
+            /// The operation that opened the watch.
+            operation: OperationId,
+            /// The store revision that the watch message refers to.
+            revision: u64,
+            /// The keys reported as changed. Empty if the watch reported that there were no events up to `revision`.
+            keys: Vec<Bytes>,
+        } => match &keys[..] {
             [] => phrase!("claim.told-none",
                 "the watch (operation {n}) reports no events up to revision {revision}", n = operation.0, revision),
             keys => phrase!("claim.told",
@@ -129,7 +284,14 @@ localized_enums! {
         };
         /// Another observation, made after an operator's disaster recovery discarded committed writes.
         #[doc(alias = "AfterRecovery")]
-        AfterLoss { loss: RecoveryMethod, claim: Box<Observation> } => match loss {
+        AfterLoss {
+            /// The recovery procedure that discarded the writes.
+            #[doc(alias = "recovery_method")]
+            loss: RecoveryMethod,
+            /// The observation made after the recovery.
+            #[doc(alias = "observation")]
+            claim: Box<Observation>,
+        } => match loss {
             RecoveryMethod::Restored => phrase!("claim.after-restore",
                 "{claim} (an operator has restored a snapshot; as in real etcd, this discards all writes made after the snapshot)",
                 claim),

@@ -103,7 +103,13 @@ localized_enums! {
         Members(n: usize) => phrase!("error.members",
             "a cluster must have between 1 and {most} members (got {n})", most = MAX_MEMBERS, n);
         /// A duration exceeds [`MAX_DURATION_US`].
-        TooLong { what: &'static str, us: u64 } => phrase!("error.too-long",
+        TooLong {
+            /// The option's display name, such as "the fsync time".
+            #[doc(alias = "option")]
+            what: &'static str,
+            /// The rejected duration, in microseconds.
+            us: u64,
+        } => phrase!("error.too-long",
             "{what} cannot exceed one hour (got {n} microseconds)", what = Phrase::from_english(what), n = us);
         /// The edition is newer than [`EDITION`], the latest that this version of Quorum supports.
         Edition(n: u64) => phrase!("error.edition",

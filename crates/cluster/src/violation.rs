@@ -12,11 +12,11 @@ use std::fmt;
 
 /// Defines [`Property`] from a table that gives each property's display name, source and one-sentence definition.
 macro_rules! define_properties {
-    ($($property:ident => $name:literal, $origin:literal, $sentence:literal;)+) => {
+    ($($(#[$attr:meta])* $property:ident => $name:literal, $origin:literal, $sentence:literal;)+) => {
         /// A safety property that must hold in every simulation run, unless a Raft rule has been switched off.
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize)]
         pub enum Property {
-            $(#[doc = concat!($sentence, " (", $origin, ")")] $property,)+
+            $(#[doc = concat!($name, ": ", $sentence, " (", $origin, ")")] $(#[$attr])* $property,)+
         }
 
         impl Property {
@@ -64,20 +64,26 @@ define_properties! {
         "No two members commit or apply different entries at the same index.";
     CommittedIsDurable => "Committed Is Durable", "paper §5.3",
         "A committed entry is persisted on a quorum of voters, and on every member that applies it.";
+    #[doc(alias = "Monotonicity")]
     NothingGoesBack => "Monotonicity", "paper Figure 2",
         "Terms, commit indexes and applied indexes never decrease.";
+    #[doc(alias = "MatchIndexAccuracy")]
     MatchIsTrue => "Match Index Accuracy", "paper Figure 2",
         "A follower has persisted every entry that the leader counts as replicated to it.";
     QuorumsOverlap => "Quorums Overlap", "dissertation §4.1",
         "Any quorum that makes a decision overlaps every quorum of the latest configuration.";
+    #[doc(alias = "MessageIntegrity")]
     NothingUnsent => "Message Integrity", "paper §2",
         "Every message that arrives was sent, and arrives unchanged.";
+    #[doc(alias = "NoStaleResponses")]
     FreshAnswers => "Fresh Answers", "dissertation §6.4",
         "No response shows a state older than one observed before the request was sent.";
     Linearizability => "Linearizability", "Herlihy and Wing 1990",
         "Every operation appears to take effect atomically at some point between its request and its response.";
+    #[doc(alias = "ReadAtomicity")]
     OneRevision => "Reads Show One Revision", "etcd, API guarantees",
         "A read returns the keys as of one committed revision. A serializable read is never older than an earlier response from the same process.";
+    #[doc(alias = "WatchCompleteness")]
     WholeWatches => "Watch Completeness", "etcd, API guarantees",
         "A watch delivers every change to its keys once and in order, and never splits a revision.";
 }
