@@ -36,9 +36,10 @@ pub fn with_tls_prefix(endpoint: &str, security: Security) -> String {
 /// Copies the trusted-TLS prefix of `endpoint` to an `https` URL discovered through that endpoint, since the client
 /// uses the same certificates for both.
 pub(super) fn inherit_tls_prefix(endpoint: &str, url: String) -> String {
-    match endpoint.starts_with(TRUSTED_TLS_PREFIX) && url.starts_with("https://") {
-        true => with_tls_prefix(&url, Security::Trusted),
-        false => url,
+    if endpoint.starts_with(TRUSTED_TLS_PREFIX) && url.starts_with("https://") {
+        with_tls_prefix(&url, Security::Trusted)
+    } else {
+        url
     }
 }
 

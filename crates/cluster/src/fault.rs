@@ -351,16 +351,19 @@ mod tests {
                 continue;
             };
             let crashes = matches!(fault, MemberFault::Crash | MemberFault::Tear);
-            let sets_back = |remedy: MemberFault| match crashes {
-                true => remedy == MemberFault::Restart,
-                false => remedy.same_setting(fault),
+            let sets_back = |remedy: MemberFault| {
+                if crashes {
+                    remedy == MemberFault::Restart
+                } else {
+                    remedy.same_setting(fault)
+                }
             };
             if fault.action(member).can_end() {
                 ended += 1;
                 let is_ended = remedies.clone().any(sets_back);
                 assert!(
                     is_ended,
-                    "add what ends {fault:?} to `MemberFault::recovery_steps`"
+                    "`MemberFault::recovery_steps` has no step that undoes {fault:?}"
                 );
             }
         }

@@ -34,7 +34,7 @@ macro_rules! localized_enums {
         )+}
 
         impl quorum_base::Localize for $name {
-            #[allow(unused_variables, reason = "a sentence need not tell everything")]
+            #[allow(unused_variables, reason = "a message may omit some fields")]
             fn phrase(&self) -> quorum_base::Phrase {
                 match self {
                     $($name::$variant $(($($item),+))? $({ $($field),+ })? => $said,)+

@@ -111,7 +111,7 @@ impl Balancer {
         let is_unreachable =
             |id: &NodeId| self.0.iter().any(|g| g.member == *id && now < g.redial_at);
         let mut order = round_robin(turn, members.len()).map(|index| members[index]);
-        let first = order.next().expect("a cluster has members");
+        let first = order.next().expect("member list is empty");
         if !is_unreachable(&first) {
             return first;
         }

@@ -133,9 +133,10 @@ impl Codec for Workload {
         self.swaps.code(coder);
         self.value_bytes.code(coder);
         self.members.code(coder);
-        let more = match coder.is_decoding() {
-            true => !coder.is_at_end(),
-            false => (self.stale, self.leased) != (0, 0),
+        let more = if coder.is_decoding() {
+            !coder.is_at_end()
+        } else {
+            (self.stale, self.leased) != (0, 0)
         };
         if more {
             self.stale.code(coder);

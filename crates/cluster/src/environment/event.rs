@@ -12,17 +12,25 @@ use quorum_sim::{FaultId, FlightId, SimTime};
 pub(crate) enum ScheduledEvent {
     /// A message reaches the end of its link.
     MessageArrival(FlightId),
-    /// A member's timer fires. The `u64` is the incarnation (count of process starts) that set the timer, so that a
-    /// restarted process ignores old timers.
-    MemberTimer(NodeId, u64, MemberTimer),
+    /// A member's timer fires.
+    MemberTimer {
+        member: NodeId,
+        /// The member's count of process starts when it set the timer. A restarted process ignores old timers.
+        incarnation: u64,
+        timer: MemberTimer,
+    },
     /// A client operation reaches its deadline.
     ClientTimeout(OperationId),
     /// A client retries a single request.
     RetryRequest(OperationId),
-    /// A workload sends its next request. The `u64` is the workload's id.
-    WorkloadRequest(ClientId, u64),
-    /// A workload retries a request. The numbers are the workload's id and the request's sequence number.
-    WorkloadRetry(ClientId, u64, u64),
+    /// A workload sends its next request.
+    WorkloadRequest { client: ClientId, workload_id: u64 },
+    /// A workload retries a request.
+    WorkloadRetry {
+        client: ClientId,
+        workload_id: u64,
+        sequence_number: u64,
+    },
     /// A client process's timer fires.
     ProcessTimer(ProcessId, ProcessTimer),
     /// A scheduled action becomes due, or a temporary fault ends.

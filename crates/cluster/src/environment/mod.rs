@@ -196,15 +196,20 @@ impl<'a> Effects<'a> {
     /// Appends an event to the trace. Use [`Effects::defer`] instead for the event that reports a process exit.
     #[inline]
     pub(super) fn emit(&mut self, make: impl FnOnce() -> TraceEventKind) {
-        match self.environment.deferred_effects.is_empty() {
-            true => self.environment.emit_with(make),
-            false => self.environment.deferred_effects.push(Effect::Emit(make())),
+        if self.environment.deferred_effects.is_empty() {
+            self.environment.emit_with(make);
+        } else {
+            self.environment.deferred_effects.push(Effect::Emit(make()));
         }
     }
 
     /// Sets a timer that fires at `time`, unless the member crashes first.
     pub(super) fn set_timer(&mut self, time: SimTime, timer: MemberTimer) {
-        let event = ScheduledEvent::MemberTimer(self.member_id, self.incarnation, timer);
+        let event = ScheduledEvent::MemberTimer {
+            member: self.member_id,
+            incarnation: self.incarnation,
+            timer,
+        };
         if self.environment.deferred_effects.is_empty() {
             self.environment.queue.schedule(time, event);
         } else {
@@ -238,15 +243,13 @@ impl<'a> Effects<'a> {
 
     #[inline]
     pub(super) fn send(&mut self, to: impl Into<Address>, packet: impl Into<SharedPacket>) {
-        match self.environment.deferred_effects.is_empty() {
-            true => {
-                let from = Address::Member(self.member_id);
-                self.environment.send(from, to.into(), packet.into());
-            }
-            false => self
-                .environment
+        if self.environment.deferred_effects.is_empty() {
+            let from = Address::Member(self.member_id);
+            self.environment.send(from, to.into(), packet.into());
+        } else {
+            self.environment
                 .deferred_effects
-                .push(Effect::Send(to.into(), packet.into())),
+                .push(Effect::Send(to.into(), packet.into()));
         }
     }
 
@@ -308,9 +311,11 @@ mod tests {
         }
         let timers = std::iter::from_fn(|| environment.queue.pop());
         let called = timers.map(|(time, event)| match event {
-            ScheduledEvent::MemberTimer(NodeId(1), process, MemberTimer::DiskSynced) => {
-                (time.0, process)
-            }
+            ScheduledEvent::MemberTimer {
+                member: NodeId(1),
+                incarnation,
+                timer: MemberTimer::DiskSynced,
+            } => (time.0, incarnation),
             other => panic!("{other:?}"),
         });
         assert_eq!(called.collect::<Vec<_>>(), [(2, 2), (3, 3)]);

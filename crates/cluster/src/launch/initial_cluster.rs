@@ -56,12 +56,13 @@ impl InitialCluster {
     /// # Errors
     /// Returns etcd's error message if the member is not listed.
     pub fn check_has_member(&self, name: &str) -> Result<(), String> {
-        match self.members().any(|(member, _)| member == name) {
-            true => Ok(()),
-            false => Err(format!(
+        if self.members().any(|(member, _)| member == name) {
+            Ok(())
+        } else {
+            Err(format!(
                 "couldn't find local name {} in the initial cluster configuration",
                 quote(name.as_bytes())
-            )),
+            ))
         }
     }
 

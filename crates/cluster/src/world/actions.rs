@@ -82,7 +82,7 @@ impl World {
                     self.change_links(&links, kind.into(), fault);
                 }
                 Some(Fault::Message(flight, kind)) => self.apply_message_fault(flight, kind),
-                None => unreachable!("{other:?} is no fault, so it has a line above"),
+                None => unreachable!("non-fault action {other:?} has no match arm"),
             },
         }
     }

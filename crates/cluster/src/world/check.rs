@@ -82,9 +82,10 @@ impl World {
             Action::Launch { machine, .. } => self.check_launch(*machine),
             Action::Data { change } => self.check_data_change(change),
             Action::Signal { client, signal } => {
-                match client.is_kubernetes_client() {
-                    true => self.check_kubernetes_client(*client)?,
-                    false => require_client(*client)?,
+                if client.is_kubernetes_client() {
+                    self.check_kubernetes_client(*client)?;
+                } else {
+                    require_client(*client)?;
                 }
                 self.check_signal(*client, *signal)
             }
@@ -112,7 +113,7 @@ impl World {
                 }
                 Some(Fault::Links(links, fault)) => self.check_link_fault(&links, fault),
                 Some(Fault::Message(flight, fault)) => self.check_message_fault(flight, fault),
-                None => unreachable!("what is no fault has a line above"),
+                None => unreachable!("non-fault action has no match arm"),
             },
         }
     }

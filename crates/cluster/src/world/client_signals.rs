@@ -123,13 +123,13 @@ impl World {
                     .get(operation)
                     .map(|pending| pending.client)
             }
-            ScheduledEvent::WorkloadRequest(client, _)
-            | ScheduledEvent::WorkloadRetry(client, ..) => Some(*client),
+            ScheduledEvent::WorkloadRequest { client, .. }
+            | ScheduledEvent::WorkloadRetry { client, .. } => Some(*client),
             ScheduledEvent::ProcessTimer(process, _) => {
                 self.processes.get(process).map(|process| process.client)
             }
             ScheduledEvent::MessageArrival(_)
-            | ScheduledEvent::MemberTimer(..)
+            | ScheduledEvent::MemberTimer { .. }
             | ScheduledEvent::TimedAction(_) => None,
         };
         match owner.and_then(|client| self.paused_clients.get_mut(&client)) {

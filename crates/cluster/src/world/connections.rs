@@ -95,9 +95,10 @@ impl World {
         {
             return false;
         }
-        let error = match self.options.client_retries && !self.was_copy_delivered(operation) {
-            true => ClientError::ConnectionRefused,
-            false => ClientError::ConnectionLost,
+        let error = if self.options.client_retries && !self.was_copy_delivered(operation) {
+            ClientError::ConnectionRefused
+        } else {
+            ClientError::ConnectionLost
         };
         if error.is_definite_failure() && self.is_workload_operation(client, operation) {
             // This operation has definitely failed, so a duplicate of its request must not be delivered later.

@@ -85,11 +85,10 @@ impl World {
             other.server().is_some()
                 && other.data_dir_owner().cluster != member.data_dir_owner().cluster
         };
-        Some(match self.members.iter().any(is_foreign) {
-            true => "request cluster ID mismatch",
-            false => {
-                "failed to publish local member to cluster through raft: etcdserver: request timed out"
-            }
+        Some(if self.members.iter().any(is_foreign) {
+            "request cluster ID mismatch"
+        } else {
+            "failed to publish local member to cluster through raft: etcdserver: request timed out"
         })
     }
 
@@ -115,13 +114,12 @@ impl World {
             }
             DataChange::Certificates(certificates) => {
                 let machine = NodeId(certificates.machine);
-                match certificates.expired {
-                    true => self.certs_expired_at.insert(machine, self.environment.now),
-                    false => {
-                        self.certs_expired_at.remove(&machine);
-                        // Members retry the connections that the expired certificate had prevented.
-                        self.last_healed_at = self.environment.now;
-                    }
+                if certificates.expired {
+                    self.certs_expired_at.insert(machine, self.environment.now);
+                } else {
+                    self.certs_expired_at.remove(&machine);
+                    // Members retry the connections that the expired certificate had prevented.
+                    self.last_healed_at = self.environment.now;
                 }
             }
             DataChange::Restore(restore) => {
@@ -378,9 +376,10 @@ impl World {
         members.shared_sort_by_key(|(id, _)| *id);
         let ids: Vec<u64> = members.iter().map(|(_, info)| info.id).collect();
         let first = self.options.member_ids().map(member_id);
-        let cluster = match first.eq(ids.iter().copied()) {
-            true => CLUSTER_ID,
-            false => hash_to_id(ids.iter().map(|id| format!("{id:x}"))),
+        let cluster = if first.eq(ids.iter().copied()) {
+            CLUSTER_ID
+        } else {
+            hash_to_id(ids.iter().map(|id| format!("{id:x}")))
         };
         BootstrapCluster {
             cluster_id: cluster,
@@ -487,7 +486,7 @@ impl BootstrapCluster {
     /// Returns the identity of the initial member called `name`. Panics if there is no such member.
     fn data_dir_owner(&self, name: &str) -> DataDirOwner {
         let named = self.members.iter().find(|(_, info)| info.name == name);
-        let (node, info) = named.expect("the flags name the member itself");
+        let (node, info) = named.expect("member is not in --initial-cluster");
         DataDirOwner {
             node: *node,
             member: info.id,

@@ -29,6 +29,17 @@ pub(super) struct KubernetesState {
     last_known_objects: Objects,
 }
 
+/// The health of a member as a backend for the API server. Members are ranked by these fields, in order.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct BackendHealth {
+    /// Whether the member is running and is a voter.
+    is_voter: bool,
+    /// Whether the member is a running voter that isn't paused and has no expired certificates.
+    accepts_connections: bool,
+    /// Whether the member could serve a linearizable read.
+    has_quorum: bool,
+}
+
 impl World {
     /// Returns whether the Kubernetes demo has been started.
     pub fn has_kubernetes(&self) -> bool {
@@ -115,12 +126,12 @@ impl World {
             let node = member.server().map(|server| server.node());
             let serves =
                 !member.settings().paused && !self.has_expired_certificates(member.machine());
-            let votes = node.is_some_and(|node| node.conf().voters.contains(&member.id()));
-            (
-                votes,
-                votes && serves,
-                self.can_serve_linearizable_read(member),
-            )
+            let is_voter = node.is_some_and(|node| node.conf().voters.contains(&member.id()));
+            BackendHealth {
+                is_voter,
+                accepts_connections: is_voter && serves,
+                has_quorum: self.can_serve_linearizable_read(member),
+            }
         };
         let mut candidates: Vec<_> = self
             .visible_members()
@@ -156,10 +167,11 @@ impl World {
         let is_worker = client.worker_number().is_some();
         require(is_worker, ActionError::NoWorker(client))?;
         self.check_kubernetes_client(client)?;
-        match (self.kube_component(client).is_some(), expect_running) {
-            (true, false) => Err(ActionError::WorkerRuns(client)),
-            (false, true) => Err(ActionError::WorkerIsDown(client)),
-            _ => Ok(()),
+        let is_running = self.kube_component(client).is_some();
+        if expect_running {
+            require(is_running, ActionError::WorkerIsDown(client))
+        } else {
+            require(!is_running, ActionError::WorkerRuns(client))
         }
     }
 

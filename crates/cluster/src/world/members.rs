@@ -120,7 +120,7 @@ impl Index<NodeId> for Members {
     /// # Panics
     /// Panics if the member doesn't exist.
     fn index(&self, id: NodeId) -> &Member {
-        self.get(id).expect("the member is there")
+        self.get(id).expect("no member with this id")
     }
 }
 

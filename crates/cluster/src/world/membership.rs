@@ -135,7 +135,10 @@ mod tests {
         world.act(Action::Launch { machine, launch }).unwrap();
         world.advance_to(SimTime(10_000_000));
         assert_eq!(world.main_cluster(), Some(first));
-        assert!(world.leader_of(first).is_none(), "two of five are left");
+        assert!(
+            world.leader_of(first).is_none(),
+            "two of five members are not a quorum"
+        );
         let alone = world.leader().unwrap();
         assert!(alone.machine() == machine && alone.data_dir_owner().cluster != first);
     }

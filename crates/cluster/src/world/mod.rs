@@ -299,12 +299,16 @@ impl World {
         };
         match event {
             ScheduledEvent::MessageArrival(flight) => self.handle_arrival(flight),
-            ScheduledEvent::MemberTimer(id, incarnation, member_timer) => {
+            ScheduledEvent::MemberTimer {
+                member: id,
+                incarnation,
+                timer,
+            } => {
                 if self.members[id].starts() == incarnation {
-                    if matches!(member_timer, MemberTimer::AdvanceElectionTicks(_)) {
+                    if matches!(timer, MemberTimer::AdvanceElectionTicks(_)) {
                         self.update_active_peers(id);
                     }
-                    self.with_member(id, |member, out| member.handle_timer(member_timer, out));
+                    self.with_member(id, |member, out| member.handle_timer(timer, out));
                 }
             }
             ScheduledEvent::ClientTimeout(operation) => {
@@ -322,12 +326,15 @@ impl World {
                 self.finish_operation(operation, outcome);
             }
             ScheduledEvent::RetryRequest(operation) => self.retry_operation(operation),
-            ScheduledEvent::WorkloadRequest(client, number) => {
-                self.issue_workload_request(client, number)
-            }
-            ScheduledEvent::WorkloadRetry(client, number, turn) => {
-                self.retry_workload_request(client, number, turn)
-            }
+            ScheduledEvent::WorkloadRequest {
+                client,
+                workload_id,
+            } => self.issue_workload_request(client, workload_id),
+            ScheduledEvent::WorkloadRetry {
+                client,
+                workload_id,
+                sequence_number,
+            } => self.retry_workload_request(client, workload_id, sequence_number),
             ScheduledEvent::ProcessTimer(process, timer) => {
                 self.with_process(process, |process, out| process.handle_timer(out, timer));
             }

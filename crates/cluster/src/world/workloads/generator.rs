@@ -28,9 +28,17 @@ pub(super) struct RequestGenerator {
     request_count: u64,
     /// The revision at which the client last saw each key, indexed by key number; 0 if it hasn't seen the key.
     seen_revisions: Vec<i64>,
-    /// The lease that the workload's puts currently attach, with the number of puts that have used it so far.
-    current_lease: Option<(LeaseId, u64)>,
+    /// The lease for the next leased put, or `None` if a new lease has to be granted first.
+    current_lease: Option<LeaseUsage>,
     lease_count: u64,
+}
+
+/// A lease that a workload attaches to its puts.
+#[derive(Clone, Debug)]
+struct LeaseUsage {
+    id: LeaseId,
+    /// The number of puts that have used the lease so far.
+    puts: u64,
 }
 
 impl RequestGenerator {
@@ -91,9 +99,13 @@ impl RequestGenerator {
         };
     }
 
-    /// Generates the next request. Also returns the request's sequence number, which selects the member to send it to.
-    pub fn next_request(&mut self) -> (Request, u64) {
-        let sequence_number = self.request_count;
+    /// Returns the number of requests generated so far, which is also the sequence number of the next request.
+    pub fn request_count(&self) -> u64 {
+        self.request_count
+    }
+
+    /// Generates the next random request.
+    pub fn next_request(&mut self) -> Request {
         self.request_count += 1;
         let number = self.choose_key();
         let key = format_key(number);
@@ -101,17 +113,17 @@ impl RequestGenerator {
         if sample < self.workload.reads {
             let stale =
                 self.workload.stale > 0 && self.rng.random_range(0..100) < self.workload.stale;
-            return (Request::get(key, stale), sequence_number);
+            return Request::get(key, stale);
         }
         let value = self.unique_value();
         if sample >= self.workload.reads + self.workload.swaps {
             let leased =
                 self.workload.leased > 0 && self.rng.random_range(0..100) < self.workload.leased;
-            let request = match leased {
-                true => self.next_leased_request(key, value),
-                false => Request::put(key, value),
+            return if leased {
+                self.next_leased_request(key, value)
+            } else {
+                Request::put(key, value)
             };
-            return (request, sequence_number);
         }
         let compare = Compare {
             key: key.clone(),
@@ -132,13 +144,13 @@ impl RequestGenerator {
             success: vec![RequestOp::Put(put)],
             failure: vec![RequestOp::Range(get)],
         };
-        (Request::Txn(swap), sequence_number)
+        Request::Txn(swap)
     }
 
     /// Returns the next request in the lease cycle: a lease grant, then [`Workload::PUTS_PER_LEASE`] puts with that
     /// lease, and finally either a revocation or a plain put that leaves the lease to expire.
     fn next_leased_request(&mut self, key: Bytes, value: Bytes) -> Request {
-        let Some((id, puts)) = &mut self.current_lease else {
+        let Some(LeaseUsage { id, puts }) = &mut self.current_lease else {
             self.lease_count += 1;
             let parts = [
                 u64::from(self.client.0) + 1,
@@ -149,7 +161,7 @@ impl RequestGenerator {
                 .iter()
                 .fold(0, |id, part| id << 20 | (part & 0xf_ffff));
             let id = LeaseId(i64::try_from(id & i64::MAX as u64).unwrap_or(1));
-            self.current_lease = Some((id, 0));
+            self.current_lease = Some(LeaseUsage { id, puts: 0 });
             return Request::LeaseGrant(LeaseGrantRequest {
                 ttl: Workload::LEASE_SECONDS,
                 id,

@@ -31,7 +31,7 @@ pub(super) struct ActiveWorkload {
 /// A workload request that is waiting for a response or a retry.
 #[derive(Clone, Debug)]
 struct PendingRequest {
-    /// The request's position in the workload, starting at 0.
+    /// The request's position in the workload, starting at 0. It selects the first member to try.
     sequence_number: u64,
     /// The operation of the latest attempt.
     operation: OperationId,
@@ -76,7 +76,10 @@ impl World {
     fn schedule_workload_request(&mut self, client: ClientId) {
         if let Some(active) = self.workloads.get_mut(&client) {
             let at = self.environment.now.after(active.generator.next_delay_us());
-            let next = ScheduledEvent::WorkloadRequest(client, active.generator.workload_id);
+            let next = ScheduledEvent::WorkloadRequest {
+                client,
+                workload_id: active.generator.workload_id,
+            };
             self.environment.queue.schedule(at, next);
         }
     }
@@ -98,7 +101,8 @@ impl World {
         let Some(active) = self.active_workload_mut(client, workload_id) else {
             return;
         };
-        let (request, sequence_number) = active.generator.next_request();
+        let sequence_number = active.generator.request_count();
+        let request = active.generator.next_request();
         active.pending_requests.push(PendingRequest {
             sequence_number,
             operation: OperationId::default(),
@@ -174,8 +178,11 @@ impl World {
             (active.generator.workload_id, pending.sequence_number);
         match pending.attempts.backoff_us(members) {
             Some(backoff_us) => {
-                let again =
-                    ScheduledEvent::WorkloadRetry(ended.client, workload_id, sequence_number);
+                let again = ScheduledEvent::WorkloadRetry {
+                    client: ended.client,
+                    workload_id,
+                    sequence_number,
+                };
                 self.environment
                     .queue
                     .schedule(now.after(backoff_us), again);
