@@ -37,8 +37,8 @@ impl CommandCache {
             self.slots.resize(CAPACITY, None);
         }
         let slot = &mut self.slots[(index.0 % CAPACITY as u64) as usize];
-        if let Some((read, command)) = slot
-            && read == data
+        if let Some((cached, command)) = slot
+            && cached == data
         {
             return Some(command.clone());
         }
@@ -67,10 +67,10 @@ mod tests {
         let mut cache = CommandCache::default();
         for number in (0..200).chain([199, 7, 71, 7]) {
             let data = command(number).encode();
-            let read = cache.get_or_decode(Index(number), &data).unwrap();
-            assert_eq!(*read, command(number));
+            let cached = cache.get_or_decode(Index(number), &data).unwrap();
+            assert_eq!(*cached, command(number));
             let again = cache.get_or_decode(Index(number), &data).unwrap();
-            assert!(Arc::ptr_eq(&read, &again));
+            assert!(Arc::ptr_eq(&cached, &again));
         }
         // A new leader may have overwritten the entry at this index.
         let data = command(9).encode();

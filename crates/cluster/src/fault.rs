@@ -134,10 +134,10 @@ pub enum MessageFault {
 ///
 /// A variant that is missing from the table is a compile error.
 macro_rules! define_faults {
-    (none { $($none:ident)+ } $($object:ident($of:ident: $id:ty = $blank:expr) $noun:ident {
-        $($number:literal: $fault:ident $(($($value:ident),+))? => $action:ident, ends: $can_end:literal;)+
+    (none { $($none:ident)+ } $($target_kind:ident($target:ident: $id:ty = $placeholder:expr) $fault_enum:ident {
+        $($tag:literal: $fault:ident $(($($value:ident),+))? => $action:ident, ends: $can_end:literal;)+
     } {
-        $($other:ident => $made_of:expr;)*
+        $($shorthand:ident => $expansion:expr;)*
     })+) => {
         impl Action {
             /// Converts this action to a [`Fault`]. Returns `None` unless the action is a fault of a member, of links
@@ -145,9 +145,9 @@ macro_rules! define_faults {
             pub fn fault(&self) -> Option<Fault> {
                 Some(match self {
                     $(Action::$none { .. })|+ => return None,
-                    $($(Action::$action { $of, $($($value),+)? } => {
-                        let fault = $noun::$fault $(($($value.to_owned()),+))?;
-                        Fault::$object($of.to_owned(), fault)
+                    $($(Action::$action { $target, $($($value),+)? } => {
+                        let fault = $fault_enum::$fault $(($($value.to_owned()),+))?;
+                        Fault::$target_kind($target.to_owned(), fault)
                     })+)+
                 })
             }
@@ -157,7 +157,7 @@ macro_rules! define_faults {
             pub fn fault_row(&self) -> Option<(u32, bool)> {
                 match self {
                     $(Action::$none { .. })|+ => None,
-                    $($(Action::$action { .. } => Some(($number, $can_end)),)+)+
+                    $($(Action::$action { .. } => Some(($tag, $can_end)),)+)+
                 }
             }
         }
@@ -168,21 +168,21 @@ macro_rules! define_faults {
             #[doc(alias = "from_tag")]
             pub fn numbered(number: u32) -> Option<Fault> {
                 Some(match number {
-                    $($($number => {
+                    $($($tag => {
                         $($(let $value = Default::default();)+)?
-                        Fault::$object($blank, $noun::$fault $(($($value),+))?)
+                        Fault::$target_kind($placeholder, $fault_enum::$fault $(($($value),+))?)
                     })+)+
                     _ => return None,
                 })
             }
         }
 
-        $(impl $noun {
+        $(impl $fault_enum {
             /// Returns the action that injects this fault into the given target.
-            pub fn action(self, $of: $id) -> Action {
+            pub fn action(self, $target: $id) -> Action {
                 match self {
-                    $($noun::$fault $(($($value),+))? => Action::$action { $of, $($($value),+)? },)+
-                    $($noun::$other => $made_of,)*
+                    $($fault_enum::$fault $(($($value),+))? => Action::$action { $target, $($($value),+)? },)+
+                    $($fault_enum::$shorthand => $expansion,)*
                 }
             }
         })+
@@ -344,29 +344,29 @@ mod tests {
 
     #[test]
     fn recovery_steps_undo_every_temporary_member_fault() {
-        let remedies = MemberFault::recovery_steps(DiskOptions::default());
-        let mut ended = 0;
+        let repairs = MemberFault::recovery_steps(DiskOptions::default());
+        let mut temporary_count = 0;
         for number in 0..100 {
             let Some(Fault::Member(member, fault)) = Fault::numbered(number) else {
                 continue;
             };
             let crashes = matches!(fault, MemberFault::Crash | MemberFault::Tear);
-            let sets_back = |remedy: MemberFault| {
+            let undoes_fault = |repair: MemberFault| {
                 if crashes {
-                    remedy == MemberFault::Restart
+                    repair == MemberFault::Restart
                 } else {
-                    remedy.same_setting(fault)
+                    repair.same_setting(fault)
                 }
             };
             if fault.action(member).can_end() {
-                ended += 1;
-                let is_ended = remedies.clone().any(sets_back);
+                temporary_count += 1;
+                let is_undone = repairs.clone().any(undoes_fault);
                 assert!(
-                    is_ended,
+                    is_undone,
                     "`MemberFault::recovery_steps` has no step that undoes {fault:?}"
                 );
             }
         }
-        assert!(ended >= 7);
+        assert!(temporary_count >= 7);
     }
 }

@@ -14,22 +14,22 @@ use quorum_sim::{FlightId, SimTime};
 #[doc(hidden)]
 #[macro_export]
 macro_rules! localized_enums {
-    ($($(#[$about:meta])* pub enum $name:ident {$(
-        $(#[$doc:meta])*
+    ($($(#[$enum_attr:meta])* pub enum $name:ident {$(
+        $(#[$variant_attr:meta])*
         $variant:ident
-            $(($($(#[$from:meta])* $item:ident: $type:ty),+))?
-            $({ $($(#[$field_attr:meta])* $field:ident: $of:ty),+ $(,)? })?
-            => $said:expr;
+            $(($($(#[$item_attr:meta])* $item:ident: $type:ty),+))?
+            $({ $($(#[$field_attr:meta])* $field:ident: $field_type:ty),+ $(,)? })?
+            => $message:expr;
     )+})+) => {$(
-        $(#[$about])*
+        $(#[$enum_attr])*
         pub enum $name {$(
-            $(#[$doc])*
+            $(#[$variant_attr])*
             $variant
-                $(($($(#[$from])* $type),+))?
+                $(($($(#[$item_attr])* $type),+))?
                 $({$(
                     #[allow(missing_docs, reason = "field docs are optional in this macro")]
                     $(#[$field_attr])*
-                    $field: $of
+                    $field: $field_type
                 ),+})?,
         )+}
 
@@ -37,7 +37,7 @@ macro_rules! localized_enums {
             #[allow(unused_variables, reason = "a message may omit some fields")]
             fn phrase(&self) -> quorum_base::Phrase {
                 match self {
-                    $($name::$variant $(($($item),+))? $({ $($field),+ })? => $said,)+
+                    $($name::$variant $(($($item),+))? $({ $($field),+ })? => $message,)+
                 }
             }
         }
@@ -48,11 +48,11 @@ macro_rules! localized_enums {
 
 /// Like [`quorum_base::phrase!`], but accepts `name` as shorthand for the argument `name = name.to_phrase_value()`.
 macro_rules! phrase {
-    ($key:literal, $english:literal $(, $place:ident $(= $value:expr)?)* $(,)?) => {
-        quorum_base::phrase!($key, $english $(, $place = phrase!(@value $place $($value)?))*)
+    ($key:literal, $english:literal $(, $placeholder:ident $(= $value:expr)?)* $(,)?) => {
+        quorum_base::phrase!($key, $english $(, $placeholder = phrase!(@value $placeholder $($value)?))*)
     };
-    (@value $place:ident) => { $crate::localized_enums::ToPhraseValue::to_phrase_value($place) };
-    (@value $place:ident $value:expr) => { $value };
+    (@value $placeholder:ident) => { $crate::localized_enums::ToPhraseValue::to_phrase_value($placeholder) };
+    (@value $placeholder:ident $value:expr) => { $value };
 }
 
 /// A value that can fill a placeholder in a translatable message.
@@ -62,11 +62,11 @@ pub(super) trait ToPhraseValue {
 
 /// Implements [`ToPhraseValue`] for each listed type, using the given conversion expression.
 macro_rules! impl_to_phrase_value {
-    ($($($type:ty)|+: $value:ident => $named:expr;)+) => {$($(
+    ($($($type:ty)|+: $value:ident => $conversion:expr;)+) => {$($(
         impl $crate::localized_enums::ToPhraseValue for $type {
             fn to_phrase_value(&self) -> quorum_base::Value {
                 let $value = self;
-                $named.into()
+                $conversion.into()
             }
         }
     )+)+};

@@ -131,7 +131,7 @@ impl WorldOptions {
     /// Returns options for three members on one machine with etcd's default timeouts. `etcdctl` sessions use these
     /// options.
     pub fn etcd() -> WorldOptions {
-        let quick = LinkOptions {
+        let loopback = LinkOptions {
             latency_us: 200,
             jitter_us: 100,
             ..LinkOptions::default()
@@ -142,8 +142,8 @@ impl WorldOptions {
                 compaction_distance: 100_000,
                 ..quorum_raft::Options::default()
             },
-            network: quick,
-            client_network: quick,
+            network: loopback,
+            client_network: loopback,
             disk: DiskOptions {
                 write_us: 100,
                 sync_us: 400,

@@ -108,8 +108,11 @@ impl Balancer {
     /// Picks the member at round-robin position `turn`, or the next reachable member after it. If all members are
     /// unreachable, picks the member at `turn` anyway.
     pub fn pick_member(&self, members: &[NodeId], turn: u64, now: SimTime) -> NodeId {
-        let is_unreachable =
-            |id: &NodeId| self.0.iter().any(|g| g.member == *id && now < g.redial_at);
+        let is_unreachable = |id: &NodeId| {
+            self.0
+                .iter()
+                .any(|entry| entry.member == *id && now < entry.redial_at)
+        };
         let mut order = round_robin(turn, members.len()).map(|index| members[index]);
         let first = order.next().expect("member list is empty");
         if !is_unreachable(&first) {

@@ -133,12 +133,12 @@ impl Codec for Workload {
         self.swaps.code(coder);
         self.value_bytes.code(coder);
         self.members.code(coder);
-        let more = if coder.is_decoding() {
+        let has_optional_fields = if coder.is_decoding() {
             !coder.is_at_end()
         } else {
             (self.stale, self.leased) != (0, 0)
         };
-        if more {
+        if has_optional_fields {
             self.stale.code(coder);
             self.leased.code(coder);
         }

@@ -296,8 +296,8 @@ mod tests {
                 _ => None,
             })
             .collect();
-        let waited = [Some(crashed), Some(torn), None, None];
-        assert_eq!(deferred, waited);
+        let expected = [Some(crashed), Some(torn), None, None];
+        assert_eq!(deferred, expected);
         assert!(environment.take_deferred_effects().is_none());
     }
 
@@ -310,7 +310,7 @@ mod tests {
             out.set_timer(SimTime(start), MemberTimer::DiskSynced);
         }
         let timers = std::iter::from_fn(|| environment.queue.pop());
-        let called = timers.map(|(time, event)| match event {
+        let fired = timers.map(|(time, event)| match event {
             ScheduledEvent::MemberTimer {
                 member: NodeId(1),
                 incarnation,
@@ -318,7 +318,7 @@ mod tests {
             } => (time.0, incarnation),
             other => panic!("{other:?}"),
         });
-        assert_eq!(called.collect::<Vec<_>>(), [(2, 2), (3, 3)]);
+        assert_eq!(fired.collect::<Vec<_>>(), [(2, 2), (3, 3)]);
     }
 
     #[test]
@@ -329,11 +329,11 @@ mod tests {
         }
         environment.cancel_arrival(FlightId(2));
         environment.cancel_arrival(FlightId(4));
-        let landings = std::iter::from_fn(|| environment.queue.pop());
-        let landed = landings.map(|(_, event)| match event {
+        let events = std::iter::from_fn(|| environment.queue.pop());
+        let arrivals = events.map(|(_, event)| match event {
             ScheduledEvent::MessageArrival(flight) => flight.0,
             other => panic!("{other:?}"),
         });
-        assert_eq!(landed.collect::<Vec<_>>(), [1, 3]);
+        assert_eq!(arrivals.collect::<Vec<_>>(), [1, 3]);
     }
 }

@@ -133,8 +133,8 @@ impl World {
             | ScheduledEvent::TimedAction(_) => None,
         };
         match owner.and_then(|client| self.paused_clients.get_mut(&client)) {
-            Some(stopped) => {
-                stopped.deferred.push(DeferredInput::Event(event));
+            Some(paused) => {
+                paused.deferred.push(DeferredInput::Event(event));
                 None
             }
             None => Some(event),
@@ -148,8 +148,8 @@ impl World {
         id: FlightId,
         flight: Flight<Address, SharedPacket>,
     ) {
-        if let Some(stopped) = self.paused_clients.get_mut(&client) {
-            stopped.deferred.push(DeferredInput::Message(id, flight));
+        if let Some(paused) = self.paused_clients.get_mut(&client) {
+            paused.deferred.push(DeferredInput::Message(id, flight));
         }
     }
 }

@@ -94,14 +94,14 @@ impl World {
             });
         let has_address = |pod: &u64| known.addresses.contains(pod);
         // A running node may not have seen a newly assigned Pod yet, so list such a Pod only if it receives traffic.
-        let believed = known.pods_of(number);
-        let believed = believed.filter(|pod| running.is_none() || has_address(pod));
+        let assigned = known.pods_of(number);
+        let assigned = assigned.filter(|pod| running.is_none() || has_address(pod));
         let local = running.into_iter().flat_map(|running| running.keys());
-        let all: BTreeSet<u64> = local.copied().chain(believed).collect_by_insert();
+        let all: BTreeSet<u64> = local.copied().chain(assigned).collect_by_insert();
         let new_us = Timings::from_options(&self.options).gives_up_us;
         let pod = |number: u64| {
             let since = running.and_then(|running| running.get(&number));
-            let is_young = since
+            let is_recent = since
                 .copied()
                 .flatten()
                 .is_some_and(|added| self.now().since(added) < new_us);
@@ -109,7 +109,7 @@ impl World {
                 number,
                 runs: since.is_some(),
                 has_address: has_address(&number),
-                is_new: is_young && number > state.initial_pod_count.into(),
+                is_new: is_recent && number > state.initial_pod_count.into(),
             }
         };
         Worker {

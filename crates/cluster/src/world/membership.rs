@@ -91,17 +91,17 @@ impl World {
             .map(|(member, _)| member.data_dir_owner().cluster);
         let is_in_cluster =
             |member: &&Member| cluster.is_none_or(|id| id == member.data_dir_owner().cluster);
-        let is_gone = |member: &&Member| member.was_removed() || !conf.is_member(member.id());
-        let gone = self.members().filter(is_in_cluster).filter(is_gone);
-        gone.map(Member::id).collect()
+        let is_removed = |member: &&Member| member.was_removed() || !conf.is_member(member.id());
+        let removed = self.members().filter(is_in_cluster).filter(is_removed);
+        removed.map(Member::id).collect()
     }
 
     /// Returns the members to display: all members except those that are both removed and down.
     pub fn visible_members(&self) -> impl Iterator<Item = &Member> {
         let removed = self.removed_members();
-        let is_gone =
+        let is_hidden =
             move |member: &Member| member.server().is_none() && removed.contains(&member.id());
-        self.members().filter(move |member| !is_gone(member))
+        self.members().filter(move |member| !is_hidden(member))
     }
 }
 
@@ -121,12 +121,12 @@ mod tests {
             world.leader_of(first).map(Member::id)
         );
         let machine = NodeId(5);
-        let usual = Launch::for_machine(machine, world.options());
+        let defaults = Launch::for_machine(machine, world.options());
         let launch = Launch {
             data_dir: "other.etcd".to_owned(),
-            initial_cluster: format!("{}={}", usual.name, default_peer_url(machine)),
+            initial_cluster: format!("{}={}", defaults.name, default_peer_url(machine)),
             token: "other".to_owned(),
-            ..usual
+            ..defaults
         };
         for member in [1, 2, 5].map(NodeId) {
             world.act(Action::Crash { member }).unwrap();

@@ -482,9 +482,9 @@ impl World {
         for effect in effects {
             match effect {
                 Effect::Emit(kind) => {
-                    let has_ended = matches!(kind, TraceEventKind::Crashed { .. });
+                    let has_exited = matches!(kind, TraceEventKind::Crashed { .. });
                     self.emit(kind);
-                    if has_ended {
+                    if has_exited {
                         self.close_connections(id);
                     }
                 }

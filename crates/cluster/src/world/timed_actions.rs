@@ -166,8 +166,8 @@ impl World {
                 self.is_worker_crashed_by(*client, id)
             }
             Action::Signal { client, .. } => {
-                let stopped = self.paused_clients.get(client);
-                stopped.is_some_and(|stopped| stopped.fault == Some(id))
+                let paused = self.paused_clients.get(client);
+                paused.is_some_and(|paused| paused.fault == Some(id))
             }
             _ => {
                 self.environment.network.contains(id)

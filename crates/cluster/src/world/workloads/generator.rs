@@ -63,8 +63,8 @@ impl RequestGenerator {
 
     /// Samples the delay until the next request, in microseconds.
     pub fn next_delay_us(&mut self) -> u64 {
-        let twice = 2_000_000 / self.workload.per_second;
-        self.rng.random_range(0..=twice).max(1)
+        let max_delay_us = 2_000_000 / self.workload.per_second;
+        self.rng.random_range(0..=max_delay_us).max(1)
     }
 
     /// Records the key revision from a completed request, for use in later compare-and-swaps. Also forgets the current

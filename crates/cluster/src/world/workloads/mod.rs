@@ -163,10 +163,10 @@ impl World {
         }
         let pending = &active.pending_requests[index];
         let repeatable = ended.call.is_repeatable(self.options.behaviour());
-        let again = error.is_some_and(|error| is_safe_retry(error, repeatable))
+        let should_retry = error.is_some_and(|error| is_safe_retry(error, repeatable))
             && pending.attempts.can_retry()
             && now < pending.started_at.after(timeout_us);
-        if !again {
+        if !should_retry {
             active.pending_requests.swap_remove(index);
             return;
         }
@@ -178,14 +178,14 @@ impl World {
             (active.generator.workload_id, pending.sequence_number);
         match pending.attempts.backoff_us(members) {
             Some(backoff_us) => {
-                let again = ScheduledEvent::WorkloadRetry {
+                let retry = ScheduledEvent::WorkloadRetry {
                     client: ended.client,
                     workload_id,
                     sequence_number,
                 };
                 self.environment
                     .queue
-                    .schedule(now.after(backoff_us), again);
+                    .schedule(now.after(backoff_us), retry);
             }
             None => self.retry_workload_request(ended.client, workload_id, sequence_number),
         }
