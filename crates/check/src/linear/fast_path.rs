@@ -4,7 +4,7 @@
 //! revisions, revision order is the only possible linearization, so no search is needed. This is the common case,
 //! because most of a run consists of writes.
 
-use super::search::SearchProblem;
+use super::problem::SearchProblem;
 use super::search_state::SearchState;
 
 /// Tries to linearize the operations in revision order, and returns the end state if that is the only possible order

@@ -3,7 +3,8 @@
 use super::super::spec::{Input, Output, Reply};
 use super::Operation;
 use super::fast_path::linearize_by_revision;
-use super::search::{Search, SearchProblem};
+use super::problem::SearchProblem;
+use super::search::Search;
 use super::search_state::SearchState;
 use super::shrink::minimal_counterexample;
 use super::verdict::{BUDGET, Contradiction};

@@ -65,6 +65,7 @@ mod entry_list;
 mod fast_path;
 mod key_group;
 mod key_partition;
+mod problem;
 mod pruning;
 mod search;
 mod search_state;

@@ -5,7 +5,7 @@
 //! therefore worth trying only if another operation may need to read its value.
 
 use super::Operation;
-use super::search::SearchProblem;
+use super::problem::SearchProblem;
 use crate::spec::{Input, ObservedRecord, Output, Relation, Span, Target};
 use bytes::Bytes;
 use quorum_base::SharedSort;

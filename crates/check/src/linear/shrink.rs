@@ -1,7 +1,8 @@
 //! Shrinks a non-linearizable history to a minimal counterexample.
 
 use super::Operation;
-use super::search::{Search, SearchProblem};
+use super::problem::SearchProblem;
+use super::search::Search;
 use super::search_state::SearchState;
 use quorum_base::SharedSort;
 

@@ -3,7 +3,8 @@
 use super::super::spec::{Span, State};
 use super::Operation;
 use super::key_partition::KeyPartition;
-use super::search::{Search, SearchProblem};
+use super::problem::SearchProblem;
+use super::search::Search;
 use super::search_state::SearchState;
 use super::shrink::minimal_counterexample;
 
