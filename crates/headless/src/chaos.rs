@@ -44,6 +44,23 @@ pub(super) struct Chaos {
     keep_going: bool,
 }
 
+pub(super) const HELP: &str = "\
+Profiles:
+  calm        clients only; no faults
+  lossy       messages are lost, duplicated, delayed and reordered
+  partitions  the network is partitioned, in one or both directions, and healed
+  crashes     members crash, pause, slow down and restart
+  disks       disks are slow, stall, tear writes and corrupt records
+  clocks      clocks drift and jump
+  membership  members are added, promoted and removed while the network and members fail
+  operators   operators wipe disks, restore data directories and change flags
+  everything  all network, process, disk and clock faults; the membership stays the same
+  snapshots   the same with short logs, so that lagging members need a snapshot
+
+Exit status:
+  0  every run passed
+  1  a run failed; its counterexample is printed";
+
 const PASSED: u8 = 0;
 const FAILED: u8 = 1;
 

@@ -58,6 +58,7 @@ enum Task {
     #[command(after_long_help = package::HELP)]
     Package(package::PackageOptions),
     /// Run randomized tests with fault injection and all checkers enabled
+    #[command(after_long_help = chaos::HELP)]
     Chaos(chaos::Chaos),
     /// Check whether a history of client operations is linearizable
     #[command(after_long_help = check_history::HELP)]
@@ -66,6 +67,7 @@ enum Task {
     #[command(after_long_help = incident::HELP)]
     Incident(incident::IncidentOptions),
     /// Disable each Raft rule in turn and report the violations
+    #[command(after_long_help = rules::HELP)]
     Rules(rules::RulesOptions),
     /// Benchmark the simulator
     Bench(bench::Bench),

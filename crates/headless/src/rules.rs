@@ -19,6 +19,14 @@ pub(super) struct RulesOptions {
     rule: Option<Rule>,
 }
 
+pub(super) const HELP: &str = "\
+See docs/rules.md for the names of the rules. Random runs rarely or never need some of them. Unless
+you name such a rule, it is not searched, and its row says `test` and points to its unit test.
+
+Exit status:
+  0  a counterexample was found for every rule that was searched
+  1  none was found for some rule";
+
 /// The sizes of cluster that are tried in turn. Half of four members is no majority, and three members have the
 /// smallest majority.
 const MEMBERS: [usize; 3] = [3, 4, 5];

@@ -1,0 +1,140 @@
+//! Generates the reference pages `docs/cli.md` and `docs/rules.md` from the code, and compares them with the checked-in files.
+//! `UPDATE_GOLDEN=1 cargo test --test reference` rewrites them.
+#![cfg(not(target_arch = "wasm32"))]
+
+mod support {
+    #[allow(dead_code, reason = "each test binary uses some of the helpers")]
+    pub mod files;
+}
+
+use clap::{Arg, Command, CommandFactory};
+use quorum::chaos::Profile;
+use quorum::cluster::Property;
+use quorum::headless::Arguments;
+use quorum::raft::rules::Rule;
+use support::files;
+
+/// Separates the hand-written introduction of a page from its generated part.
+const MARKER: &str =
+    "<!-- Generated below this line by `UPDATE_GOLDEN=1 cargo test --test reference`. -->\n";
+
+fn compare_page(name: &str, generated: &str) {
+    let path = files::path("../docs").join(name);
+    let page = files::read(&path);
+    let (introduction, _) = page.split_once(MARKER).expect("the page has the marker");
+    files::compare(&path, &format!("{introduction}{MARKER}{generated}"));
+}
+
+fn table(header: &[&str], rows: impl IntoIterator<Item = Vec<String>>) -> String {
+    let mut text = format!(
+        "\n| {} |\n|{}\n",
+        header.join(" | "),
+        "---|".repeat(header.len())
+    );
+    for row in rows {
+        text += &format!("| {} |\n", row.join(" | "));
+    }
+    text
+}
+
+fn argument_row(argument: &Arg) -> Vec<String> {
+    let takes_value = argument.get_action().takes_values();
+    let short = argument.get_short().map(|short| format!("`-{short}`, "));
+    let help = argument.get_help();
+    let mut description = help
+        .unwrap_or_else(|| panic!("{argument} has no help"))
+        .to_string();
+    for value in argument
+        .get_possible_values()
+        .iter()
+        .filter(|_| takes_value)
+    {
+        description += &format!("<br>`{}`", value.get_name());
+        if let Some(help) = value.get_help() {
+            description += &format!(": {help}");
+        }
+    }
+    let default = match argument.get_default_values() {
+        [value] if takes_value && !value.is_empty() => format!("`{}`", value.display()),
+        _ => String::new(),
+    };
+    vec![
+        format!("{}`{argument}`", short.unwrap_or_default()),
+        description,
+        default,
+    ]
+}
+
+fn command_section(command: &mut Command) -> String {
+    let usage = command.render_usage().to_string().replace("Usage: ", "");
+    let about = command.get_about().expect("each command has a summary");
+    let mut text = format!(
+        "\n## {}\n\n{about}.\n\n```text\n{usage}\n```\n",
+        command.get_name()
+    );
+    let arguments = command
+        .get_arguments()
+        .filter(|it| !it.is_hide_set() && it.get_id() != "help");
+    text += &table(
+        &["argument", "description", "default"],
+        arguments.map(argument_row),
+    );
+    if let Some(details) = command.get_after_long_help() {
+        text += &format!("\n```text\n{details}\n```\n");
+    }
+    text
+}
+
+#[test]
+fn cli_page_matches_the_argument_parser() {
+    let mut cli = Arguments::command().disable_help_subcommand(true);
+    cli.build();
+    let summaries = cli.get_subcommands().map(|command| {
+        let (name, about) = (command.get_name(), command.get_about().unwrap());
+        vec![format!("[`{name}`](#{name})"), about.to_string()]
+    });
+    let mut generated = table(&["command", "description"], summaries);
+    generated.extend(cli.get_subcommands_mut().map(command_section));
+    compare_page("cli.md", &generated);
+}
+
+#[test]
+fn chaos_help_lists_every_profile() {
+    let cli = Arguments::command();
+    let help = cli
+        .find_subcommand("chaos")
+        .unwrap()
+        .get_after_long_help()
+        .unwrap()
+        .to_string();
+    let profiles = help.lines().skip(1).take_while(|line| !line.is_empty());
+    let listed: Vec<&str> = profiles
+        .filter_map(|line| line.split_whitespace().next())
+        .collect();
+    assert_eq!(listed, Profile::ALL.map(|profile| profile.to_string()));
+}
+
+#[test]
+fn rules_page_matches_the_rule_and_property_tables() {
+    let properties = Property::ALL.map(|property| {
+        let name = format!("{}<br>`{property:?}`", property.name());
+        vec![name, property.sentence().into(), property.origin().into()]
+    });
+    let rules = Rule::ALL.map(|rule| {
+        let info = rule.info();
+        let mut row = vec![format!("`{}`", info.name)];
+        row.extend([info.sentence, info.property, info.without, info.section].map(String::from));
+        row
+    });
+    let generated = format!(
+        "\n## The {} checked properties\n{}\n## The {} switchable rules\n{}",
+        properties.len(),
+        table(&["property", "statement", "source"], properties),
+        rules.len(),
+        table(
+            &["name", "rule", "protects", "failure without it", "source"],
+            rules
+        ),
+    );
+    compare_page("rules.md", &generated);
+}
