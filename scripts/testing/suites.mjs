@@ -108,6 +108,7 @@ export const suites = [
     name: 'native', lane: 'rust', isDefault: true, needs: 'compile',
     run: cargoTest('--tests', '--no-fail-fast', runner('scripts/testing/watchdog.mjs', String(HUNG_TEST_SECONDS))),
   },
+  { name: 'doc-tests', lane: 'rust', isDefault: true, needs: 'compile', run: cargoTest('--doc') },
   { name: 'chaos', lane: 'rust', isDefault: true, needs: 'compile', run: check('scripts/chaos', 'some') },
   { name: 'chaos-soak', lane: 'rust', needs: 'compile', run: check('scripts/chaos') },
 
@@ -130,8 +131,6 @@ export const suites = [
   { name: 'browser-ci', lane: 'last', needs: 'page', run: browserTests('--grep', '@ci') },
   { name: 'browser-soak', lane: 'last', needs: 'page', run: browserTests('--grep', '@soak') },
   { name: 'documentation', lane: 'last', run: rustLints(['cargo', 'doc', '--no-deps'], { needsClippy: false }) },
-  // The only crate with an example that runs.
-  { name: 'doc-tests', lane: 'last', run: cargoTest('--doc', '--package', 'quorum-raft') },
   // Lints the code that exists only for WebAssembly, and checks that the core compiles without the UI.
   { name: 'clippy-wasm', lane: 'last', run: rustLints(['cargo', 'check', '--lib', '--bins', '--test', 'wasm', '--test', 'wasm_speed', ...wasm]) },
   { name: 'wasm', lane: 'last', run: cargoTest('--test', 'wasm', ...wasm, runner('scripts/run-wasm.mjs')) },
