@@ -183,7 +183,7 @@ impl FaultGenerator {
             weights: profile_weights(case.profile),
             // Lose no disk in a small or even-sized cluster. With two members, no quorum would remain to replace the
             // lost member. With four, every election would need all three survivors, and split votes would often
-            // outlast ten election timeouts.
+            // outlast the time limit of the recovery phase.
             disk_loss_budget_spent: case.members < 3 || case.members.is_multiple_of(2),
             data_dirs: DataDirFaults::default(),
             restarts_wiped_members,
