@@ -5,12 +5,12 @@ use std::fmt;
 /// A comparison of a member's metric with a constant, such as `commit >= 3`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct NumericPredicate {
-    /// The metric on the left-hand side, such as the commit index.
+    /// The member's value to compare, such as the commit index in `commit >= 3`.
     #[doc(alias = "metric")]
     pub quantity: MemberMetric,
-    /// The comparison operator.
+    /// The operator, such as `>=` in `commit >= 3`.
     pub comparison: Comparison,
-    /// The constant on the right-hand side.
+    /// The constant to compare with, such as 3 in `commit >= 3`.
     pub number: u64,
 }
 

@@ -6,8 +6,8 @@ use super::runner::{Runner, Verdict};
 use super::syntax::Script;
 use quorum_cluster::EDITION;
 
-/// The oldest edition (version of the simulated etcd behaviour) to try for a script. Scripts ran under this edition
-/// before the `edition` option existed.
+/// The oldest edition (version of the simulated etcd behaviour) to try for a script that doesn't specify one. Scripts
+/// that predate the `edition` option expect this edition, so there is no need to try edition 0.
 const FIRST_EDITION: u64 = 1;
 
 impl Script {
@@ -26,8 +26,8 @@ impl Script {
         (FIRST_EDITION..EDITION).rev().filter(move |_| !has_edition)
     }
 
-    /// Switches the script to an older edition (version of the simulated etcd behaviour) if it fails under the current
-    /// edition but passes under the older one. Returns the newest such edition.
+    /// Falls back to an older edition (version of the simulated etcd behaviour) if the script fails under the current
+    /// one. Sets the script's edition to the newest one under which it passes, and returns that edition.
     ///
     /// Returns `None` and changes nothing if the script specifies an edition, passes under the current edition, or
     /// fails under all editions. `text` is the script's source. This method may run the whole script once per edition.

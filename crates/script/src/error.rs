@@ -131,12 +131,14 @@ impl std::error::Error for ScriptError {}
 /// All parse errors in a script.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct ScriptErrors {
-    /// The errors in line order; never empty. A script has at most one error per line. A line of a lesson can be a
-    /// whole paragraph, and may have several.
+    /// The errors in line order; never empty.
+    ///
+    /// A plain script has at most one error per line. A document with embedded script fragments, such as a tutorial,
+    /// can have several in one line.
     pub errors: Vec<ScriptError>,
 }
 
-/// The maximum number of errors that [`ScriptErrors::render`] prints in full. It only counts the rest.
+/// The maximum number of errors that [`ScriptErrors::render`] prints. For any further errors, it prints only a count.
 const MAX_RENDERED_ERRORS: usize = 20;
 
 impl ScriptErrors {

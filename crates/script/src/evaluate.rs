@@ -376,8 +376,11 @@ impl Evaluator<'_> {
         operations.find(|operation| operation.client == client)
     }
 
-    /// Returns whether `client` is running a command, which may not have sent its request yet. Always false before
-    /// edition 2.
+    /// Returns whether `client` is running a command, such as `etcdctl defrag`. Its response then counts as pending,
+    /// even if the command hasn't sent a request yet.
+    ///
+    /// Always returns `false` if the run simulates [edition](quorum_cluster::EDITION) 1 or older, so that old scripts
+    /// keep their results.
     fn has_running_command(&self, client: ClientId) -> bool {
         let world = self.resolver.world;
         world.options().behaviour().running_commands_are_pending()

@@ -1,4 +1,5 @@
-//! The syntax tree of fault injection statements, and their translation into simulation actions.
+//! The syntax tree of fault injection statements, and their translation into the [`Action`]s that the simulation
+//! executes.
 
 use super::members::Members;
 use super::resolver::{MemberResolver, ResolveError, member_name};
@@ -22,9 +23,9 @@ pub enum Fault {
 /// `from` to every receiver in `to`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct LinkEndpoints {
-    /// The senders, to the left of the arrow.
+    /// The senders, such as `leader` in `leader -> all`.
     pub from: Side,
-    /// The receivers, to the right of the arrow.
+    /// The receivers, such as `all` in `leader -> all`.
     pub to: Side,
     /// Whether the reverse links are included too (`<->` instead of `->`).
     #[doc(alias = "bidirectional")]
@@ -62,7 +63,8 @@ pub enum StartTime {
 }
 
 impl Timing {
-    /// Wraps `action` so that it starts at this timing's start time and is undone after its duration.
+    /// Returns `action`, scheduled for the start time (`at`, `after`) and set to be undone after the duration (`for`),
+    /// where these are given. An `after` delay counts from `now`.
     pub(super) fn apply_to(self, action: Action, now: SimTime) -> Action {
         let action = match self.for_us {
             Some(us) => action.during(us),
@@ -107,8 +109,11 @@ impl Fault {
     }
 }
 
-/// Returns whether `fault` can be applied to an in-flight message. `held` is true if the message is held individually
-/// (`hold messages`) rather than by its link.
+/// Returns whether `fault` applies to an in-flight message: a message can't be held twice, or released unless it is
+/// held.
+///
+/// `held` is true if `hold messages` has suspended this message's delivery. It is false for a message that only waits
+/// because its whole link is on hold.
 fn is_applicable_to_message(fault: MessageFault, held: bool) -> bool {
     match fault {
         MessageFault::Hold => !held,

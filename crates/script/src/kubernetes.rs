@@ -1,12 +1,13 @@
-//! Translates the Kubernetes demo's statements into simulation actions, and evaluates the demo's predicates.
+//! Translates the Kubernetes demo's statements into simulation actions, and evaluates the demo's predicates. The demo
+//! is a simulated Kubernetes cluster that stores its state in the etcd cluster.
 
 use super::error::format_list;
 use super::syntax::KubernetesPredicate;
 use quorum_cluster::kubernetes::{Controllers, Kubectl, KubernetesStatus};
 use quorum_cluster::{Action, ClientId, Signal, World};
 
-/// The error for a predicate that is evaluated before the Kubernetes demo has started, which can happen if the `shop`
-/// statement is scheduled for later.
+/// The error for a predicate that is evaluated before the Kubernetes demo has started. This can happen if the script
+/// delays the demo's start, as in `after 2s shop 3 workers 6 pods`.
 const NOT_RUNNING_MESSAGE: &str = "the Kubernetes demo is not running";
 
 pub(super) fn crash_worker_actions(workers: &[ClientId]) -> Vec<Action> {
@@ -48,7 +49,8 @@ pub(super) fn evaluate_predicate(
     })
 }
 
-/// Describes the Kubernetes demo's Pods, customers, workers and controllers, for a failure message.
+/// Describes the state of the Kubernetes demo for a failure message: the running Pods, the example shop's served and
+/// waiting customers, the crashed worker nodes and the controllers.
 pub(super) fn describe_status(world: &World) -> String {
     let Some(status) = world.kubernetes_status() else {
         return NOT_RUNNING_MESSAGE.to_owned();

@@ -182,7 +182,8 @@ impl Lexer<'_> {
         Ok(TokenKind::QuotedString(text))
     }
 
-    /// Lexes an escape sequence, leaving the offset on the sequence's last character.
+    /// Reads an escape sequence such as `\n`, and returns the character that it stands for. Leaves `self.offset` on the
+    /// sequence's last character, which the caller skips.
     fn lex_escape(&mut self) -> Result<char, ScriptError> {
         let start = self.offset;
         self.offset += 1;

@@ -5,13 +5,14 @@ use quorum_raft::{NodeId, Term};
 /// An expression that selects one cluster member, by name or by role. It is resolved when its statement runs.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Target {
-    /// `infra2`: the member with the given ID.
+    /// A member's own name, such as `infra2` for the member with ID 2.
     Member(NodeId),
-    /// `leader`: the running leader with the highest term.
+    /// `leader`: the running member in the leader role. If there are several, the one with the highest term.
     Leader,
     /// `leader of term 3`: the running member that is the leader in the given term.
     LeaderOf(Term),
-    /// `follower:1`: the nth member of a group, ordered by ID and counting from 1.
+    /// `follower:1`: the member at the given position in a group (here `followers`). Positions count from 1, in order
+    /// of member ID.
     Nth(Group, usize),
     /// A name that an earlier `let` statement bound to a member.
     Name(String),
@@ -68,20 +69,20 @@ pub enum MembersItem {
 /// The members to evaluate a predicate on, together with a quantifier, as in `any of minority` or `3 of running`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct MemberSelection {
-    /// The number of selected members that must satisfy the predicate.
+    /// The requirement on how many of `members` satisfy the predicate: all, any, none or at least a given number.
     pub quantifier: Quantifier,
     /// The members to evaluate the predicate on.
     pub members: Members,
 }
 
-/// The number of selected members that must satisfy a predicate.
+/// A requirement on how many of the selected members satisfy a predicate, such as `any` in `any of followers`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Quantifier {
     /// Every selected member must satisfy the predicate. This is the default.
     All,
     /// `any`: at least one selected member must satisfy the predicate.
     Any,
-    /// `none`: no selected member may satisfy the predicate. An empty selection qualifies.
+    /// `none`: no selected member may satisfy the predicate. This also holds if no members are selected.
     None,
     /// A number, as in `3 of running`: at least this many selected members must satisfy the predicate.
     AtLeast(usize),

@@ -34,12 +34,13 @@ impl Members {
     }
 }
 
-/// The reason why a member expression can't be resolved, such as "there is no leader". It is shown after "because".
+/// The reason why a member expression can't be resolved, such as "there is no leader". A failure report prints it after
+/// the word "because".
 pub(super) type ResolveError = String;
 
-/// The members that count when a network partition is divided into a majority side and a minority side.
+/// The cluster's members and voters, as needed to resolve `majority` and `minority` (the sides of a network partition).
 struct Membership {
-    /// All members that can be on a side, including learners.
+    /// The members that `majority` and `minority` can select, including learners.
     members: Vec<NodeId>,
     /// The members that count towards a majority.
     voters: Vec<NodeId>,
@@ -47,12 +48,17 @@ struct Membership {
 
 impl MemberResolver<'_> {
     /// Returns the size of a majority of all members that have ever existed, including removed members and learners.
+    ///
+    /// This is not Raft's quorum. The `leader` predicate uses it to stay compatible with
+    /// [editions](quorum_cluster::EDITION) 2 and older, which count members this way.
     pub(super) fn quorum_size(&self) -> usize {
         majority(self.world.members().count())
     }
 
-    /// Returns the current members and the current voters. Before edition 3, both lists hold every member that has ever
-    /// existed.
+    /// Returns the current members and the current voters.
+    ///
+    /// If the run simulates [edition](quorum_cluster::EDITION) 2 or older, both lists instead hold every member that
+    /// has ever existed, so that old scripts keep their results.
     fn membership(&self) -> Membership {
         let mut ids: Vec<NodeId> = self.world.members().map(Member::id).collect();
         if !self
@@ -189,8 +195,10 @@ impl MemberResolver<'_> {
         Ok(members.map(|id| fault.action(id)).collect())
     }
 
-    /// Returns the members to evaluate a predicate on. An empty or unresolvable selection is an error, except with the
-    /// quantifier `none`.
+    /// Returns the members to evaluate a predicate on.
+    ///
+    /// Fails if the selection is empty or can't be resolved. With the quantifier `none`, both cases give an empty list
+    /// instead, so `none of candidates` is valid when there are no candidates.
     pub(super) fn resolve_selection(
         &self,
         selection: &MemberSelection,

@@ -44,7 +44,7 @@ enum StatementState {
     EventsRemaining(u64),
 }
 
-/// The outcome of executing one step of a statement.
+/// The outcome of one attempt to advance the current statement, which runs at most one simulation event.
 enum StepOutcome {
     /// One simulation event ran, and the statement isn't finished yet.
     Advanced,
@@ -57,7 +57,7 @@ enum StepOutcome {
 /// The reason why a statement failed.
 struct StatementError {
     kind: FailureKind,
-    /// A description of the actual state, or of the reason why the statement couldn't be executed.
+    /// The state that was found instead of the expected one, or the reason why the statement couldn't be executed.
     found: String,
 }
 
@@ -74,13 +74,14 @@ pub enum Progress {
     /// The runner has reached a new statement, but hasn't executed any of it yet.
     #[doc(alias = "Started")]
     Began {
-        /// The statement's line number, starting at 1.
+        /// The line number of the statement that is about to execute, starting at 1.
         line: usize,
     },
     /// The script made progress: one simulation event ran, or the current statement finished.
     #[doc(alias = "Advanced")]
     Moved,
-    /// The clock has reached the time limit. The script can't continue until the caller passes a later limit.
+    /// The simulation's clock has reached the `limit` passed to [`Runner::next`]. The script can't continue until the
+    /// caller passes a later limit.
     #[doc(alias = "TimeLimitReached")]
     Paused,
     /// The script has passed or failed. Further calls return the same verdict and change nothing.
@@ -99,13 +100,14 @@ pub enum Verdict {
 /// A report on a failed script: the failing statement, the cause, and the cluster's state at that time.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Failure {
-    /// The line number of the failing statement, starting at 1; 0 if the script has no statements after `start`.
+    /// The line number of the failing statement, starting at 1. It is 0 if there is no statement to blame, because the
+    /// script consists only of `start`.
     pub line: usize,
     /// The source text of the failing statement.
     pub statement: String,
     /// The category of the failure, such as a false `expect` or a timeout.
     pub kind: FailureKind,
-    /// A description of the actual state, or of the reason why the statement couldn't be executed.
+    /// The state that was found instead of the expected one, or the reason why the statement couldn't be executed.
     #[doc(alias = "actual")]
     pub found: String,
     /// The virtual time of the failure.
@@ -127,8 +129,8 @@ pub enum FailureKind {
     /// The statement couldn't be executed in the current state, such as `crash leader` while there is no leader.
     #[doc(alias = "CannotExecute")]
     Impossible,
-    /// A safety property was violated. Scripts that use the `safe` predicate never fail this way, because they check
-    /// safety themselves.
+    /// The run violated a safety property, such as Election Safety or linearizability. A script that uses the `safe`
+    /// predicate (as in `expect not safe`) checks for violations itself, and never fails this way.
     #[doc(alias = "SafetyViolation")]
     Violation,
 }
@@ -278,7 +280,8 @@ impl Runner {
         self.finish(Verdict::Failed(Box::new(failure)))
     }
 
-    /// Executes one step of the current statement, without advancing the clock past `limit`.
+    /// Advances the current statement: executes it, or runs one simulation event if the statement takes time. The clock
+    /// never advances past `limit`.
     fn step_statement(
         &mut self,
         session: &mut Session,
@@ -558,7 +561,8 @@ fn client_command_action(
     })
 }
 
-/// Returns the actions that restore `members` as a new cluster, from the backup that `keep` made of the member `from`.
+/// Returns the actions that restore `members` as a new cluster, from a backup of the member `from`. Fails unless an
+/// earlier `keep` statement has made that backup.
 fn restore_actions(
     resolver: &MemberResolver<'_>,
     members: &Members,

@@ -26,7 +26,7 @@ impl Theme {
         Theme::Operators,
     ];
 
-    /// Returns the message catalogue key of the theme's display name.
+    /// Returns the [`Key`] for looking up the theme's display name in the user's language.
     pub const fn name(self) -> Key {
         match self {
             Theme::Elections => key!("scenario.theme.elections"),
@@ -44,21 +44,24 @@ pub struct Scenario {
     pub name: &'static str,
     /// The category under which the scenario is listed.
     pub theme: Theme,
-    /// The message catalogue key of the scenario's title.
+    /// The scenario's title, as a [`Key`] into the catalogue of translated texts.
     pub title: Key,
-    /// The message catalogue key of the scenario's one-paragraph description.
+    /// The scenario's one-paragraph description, as a [`Key`] into the catalogue of translated texts.
     #[doc(alias = "description")]
     pub text: Key,
-    /// The message catalogue key of the scenario's search keywords, which aren't displayed.
+    /// The scenario's search keywords, as a [`Key`] into the catalogue of translated texts. They aren't displayed.
     #[doc(alias = "keywords")]
     pub words: Key,
     /// The source text of the scenario's script.
     pub script: &'static str,
-    /// A recording of the script's run, which the web app replays instead of executing the script.
+    /// A recording of the script's run, which the web app replays instead of executing the script. It has two lines:
     ///
-    /// The first line is the encoded session. The second line has a pair of numbers for the start of each statement and
-    /// for the end of the run: the simulation steps and the microseconds since the previous pair. `view::scenarios`
-    /// reads this format, and its tests regenerate the files.
+    /// 1. The saved [`Session`](quorum_timeline::Session), encoded as text.
+    /// 2. The points in the run at which each statement begins, followed by the end of the run. Each point is two
+    ///    numbers, both relative to the previous point: the steps taken (simulation events and actions), and the
+    ///    microseconds elapsed.
+    ///
+    /// `view::scenarios` reads this format, and its tests regenerate the `.played` files.
     #[doc(alias = "recording")]
     pub played: &'static str,
 }
@@ -70,7 +73,7 @@ impl Scenario {
         self.script
     }
 
-    /// Returns the recording of the script's run. Use the `played` field instead.
+    /// Returns the recording of the script's run, which the web app replays. Use the `played` field instead.
     #[deprecated(note = "the field says the same")]
     pub fn played(&self) -> &'static str {
         self.played

@@ -22,8 +22,8 @@ pub struct Script {
 }
 
 impl Script {
-    /// Returns whether any condition in the script uses the `safe` predicate. Such a script checks safety itself, so a
-    /// safety violation doesn't fail it automatically.
+    /// Returns whether any condition in the script uses the `safe` predicate, as in `expect not safe`. Such a script
+    /// checks for safety violations itself, so a violation doesn't fail it automatically.
     pub(super) fn has_safety_predicate(&self) -> bool {
         self.statements
             .iter()
@@ -68,7 +68,7 @@ pub enum StatementKind {
     Request {
         /// The key-value request to send.
         request: Request,
-        /// The member that receives the request.
+        /// The member that the client sends the request to, from the `via` clause.
         via: Target,
         /// The client that sends the request; client A unless the statement has an `as` clause.
         client: ClientId,
@@ -77,7 +77,7 @@ pub enum StatementKind {
     Membership {
         /// The membership change to request.
         change: MembershipChange,
-        /// The member that receives the request.
+        /// The member that the client sends the request to, from the `via` clause.
         via: Target,
         /// The client that sends the request; client A unless the statement has an `as` clause.
         client: ClientId,
@@ -87,7 +87,8 @@ pub enum StatementKind {
         /// The maintenance operation to request.
         #[doc(alias = "operation")]
         work: Maintenance,
-        /// The member that receives the request. For `move-leader`, this is always the leader.
+        /// The member that the client sends the request to, from the `via` clause. `move-leader` has no such clause,
+        /// and always goes to the current leader.
         via: Target,
         /// The client that sends the request; client A unless the statement has an `as` clause.
         client: ClientId,
@@ -95,10 +96,10 @@ pub enum StatementKind {
     /// `pause client A`, `resume client A` or `kill client A`: sends a signal to a client's process.
     #[doc(alias = "SignalClient")]
     Client(Signal, ClientId),
-    /// `restore TARGET at MEMBERS`: creates new data directories for the members from a backup of the target member. An
-    /// earlier `keep` statement must have made the backup.
+    /// `restore infra1 at all`: gives the [`Members`] new data directories, restored from a backup of the [`Target`]
+    /// member. The script must have made that backup earlier, with the statement `keep infra1`.
     Restore(Members, Target),
-    /// `join`: starts newly added members for the first time.
+    /// `join infra6`: starts members for the first time, after `add` statements have added them to the cluster.
     Join(Members),
     /// `crash`: kills the members' processes. Writes that aren't yet synced to disk are lost.
     Crash(Members),
@@ -113,15 +114,16 @@ pub enum StatementKind {
     /// `time-out`: makes the member's election timer expire immediately.
     #[doc(alias = "ElectionTimeout")]
     TimeOut(Target),
-    /// A statement that injects or ends a fault and has no variant of its own, such as `pause`, `delay` or `mend`.
+    /// Any other statement that injects or ends a fault, such as `pause leader` or `network reset`. Crashes and
+    /// partitions have their own variants.
     Fault(Fault),
     /// A statement that is scheduled for later (`at`, `after`), undone after a duration (`for`), or both.
     Timed(Box<StatementKind>, Timing),
     /// `let NAME be TARGET`: binds a name to the member that the target resolves to when the statement runs.
     Let {
-        /// The name to bind.
+        /// The name that the `let` statement defines, such as `old` in `let old be leader`.
         name: String,
-        /// The expression that selects the member, such as `leader`.
+        /// The member that the name will refer to, such as `leader` in `let old be leader`.
         target: Target,
     },
     /// `wait`: advances virtual time by the given number of microseconds.
@@ -133,15 +135,18 @@ pub enum StatementKind {
         /// The timeout, in microseconds of virtual time; 5 seconds if the statement has no `within`.
         within_us: u64,
     },
-    /// `step`: runs the given number of simulation events.
+    /// `step 10`: runs the given number of simulation events, such as message deliveries and timer ticks.
     Step(u64),
     /// `expect`: fails the script unless the condition holds at the current time.
     Expect(Condition),
-    /// A second or later `start`, which only lessons may contain. It replaces the session with a new cluster and clears
-    /// all `let` bindings.
+    /// A second or later `start`, which discards the simulation run, creates a new cluster and clears all `let`
+    /// bindings.
+    ///
+    /// Only a script embedded in a lesson (one of the web app's tutorials) may contain this statement. See
+    /// [`LineParser::reset_for_new_cluster`](crate::LineParser::reset_for_new_cluster).
     Start(Box<Start>),
     /// `shop 3 workers 6 pods`: starts the Kubernetes demo, a simulated Kubernetes cluster that stores its state in the
-    /// etcd cluster.
+    /// etcd cluster. Its Pods run an example shop, hence the name.
     #[doc(alias = "StartKubernetesDemo")]
     Shop {
         /// The number of Kubernetes worker nodes, at least 1.
@@ -149,7 +154,8 @@ pub enum StatementKind {
         /// The number of Pods to deploy on the worker nodes.
         pods: u8,
     },
-    /// `crash worker3`: crashes worker nodes of the Kubernetes demo. Each node is identified by its etcd client ID.
+    /// `crash worker3`: crashes worker nodes of the Kubernetes demo. Each node's kubelet is simulated as an etcd
+    /// client, whose ID identifies the node.
     CrashWorkers(Vec<ClientId>),
     /// `restart worker3`: restarts crashed worker nodes of the Kubernetes demo.
     RestartWorkers(Vec<ClientId>),
@@ -162,7 +168,7 @@ pub enum StatementKind {
 pub enum Maintenance {
     /// `compact 5`: discards the key-value history before the given revision.
     Compact(u64),
-    /// `defrag`: defragments the member's database, which releases its free space.
+    /// `defrag`: defragments the database of the member that receives the request, which releases its free space.
     Defrag,
     /// `disarm`: clears all etcd alarms, such as `NOSPACE`.
     Disarm,
@@ -195,8 +201,8 @@ pub enum MembershipChange {
 pub struct Condition {
     /// The condition's source text.
     pub text: String,
-    /// The predicates, as `(negated, predicate)` pairs. `negated` is true if the predicate must be false, as in `not
-    /// leader`, `no leader` or `nobody can write`.
+    /// The predicates that `and` joins, as `(negated, predicate)` pairs. `negated` is true if the predicate must be
+    /// false, as in `not safe` or `no leader`.
     #[doc(alias = "predicates")]
     pub tests: Vec<(bool, Predicate)>,
 }
@@ -206,32 +212,35 @@ pub struct Condition {
 /// Later versions may add variants, so match it with a `_` arm.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Predicate {
-    /// `leader`: the cluster has an established leader. A majority of the voters, counting the leader, recognize the
-    /// leader in its current term and are connected to it in both directions.
+    /// `leader`: the cluster has an established leader. This requires a majority of the voters (counting the leader) to
+    /// recognize that leader in its current term, and to be connected to it in both directions.
     LeaderKnown,
-    /// `leader is infra2`: both targets resolve to the same member.
+    /// `leader is infra2`: the expressions on the two sides of `is` select the same member.
     Same(Target, Target),
-    /// A per-member predicate holds for the required number of the selected members, as in `any is candidate` or `value
-    /// name = joe at all`.
+    /// A check of individual members, such as `any is candidate`. The [`MemberSelection`] gives the members to check,
+    /// and how many of them must satisfy the [`MemberPredicate`].
     Members(MemberSelection, MemberPredicate),
-    /// A comparison without an `at` clause, such as `term >= 2`. It compares the metric's maximum across all members.
+    /// A comparison that names no members, such as `term >= 2`. It uses the highest value that any member has.
     Highest(NumericPredicate),
     /// `logs equal` or `stores equal`: the given members have identical Raft logs or key-value stores.
     Equal(ComparedState, Members),
     /// `safe`: no safety property has been violated so far in the run.
     Safe,
-    /// `answer of client A …`: the response to the client's latest request matches the expectation.
+    /// `answer of client A …`: the response to the client's latest request matches the [`ExpectedResponse`], such as
+    /// `is joe` or `fails`.
     #[doc(alias = "Response")]
     Answer(ClientId, ExpectedResponse),
-    /// `answer of any …`: for at least one client, the response to its latest request matches the expectation.
+    /// `answer of any …`: for at least one client, the response to its latest request matches the [`ExpectedResponse`].
     #[doc(alias = "AnyResponse")]
     AnyAnswer(ExpectedResponse),
-    /// `answer of client A was stale`: the client's latest request was a stale read. The read missed a write to the
-    /// same key that had been acknowledged before the read was sent. `None` means at least one client (`of any`).
+    /// `answer of client A was stale`: the client's latest request was a read that missed a write to the same key,
+    /// although the write was acknowledged before the read was sent. If the client is `None` (`answer of any was
+    /// stale`), any one client suffices.
     #[doc(alias = "StaleRead")]
     Stale(Option<ClientId>),
     /// `answer of client A lacks own write`: the client's latest request was a read that missed one of the client's own
-    /// acknowledged writes (a read-your-writes violation). `None` means at least one client (`of any`).
+    /// acknowledged writes (a read-your-writes violation). If the client is `None` (`answer of any lacks own write`),
+    /// any one client suffices.
     LacksOwnWrite(Option<ClientId>),
     /// `answer to put name joe is pending`: a client has sent the given write and is still waiting for the response.
     #[doc(alias = "RequestPending")]
@@ -240,22 +249,27 @@ pub enum Predicate {
     /// election and without any fault ending.
     #[doc(alias = "WriteAvailable")]
     CanWrite,
-    /// A predicate on the Kubernetes demo, such as `6 pods run`.
+    /// A predicate on the Kubernetes demo that the [`shop`](StatementKind::Shop) statement starts, such as `6 pods
+    /// run`.
     #[doc(alias = "Kubernetes")]
     Shop(KubernetesPredicate),
 }
 
-/// A predicate on the Kubernetes demo, whose Pods run an example shop with one customer for each Service endpoint.
-/// Counts must match exactly.
+/// A predicate on the Kubernetes demo: a simulated Kubernetes cluster whose Pods run an example shop.
+///
+/// The demo models traffic as one customer for each Pod that the shop's Service routes to. A number of Pods or
+/// customers in a predicate must match exactly.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum KubernetesPredicate {
     /// `6 pods run`: exactly this many Pods are actually running, regardless of their status in etcd.
     #[doc(alias = "PodsRunning")]
     PodsRun(usize),
-    /// `6 customers are served`: exactly this many of the demo's simulated customers are routed to a running Pod.
+    /// `6 customers are served`: the demo's Service routes to exactly this many running Pods. Each of them counts as
+    /// one customer who is served.
     CustomersAreServed(usize),
-    /// `2 customers wait`: exactly this many of the demo's simulated customers are routed to a Pod that isn't running.
+    /// `2 customers wait`: the demo's Service routes to exactly this many Pods that aren't running. Each of them counts
+    /// as one customer who gets no response.
     CustomersWait(usize),
     /// `worker3 is running`: the given worker node hasn't crashed, or has been restarted since.
     #[doc(alias = "WorkerRunning")]
@@ -272,10 +286,11 @@ pub enum KubernetesPredicate {
 pub enum MemberPredicate {
     /// `leads`, `is follower`, `is crashed` and so on: the member has the given Raft role or process state.
     Role(ExpectedRole),
-    /// `follows` or `follows infra2`: the member is a follower with a known leader. If a target is given, the leader
-    /// must be that member.
+    /// `follows`: the member is a follower that knows a leader. With a member after the keyword, as in `follows
+    /// infra2`, that member must be the leader it knows.
     Follows(Option<Target>),
-    /// `reaches infra2`: none of the links from the member to the given members is cut.
+    /// `reaches infra2`: the member can send to all the given members, because none of its network links to them is
+    /// cut.
     Reaches(Members),
     /// `commit >= 3`: a metric of the member, such as its term or commit index, satisfies a comparison.
     Number(NumericPredicate),
@@ -341,7 +356,7 @@ pub enum ComparedState {
 /// The response that an `answer` predicate expects for a client's latest request.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ExpectedResponse {
-    /// Plain `answer`: the request has completed, with a result or an error.
+    /// `answer` with no expectation after it: a response has been given, either a result or an error.
     #[doc(alias = "Completed")]
     Given,
     /// `is pending`: the client is still waiting for the response.

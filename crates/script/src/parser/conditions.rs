@@ -129,7 +129,8 @@ fn parse_key(cursor: &mut Cursor<'_>) -> ParseResult<bytes::Bytes> {
     Ok(key)
 }
 
-/// Parses an `at SELECTION` clause, such as `at any of minority`, and applies `predicate` to the selected members.
+/// Parses an `at SELECTION` clause, such as `at any of minority`, and returns the predicate that checks `predicate` on
+/// those members.
 fn parse_at_members(
     cursor: &mut Cursor<'_>,
     context: &ParseContext,
@@ -162,7 +163,7 @@ fn parse_numeric_predicate(
     })
 }
 
-/// Parses the rest of `value KEY = VALUE at SELECTION`.
+/// Parses the rest of `value KEY = VALUE at SELECTION`, as in `value name = joe at all`.
 fn parse_value_predicate(
     cursor: &mut Cursor<'_>,
     context: &ParseContext,
@@ -180,7 +181,7 @@ fn parse_value_predicate(
     parse_at_members(cursor, context, MemberPredicate::Value(key, Some(value)))
 }
 
-/// Parses the rest of `entry INDEX [of term TERM] is STATE at SELECTION`.
+/// Parses the rest of `entry INDEX [of term TERM] is STATE at SELECTION`, as in `entry 4 is committed at leader`.
 fn parse_entry_predicate(
     cursor: &mut Cursor<'_>,
     context: &ParseContext,
@@ -197,7 +198,8 @@ fn parse_entry_predicate(
     parse_at_members(cursor, context, MemberPredicate::Entry(index, term, state))
 }
 
-/// Parses the rest of `log has ( put KEY VALUE | delete KEY | lost write ) at SELECTION`.
+/// Parses the rest of `log has ( put KEY VALUE | delete KEY | lost write ) at SELECTION`, as in `log has put name joe
+/// at all`.
 fn parse_log_predicate(cursor: &mut Cursor<'_>, context: &ParseContext) -> ParseResult<Predicate> {
     cursor.expect_keyword("has")?;
     if cursor.eat_keyword("lost") {
@@ -300,8 +302,12 @@ fn is_at_predicate_end(cursor: &Cursor<'_>) -> bool {
     cursor.at_end() || matches!(cursor.peek_word(), Some("and" | "within"))
 }
 
-/// Parses a predicate that begins with a member expression: `leader`, `TARGET is TARGET`, `SELECTION leads`, `SELECTION
-/// follows [TARGET]`, `SELECTION is ROLE` or `SELECTION reaches MEMBERS`.
+/// Parses a predicate that begins with a member expression. The forms are:
+///
+/// - `leader`
+/// - `TARGET is TARGET`, where a target is one member, as in `leader is infra2`
+/// - `SELECTION leads`, `SELECTION follows [TARGET]`, `SELECTION is ROLE` and `SELECTION reaches MEMBERS`, where a
+///   selection is a set of members with an optional quantifier, as in `any of minority leads`
 fn parse_member_predicate(
     cursor: &mut Cursor<'_>,
     context: &ParseContext,

@@ -112,7 +112,8 @@ impl<'a> Cursor<'a> {
         from.take(span.length).collect()
     }
 
-    /// Consumes and returns the next token, and clears the record of expected tokens.
+    /// Consumes and returns the next token. Also forgets the alternatives that were tried at this position, which
+    /// [`Cursor::unexpected_token`] would have listed.
     pub(super) fn advance(&mut self) -> Option<&'a Token> {
         let token = self.peek();
         self.token_index += usize::from(token.is_some());
@@ -210,7 +211,8 @@ impl<'a> Cursor<'a> {
         }
     }
 
-    /// Records that a non-keyword token, such as "a duration", would be valid at the current position.
+    /// Records that a non-keyword token, such as "a duration", would be valid at the current position, for
+    /// [`Cursor::unexpected_token`] to list.
     pub(super) fn record_expected(&mut self, description: &'static str) {
         self.expected_descriptions.push(description);
     }

@@ -144,8 +144,8 @@ pub(super) fn eat_arrow(cursor: &mut Cursor<'_>) -> Option<bool> {
     Some(bidirectional)
 }
 
-/// Parses the fault in a `clock` statement: `PERCENTAGE ( fast | slow )`, `right`, `forward DURATION` or `back
-/// DURATION`.
+/// Parses the fault in a `clock` statement: a drift (`10% fast`, `10% slow`), the end of a drift (`right`), or a jump
+/// (`forward 2s`, `back 2s`).
 fn parse_clock_fault(cursor: &mut Cursor<'_>) -> ParseResult<MemberFault> {
     if cursor.eat_keyword("right") {
         return Ok(MemberFault::ClockRate(ClockRate(0)));
@@ -248,7 +248,8 @@ fn can_have_duration(kind: &StatementKind) -> bool {
     }
 }
 
-/// Returns whether the statement accepts an `at` or `after` prefix. Only statements that act on the simulation do.
+/// Returns whether the statement can be scheduled for later with an `at` or `after` prefix. Statements that only
+/// control the script, such as `wait`, `let` and `expect`, can't.
 pub(super) fn can_be_scheduled(kind: &StatementKind) -> bool {
     !matches!(
         kind,

@@ -1,5 +1,7 @@
-//! Parses the statements and predicates of the Kubernetes demo. Their keywords are valid only after a `shop` statement
-//! has started the demo, and `let` names shadow them.
+//! Parses the statements and predicates of the Kubernetes demo, which the `shop` statement starts.
+//!
+//! Words such as `pods` and `worker1` are keywords only after that statement, and only if `let` hasn't defined them as
+//! names.
 
 use super::super::error::ScriptError;
 use super::super::syntax::{KubernetesPredicate, Predicate, StatementKind};
@@ -73,7 +75,8 @@ pub(super) fn is_worker_next(cursor: &Cursor<'_>, context: &ParseContext) -> boo
     context.worker_count.is_some() && peek_word_without_comma(cursor).is_some_and(is_worker)
 }
 
-/// Parses a worker node's name, such as `worker3`, and returns the node's client ID. Fails if there is no such worker.
+/// Parses a worker node's name, such as `worker3`, and returns the ID of the etcd client that simulates its kubelet.
+/// Fails if there is no such worker.
 pub(super) fn parse_worker(
     cursor: &mut Cursor<'_>,
     context: &ParseContext,

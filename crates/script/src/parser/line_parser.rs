@@ -1,4 +1,5 @@
-//! Incremental parsing, for scripts that are embedded in another document, such as a lesson.
+//! Incremental parsing, for scripts that are embedded in another document, such as a lesson (a tutorial in the web
+//! app).
 
 use super::super::error::{ScriptError, SourcePosition};
 use super::super::lexer::tokenize;
@@ -12,9 +13,9 @@ use std::collections::BTreeSet;
 
 /// An incremental parser that builds a [`Script`] one line at a time.
 ///
-/// Use it for a script that is embedded in another document, such as a lesson. Between lines,
-/// [`LineParser::parse_fragment`] can parse member expressions and conditions in the surrounding text, using the `let`
-/// names defined so far.
+/// Use it for a script that is embedded in another document, such as a lesson (a tutorial in the web app). Between
+/// lines, [`LineParser::parse_fragment`] can parse member expressions and conditions in the surrounding text, using the
+/// `let` names defined so far.
 #[derive(Debug)]
 pub struct LineParser {
     context: ParseContext,
@@ -84,16 +85,18 @@ impl LineParser {
         Ok(())
     }
 
-    /// Requires the next statement to be a new `start`, which replaces the current cluster. Also forgets all `let`
-    /// names and the Kubernetes demo.
+    /// Prepares the parser for another `start` statement, so that one document can use several clusters in turn. The
+    /// next statement must be that `start`.
+    ///
+    /// Forgets all `let` names and any Kubernetes demo, but keeps the statements parsed so far.
     pub fn reset_for_new_cluster(&mut self) {
         self.context.has_start_statement = false;
         self.context.defined_names.clear();
         (self.context.worker_count, self.context.default_client) = (None, ClientId(0));
     }
 
-    /// Returns whether the parser has seen the first statement (which must be `start`) of the current cluster, even if
-    /// that statement was invalid.
+    /// Returns whether the parser has seen a statement, even an invalid one, since it was created or
+    /// [reset](LineParser::reset_for_new_cluster). If not, the next statement must be `start`.
     pub fn has_started(&self) -> bool {
         self.context.has_start_statement
     }
@@ -109,7 +112,7 @@ impl LineParser {
         self.start.map(|start| Script { start, statements })
     }
 
-    /// Parses a fragment of script syntax, such as a condition in a lesson's text, by calling `parse`.
+    /// Parses a fragment of script syntax, such as a condition embedded in prose, by calling `parse`.
     ///
     /// `text` is the fragment, and `source` is the whole line that contains it. The fragment begins at `(line,
     /// column)`, both counted from 1.
@@ -150,7 +153,7 @@ fn offset_by_column(span: SourcePosition, column: usize) -> SourcePosition {
     }
 }
 
-/// A parser for a fragment of script syntax, such as a member expression or condition in a lesson's text.
+/// A parser for a fragment of script syntax, such as a member expression or condition embedded in prose.
 ///
 /// [`LineParser::parse_fragment`] passes this parser to its callback. The parsing methods consume tokens from left to
 /// right, and return a [`ScriptError`] if the tokens don't match.
@@ -160,8 +163,8 @@ pub struct FragmentParser<'a> {
 }
 
 impl FragmentParser<'_> {
-    /// Consumes the next word if it is one of `keywords`, and returns the value paired with it. A `let` name shadows a
-    /// keyword with the same spelling, so the result is then `None`.
+    /// Consumes the next word if it is one of `keywords`, and returns the value paired with it. Returns `None` for any
+    /// other word, and also if a `let` statement has defined the word as a name.
     pub fn one_of<T: Copy>(&mut self, keywords: &[(&'static str, T)]) -> Option<T> {
         let word = self.cursor.peek_word();
         if word.is_some_and(|word| self.context.defined_names.contains(word)) {
@@ -185,13 +188,13 @@ impl FragmentParser<'_> {
         members::parse_target(&mut self.cursor, self.context)
     }
 
-    /// Returns whether an earlier `shop` statement has started the Kubernetes demo.
+    /// Returns whether an earlier [`shop`](StatementKind::Shop) statement has started the Kubernetes demo.
     pub fn has_kubernetes_demo(&self) -> bool {
         self.context.worker_count.is_some()
     }
 
-    /// Parses the name of a Kubernetes worker node, such as `worker3`, and returns the node's client ID. Returns
-    /// `Ok(None)` and consumes nothing if the next word isn't a worker name.
+    /// Parses the name of a Kubernetes worker node, such as `worker3`, and returns the ID of the etcd client that
+    /// simulates the node's kubelet. Returns `Ok(None)` and consumes nothing if the next word isn't a worker name.
     ///
     /// # Errors
     /// Returns an error if the Kubernetes demo has no worker with that number.
@@ -202,7 +205,7 @@ impl FragmentParser<'_> {
             .transpose()
     }
 
-    /// Parses the name of a Raft rule that can be switched off, such as `one-vote-per-term`.
+    /// Parses the name of a [`Rule`], such as `one-vote-per-term`: a part of Raft that an experiment can disable.
     pub fn rule(&mut self) -> ParseResult<Rule> {
         start::parse_raft_rule(&mut self.cursor)
     }

@@ -54,8 +54,10 @@ const GROUP_KEYWORDS: [GroupKeywords; 7] = [
     },
 ];
 
-/// Keywords that can't be used as `let` names, in addition to [`GROUP_KEYWORDS`]. All except `leader` end a member
-/// list.
+/// Keywords that can't be used as `let` names, in addition to [`GROUP_KEYWORDS`].
+///
+/// They also mark the end of a member list, as `within` does in `at infra1 infra2 within 2s`. The exception is
+/// `leader`, which is itself a member expression.
 const RESERVED_WORDS: [&str; 37] = [
     "leader", "of", "term", "except", "any", "none", "others", "at", "and", "not", "no", "is",
     "are", "lead", "leads", "follow", "follows", "reach", "reaches", "within", "until", "via",
@@ -228,8 +230,8 @@ pub(super) fn can_start_selection(word: &str) -> bool {
     matches!(word, "any" | "none") || can_be_target(word) || group_from_keyword(word).is_some()
 }
 
-/// Parses the members that a predicate applies to, with an optional quantifier: `MEMBERS`, `any [of MEMBERS]`, `none
-/// [of MEMBERS]` or `NUMBER [of MEMBERS]`.
+/// Parses the members that a predicate applies to, with an optional quantifier, such as `any of followers`. The forms
+/// are `MEMBERS`, `any [of MEMBERS]`, `none [of MEMBERS]` and `NUMBER [of MEMBERS]`.
 pub(super) fn parse_selection(
     cursor: &mut Cursor<'_>,
     context: &ParseContext,

@@ -87,28 +87,30 @@ fn statement_keywords() -> impl Iterator<Item = &'static str> {
 struct ParseContext {
     /// The edition (version of the simulated etcd behaviour) to use if `start` doesn't specify one.
     edition: u64,
-    /// The number of members, including added ones. If `start` was invalid, this is the maximum cluster size, which
-    /// avoids follow-on errors.
+    /// The number of members, including added ones, for checking names such as `infra4`. If `start` was invalid, this
+    /// is the maximum cluster size, so that member names don't cause further errors.
     member_count: u64,
     /// The names that `let` statements have defined so far.
     defined_names: BTreeSet<String>,
     /// Whether the first statement, which must be `start`, has been seen, even if it was invalid.
     has_start_statement: bool,
-    /// The number of worker nodes in the Kubernetes demo; `None` until a `shop` statement starts the demo.
+    /// The number of worker nodes in the Kubernetes demo; `None` until the statement that starts the demo (`shop`) has
+    /// been parsed.
     worker_count: Option<u8>,
-    /// The client that an `answer` predicate without `of` refers to: client A or kubectl, whichever sent a request
-    /// last.
+    /// The client whose response a predicate checks if it names no client, as in `answer is OK`. This is client A or
+    /// kubectl, whichever appeared in the more recent request statement; initially client A.
     default_client: ClientId,
 }
 
 impl Script {
     /// Parses a script.
     ///
-    /// If parsing fails, the text is parsed again without common copy-and-paste artifacts: a Markdown fence, a margin,
-    /// terminal colours, non-breaking spaces and curly quotes.
+    /// If parsing fails, the text is parsed again without common copy-and-paste artifacts: a Markdown fence,
+    /// indentation, terminal colours, non-breaking spaces and curly quotes.
     ///
     /// # Errors
-    /// Returns one error for each invalid line, or a single error if the script is empty, too large, or a saved run.
+    /// Returns one error for each invalid line. Returns a single error if the script is empty or too large, or if
+    /// `text` is a recording of a simulation run rather than a script.
     pub fn parse(text: &str) -> Result<Script, ScriptErrors> {
         let (_, script) = pasted::parse_with_cleanup(text, parse_script);
         script.map_err(|errors| {
@@ -135,8 +137,8 @@ impl Condition {
     }
 }
 
-/// Rewrites the errors' source lines and columns to refer to the original `text`. The parser may have seen a cleaned-up
-/// copy without the left margin.
+/// Rewrites the errors' source lines and columns to refer to the original `text`. They can differ because a failed
+/// parse is retried on a copy with the indentation removed.
 fn remap_errors_to_source(mut errors: ScriptErrors, text: &str) -> ScriptErrors {
     let lines: Vec<&str> = text.lines().collect();
     for error in errors

@@ -104,7 +104,7 @@ fn parse_option(cursor: &mut Cursor<'_>, options: &mut WorldOptions) -> ParseRes
     Ok(())
 }
 
-/// Parses the name of a Raft rule that can be switched off, such as `one-vote-per-term`.
+/// Parses the name of a [`Rule`], such as `one-vote-per-term`: a part of Raft that an experiment can disable.
 pub(super) fn parse_raft_rule(cursor: &mut Cursor<'_>) -> ParseResult<Rule> {
     let span = cursor.peek_span();
     let name = cursor.expect_text("a Raft rule")?.text;
