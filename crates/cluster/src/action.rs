@@ -1,7 +1,8 @@
 //! Actions: the external inputs of a simulation run.
 //!
-//! Every fault is an action, so the UI, scripts and randomized tests inject faults in the same way, and a recording can
-//! replay them. A fault can be permanent, temporary ([`Action::During`]) or scheduled for later ([`Action::At`]).
+//! Every fault is an action, so the UI, scripts and randomized tests all inject faults in the same way, and a run can
+//! be replayed from its list of actions. A fault can be permanent, temporary ([`Action::During`]) or scheduled for
+//! later ([`Action::At`]).
 
 use super::address::Address;
 use super::client::ClientId;
@@ -17,8 +18,10 @@ use serde::Serialize;
 /// An external input to the simulation, such as a client request or a fault. Apply it with
 /// [`World::act`](crate::World::act).
 ///
-/// Trace hashes depend on the order of the variants, so new variants go at the end. Actions that target a member, links
-/// or a message can also be expressed as a [`Fault`](super::Fault).
+/// Actions that target a member, links or a message can also be expressed as a [`Fault`](super::Fault).
+///
+/// New variants go at the end: a run is identified by a hash of its trace, and reordering the variants would change
+/// that hash.
 ///
 /// Later versions may add variants, so match it with a `_` arm.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -32,29 +35,31 @@ pub enum Action {
         /// The key-value request, such as a put or a range read.
         request: Request,
     },
-    /// Starts a client program, such as an `etcdctl` command, which handles its own connections, retries and timeouts.
+    /// Starts a client process that runs an `etcdctl` command (a [`Program`]). The process handles its own connections,
+    /// retries and timeouts.
     #[doc(alias = "StartProcess")]
     Run {
-        /// The client that runs the program.
+        /// The client that runs the `etcdctl` command.
         client: ClientId,
-        /// The parsed command.
+        /// The `etcdctl` command to run, parsed into its subcommand and flags.
         program: Box<Program>,
-        /// The command line as the user typed it, for display. The name in `member add NAME` is also read from it.
+        /// The `etcdctl` command line as the user typed it, for display. For `member add NAME`, it also supplies the
+        /// new member's name, which etcd's request doesn't carry.
         #[doc(alias = "command_line")]
         typed: String,
     },
-    /// Sends input to a running client program, such as another line of `etcdctl watch -i`.
+    /// Sends input to a running `etcdctl` command, such as another line typed into `etcdctl watch -i`.
     #[doc(alias = "SendInput")]
     Feed {
-        /// The id of the client process that receives the input.
+        /// The id of the client process (a running `etcdctl` command) that receives the input.
         #[doc(alias = "process")]
         run: ProcessId,
-        /// The input for the program.
+        /// The input to send to the running `etcdctl` command.
         input: Input,
     },
-    /// Interrupts a running client program, like Ctrl-C.
+    /// Interrupts a running `etcdctl` command, like Ctrl-C.
     Interrupt {
-        /// The id of the client process to interrupt.
+        /// The id of the client process (a running `etcdctl` command) to interrupt.
         #[doc(alias = "process")]
         run: ProcessId,
     },
@@ -66,9 +71,9 @@ pub enum Action {
     /// Starts, replaces or stops a client's workload, which generates random requests.
     #[doc(alias = "SetWorkload")]
     SetLoad {
-        /// The client that runs the workload.
+        /// The client whose [`Workload`] (a stream of random requests) is started, replaced or stopped.
         client: ClientId,
-        /// The new workload, or `None` to stop the current workload.
+        /// The settings for the client's random requests, or `None` to stop sending them.
         #[doc(alias = "workload")]
         load: Option<Workload>,
     },
@@ -99,7 +104,7 @@ pub enum Action {
     /// Sets the latency of network links. Messages already in flight are not affected.
     #[doc(alias = "SetLatency")]
     SetDelay {
-        /// The links to change.
+        /// The links whose latency is set.
         links: Links,
         /// The minimum latency, in microseconds. At most [`MAX_DELAY_US`].
         latency_us: u64,
@@ -108,19 +113,22 @@ pub enum Action {
     },
     /// Makes network links drop messages at random.
     SetLoss {
-        /// The links to change.
+        /// The links whose probability of dropping a message is set.
         links: Links,
-        /// The probability of dropping a message, in parts per million. It is sampled when the message arrives.
+        /// The probability of dropping a message, in parts per million. Each message's fate is decided on arrival, so a
+        /// change also affects messages already in flight.
         loss_ppm: u32,
     },
     /// Makes network links duplicate messages at random. Each copy is delayed independently.
     SetDuplication {
-        /// The links to change.
+        /// The links whose probability of duplicating a message is set.
         links: Links,
-        /// The probability of duplicating a message, in parts per million. It is sampled when the message is sent.
+        /// The probability of duplicating a message, in parts per million. Copies are made at send time, so a change
+        /// doesn't affect messages already in flight.
         duplicate_ppm: u32,
     },
-    /// Cuts network links, so that they drop all messages, including those already in flight. Other cut links stay cut.
+    /// Cuts network links, so that they drop all messages, including those already in flight. Unlike
+    /// [`Action::Partition`], this leaves earlier cuts in place.
     CutLinks {
         /// The links to cut.
         links: Links,
@@ -128,20 +136,21 @@ pub enum Action {
     /// Restores (heals) network links that were cut.
     #[doc(alias = "HealLinks")]
     MendLinks {
-        /// The links to restore.
+        /// The cut links that carry messages again.
         links: Links,
     },
     /// Makes network links buffer arriving messages instead of delivering them, until [`Action::ReleaseLinks`].
     HoldLinks {
-        /// The links to put on hold.
+        /// The links that start buffering their messages instead of delivering them.
         links: Links,
     },
     /// Undoes [`Action::HoldLinks`], and delivers the buffered messages in the order in which they arrived.
     ReleaseLinks {
-        /// The links to release.
+        /// The links that stop buffering messages and deliver their backlog.
         links: Links,
     },
-    /// Resets every link to its initial latency, loss and duplication, and undoes all link cuts and link holds.
+    /// Resets every link to its initial latency, loss and duplication, and undoes every [`Action::CutLinks`],
+    /// [`Action::Partition`] and [`Action::HoldLinks`].
     ResetNetwork,
     /// Drops a message that is in flight.
     DropMessage {
@@ -150,12 +159,12 @@ pub enum Action {
     },
     /// Suspends an in-flight message until [`Action::ReleaseMessage`].
     HoldMessage {
-        /// The id of the message to hold.
+        /// The id of the in-flight message to suspend.
         flight: FlightId,
     },
     /// Lets a message that was suspended by [`Action::HoldMessage`] continue to its receiver.
     ReleaseMessage {
-        /// The id of the held message.
+        /// The id of the message that [`Action::HoldMessage`] suspended.
         flight: FlightId,
     },
     /// Sends a copy of an in-flight message. The copy is delayed independently of the original.
@@ -163,7 +172,7 @@ pub enum Action {
         /// The id of the message to duplicate.
         flight: FlightId,
     },
-    /// Delivers an in-flight message immediately, even if it isn't due yet or is on hold.
+    /// Delivers an in-flight message immediately, even if it isn't due yet or was suspended by [`Action::HoldMessage`].
     DeliverMessage {
         /// The id of the message to deliver.
         flight: FlightId,
@@ -202,12 +211,12 @@ pub enum Action {
     },
     /// Resumes a stalled disk, which continues with its pending writes.
     ResumeDisk {
-        /// The member whose disk is stalled.
+        /// The member whose stalled disk resumes writing.
         member: NodeId,
     },
     /// Sets the latency of a member's disk for all future writes.
     SetDisk {
-        /// The member whose disk changes.
+        /// The member whose disk latency is set.
         member: NodeId,
         /// The write time, fsync time and jitter, each at most [`MAX_DELAY_US`].
         disk: DiskOptions,
@@ -218,8 +227,8 @@ pub enum Action {
         /// The member to pause.
         member: NodeId,
     },
-    /// Resumes a paused member. The member first catches up with its clock, and then handles its queued messages in
-    /// order. Its election timer may therefore fire before it reads the queued heartbeats.
+    /// Resumes a paused member. The member first accounts for the time that passed during the pause, and then handles
+    /// its queued messages in order. Its election timer may therefore fire before it reads the queued heartbeats.
     Resume {
         /// The member to resume.
         member: NodeId,
@@ -229,19 +238,19 @@ pub enum Action {
     SlowDown {
         /// The member to slow down.
         member: NodeId,
-        /// The processing time per message or event, in microseconds. At most [`MAX_DELAY_US`]; 0 restores normal
-        /// speed.
+        /// The time that the member takes to handle each message, request or fsync completion, in microseconds. At most
+        /// [`MAX_DELAY_US`]; 0 restores normal speed.
         delay_us: u64,
     },
     /// Makes a member's clock run fast or slow (clock drift).
     SetClockRate {
-        /// The member whose clock changes.
+        /// The member whose clock runs fast or slow.
         member: NodeId,
-        /// The clock's drift from simulated time, in parts per million.
+        /// The clock's drift, in parts per million: 0 is accurate, and 100,000 is 10% fast.
         rate: ClockRate,
     },
-    /// Steps a member's clock forward or backward. After a backward step, the clock stops until it has made up the
-    /// difference, so it never runs backward.
+    /// Makes a member's clock jump forward or backward. The member never sees time decrease: after a jump of 2 s
+    /// backward, its clock stands still for 2 s instead.
     JumpClock {
         /// The member whose clock jumps.
         member: NodeId,
@@ -252,7 +261,8 @@ pub enum Action {
     /// Executes an action now and undoes it after a duration, unless another action has already undone it.
     /// [`Action::can_end`] tells which actions support this.
     ///
-    /// Overlapping temporary changes to the same setting are independent: each is undone at its own time.
+    /// If several temporary changes to one setting overlap, such as two latencies for one link, each ends at its own
+    /// time.
     #[doc(alias = "Temporary")]
     During {
         /// The action to execute now and undo later.
@@ -280,14 +290,15 @@ pub enum Action {
     /// Starts an `etcd` process with the given command-line flags, as an operator would. The data directory named in
     /// the flags determines which member the process becomes.
     Launch {
-        /// The machine to start the process on. Machine *n* has the default URLs of member *n*.
+        /// The simulated machine to start the process on. Machines are numbered like members: machine *n* has the ports
+        /// that member *n* uses by default.
         machine: NodeId,
         /// The command-line flags of the `etcd` process.
         launch: Box<Launch>,
     },
     /// Copies, truncates, restores or deletes a data directory, or expires or renews TLS certificates.
     Data {
-        /// The file operation to perform.
+        /// The change to make to a data directory or to TLS certificates.
         change: Box<DataChange>,
     },
     /// Sends a Unix signal to a client's process.
@@ -297,18 +308,19 @@ pub enum Action {
         /// The signal, which pauses, resumes or kills the process.
         signal: Signal,
     },
-    /// Starts the [Kubernetes demo](crate::kubernetes) with its worker nodes and controllers. To crash a worker node,
-    /// send [`Signal::Kill`] to its client.
+    /// Starts the [Kubernetes demo](crate::kubernetes) (the "shop" in the name), whose worker nodes and controllers are
+    /// clients of the cluster. To crash a worker node, send [`Signal::Kill`] to its client id.
     #[doc(alias = "StartKubernetes")]
     OpenShop {
-        /// The number of worker nodes, from 1 to [`MAX_WORKERS`](crate::kubernetes::MAX_WORKERS).
+        /// The number of Kubernetes worker nodes, from 1 to [`MAX_WORKERS`](crate::kubernetes::MAX_WORKERS).
         workers: u8,
-        /// The desired number of Pods, at most [`MAX_PODS`](crate::kubernetes::MAX_PODS).
+        /// The number of Pods for Kubernetes to keep running, at most [`MAX_PODS`](crate::kubernetes::MAX_PODS).
         pods: u8,
     },
     /// Restarts a crashed worker node of the Kubernetes demo. The node comes back with no record of its Pods.
     RestartWorker {
-        /// The client id of the worker node's kubelet.
+        /// The Kubernetes worker node to restart. Each worker node is a client of the cluster (see
+        /// [`ClientId::worker`]).
         client: ClientId,
     },
 }
@@ -394,9 +406,9 @@ impl Action {
         }
     }
 
-    /// Returns whether this action can be undone automatically, and can therefore be used in [`Action::During`]. A
-    /// crash is undone by a restart, a pause by a resume, a hold by a release, and a changed setting by restoring its
-    /// previous value.
+    /// Returns whether this action can be undone automatically, and can therefore be used in [`Action::During`]. For
+    /// example, a crash is undone by a restart, a pause by a resume, and a changed setting by restoring its previous
+    /// value.
     #[doc(alias = "is_reversible")]
     pub fn can_end(&self) -> bool {
         match self {

@@ -1,5 +1,7 @@
-//! Errors for invalid actions. Some of these messages end up in the trace, so read `traced_reason.rs` before you reword
-//! any of them.
+//! Errors for invalid actions.
+//!
+//! Some of these messages are recorded in the trace, whose hash must not change between releases. Before you reword a
+//! message, add its current text to `traced_reason.rs`.
 
 use super::action::{MAX_DELAY_US, MAX_JUMP_US};
 use super::address::Address;
@@ -49,17 +51,17 @@ localized_enums! {
             "there is no partition to heal");
         /// The key-value request is invalid or exceeds one of etcd's limits.
         Request(#[from] error: KvError) => Phrase::untranslated(error);
-        /// The client process doesn't exist, or has already exited.
+        /// The client process (a running `etcdctl` command) doesn't exist, or has already exited.
         #[doc(alias = "NoSuchProcess")]
         NoSuchRun(n: ProcessId) => phrase!("error.no-such-run",
             "command {n} is not running", n);
-        /// The client process doesn't accept input. Only a watch command does.
+        /// Input was sent to a running `etcdctl` command that doesn't read any. Only `etcdctl watch` does.
         #[doc(alias = "NotAcceptingInput")]
         ReadsNothing(n: ProcessId) => phrase!("error.reads-nothing",
             "command {n} is not accepting input", n);
-        /// The client program has too many endpoints or watches.
+        /// The `etcdctl` command has too many endpoints or watches.
         Program(#[from] error: ProgramRefusal) => error.phrase();
-        /// The limit on concurrent client processes has been reached. The field is the limit.
+        /// Too many client processes (`etcdctl` commands) are already running. The field is the limit.
         #[doc(alias = "TooManyProcesses")]
         TooManyRuns(n: usize) => phrase!("error.too-many-runs",
             "at most {n} commands can run at once", n);
@@ -70,18 +72,18 @@ localized_enums! {
         /// The member can't join because it hasn't been added with `member add`.
         NotAdded(member: NodeId) => phrase!("error.not-added",
             "{member} has not been added to the cluster; run member add first", member);
-        /// The limit on the total number of members in a run, including removed members, has been reached. The field is
-        /// the limit.
+        /// The simulation has no room for another member; removed members still count. The field is the limit.
         TooManyMembers(n: usize) => phrase!("error.too-many-members",
             "at most {n} members can be started in one run", n);
-        /// The workload's settings are invalid.
+        /// The settings of a [`Workload`](crate::Workload), which generates a client's random requests, are invalid.
         #[doc(alias = "InvalidWorkload")]
         Load(#[from] error: WorkloadError) => error.phrase();
-        /// The client has no workload to stop.
+        /// The client has no [`Workload`](crate::Workload) (a stream of random requests) to stop.
         #[doc(alias = "NoWorkload")]
         NoLoad(client: ClientId) => phrase!("error.no-load",
             "{client} has no workload", client);
-        /// The client can't be signaled because it has no running program, workload or pending request.
+        /// The client has no process to receive a Unix signal: it has no running `etcdctl` command, no
+        /// [`Workload`](crate::Workload) and no pending request.
         NoProcess(client: ClientId) => phrase!("error.no-process",
             "{client} is not running a command", client);
         /// The action is not allowed while the client is paused (SIGSTOP).
@@ -104,10 +106,12 @@ localized_enums! {
         /// None of the given links is cut, so there is nothing to restore.
         NotCut => phrase!("error.not-cut",
             "there is nothing to restore: these links are not cut");
-        /// All of the given links are already on hold (buffering their messages).
+        /// All of the given links already buffer their messages because of
+        /// [`Action::HoldLinks`](crate::Action::HoldLinks).
         AlreadyHeld => phrase!("error.already-held",
             "messages on these links are already being held");
-        /// None of the given links is on hold (buffering its messages), so there is nothing to release.
+        /// There is nothing to release: none of the given links buffers its messages because of
+        /// [`Action::HoldLinks`](crate::Action::HoldLinks).
         NotHeld => phrase!("error.not-held",
             "there is nothing to release: no messages are being held on these links");
         /// The network can't be reset because all links already have their initial settings.
@@ -117,17 +121,17 @@ localized_enums! {
         #[doc(alias = "ProbabilityTooHigh")]
         TooProbable(n: u32) => phrase!("error.too-probable",
             "a probability cannot exceed {most} parts per million (got {n})", most = PPM, n);
-        /// A delay exceeds [`MAX_DELAY_US`]. The field is the delay in microseconds.
+        /// A delay for a link, a disk or a process exceeds [`MAX_DELAY_US`]. The field is the delay in microseconds.
         #[doc(alias = "DelayTooLong")]
         TooSlow(us: u64) => phrase!("error.too-slow",
             "a delay cannot exceed {most} s (got {n} ms)", most = MAX_DELAY_US / 1_000_000, n = us / 1_000);
         /// The message is not in flight: it was already delivered or lost, or was never sent.
         NoSuchMessage(n: FlightId) => phrase!("error.no-such-message",
             "message {n} is not in flight", n);
-        /// The message is already on hold.
+        /// The message is already suspended by [`Action::HoldMessage`](crate::Action::HoldMessage).
         MessageHeld(n: FlightId) => phrase!("error.message-held",
             "message {n} is already on hold", n);
-        /// The message can't be released because it wasn't put on hold with
+        /// The message can't be released because it isn't suspended by
         /// [`Action::HoldMessage`](crate::Action::HoldMessage).
         MessageNotHeld(n: FlightId) => phrase!("error.message-not-held",
             "message {n} is not on hold", n);
@@ -182,38 +186,41 @@ localized_enums! {
         /// The clock jump exceeds [`MAX_JUMP_US`] in either direction.
         ClockJump => phrase!("error.clock-jump",
             "a clock cannot jump by more than {n} h at a time", n = MAX_JUMP_US / 3_600_000_000);
-        /// The action can't be given a duration because it can't be undone.
+        /// The action inside an [`Action::During`](crate::Action::During) can't be undone, so it can't be temporary.
         #[doc(alias = "NotReversible")]
         CannotEnd => phrase!("error.cannot-end",
             "this action cannot be undone, so it cannot have a duration");
-        /// The duration of a temporary fault is 0.
+        /// The duration of an [`Action::During`](crate::Action::During) is 0.
         #[doc(alias = "ZeroDuration")]
         NoTime => phrase!("error.no-time", "the duration must be greater than 0");
-        /// A scheduled action would itself schedule another action.
+        /// A scheduled action ([`Action::At`](crate::Action::At)) would itself schedule another action.
         #[doc(alias = "NestedSchedule")]
         PlanOfPlan => phrase!("error.plan-of-plan",
             "a scheduled action cannot schedule another action");
         /// An action is scheduled for a time in the past. The fields are the requested time and the current time.
         InThePast(time: SimTime, now: SimTime) => phrase!("error.in-the-past",
             "{time} is in the past; the current time is {now}", time, now);
-        /// The limit on scheduled actions has been reached. The field is the limit.
+        /// Too many actions are already scheduled with [`Action::At`](crate::Action::At). The field is the limit.
         #[doc(alias = "TooManyScheduledActions")]
         TooManyPlans(n: usize) => phrase!("error.too-many-plans",
             "at most {n} actions can be scheduled at once", n);
-        /// The number of worker nodes or Pods for the Kubernetes demo is out of range.
+        /// The number of worker nodes or Pods for the [Kubernetes demo](crate::kubernetes) (the "shop") is out of
+        /// range.
         #[doc(alias = "InvalidKubernetesSize")]
         ShopSize => phrase!("error.shop-size",
             "the Kubernetes demo supports 1 to {workers} worker nodes and up to {pods} Pods", workers = MAX_WORKERS, pods = MAX_PODS);
-        /// The Kubernetes demo is already running.
+        /// The [Kubernetes demo](crate::kubernetes) (the "shop") is already running.
         #[doc(alias = "KubernetesAlreadyRunning")]
         HasShop => phrase!("error.has-shop", "the Kubernetes demo is already running");
-        /// The action requires the Kubernetes demo, which isn't running.
+        /// The action requires the [Kubernetes demo](crate::kubernetes) (the "shop"), which isn't running.
         #[doc(alias = "KubernetesNotRunning")]
         NoShop => phrase!("error.no-shop", "the Kubernetes demo is not running; start it first");
-        /// The Kubernetes demo has no worker node with this number.
+        /// The client id names a worker node that the [Kubernetes demo](crate::kubernetes) doesn't have, such as the
+        /// third of two.
         NoSuchWorker(client: ClientId) => phrase!("error.no-such-worker", "{client} does not exist in the Kubernetes demo", client);
-        /// The client can't be crashed or restarted because it isn't a Kubernetes worker node. The controllers can't
-        /// crash, since they are assumed to run on every control plane node.
+        /// The client can't be crashed or restarted as a worker node of the [Kubernetes demo](crate::kubernetes),
+        /// because it isn't one. The demo's controllers never crash: they stand for replicas on every control plane
+        /// node.
         #[doc(alias = "NotAWorker")]
         NoWorker(client: ClientId) => phrase!("error.no-worker",
             "{client} cannot be crashed or restarted; only worker nodes and members can", client);

@@ -27,11 +27,11 @@ pub enum Call {
     MemberList(bool),
     /// Adds a member to the cluster's membership. The new member's process has to be started separately.
     MemberAdd(NewMember),
-    /// Removes the member with this id.
+    /// Removes the member with this [`MemberInfo::id`] from the cluster.
     MemberRemove(u64),
     /// Changes a member's peer URLs.
     MemberUpdate(MemberUrls),
-    /// Promotes the learner with this id to a voter.
+    /// Promotes the learner with this [`MemberInfo::id`] to a voter.
     MemberPromote(u64),
     /// Returns the status of the member that receives the call.
     #[default]
@@ -42,7 +42,7 @@ pub enum Call {
     Defragment,
     /// Returns a snapshot backup of the receiving member's entire store.
     Snapshot,
-    /// Transfers leadership to the member with this id. Only the leader accepts this call.
+    /// Transfers leadership to the member with this [`MemberInfo::id`]. Only the leader accepts this call.
     MoveLeader(u64),
     /// Returns the current leader (v2 API: `GET /v2/members/leader`).
     V2Leader,
@@ -105,7 +105,7 @@ pub struct NewMember {
 /// A request to change a member's peer URLs (etcd's `MemberUpdateRequest`).
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct MemberUrls {
-    /// The etcd id of the member to update.
+    /// The [`MemberInfo::id`] of the member to update.
     pub id: u64,
     /// The new URLs at which the other members reach this member.
     pub peer_urls: Vec<String>,
@@ -114,11 +114,12 @@ pub struct MemberUrls {
 /// A request to wait for the next change to a key in etcd's v2 API.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct V2Wait {
-    /// The path of the key.
+    /// The key to wait on. In etcd's v2 API, keys are paths, such as `/config/color`.
     pub key: String,
     /// Whether changes to the key's descendants also end the wait.
     pub recursive: bool,
-    /// The lowest modification index to report (`waitIndex`), or `None` to wait for a future change.
+    /// The earliest change to report, as a v2 store index (`waitIndex`; the v2 counterpart of a revision). `None` waits
+    /// for the next change.
     pub index: Option<u64>,
 }
 
@@ -157,7 +158,7 @@ pub struct CallResponse {
 pub struct Header {
     /// The id of the cluster.
     pub cluster_id: u64,
-    /// The etcd id of the responding member.
+    /// The [`MemberInfo::id`] of the responding member.
     pub member_id: u64,
     /// The revision of the responding member's store, or 0 for calls where etcd leaves it unset.
     pub revision: u64,
@@ -174,14 +175,14 @@ pub enum CallResponseBody {
     Watch(Box<WatchResponse>),
     /// The response to [`Call::LeaseKeepAlive`].
     KeptAlive {
-        /// The id of the lease.
+        /// The lease that the client asked to renew.
         id: LeaseId,
         /// The lease's new time to live in seconds, or 0 if the lease doesn't exist.
         ttl: i64,
     },
     /// The response to [`Call::LeaseTimeToLive`].
     TimeToLive {
-        /// The id of the lease.
+        /// The lease whose time to live was requested.
         id: LeaseId,
         /// The remaining time to live in seconds, or -1 if the lease doesn't exist.
         ttl: i64,
@@ -203,7 +204,8 @@ pub enum CallResponseBody {
     Status(Box<Status>),
     /// The response to [`Call::HashKv`].
     HashKv {
-        /// The hash of the keys and their history. All healthy members return the same hash.
+        /// The hash of the keys and their history. Members with consistent data return the same hash for the same
+        /// revision and compaction.
         hash: u32,
         /// The revision of the last compaction, or -1 if the store has never been compacted.
         compact_revision: i64,
@@ -243,7 +245,7 @@ pub struct Status {
     pub db_size: u64,
     /// The part of the database that holds live data, in bytes.
     pub db_size_in_use: u64,
-    /// The etcd id of the leader, or 0 if the member doesn't know of a leader.
+    /// The [`MemberInfo::id`] of the leader, or 0 if the member doesn't know of a leader.
     pub leader: u64,
     /// The commit index of the member.
     pub raft_index: u64,
@@ -313,8 +315,8 @@ impl Call {
         }
     }
 
-    /// Returns whether etcd's client library retries the call even if it may already have been executed. This holds for
-    /// reads and a few writes (`repeatable` in clientv3).
+    /// Returns whether etcd's client library retries the call even if it may already have been executed (`repeatable`
+    /// in clientv3). This holds for reads and a few writes, such as revoking a lease.
     pub(super) fn is_repeatable(&self, behaviour: Behaviour) -> bool {
         let repeatable = match self {
             Call::Store(Request::Auth(request)) => matches!(

@@ -14,7 +14,7 @@ use std::sync::Arc;
 pub struct ClientId(pub u8);
 
 impl ClientId {
-    /// The number of ordinary clients, which are named A to Z.
+    /// The number of clients named A to Z. It excludes the clients of the [Kubernetes demo](crate::kubernetes).
     pub const COUNT: u8 = 26;
 }
 
@@ -69,7 +69,7 @@ impl Operation {
 /// The result of an operation.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub enum Outcome {
-    /// The member responded successfully. For a stream, this is the last response before the stream ended.
+    /// The member responded successfully. For a stream, such as a watch, the field is the stream's last response.
     #[doc(alias = "Succeeded")]
     Answered(Arc<CallResponse>),
     /// The member returned an error, or the client timed out. Unless [`ClientError::is_definite_failure`] is true, the
@@ -117,10 +117,12 @@ pub enum ClientError {
     /// The leadership transfer didn't complete in time.
     #[error("etcdserver: request timed out, leader transfer took too long")]
     TimeoutLeaderTransfer,
-    /// The membership change was rejected because too few voters are healthy (`--strict-reconfig-check`).
+    /// The membership change was rejected because too few voters have a stable connection to the member that received
+    /// it (etcd's `--strict-reconfig-check`).
     #[error("etcdserver: unhealthy cluster")]
     UnhealthyCluster,
-    /// The membership change was rejected because too few started members would remain to form a quorum.
+    /// The membership change was rejected because the voters that have started would not form a quorum afterward. A
+    /// member that was added but has never run doesn't count as started.
     #[error("etcdserver: re-configuration failed due to not enough started members")]
     NotEnoughStarted,
     /// The cluster already has a member with this id.

@@ -15,9 +15,9 @@ pub struct Command {
     /// The id of the client operation (etcd's request id), or 0 for a command that the cluster generated itself. When
     /// the entry is applied, the member that received the request uses this id to respond to the client.
     pub operation: OperationId,
-    /// The user on whose behalf the entry is applied.
+    /// The user who sent the request, for the permission check when the command is applied.
     pub caller: Caller,
-    /// The change that applying the entry makes.
+    /// The command itself: the change to make to the state machine, such as executing a key-value request.
     #[doc(alias = "kind")]
     pub order: CommandKind,
 }
@@ -29,7 +29,7 @@ pub enum CommandKind {
     Request(Request),
     /// Records the name and client URLs of a member that has just started.
     Publish(Publish),
-    /// Changes a member's peer URLs (`member update`).
+    /// Moves a member to new peer URLs (`etcdctl member update`).
     #[doc(alias = "UpdateMember")]
     MoveMember(MemberUrls),
     /// Records the etcd version that all members run. The first leader proposes this command.
@@ -40,9 +40,10 @@ pub enum CommandKind {
 /// The name and client URLs that a member announces to the cluster when it starts (etcd's `ClusterMemberAttrSet`).
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Publish {
-    /// The etcd id of the member.
+    /// The [`MemberInfo::id`](crate::MemberInfo::id) of the member that announces its name and URLs.
     pub member: u64,
-    /// The member's incarnation (its count of process starts), which lets a process recognize its own announcement.
+    /// The number of times that the member's process has started. It lets the process tell its own announcement from
+    /// one made before a restart.
     #[doc(alias = "incarnation")]
     pub start: u64,
     /// The name of the member.
@@ -54,7 +55,7 @@ pub struct Publish {
 /// The etcd-specific data attached to a Raft configuration change.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct ConfChangeContext {
-    /// The client operation that requested the change.
+    /// The client operation that requested the membership change.
     pub operation: OperationId,
     /// The peer URLs of the member being added.
     pub peer_urls: Vec<String>,
@@ -77,7 +78,8 @@ impl_struct_codec! {
 }
 
 impl Command {
-    /// Encodes the command as a log entry payload. The buffer has no spare capacity, since log entries are long-lived.
+    /// Encodes the command as a log entry payload. The buffer is shrunk to fit, to save memory while the entry stays in
+    /// the log.
     pub fn encode(self) -> Bytes {
         encode_owned(self).into_boxed_slice().into()
     }
@@ -108,7 +110,7 @@ impl OperationId {
         (operation != OperationId::default()).then_some(operation)
     }
 
-    /// Returns whether `envelope` is a proposal that forwards this operation to the leader.
+    /// Returns whether `envelope` is a Raft `Propose` message that forwards this operation to the leader.
     pub(crate) fn is_proposed_in(self, envelope: &Envelope) -> bool {
         let Message::Propose { entries } = &envelope.message else {
             return false;

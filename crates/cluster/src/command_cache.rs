@@ -10,7 +10,8 @@ use std::sync::Arc;
 /// The number of cache slots. A log entry uses the slot at its index modulo this number.
 const CAPACITY: usize = 64;
 
-/// A direct-mapped cache of recently decoded commands, each stored with the bytes that it was decoded from.
+/// A cache of decoded commands, with one slot per log index modulo [`CAPACITY`]. Each slot also keeps the encoded
+/// bytes, to detect that a different entry now maps to it.
 #[derive(Default)]
 pub(super) struct CommandCache {
     slots: Vec<Option<(Bytes, Arc<Command>)>>,
@@ -23,7 +24,7 @@ impl Clone for CommandCache {
     }
 }
 
-/// Omits the contents, so that equal worlds have the same debug output whether or not their caches are warm.
+/// Omits the contents, so that two simulations in the same state have the same debug output, whatever they have cached.
 impl fmt::Debug for CommandCache {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("RecentCommands")

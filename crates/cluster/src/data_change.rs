@@ -5,7 +5,7 @@ use bytes::Bytes;
 use quorum_base::codec::{impl_enum_codec, impl_struct_codec};
 use serde::Serialize;
 
-/// An operator's change to a data directory (such as `infra1.etcd`) or to a machine's TLS certificates.
+/// An operator's change to a data directory (such as `infra1.etcd`) or to the TLS certificates on a simulated machine.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 pub enum DataChange {
     /// Copies a data directory (`cp -r`). The source may be in use by a running member.
@@ -17,7 +17,7 @@ pub enum DataChange {
     CutLog(LogCut),
     /// Creates a data directory from a snapshot backup (`etcdutl snapshot restore`).
     Restore(Restore),
-    /// Expires or renews the TLS certificates on a machine.
+    /// Expires or renews the TLS certificates on a simulated machine.
     Certificates(Certificates),
 }
 
@@ -34,16 +34,16 @@ pub struct DataCopy {
 #[doc(alias = "WalTruncation")]
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize)]
 pub struct LogCut {
-    /// The name of the data directory.
+    /// The name of the data directory whose write-ahead log is truncated.
     pub directory: String,
     /// The number of bytes to remove from the end of the write-ahead log.
     pub bytes: u64,
 }
 
-/// The new state of the TLS certificates on a machine.
+/// A change that expires or renews the TLS certificates on a simulated machine.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize)]
 pub struct Certificates {
-    /// The number of the machine. Machine *n* has the default URLs of member *n*.
+    /// The number of the simulated machine whose certificates change. By default, member *n* runs on machine *n*.
     pub machine: u64,
     /// Whether the certificates are expired. Expired certificates prevent new connections to the member, but existing
     /// connections stay open.

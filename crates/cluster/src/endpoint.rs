@@ -1,13 +1,13 @@
-//! Matching of client endpoints to the URLs that members listen on. A client's TLS setup is encoded as a prefix of the
-//! endpoint string.
+//! Decides whether a client's endpoint reaches a URL that a member listens on. The endpoint string also carries the
+//! client's TLS setup: for example, `tls+127.0.0.1:2379` means TLS with trusted certificates.
 
 use super::identity::parse_local_port;
 use quorum_base::Behaviour;
 
 /// The prefix for an endpoint that the client connects to over TLS with trusted certificates.
 const TRUSTED_TLS_PREFIX: &str = "tls+";
-/// The prefix for a schemeless endpoint that the client connects to over TLS without trusted certificates. Such a
-/// connection always fails.
+/// The prefix that marks an endpoint like `127.0.0.1:2379` as using TLS without trusted certificates, so that
+/// connecting always fails. The upper case distinguishes it from an `https://` that the user typed.
 const UNTRUSTED_TLS_PREFIX: &str = "HTTPS://";
 
 /// The transport security of a client's connections.
@@ -21,8 +21,8 @@ pub enum Security {
     Untrusted,
 }
 
-/// Encodes a client's TLS setup as a prefix of `endpoint`, for use in
-/// [`Program::endpoints`](crate::Program::endpoints).
+/// Adds a prefix to `endpoint` that records the client's TLS setup, such as `tls+` for [`Security::Trusted`].
+/// [`Program::endpoints`](crate::Program::endpoints) expects endpoints in this form.
 pub fn with_tls_prefix(endpoint: &str, security: Security) -> String {
     match security {
         Security::Trusted => format!("{TRUSTED_TLS_PREFIX}{endpoint}"),
@@ -33,8 +33,8 @@ pub fn with_tls_prefix(endpoint: &str, security: Security) -> String {
     }
 }
 
-/// Copies the trusted-TLS prefix of `endpoint` to an `https` URL discovered through that endpoint, since the client
-/// uses the same certificates for both.
+/// Marks `url` as using trusted TLS if it is an `https` URL and `endpoint` has that mark. With `etcdctl --cluster`, the
+/// client learns the members' URLs from `endpoint`, and connects to them with the same certificates.
 pub(super) fn inherit_tls_prefix(endpoint: &str, url: String) -> String {
     if endpoint.starts_with(TRUSTED_TLS_PREFIX) && url.starts_with("https://") {
         with_tls_prefix(&url, Security::Trusted)

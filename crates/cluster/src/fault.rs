@@ -23,6 +23,7 @@ pub enum Fault {
 }
 
 /// A fault, repair or operator action that targets one member. [`MemberFault::action`] converts it to an [`Action`].
+/// Each variant gives its syntax in scripts, the `.quorum` files that describe a simulation run.
 ///
 /// Later versions may add variants, so match it with a `_` arm.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -35,11 +36,12 @@ pub enum MemberFault {
     Pause,
     /// Resumes the member's paused process. In scripts: `resume`.
     Resume,
-    /// Delays the member's handling of each message or event by this many microseconds. In scripts: `slow 5ms`.
+    /// Makes the member take this many microseconds to handle each message, request or fsync completion. In scripts:
+    /// `slow 5ms`.
     Slow(u64),
     /// Makes the member's clock run fast or slow (clock drift). In scripts: `clock 10% fast`.
     ClockRate(ClockRate),
-    /// Steps the member's clock by this many microseconds, backward if negative. In scripts: `clock forward 2s`.
+    /// Makes the member's clock jump by this many microseconds, backward if negative. In scripts: `clock forward 2s`.
     ClockJump(i64),
     /// Sets the latency of the member's disk. In scripts: `disk sync 20ms`.
     Disk(DiskOptions),
@@ -61,9 +63,11 @@ pub enum MemberFault {
     /// Starts the member as a single-member cluster with `--force-new-cluster`. In scripts: `start-alone`.
     #[doc(alias = "ForceNewCluster")]
     StartAlone,
-    /// Starts etcd with the flags that kubeadm uses for a single control plane node. In scripts: `start-kubeadm`.
+    /// Starts etcd with the flags that kubeadm, the Kubernetes installer, uses for a cluster with one control plane
+    /// node. In scripts: `start-kubeadm`.
     StartKubeadm,
-    /// Copies the member's data directory to [`backup_data_dir`]. In scripts: `keep`.
+    /// Keeps a backup copy of the member's data directory, under the name given by [`backup_data_dir`]. In scripts:
+    /// `keep`.
     #[doc(alias = "BackUpDataDir")]
     Keep,
     /// Replaces the member's data directory with the backup made by [`MemberFault::Keep`]. In scripts: `put-back`.
@@ -113,9 +117,9 @@ pub enum LinkFault {
 pub enum MessageFault {
     /// Drops the message. In scripts: `drop messages`.
     Drop,
-    /// Suspends the message until it is released. In scripts: `hold messages`.
+    /// Suspends the message until [`MessageFault::Release`]. In scripts: `hold messages`.
     Hold,
-    /// Lets a held message continue to its receiver. In scripts: `release messages`.
+    /// Lets a message suspended by [`MessageFault::Hold`] continue to its receiver. In scripts: `release messages`.
     Release,
     /// Sends a copy of the message. In scripts: `duplicate messages`.
     Duplicate,
@@ -123,16 +127,18 @@ pub enum MessageFault {
     Deliver,
 }
 
-/// Generates the conversions between [`Fault`] and [`Action`] from a table.
+/// Generates the conversions between [`Fault`] and [`Action`] from a table. A variant that is missing from the table is
+/// a compile error.
 ///
 /// The `none` block lists the actions that are not faults. Each of them needs its own match arm in `World::check`,
 /// `World::execute_action` and the timeline crate's `wire::action`.
 ///
-/// Each fault enum then has two blocks. A row of the first block gives a fault's tag in recordings, its `Action`
-/// variant, and whether it can be temporary (`ends`). Tags must never change, and must be unique among all actions. The
-/// second block lists the faults that are shorthand for some other action.
+/// Each fault enum then has two blocks:
 ///
-/// A variant that is missing from the table is a compile error.
+/// - The first has rows like `6: Crash => Crash, ends: true;`: a tag, the fault, its `Action` variant, and whether it
+///   can be temporary. The tag identifies the action in saved runs, so it must never change, and must be unique among
+///   all actions.
+/// - The second lists the faults that are shorthand for another action, such as `Isolate` for cutting a member's links.
 macro_rules! define_faults {
     (none { $($none:ident)+ } $($target_kind:ident($target:ident: $id:ty = $placeholder:expr) $fault_enum:ident {
         $($tag:literal: $fault:ident $(($($value:ident),+))? => $action:ident, ends: $can_end:literal;)+
@@ -152,8 +158,8 @@ macro_rules! define_faults {
                 })
             }
 
-            /// Returns the fault's numeric tag in recordings, and whether the fault can be temporary. Returns `None` if
-            /// this action is not a [`Fault`].
+            /// Returns this action's row in the table of faults: the numeric tag that identifies it in a saved run, and
+            /// whether it can be temporary ([`Action::During`]). Returns `None` if this action is not a [`Fault`].
             pub fn fault_row(&self) -> Option<(u32, bool)> {
                 match self {
                     $(Action::$none { .. })|+ => None,
@@ -163,8 +169,8 @@ macro_rules! define_faults {
         }
 
         impl Fault {
-            /// Returns the fault with the given numeric tag in recordings, or `None` if no fault has that tag. The
-            /// fault's target and parameters are placeholders for the caller to fill in.
+            /// Returns the kind of fault that the tag `number` stands for in a saved run, or `None` if the tag is not a
+            /// fault's. The fault's target and parameters are placeholders for the decoder to fill in.
             #[doc(alias = "from_tag")]
             pub fn numbered(number: u32) -> Option<Fault> {
                 Some(match number {
@@ -258,9 +264,10 @@ impl Fault {
 }
 
 impl MemberFault {
-    /// Returns the repairs that undo every temporary member fault: resume the process and the disk, reset the disk
-    /// latency to `disk`, reset the process speed and the clock rate, and restart. They don't repair a corrupted or
-    /// wiped disk.
+    /// Returns the repairs that together undo any temporary fault of a member.
+    ///
+    /// In order, they resume its process, resume its disk, set its disk latency to `disk`, restore its normal
+    /// processing speed and clock rate, and restart it. They don't repair a corrupted or wiped disk.
     pub fn recovery_steps(disk: DiskOptions) -> impl Iterator<Item = MemberFault> + Clone {
         [
             MemberFault::Resume,
@@ -273,7 +280,7 @@ impl MemberFault {
         .into_iter()
     }
 
-    /// The script keywords for member faults that take no parameters, each paired with its fault.
+    /// The keywords that name parameterless member faults in `.quorum` scripts, each paired with its fault.
     pub const SCRIPT_KEYWORDS: [(&str, MemberFault); 16] = [
         ("start-existing", MemberFault::StartExisting),
         ("expire", MemberFault::Expire),

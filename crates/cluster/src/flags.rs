@@ -50,8 +50,8 @@ pub fn member_flags(world: &World, member: NodeId) -> Vec<(&'static str, String)
     [specific, shared].concat()
 }
 
-/// Formats `membership` as an `--initial-cluster` value. The `new` member hasn't published a name yet, so it is listed
-/// as `new_name`.
+/// Formats `membership` as an `--initial-cluster` value (`NAME=URL,NAME=URL`). The newly added member `new` has no name
+/// in `membership` until it starts, so `new_name` is used for it.
 fn format_initial_cluster(
     membership: &[(NodeId, MemberInfo)],
     new: NodeId,
@@ -65,7 +65,7 @@ fn format_initial_cluster(
     parts.join(",")
 }
 
-/// Returns a launch configuration as `etcd` flags (name-value pairs), omitting `--data-dir`.
+/// Returns the `etcd` command-line flags in `launch` as name-value pairs, omitting `--data-dir`.
 pub fn launch_flags(launch: &Launch) -> Vec<(&'static str, String)> {
     let state = if launch.existing { "existing" } else { "new" };
     let mut flags = vec![

@@ -1,29 +1,30 @@
 //! Member ids, names and URLs.
 //!
 //! Internally, members are numbered from 1 ([`NodeId`]). Clients see etcd-style 64-bit ids, which are hashes. To look
-//! familiar, the first three members have the same ids as the three members in etcd's `Procfile`.
+//! familiar, the first three members have the same ids as in the local example cluster of etcd's documentation (its
+//! `Procfile`).
 
 use quorum_base::codec::impl_struct_codec;
 use quorum_raft::NodeId;
 use serde::Serialize;
 
-/// The etcd cluster id of the cluster that a simulation starts with.
+/// The id that the simulation's initial cluster reports to clients, in etcd's 64-bit format.
 pub const CLUSTER_ID: u64 = 0xef37_ad9d_c622_a7c4;
 
 /// The identity of the member that owns a data directory. etcd writes it on the first start, and no flag can change it
 /// later.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct DataDirOwner {
-    /// The member's Raft node id.
+    /// The member's number within the simulation, which Raft uses as its node id.
     pub node: NodeId,
-    /// The member's etcd id, as shown to clients.
+    /// The member's 64-bit id, as shown by `etcdctl member list`.
     pub member: u64,
-    /// The etcd id of the member's cluster.
+    /// The 64-bit id of the member's cluster, as reported to clients.
     pub cluster: u64,
 }
 
 impl DataDirOwner {
-    /// Returns the identity of `node` in the cluster that the simulation starts with.
+    /// Returns the member id and cluster id that `node` has in the simulation's initial cluster.
     pub(crate) fn in_initial_cluster(node: NodeId) -> DataDirOwner {
         DataDirOwner {
             node,
@@ -36,7 +37,7 @@ impl DataDirOwner {
 /// A member's entry in the cluster membership, as shown by `etcdctl member list`.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize)]
 pub struct MemberInfo {
-    /// The member's etcd id, as shown to clients.
+    /// The member's 64-bit id, as shown by `etcdctl member list`. It is not the member's [`NodeId`].
     pub id: u64,
     /// The member's name. Empty until the member has started.
     pub name: String,
@@ -50,7 +51,8 @@ pub struct MemberInfo {
 
 impl_struct_codec! { MemberInfo { id, name, peer_urls, client_urls, is_learner } }
 
-/// Returns the etcd id that clients see for a Raft node id. The mapping preserves order.
+/// Converts a member's number (1, 2, ...) to the 64-bit id that `etcdctl member list` shows. A higher number gives a
+/// higher id.
 pub fn member_id(member: NodeId) -> u64 {
     match member.0 {
         1 => 0x8211_f1d0_f64f_3269,
@@ -103,21 +105,21 @@ pub(super) fn hash_to_id(parts: impl IntoIterator<Item = impl AsRef<str>>) -> u6
     splitmix64(bits)
 }
 
-/// Returns the machine whose default peer port is the port in `peer_url`. Machine *n* has the default URLs of member
-/// *n*.
+/// Returns the number of the simulated machine that `peer_url` points to. Machines are told apart by port: machine *n*
+/// has the default peer port of member *n*.
 pub(super) fn machine_by_peer_url(peer_url: &str) -> Option<NodeId> {
     let port = u64::from(parse_local_port(peer_url)?);
     find_machine_by_port(|client_port| client_port + 1 == port)
 }
 
-/// Returns the machine whose default client or peer port is the port in `address`. Machine *n* has the default URLs of
-/// member *n*.
+/// Returns the number of the simulated machine that `address` points to. All machines share localhost and are told
+/// apart by port: machine *n* has the default client and peer ports of member *n*.
 pub fn machine_listening_at(address: &str) -> Option<NodeId> {
     let port = u64::from(parse_local_port(address)?);
     find_machine_by_port(|client_port| client_port == port || client_port + 1 == port)
 }
 
-/// Returns the first machine whose default client port satisfies `predicate`.
+/// Returns the lowest-numbered simulated machine whose default client port satisfies `predicate`.
 fn find_machine_by_port(predicate: impl Fn(u64) -> bool) -> Option<NodeId> {
     let mut machines = (1..64).map(NodeId);
     machines.find(|machine| predicate(client_port(machine.0)))

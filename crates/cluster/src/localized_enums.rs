@@ -46,7 +46,8 @@ macro_rules! localized_enums {
     )+};
 }
 
-/// Like [`quorum_base::phrase!`], but accepts `name` as shorthand for the argument `name = name.to_phrase_value()`.
+/// Builds a translatable message like [`quorum_base::phrase!`], but lets a variable fill the placeholder of the same
+/// name: the argument `term` is short for `term = term.to_phrase_value()`.
 macro_rules! phrase {
     ($key:literal, $english:literal $(, $placeholder:ident $(= $value:expr)?)* $(,)?) => {
         quorum_base::phrase!($key, $english $(, $placeholder = phrase!(@value $placeholder $($value)?))*)

@@ -1,5 +1,5 @@
-//! Observations that checkers make about members, messages and clients. A safety violation is reported as two
-//! observations that contradict each other.
+//! Observations: statements about members, messages and clients, such as "infra1 is the leader of term 2". The safety
+//! checks report a violation as two observations that contradict each other.
 
 use super::client::OperationId;
 use super::localized_enums::{impl_to_phrase_value, localized_enums, phrase};
@@ -15,8 +15,10 @@ impl_to_phrase_value! {
 }
 
 localized_enums! {
-    /// A statement about a member, a message or a client, used as evidence in a [`Violation`](crate::Violation). It is
-    /// displayed as a clause, because a violation message joins two contradicting observations into one sentence.
+    /// A statement about a member, a message or a client, used as evidence in a [`Violation`](crate::Violation).
+    ///
+    /// It is displayed as a clause, such as "infra1 is the leader of term 2", so that a violation's message can join
+    /// two contradicting observations into one sentence.
     ///
     /// Later versions may add variants, so match it with a `_` arm.
     #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -24,7 +26,7 @@ localized_enums! {
         /// A member is the leader of a term.
         #[doc(alias = "IsLeader")]
         Leads {
-            /// The leader.
+            /// The member that was observed to be the leader.
             member: NodeId,
             /// The term in which the member is the leader.
             term: Term,
@@ -45,27 +47,29 @@ localized_enums! {
         Holds {
             /// The member whose log contains the entry.
             member: NodeId,
-            /// The log index of the entry.
+            /// The index of the entry found in the member's log.
             index: Index,
-            /// The term of the entry.
+            /// The term of the entry found in the member's log.
             term: Term,
-            /// The term of the preceding log entry.
+            /// The term of the entry at `index - 1` in the member's log.
             prev_term: Term,
-            /// A hash of the entry's payload.
+            /// A hash of the payload of the log entry at `index`.
             digest: u64,
         } => phrase!("claim.holds",
             "{member} has entry {index} from term {term} (hash {digest}), preceded by an entry from term {before}",
             member, index, term, digest = short_digest(*digest), before = prev_term);
-        /// A member's log is missing an entry that it should contain.
+        /// A leader's log is missing an entry that it must contain: one that is committed, or that the leader had
+        /// earlier.
         #[doc(alias = "MissingEntry")]
         Lacks {
-            /// The member whose log is missing the entry.
+            /// The leader whose log is missing a required entry.
             member: NodeId,
-            /// The member's term at the time of the observation.
+            /// The term of the leader whose log is missing an entry.
             term: Term,
             /// The log index of the missing entry.
             index: Index,
-            /// The term of the entry found at that index instead, or `None` if there is no entry.
+            /// The term of the entry that the member's log has in place of the expected one, or `None` if the log has
+            /// no entry at `index`.
             #[doc(alias = "actual_term")]
             instead: Option<Term>,
         } => match instead {
@@ -76,62 +80,62 @@ localized_enums! {
         };
         /// A member considers an entry committed.
         Committed {
-            /// The member that considers the entry committed.
+            /// The member that considers the entry at `index` committed.
             member: NodeId,
-            /// The member's term when it learned of the commit.
+            /// The member's own term when it learned that the entry at `index` is committed.
             term: Term,
-            /// The log index of the entry.
+            /// The index of the log entry that the member considers committed.
             index: Index,
-            /// The term of the entry.
+            /// The term of the log entry that the member considers committed.
             entry_term: Term,
         } => phrase!("claim.committed",
             "{member} is in term {term} and considers entry {index} (from term {of}) committed",
             member, term, index, of = entry_term);
         /// A member has applied all log entries up to an index.
         Applied {
-            /// The member that applied the entries.
+            /// The member that has applied its log up to `index`.
             member: NodeId,
             /// The log index of the last applied entry.
             index: Index,
-            /// A hash of all log entries up to and including `index`.
+            /// A hash of the applied log prefix: all entries up to and including `index`.
             #[doc(alias = "prefix_hash")]
             prefix: u64,
-            /// The store's revision after applying the entries.
+            /// The revision of the member's key-value store after it applied the log up to `index`.
             revision: Revision,
         } => phrase!("claim.applied",
             "{member} has applied entries up to {index} (hash {digest}) and is at revision {revision}",
             member, index, digest = short_digest(*prefix), revision);
         /// A member has taken or received a snapshot.
         Snapshotted {
-            /// The member that has the snapshot.
+            /// The member that took or received a snapshot.
             member: NodeId,
             /// The index of the last log entry that the snapshot covers.
             index: Index,
             /// The term of the last log entry that the snapshot covers.
             term: Term,
-            /// A hash of the snapshot's data and configuration.
+            /// A hash of the snapshot's data and cluster configuration.
             digest: u64,
         } => phrase!("claim.snapshotted",
             "{member} has a snapshot up to entry {index} from term {term} (hash {digest})",
             member, index, term, digest = short_digest(*digest));
         /// An entry is persisted only on the listed members, which are not a quorum.
         DurableOn {
-            /// The log index of the entry.
+            /// The index of the log entry that is persisted on fewer members than a quorum.
             index: Index,
-            /// The members that have persisted the entry.
+            /// The members that have persisted the entry at `index`. They are not a quorum.
             members: Vec<NodeId>,
-            /// The cluster configuration that determines the quorum.
+            /// The cluster configuration in which `members` fall short of a quorum.
             conf: ConfState,
         } => phrase!("claim.durable-on",
             "entry {index} is persisted on {members}, which is not a quorum of {conf}", index, members, conf);
         /// One of a member's monotonic counters, such as its term or commit index, has the given value.
         #[doc(alias = "CounterValue")]
         Stands {
-            /// The member that the counter belongs to.
+            /// The member whose term, commit index or other [`Counter`] was observed.
             member: NodeId,
-            /// The counter that was observed.
+            /// The part of the member's Raft state that was observed, such as its term or commit index.
             counter: Counter,
-            /// The counter's value.
+            /// The observed value of `counter`: a term or a log index.
             value: u64,
         } => phrase!("claim.stands",
             "{member}'s {counter} is {n}", member, counter, n = value);
@@ -140,22 +144,23 @@ localized_enums! {
         Matches {
             /// The leader that tracks the follower's progress.
             leader: NodeId,
-            /// The leader's term.
+            /// The term in which `leader` recorded the follower's match index.
             term: Term,
-            /// The follower.
+            /// The follower that the leader believes has persisted all entries up to `index`.
             member: NodeId,
             /// The leader's match index for the follower.
             index: Index,
         } => phrase!("claim.matches",
             "{leader}, leader of term {term}, believes {member} has persisted entries up to {index}",
             leader, term, member, index);
-        /// An entry is missing from a member's disk.
+        /// A member's disk is missing a log entry that the member should have persisted.
         NotDurable {
-            /// The member whose disk is missing the entry.
+            /// The member whose disk is missing a log entry that it should have persisted.
             member: NodeId,
-            /// The log index of the missing entry.
+            /// The index of the log entry that is missing from the member's disk.
             index: Index,
-            /// The term of the entry found at that index instead, or `None` if there is no entry.
+            /// The term of the entry that the member's disk has in place of the expected one, or `None` if the disk has
+            /// no entry at `index`.
             #[doc(alias = "actual_term")]
             instead: Option<Term>,
         } => match instead {
@@ -167,7 +172,7 @@ localized_enums! {
         /// A member uses the given cluster configuration to determine quorums.
         #[doc(alias = "ActiveConfig")]
         InForce {
-            /// The member that uses the configuration.
+            /// The member that uses the cluster configuration `conf` to determine quorums.
             member: NodeId,
             /// The member's active cluster configuration.
             conf: ConfState,
@@ -175,79 +180,83 @@ localized_enums! {
             "{member} needs a majority of {conf}", member, conf);
         /// A message arrived at its receiver.
         Arrived {
-            /// The id of the message.
+            /// The id of the network message that arrived.
             flight: FlightId,
         } => phrase!("claim.arrived",
             "message {n} arrives", n = flight.0);
         /// A message is not in flight: it was never sent, or was already delivered or lost.
         #[doc(alias = "NotInFlight")]
         NotUnderWay {
-            /// The id of the message.
+            /// The id of the network message that was never sent, or is no longer in flight.
             flight: FlightId,
         } => phrase!("claim.not-under-way",
             "message {n} was never sent or is no longer in flight", n = flight.0);
-        /// A message was sent with a different sender, receiver or content than it arrived with.
+        /// A message changed in transit: it arrived with a different sender, receiver or content than it was sent with.
         #[doc(alias = "SentDifferently")]
         SentOtherwise {
-            /// The id of the message.
+            /// The id of the network message that changed in transit.
             flight: FlightId,
         } => phrase!("claim.sent-otherwise",
             "message {n} was sent with different contents", n = flight.0);
         /// A client received a response with the given store revision.
         #[doc(alias = "ObservedRevision")]
         Saw {
-            /// The operation that received the response.
+            /// The client operation whose response carried `revision`.
             operation: OperationId,
-            /// The store revision in the response.
+            /// The store revision that the client saw in the response to `operation`.
             revision: Revision,
         } => phrase!("claim.saw",
             "operation {n} returns revision {revision}", n = operation.0, revision);
-        /// The responses to these operations are linearizable.
+        /// The client operations are linearizable up to some point. This is the counterpart of
+        /// [`Observation::Contradict`], which lists the operations that can't be linearized.
         #[doc(alias = "Linearizable")]
         Ordered {
-            /// The last operations of the longest linearization that the checker found. Empty if not even the first
-            /// operation could be linearized.
+            /// The last few operations in the longest valid order that the linearizability checker found. Empty if it
+            /// couldn't place even one operation.
             operations: Vec<OperationId>,
         } => phrase!("claim.ordered",
             "the earlier responses are consistent with each other");
         /// The responses to these operations are not linearizable: no order of the operations explains all of them.
         #[doc(alias = "NotLinearizable")]
         Contradict {
-            /// The conflicting operations, in the order in which they completed.
+            /// The client operations that can't be linearized together, in the order in which they completed.
             operations: Vec<OperationId>,
         } => phrase!("claim.contradict",
             "the response to operation {n} contradicts the earlier responses, no matter how the operations are ordered",
             n = operations.last().map_or(0, |operation| operation.0));
-        /// A key had the given state at a store revision.
+        /// A key's actual state at a store revision. It contradicts an [`Observation::Read`] that returned something
+        /// else.
         #[doc(alias = "KeyState")]
         Stood {
-            /// The store revision at which the key had this state.
+            /// The store revision at which `key` had the state given by `print`.
             revision: u64,
-            /// The key.
+            /// The key whose actual state at `revision` is given by `print`.
             key: Bytes,
-            /// The key's modification revision and the hash of its value, or `None` if the key didn't exist.
+            /// The key's fingerprint: the revision that last modified it and a hash of its value. `None` if the key
+            /// didn't exist at `revision`.
             #[doc(alias = "digest")]
             print: Option<(u64, u64)>,
         } => describe_key_state(revision, key, *print);
-        /// A read response reported the given state for a key at a store revision.
+        /// A key's state at a store revision, according to the response to a client's read.
         Read {
-            /// The read operation.
+            /// The client operation that read the key.
             operation: OperationId,
-            /// The store revision that the response claims to show.
+            /// The store revision at which the client's read was served.
             revision: u64,
             /// The key that was read.
             key: Bytes,
-            /// The reported modification revision and the hash of the reported value, or `None` if the key was reported
-            /// as absent.
+            /// The key's fingerprint in the response to a read: the revision that last modified it and a hash of its
+            /// value. `None` if the response didn't contain the key.
             #[doc(alias = "digest")]
             print: Option<(u64, u64)>,
         } => phrase!("claim.told-that",
             "operation {n} reports that {claim}", n = operation.0, claim = describe_key_state(revision, key, *print));
-        /// A revision changed the given watched keys.
+        /// The watched keys that a store revision actually changed. It contradicts an [`Observation::Told`] in which
+        /// the watch reported other keys.
         Changed {
-            /// The store revision that made the changes.
+            /// The store revision that changed `keys`.
             revision: u64,
-            /// The watched keys that the revision changed. Empty if it changed none of them.
+            /// The keys in a watch's range that `revision` changed. Empty if it changed none of them.
             keys: Vec<Bytes>,
         } => match &keys[..] {
             [] => phrase!("claim.changed-none",
@@ -255,25 +264,27 @@ localized_enums! {
             keys => phrase!("claim.changed",
                 "revision {revision} changes the keys {keys}", revision, keys = format_keys(keys)),
         };
-        /// A watch has received all events before a revision.
+        /// A client's watch is up to date until a revision: it has received the events of all earlier revisions.
         #[doc(alias = "WatchProgress")]
         Knows {
             /// The operation that opened the watch.
             operation: OperationId,
-            /// The first revision that the watch hasn't received yet.
+            /// The next revision that the watch expects. It has received the events of all revisions before this one.
             #[doc(alias = "next_revision")]
             before: u64,
         } => phrase!("claim.knows",
             "the watch (operation {n}) received all events before revision {revision}",
             n = operation.0, revision = before);
-        /// A watch reported the keys that a revision changed, or that there were no events up to a revision.
+        /// A watch told its client which keys a revision changed, or that nothing changed up to that revision.
         #[doc(alias = "WatchReported")]
         Told {
             /// The operation that opened the watch.
             operation: OperationId,
-            /// The store revision that the watch message refers to.
+            /// The revision at which the watch says `keys` changed or, if `keys` is empty, up to which it says nothing
+            /// changed.
             revision: u64,
-            /// The keys reported as changed. Empty if the watch reported that there were no events up to `revision`.
+            /// The keys that a watch reported as changed at `revision`. Empty if it reported no events up to
+            /// `revision`.
             keys: Vec<Bytes>,
         } => match &keys[..] {
             [] => phrase!("claim.told-none",
@@ -282,13 +293,14 @@ localized_enums! {
                 "the watch (operation {n}) reports that revision {revision} changes the keys {keys}",
                 n = operation.0, revision, keys = format_keys(keys)),
         };
-        /// Another observation, made after an operator's disaster recovery discarded committed writes.
+        /// A wrapper for an observation made after a disaster recovery, such as restoring a backup. A recovery can
+        /// discard committed writes, which may explain the violation.
         #[doc(alias = "AfterRecovery")]
         AfterLoss {
-            /// The recovery procedure that discarded the writes.
+            /// The disaster recovery procedure that an operator used, which may have lost committed writes.
             #[doc(alias = "recovery_method")]
             loss: RecoveryMethod,
-            /// The observation made after the recovery.
+            /// The wrapped observation, which was made after an operator's disaster recovery.
             #[doc(alias = "observation")]
             claim: Box<Observation>,
         } => match loss {
@@ -313,7 +325,7 @@ localized_enums! {
         Commit => phrase!("counter.commit", "commit index");
         /// The applied index of a running member.
         Applied => phrase!("counter.applied", "applied index");
-        /// The index of the snapshot persisted on the member's disk.
+        /// The last log index covered by the snapshot on the member's disk.
         #[doc(alias = "PersistedSnapshot")]
         StoredSnapshot => phrase!("counter.snapshot", "persisted snapshot index");
         /// A leader's match index for the given follower: the last index at which their logs are known to match.

@@ -33,25 +33,25 @@ pub struct WorldOptions {
     /// The time that a member waits for a request to commit before it returns a timeout error, in microseconds. etcd
     /// uses 5 s plus two election timeouts.
     pub request_timeout_us: u64,
-    /// Whether clients retry failed single requests ([`Action::Request`](crate::Action::Request)) like etcd's client
-    /// library. If `false`, as in old recordings, such a request is sent once, and its client isn't notified when the
-    /// member's process exits.
+    /// Whether a client retries a failed [`Action::Request`](crate::Action::Request), as etcd's client library does. If
+    /// `false`, the request is sent only once, and the client isn't notified if the member's process exits.
     pub client_retries: bool,
-    /// Whether members follow etcd exactly in three cases that the simulation otherwise simplifies:
+    /// Whether members follow etcd in details that the simulation otherwise simplifies. The main effects of `true` are:
     ///
     /// - A starting member publishes its name through the log, and serves clients only once that entry is applied.
     /// - Pending reads fail when the leader changes, so that the client retries them.
-    /// - A removed member exits even if no other member knows of the removal yet.
+    /// - A member that is removed from the cluster exits even if no other member knows of the removal yet.
     pub as_etcd: bool,
     /// The maximum size of a member's database, in bytes (`--quota-backend-bytes`), or 0 for no limit.
     pub quota_bytes: u64,
-    /// The version of the simulated behaviour, from 0 to [`EDITION`]. Later editions are closer to etcd. A recording
-    /// keeps the edition that it was made with, so that it always replays identically.
+    /// The version of the simulated etcd's behaviour, from 0 to [`EDITION`]. As with Rust editions, changes in
+    /// behaviour go into a new edition, so a saved run keeps its edition and always replays identically. Later editions
+    /// are closer to real etcd.
     pub edition: u64,
 }
 
-/// The latest version of the simulated behaviour, and the default for [`WorldOptions::edition`]. [`Behaviour`] lists
-/// the changes in each edition.
+/// The latest version ("edition") of the simulated etcd's behaviour, and the default for [`WorldOptions::edition`].
+/// [`Behaviour`] lists the changes in each edition.
 pub const EDITION: u64 = 4;
 
 impl Default for WorldOptions {
@@ -104,14 +104,15 @@ localized_enums! {
             "a cluster must have between 1 and {most} members (got {n})", most = MAX_MEMBERS, n);
         /// A duration exceeds [`MAX_DURATION_US`].
         TooLong {
-            /// The option's display name, such as "the fsync time".
+            /// The display name of the option whose duration is too long, such as "the fsync time".
             #[doc(alias = "option")]
             what: &'static str,
             /// The rejected duration, in microseconds.
             us: u64,
         } => phrase!("error.too-long",
             "{what} cannot exceed one hour (got {n} microseconds)", what = Phrase::from_english(what), n = us);
-        /// The edition is newer than [`EDITION`], the latest that this version of Quorum supports.
+        /// [`WorldOptions::edition`], the version of the simulated behaviour, is newer than the latest supported one,
+        /// [`EDITION`].
         Edition(n: u64) => phrase!("error.edition",
             "edition {n} of the simulated etcd rules is not supported; this version of Quorum supports 0 to {most}", most = EDITION, n);
         /// The Raft options are invalid.
@@ -128,8 +129,8 @@ impl WorldOptions {
         }
     }
 
-    /// Returns options for three members on one machine with etcd's default timeouts. `etcdctl` sessions use these
-    /// options.
+    /// Returns options that resemble a real three-member cluster on localhost, with etcd's default timeouts. The
+    /// simulated `etcdctl` console uses them.
     pub fn etcd() -> WorldOptions {
         let loopback = LinkOptions {
             latency_us: 200,
@@ -156,8 +157,7 @@ impl WorldOptions {
         }
     }
 
-    /// Returns the behaviour flags for [`WorldOptions::edition`], which tell which changes to the simulated etcd are
-    /// enabled.
+    /// Returns the version-dependent rules that the simulated etcd follows, as selected by [`WorldOptions::edition`].
     pub fn behaviour(&self) -> Behaviour {
         Behaviour::of_edition(self.edition)
     }
