@@ -5,13 +5,14 @@
 use quorum_cluster::{CLUSTER_ID, Member, World};
 use quorum_raft::{Index, NodeId};
 
-/// Selects the members that belong to one checker's cluster. The default selects the run's original cluster.
+/// Selects the members that belong to one checker's cluster. The default selects the *original* cluster: the one that
+/// the run started with.
 #[derive(Clone, Debug, Default)]
 pub(super) struct ClusterFilter {
     /// The ID of the selected cluster, or `None` for the run's original cluster and any clusters that replaced it.
     checked_cluster_id: Option<u64>,
-    /// The IDs of clusters that replaced the original cluster: restored from a snapshot, or bootstrapped after all its
-    /// data was gone.
+    /// The IDs of clusters that replaced the original cluster. Each was restored from a snapshot, or bootstrapped after
+    /// all of the original cluster's data was gone.
     successor_ids: Vec<u64>,
     /// The IDs of clusters bootstrapped alongside the original cluster. Each has its own checker.
     coexisting_ids: Vec<u64>,
@@ -31,8 +32,8 @@ impl ClusterFilter {
         self.checked_cluster_id.is_none()
     }
 
-    /// Classifies the cluster of a member that has just started. Returns the cluster's ID if it is new and coexists
-    /// with the original cluster, in which case it needs its own checker.
+    /// Records whether the cluster of member `id`, which has just started, replaces the original cluster or runs
+    /// alongside it. Returns the cluster's ID if it is a new one that runs alongside, and so needs its own checker.
     pub fn detect_new_cluster(&mut self, id: NodeId, world: &World) -> Option<u64> {
         let member = world.member(id)?;
         let cluster = member.data_dir_owner().cluster;
@@ -54,7 +55,8 @@ impl ClusterFilter {
         coexists.then_some(cluster)
     }
 
-    /// Returns whether member `id` belongs to the selected cluster or doesn't exist.
+    /// Returns whether member `id` belongs to the selected cluster. Also returns `true` if the world has no such
+    /// member.
     #[inline]
     pub fn contains_or_unknown(&self, id: NodeId, world: &World) -> bool {
         // Nearly all runs have one cluster.

@@ -23,8 +23,8 @@ pub(super) fn persisted_entry(disk: &PersistentState, index: Index) -> Option<&E
     disk.entries.get(position)
 }
 
-/// Returns the term of the persisted entry at `index`, if known. The term of the entry just before the first one is
-/// also known.
+/// Returns the term of the entry at `index`, or `None` if the disk doesn't record it. The disk records the term of each
+/// entry in its log, and of the last compacted entry.
 pub(super) fn persisted_term(disk: &PersistentState, index: Index) -> Option<Term> {
     if let Some(entry) = persisted_entry(disk, index) {
         return Some(entry.term);
@@ -57,8 +57,8 @@ pub(super) fn check_persisted_on_quorum(
     });
 }
 
-/// Checks that `member` has persisted an entry, as implied by `observation`: either the member applied the entry, or a
-/// leader counts it as replicated there.
+/// Checks that `member` has persisted an entry. `observation` is the reason that it should have: either the member
+/// applied the entry, or a leader counts it as replicated there.
 ///
 /// A member that applied an entry without persisting it would have its state machine ahead of its log after a crash.
 pub(super) fn check_persisted_on_member(
@@ -80,10 +80,11 @@ pub(super) fn check_persisted_on_member(
     });
 }
 
-/// Checks that a committed entry has survived an overwritten log suffix or a damaged disk.
+/// Checks that a committed entry is still safe after a member's log was overwritten or its disk lost data: the voters
+/// of `conf` that lack the entry must not form a quorum.
 ///
-/// `conf` may be newer than the entry, so some of its voters may lack the entry, but those voters must not form a
-/// quorum.
+/// The check doesn't require a quorum that has the entry, because `conf` may include voters that joined after the
+/// commit.
 pub(super) fn check_entry_not_lost(
     report: &mut Report,
     evidence: Evidence,

@@ -3,8 +3,8 @@
 use quorum_base::SharedVec;
 use quorum_raft::Index;
 
-/// A vector with one slot per log index, starting at 0. Clones share memory, because every simulation checkpoint clones
-/// the checker.
+/// A vector with one slot per log index, starting at 0. Clones share memory, because the checker is cloned each time
+/// the simulation saves a checkpoint to rewind to.
 #[derive(Clone, Debug, Default)]
 pub(super) struct LogIndexVec<T> {
     slots: SharedVec<T>,

@@ -1,9 +1,11 @@
 //! Records the key changes of every revision by replaying the committed log against the sequential specification.
 //!
 //! Watches and possibly stale reads are checked against this record. An entry is replayed when the first member applies
-//! it. The replay doesn't recompute whether a request was rejected (for a missing lease or permission, say): an entry
-//! that leaves the revision unchanged is taken to have changed nothing. The exception is a lease revocation, which must
-//! delete the lease's keys unless authentication could have rejected it.
+//! it.
+//!
+//! The replay doesn't work out whether a request should be rejected (for a missing lease or permission, say). If the
+//! member's revision didn't change, it assumes that the entry changed nothing. Lease revocations are the exception:
+//! unless authentication could have rejected one, it must delete the lease's keys, or the history is marked incomplete.
 
 use super::index_vec::LogIndexVec;
 use super::linear::LogOutcome;
@@ -31,7 +33,7 @@ pub(super) struct KeyHistory {
     pub current_revision: u64,
     /// The highest compacted revision, or 0. Members may have discarded the history before it.
     pub compact_revision: u64,
-    /// Whether any key has ever been attached to a lease, and so may have expired.
+    /// Whether any key has ever been attached to a lease. If so, keys may have expired without a client request.
     pub has_leased_keys: bool,
     /// Whether authentication was ever enabled.
     auth_ever_enabled: bool,
@@ -95,7 +97,7 @@ impl KeyHistory {
         index > self.applied_index
     }
 
-    /// Replays an entry that a member has applied for the first time, and returns its outcome.
+    /// Replays the entry at `index` when the first member applies it, and returns whether it created a revision.
     ///
     /// `entry` is `None` if the member has already compacted it. `revision` is the store's revision after the entry.
     pub fn apply_entry(
@@ -142,10 +144,11 @@ impl KeyHistory {
         }
     }
 
-    /// Replays the decoded entry at `index`, after which the store is at `revision`.
+    /// Records the effect of the log entry at `index`, after which the store is at `revision`.
     ///
-    /// `input` is the entry's key-value request and `compact_revision` its compaction target, if any. For a transaction
-    /// that changed a key, returns whether its comparisons succeeded.
+    /// `input` is the entry's key-value request, if any. If the entry is a compaction, `compact_revision` is the
+    /// revision that it compacts to. Returns whether the comparisons held if the entry is a transaction that changed a
+    /// key, and otherwise `None`.
     fn apply_input(
         &mut self,
         now: StepTime,
@@ -258,7 +261,7 @@ impl RecordDigest {
 
 #[cfg(test)]
 impl KeyHistory {
-    /// Sets the compacted revision to `before`.
+    /// Simulates a compaction that discards the revisions below `before`.
     pub fn compact(&mut self, before: u64) {
         self.compact_revision = before;
     }

@@ -49,14 +49,17 @@ impl CommitChecker {
         Some(commit.entry_term)
     }
 
-    /// Returns evidence of the first commit of `index`, or `None` if no commit of it was observed.
+    /// Returns which member first marked `index` as committed, and when, for use in a violation. Returns `None` if no
+    /// commit of that index was observed.
     pub fn commit_evidence(&self, index: Index) -> Option<Evidence> {
         let commit = self.committed_entries.get(index)?.as_ref()?;
         Some(commit.observed_at.to_evidence(commit.observation(index)))
     }
 
-    /// Checks an entry that `member` has marked as committed against earlier commits and known leaders.
-    /// `committed_in_term` is the member's current term.
+    /// Checks an entry that `member` has marked as committed, while its current term is `committed_in_term`.
+    ///
+    /// If the index was committed before, the two entries must have the same term. If this is its first commit, the
+    /// leaders already elected in later terms must have had logs that reach the index.
     pub fn check_commit(
         &mut self,
         report: &mut Report,

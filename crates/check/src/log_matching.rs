@@ -1,9 +1,11 @@
 //! Log Matching and Leader Append-Only (Raft paper, §5.3).
 //!
 //! Log Matching says that if two logs contain an entry with the same index and term, they are identical up to that
-//! index. By induction, it is enough to check one entry at a time that its index and term determine both its payload
-//! and the term of the preceding entry. The checker therefore keeps a table of every entry it has seen. It checks an
-//! entry when it first appears in a member's memory, and again when the member persists it.
+//! index. By induction, a check of single entries is enough: two entries with the same index and term must have the
+//! same payload, and their predecessors must have equal terms.
+//!
+//! The checker therefore keeps a table of every entry it has seen. It checks an entry when it first appears in a
+//! member's memory, and again when the member persists it.
 
 use super::index_vec::LogIndexVec;
 use super::report::{Report, StepTime};

@@ -26,7 +26,8 @@ pub(super) struct QuorumOverlapChecker {
 struct NewestConfig {
     /// The configuration's position in `QuorumOverlapChecker::observed_configs`.
     position: usize,
-    /// The highest applied index at which the configuration was seen.
+    /// The highest applied index that a member had when it was seen to switch to this configuration. A configuration
+    /// seen at a lower index is older.
     applied_index: Index,
 }
 
@@ -38,8 +39,8 @@ struct ObservedConfig {
 }
 
 impl QuorumOverlapChecker {
-    /// Records that `member` uses `conf` after applying the log up to `applied`. A configuration seen for the first
-    /// time must overlap the newest one.
+    /// Records that `member` uses `conf` after applying the log up to `applied`. If no member has used `conf` before,
+    /// checks that its quorums overlap those of the newest configuration.
     pub fn on_config_applied(
         &mut self,
         report: &mut Report,

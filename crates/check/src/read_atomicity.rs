@@ -24,15 +24,16 @@ use quorum_kv::{KeyValue, RangeRequest, RangeResponse, Revision};
 use quorum_raft::NodeId;
 use quorum_sim::SmallMap;
 
-/// Checks that each read returns the keys of one revision, and that a running member's serializable reads never go
-/// back.
+/// Checks that each read returns the keys as of one revision, and that a member's serializable reads never return an
+/// older revision than before, unless it restarts.
 #[derive(Clone, Debug, Default)]
 pub(super) struct ReadAtomicityChecker {
     member_processes: SmallMap<NodeId, MemberProcess>,
     pending_reads: Vec<PendingRead>,
 }
 
-/// The read-related state of a member's current process (its run since the last restart).
+/// The state kept about a member since it last started, to check that its serializable reads never return an older
+/// revision than before.
 #[derive(Clone, Copy, Debug, Default)]
 struct MemberProcess {
     /// The number of times the member has started, which identifies the current process.
@@ -56,7 +57,8 @@ struct MonotonicReadBound {
     member: NodeId,
     /// The number of times the member had started when the read was invoked.
     starts: u64,
-    /// The highest revision that the member had served since its last start, if any.
+    /// The highest revision that the member had returned for a serializable read between its last start and the
+    /// invocation of this read, if any.
     min_revision: Option<ObservedRevision>,
 }
 
@@ -70,7 +72,10 @@ impl ReadAtomicityChecker {
         process.highest_served_revision = None;
     }
 
-    /// Starts tracking a read, unless the linearizability search already checks it fully.
+    /// Starts tracking a read so that its response can be checked.
+    ///
+    /// Skips a linearizable, unfiltered read of the current revision if no key has ever had a lease, because the
+    /// linearizability checker covers that case fully.
     pub fn on_invoke(
         &mut self,
         history: &KeyHistory,

@@ -28,8 +28,8 @@ pub(super) struct ObservedRevision {
 }
 
 impl ObservedRevision {
-    /// Reports a violation of `property` if this revision is lower than `before`. Also raises `newest` to this revision
-    /// if it is higher.
+    /// Reports a violation of `property` if this revision is lower than `before`, the highest one seen before the
+    /// request was sent. Also updates `newest`, the highest one seen so far.
     pub fn check_not_stale(
         self,
         report: &mut Report,

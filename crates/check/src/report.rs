@@ -34,7 +34,7 @@ pub(super) struct StepTime {
 }
 
 impl StepTime {
-    /// Wraps `observation` in evidence dated at this step and time.
+    /// Returns `observation` together with this step and time, as [`Evidence`] for a violation.
     pub fn to_evidence(self, observation: Observation) -> Evidence {
         Evidence {
             step: self.step,
@@ -54,7 +54,8 @@ pub(super) struct Report {
     /// Whether an operator has performed disaster recovery, which may discard committed entries. From then on, only
     /// violations of client-visible properties count.
     after_disaster_recovery: bool,
-    /// The disaster recovery method that later violations name as the cause of the data loss, if any.
+    /// The kind of disaster recovery that the operator performed, if any. Later violations name it as the cause of the
+    /// data loss.
     recovery_method: Option<RecoveryMethod>,
 }
 
@@ -71,8 +72,8 @@ impl Report {
 
     /// Records a disaster recovery (`--force-new-cluster` or a snapshot restore).
     ///
-    /// Later violations name `recovery` as their cause. It is `None` when replaying runs recorded by versions that
-    /// didn't name a cause.
+    /// Later violations name `recovery` as their cause. It is `None` if the run's compatibility edition turns that off
+    /// (see `Behaviour::attributes_data_loss_to_restore`).
     pub fn on_disaster_recovery(&mut self, recovery: Option<RecoveryMethod>) {
         self.after_disaster_recovery = true;
         self.recovery_method = recovery;
@@ -112,7 +113,11 @@ impl Report {
         self.counts[property as usize].checked += 1;
     }
 
-    /// Counts a violation, unless disaster recovery excuses it. Returns whether to report it in full.
+    /// Counts a violation, and returns whether to report it too, which is true up to [`MAX_REPORTS_PER_PROPERTY`]
+    /// times.
+    ///
+    /// After a disaster recovery, which may discard committed entries, only violations that clients can see are counted
+    /// or reported.
     #[cold]
     fn record_violation(&mut self, property: Property) -> bool {
         if self.after_disaster_recovery && !is_client_visible(property) {

@@ -17,8 +17,8 @@ use xxhash_rust::xxh3::{xxh3_64, xxh3_64_with_seed};
 pub(super) struct ApplyChecker {
     first_applied: LogIndexVec<Option<AppliedEntry>>,
     snapshots: SmallMap<Index, ObservedSnapshot>,
-    /// The store in each member's last snapshot, and the hash of its keys. The member's next snapshot shares most keys,
-    /// so it is hashed incrementally.
+    /// For each member, the store in its last snapshot and the hash of that store's key history. To hash the member's
+    /// next snapshot, only the changes since then need to be read.
     last_snapshot_keys: SmallMap<NodeId, (Store, u64)>,
 }
 
@@ -60,8 +60,10 @@ impl ApplyChecker {
         first.map_or(0, |first| first.prefix_hash)
     }
 
-    /// Checks that `member` has the same prefix hash and revision at `index` as the first member to apply that index.
-    /// Returns the observation, for use in further checks.
+    /// Checks that `member` has the same `prefix_hash` (the hash of all applied entries up to `index`) and revision as
+    /// the first member to apply that index.
+    ///
+    /// Returns an [`Observation::Applied`] for `member`, which other checks can cite in a violation.
     pub fn check_applied_entry(
         &mut self,
         report: &mut Report,
@@ -115,8 +117,8 @@ impl ApplyChecker {
         );
     }
 
-    /// Returns a hash of a member's snapshot data. Reads only the key versions added since the member's previous
-    /// snapshot, because rehashing every key would slow down long runs.
+    /// Returns a hash of a member's snapshot data. Where possible, reads only the puts and deletes since the member's
+    /// previous snapshot, because rehashing every key would slow down long runs.
     fn hash_snapshot(&mut self, member: NodeId, data: &SnapshotData, seed: u64) -> u64 {
         let Some(state) = StateSnapshot::from_snapshot_data(data) else {
             return xxh3_64_with_seed(&data.bytes(), seed);
@@ -136,7 +138,8 @@ impl ApplyChecker {
     }
 }
 
-/// Extends `before`, the hash of all earlier key versions, with one more version.
+/// Extends `before`, the hash of the store's earlier puts and deletes, with `version`: the key-value pair that the next
+/// one produced.
 fn hash_key_version(before: u64, version: &KeyValue) -> u64 {
     let KeyValue {
         key,

@@ -1,9 +1,9 @@
-//! Watch Completeness: a watch delivers every change to its keys exactly once and in order, and never splits a
-//! revision, even if it resumes on another member.
+//! Watch Completeness: a watch delivers every change to its keys exactly once and in order, even if it resumes on
+//! another member. The changes of one revision are never split across responses.
 //!
-//! The responses that a client accepts on a watch stream are compared with the [`KeyHistory`], and the client's printed
-//! output is compared with those responses. A client that reconnects opens a new stream for the same RPC, so a watch's
-//! state carries over from one stream to the next.
+//! The responses that a client receives on a watch stream are compared with the [`KeyHistory`], and the client's
+//! printed output is compared with those responses. A client that reconnects opens a new stream for the same RPC, so a
+//! watch's state carries over from one stream to the next.
 
 use super::key_history::{KeyChange, KeyHistory, RecordDigest};
 use super::report::{Report, StepTime};
@@ -20,7 +20,8 @@ use std::sync::Arc;
 #[derive(Clone, Debug, Default)]
 pub(super) struct WatchChecker {
     active_watches: Vec<TrackedWatch>,
-    /// The watch responses that client processes accepted in this step but haven't printed yet.
+    /// The responses that `etcdctl watch` processes received in this step but haven't printed yet. Each must be printed
+    /// by the end of the step.
     unprinted_responses: Vec<(ProcessId, Arc<CallResponse>)>,
 }
 
@@ -30,11 +31,12 @@ struct TrackedWatch {
     rpc_id: RpcId,
     request: Arc<WatchRequest>,
     key_range: Span,
-    /// Whether the client process prints the watch responses that it receives.
+    /// Whether the client is `etcdctl watch`, which must print the watch responses that it receives.
     prints_events: bool,
-    /// The next revision that the watch expects, or `None` until a member confirms the watch's creation.
+    /// The lowest revision whose changes the watch hasn't received yet, or `None` until a member confirms the watch's
+    /// creation.
     next_revision: Option<u64>,
-    /// The step in which `next_revision` was last updated or confirmed.
+    /// The step in which the watch last received a response, or was opened if it has received none.
     last_progress_at: StepTime,
     /// The watch's open stream, or `None` while the client is disconnected.
     current_stream: Option<WatchStream>,
@@ -45,12 +47,14 @@ struct TrackedWatch {
 struct WatchStream {
     /// The client operation that opened the stream.
     operation: OperationId,
-    /// The number of messages that the client has accepted on the stream.
+    /// The number of messages that the client has received in sequence on this stream. Duplicate and out-of-order
+    /// messages don't count.
     received_count: u64,
 }
 
 impl WatchChecker {
-    /// Starts tracking a new watch, or attaches a new stream to the existing watch with this `rpc_id`.
+    /// Starts tracking a new watch. A client that reconnects reuses its `rpc_id`, in which case the new stream is
+    /// attached to the existing watch.
     pub fn on_stream_opened(
         &mut self,
         report: &Report,
@@ -79,8 +83,8 @@ impl WatchChecker {
         });
     }
 
-    /// Detaches a closed stream from its watch, which may resume on another stream. If the final `response` reports a
-    /// compaction, checks that too.
+    /// Detaches a closed stream from its watch, which may resume on another stream. If the final `response` cancels the
+    /// watch because of a compaction, checks that the watch needed a compacted revision.
     pub fn on_stream_closed(
         &mut self,
         report: &mut Report,
@@ -110,8 +114,8 @@ impl WatchChecker {
             .retain(|watch| watch.rpc_id.run != process);
     }
 
-    /// Checks a stream message delivered to a client. Like the client, ignores the message unless it is the next in
-    /// sequence.
+    /// Checks a watch response delivered to a client. `number` is its sequence number on the stream. Like the client,
+    /// this ignores the response unless it is the next in sequence.
     pub fn on_stream_message(
         &mut self,
         report: &mut Report,
@@ -182,7 +186,7 @@ impl WatchChecker {
         self.report_output_check(report, process, same, &watch_response.events);
     }
 
-    /// Reports a violation for each watch response that a client process accepted in this step but didn't print.
+    /// Reports a violation for each response that an `etcdctl watch` process received in this step but didn't print.
     pub fn end_step(&mut self, report: &mut Report) {
         if self.unprinted_responses.is_empty() {
             return;
@@ -200,7 +204,8 @@ impl WatchChecker {
         }
     }
 
-    /// Returns the number of established watches that have yet to receive a change to their keys.
+    /// Returns the number of lagging watches: a member has confirmed their creation, and `history` has a change to
+    /// their keys that they haven't received yet.
     pub fn lagging_count(&self, history: &KeyHistory) -> usize {
         let behind = self.active_watches.iter().filter(|watch| {
             let next = watch.next_revision.unwrap_or(u64::MAX);
@@ -219,7 +224,8 @@ impl WatchChecker {
         self.active_watches.iter().position(is_on_stream)
     }
 
-    /// Records a check of a client process's watch output. `same` is whether the output matched the received response.
+    /// Records one Watch Completeness check of what `process` printed, and a violation unless `same` is true (it
+    /// printed exactly the response that it received). The violation shows `events`.
     fn report_output_check(
         &self,
         report: &mut Report,

@@ -105,7 +105,7 @@ impl Checker {
         }
     }
 
-    /// Tells the watch checker when a client process prints a watch response or exits.
+    /// Tells the watch checker when a client process, such as `etcdctl watch`, prints a watch response or exits.
     pub(super) fn on_program_event(&mut self, process: ProcessId, event: &ProgramEvent) {
         match event {
             ProgramEvent::Watched {

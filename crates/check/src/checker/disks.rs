@@ -90,9 +90,12 @@ impl Checker {
     /// Checks that every quorum of the newest configuration includes a member that has persisted the last committed
     /// entry.
     ///
-    /// Older configurations need no check. Quorums of the previous configuration overlap those of the newest. A member
-    /// uses an even older one only if it lacks the previous configuration's entry or doesn't know that the entry is
-    /// committed, and then it needs the vote of a member that has that entry.
+    /// Older configurations need no check:
+    ///
+    /// - The quorums of the previous configuration overlap those of the newest.
+    /// - A member uses an even older one only if it lacks the log entry that introduced the previous configuration, or
+    ///   doesn't know that this entry is committed. To win an election, it then needs the vote of a member that has the
+    ///   entry.
     fn check_commit_not_lost(&mut self, world: &World) {
         let index = self.commits.last_committed_index();
         let evidence = self.commits.commit_evidence(index);
@@ -123,8 +126,8 @@ pub(super) fn is_persisted_on(
 
 /// Returns whether a member is stopped with its data wiped, or has joined another cluster.
 ///
-/// Durability checks exempt such a member. It did persist the entries that it acknowledged, and it can't help form a
-/// quorum without them, because it can only return as a new member.
+/// Durability checks exempt such a member. It did persist the entries that it acknowledged. Their loss is safe because
+/// it can only return as a new member, so it never votes again under its old ID.
 pub(super) fn is_wiped_or_foreign(clusters: &ClusterFilter, member: &Member) -> bool {
     (member.server().is_none() && !member.has_data()) || !clusters.contains_member(member)
 }

@@ -143,9 +143,11 @@ impl Checker {
 
     /// Returns the number of checks that were abandoned without a result.
     ///
-    /// Each group of keys whose linearizability search exceeded its budget counts as one. A cluster also counts as one
-    /// if the checker missed an applied entry or couldn't reproduce its effect, because that cluster's watches and
-    /// reads of past revisions can no longer be checked.
+    /// Each of these counts as one:
+    ///
+    /// - A group of keys whose linearizability search exceeded its budget.
+    /// - A cluster in which the checker missed an applied entry or couldn't reproduce its effect. That cluster's
+    ///   watches and reads of past revisions can no longer be checked.
     pub fn undecided_count(&self) -> u64 {
         let others = self
             .other_cluster_checkers
@@ -156,7 +158,8 @@ impl Checker {
             + others.sum::<u64>()
     }
 
-    /// Returns the number of active watches that have yet to receive a change to their keys.
+    /// Returns the number of active watches that are lagging: one of their keys has changed, but the client hasn't
+    /// received the event yet.
     pub fn watches_behind(&self) -> usize {
         let others = self
             .other_cluster_checkers
@@ -326,8 +329,8 @@ impl Checker {
         }
     }
 
-    /// Records a sent message for the Message Integrity check. All clusters share one network, so only the original
-    /// cluster's checker does this.
+    /// Records a sent message for the Message Integrity check. If the run has several clusters, they share one network,
+    /// so only the checker of the cluster that the run started with does this.
     fn on_message_sent(&mut self, id: FlightId, from: Address, to: Address, packet: &Arc<Packet>) {
         if self.cluster_filter.is_original_cluster() {
             let packet = packet.clone();
@@ -350,8 +353,8 @@ impl Checker {
         }
     }
 
-    /// Marks member `id` as involved in this step and returns its index in `self.members`, or `None` if it belongs to
-    /// another cluster.
+    /// Marks member `id` to be checked at the end of this step, and returns its index in `self.members`. Returns `None`
+    /// if it belongs to another checker's cluster.
     #[inline(always)]
     fn touch_member(
         &mut self,

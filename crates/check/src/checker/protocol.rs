@@ -42,8 +42,10 @@ impl Checker {
         }
     }
 
-    /// Checks Election Safety when a member becomes leader, and resets its hash of applied entries when it restores a
-    /// snapshot.
+    /// Handles an event from a member's Raft node.
+    ///
+    /// If the member became leader, checks Election Safety. If it restored a snapshot, sets its `applied_prefix_hash`
+    /// to the hash recorded for the snapshot's index, because it won't apply those entries itself.
     pub(super) fn on_raft_event(&mut self, slot: usize, event: &Event) {
         let observed = &mut self.members[slot];
         match event {

@@ -163,8 +163,8 @@ impl Checker {
         }
     }
 
-    /// Checks the match indexes that a leader may have updated in this step: the sender's after a message was
-    /// delivered, and its own after a disk sync.
+    /// Checks the match indexes that a leader may have updated in this step. If the leader received a message, that is
+    /// the sender's match index. If it synced its disk, that is its own.
     fn check_match_indexes(
         &mut self,
         slot: usize,
@@ -183,7 +183,8 @@ impl Checker {
         }
     }
 
-    /// Checks that the leader's match index for `member` hasn't decreased, and that `member` has persisted that entry.
+    /// Checks that the leader's match index for `member` hasn't decreased, and that `member` has persisted the entry at
+    /// that index. `slot` and `node` refer to the leader.
     fn check_match_index(&mut self, slot: usize, node: &Node, member: NodeId, world: &World) {
         let (observed, report) = (&mut self.members[slot], &mut self.report);
         let Some(Leadership {
@@ -214,8 +215,8 @@ impl Checker {
         }
     }
 
-    /// Checks that an applied entry matches what other members applied and is on this member's disk. The first member
-    /// to apply an entry also adds it to the key history.
+    /// Checks that an applied entry matches what other members applied and is on this member's disk. If no member has
+    /// applied the entry before, also replays it into `self.key_history`.
     #[inline(never)]
     pub(super) fn on_entry_applied(
         &mut self,

@@ -1,4 +1,7 @@
-//! The linked list of calls and returns that the search lifts operations out of, as in Porcupine.
+//! The linked list of calls and returns that the linearizability search has yet to process.
+//!
+//! As in the Porcupine checker, the search *lifts* (unlinks) an operation when it linearizes it, and puts it back when
+//! it backtracks.
 
 /// The position used for a call or return that isn't in the list.
 pub(super) const NO_ENTRY: u32 = u32::MAX;
@@ -48,14 +51,15 @@ impl EntryList {
         self.links[at as usize].next
     }
 
-    /// Removes an operation's call and return from the list. Returns the number of return entries removed (0 or 1).
+    /// Removes an operation's call and return from the list. Returns 1 if the operation had a return in the list, and
+    /// otherwise 0, so that the caller can count the remaining returns.
     pub fn lift(&mut self, EntryPair { call, ret }: EntryPair) -> usize {
         self.unlink(call);
         self.unlink(ret);
         usize::from(ret != NO_ENTRY)
     }
 
-    /// Undoes the most recent [`EntryList::lift`]. Returns the number of return entries restored (0 or 1).
+    /// Undoes the most recent [`EntryList::lift`]. Returns 1 if that puts a return back in the list, and otherwise 0.
     pub fn unlift(&mut self, EntryPair { call, ret }: EntryPair) -> usize {
         self.link(ret);
         self.link(call);

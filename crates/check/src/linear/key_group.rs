@@ -10,8 +10,8 @@ use super::shrink::minimal_counterexample;
 use super::verdict::{BUDGET, Contradiction};
 use quorum_base::SharedSort;
 
-/// The number of retained completed operations up to which the history is checked after every response. Beyond it,
-/// checks are batched.
+/// The largest length of `KeyGroupHistory::completed_ops` at which every response triggers a check. A longer list is
+/// checked less often, to keep the amortized cost per response constant.
 const EAGER_CHECK_LIMIT: usize = 4;
 
 /// The reason that linearizability checking stopped for a group of keys.
@@ -29,7 +29,7 @@ pub(in super::super) enum CheckError {
 /// linearized after them. The prefix is discarded once it is checked, and only its possible end states are kept.
 #[derive(Clone, Debug, Default)]
 pub(in super::super) struct KeyGroupHistory {
-    /// The possible end states of the discarded prefix of the history.
+    /// The states that the store could be in after the operations that were already checked and discarded.
     prefix_states: Vec<SearchState>,
     /// The operations known to have taken effect and not yet discarded, sorted by call time.
     completed_ops: Vec<Operation>,
@@ -51,7 +51,7 @@ pub(in super::super) struct KeyGroupHistory {
 /// An operation that is waiting for its response.
 #[derive(Clone, Debug)]
 struct PendingOperation {
-    /// The operation, with an empty reply and no return time.
+    /// The ID, request and call time. The reply is still empty, and the return time is `None`.
     operation: Operation,
     /// The outcome according to the Raft log, once a member has applied the operation's entry.
     log_outcome: Option<LogOutcome>,
@@ -71,13 +71,15 @@ pub(in super::super) enum LogOutcome {
 }
 
 impl PendingOperation {
-    /// Returns the operation with a reply derived from the Raft log, if the log shows that it created a revision.
+    /// Returns this operation with the result that the Raft log shows for it, or `None` if it hasn't been applied or
+    /// had no effect.
     fn to_applied_operation(&self) -> Option<Operation> {
         with_log_outcome(self.operation.clone(), self.log_outcome?)
     }
 }
 
-/// Returns `operation` with a reply derived from `outcome`, or `None` if it had no effect.
+/// Returns `operation` with its reply filled in from `outcome` (the revision and, for a transaction, whether it
+/// succeeded). Returns `None` if the operation had no effect.
 fn with_log_outcome(operation: Operation, outcome: LogOutcome) -> Option<Operation> {
     let LogOutcome::CreatedRevision {
         revision,
@@ -107,9 +109,9 @@ impl KeyGroupHistory {
 
     /// Records the outcome of operation `id` according to the Raft log.
     ///
-    /// Operations without a response make the search expensive, and the log shows which of them took effect and when.
-    /// Any valid linearization will do, so the search tries the log's first. The log is only a hint: its order is still
-    /// checked against the responses.
+    /// Operations without a response make the search expensive, because each may or may not have taken effect. The log
+    /// shows which did, and when. Finding one valid order is enough, so the search tries the log's order first. That
+    /// order isn't trusted: it is still checked against the responses.
     pub fn on_log_outcome(&mut self, id: u64, outcome: LogOutcome) {
         if let Some(pending) = self
             .pending_ops
@@ -276,7 +278,10 @@ impl KeyGroupHistory {
         }
     }
 
-    /// Tells the model states whether there are indeterminate writes, which make key versions impossible to count.
+    /// Updates the hidden-writes flag of each state in `prefix_states`.
+    ///
+    /// The flag is set if there are indeterminate writes and the Raft log isn't used to resolve them. Any of them may
+    /// have incremented a key's version, so the model can't predict versions.
     fn update_hidden_writes(&mut self) {
         let hidden_writes = !self.use_log_hints && !self.indeterminate_ops.is_empty();
         for state in &mut self.prefix_states {
@@ -376,10 +381,11 @@ impl KeyGroupHistory {
         Ok(())
     }
 
-    /// Checks that the retained completed operations are linearizable for some outcome of the pending ones.
+    /// Checks that the operations still in `completed_ops` are linearizable, given that each pending operation may or
+    /// may not have taken effect.
     ///
-    /// With a large backlog, the check runs only when the backlog has doubled. That delays the detection of a
-    /// violation, but keeps the amortized cost per response constant.
+    /// Once that list has [`EAGER_CHECK_LIMIT`] operations, the check runs only when its length has doubled. That
+    /// delays the detection of a violation, but keeps the amortized cost per response constant.
     fn check_suffix(&mut self) -> Result<(), CheckError> {
         let completed = self.completed_ops.len();
         self.completed_at_last_check = self.completed_at_last_check.min(completed);
@@ -448,7 +454,7 @@ impl KeyGroupHistory {
     }
 }
 
-/// Keeps only the operations at `indexes`, which must be in ascending order.
+/// Keeps only the operations at `indexes`, which must be in ascending order. `None` elements are ignored.
 fn retain_indexes(list: &mut Vec<Operation>, indexes: Vec<Option<usize>>) {
     let mut indexes = indexes.into_iter().flatten().peekable();
     let mut index = 0..;

@@ -116,10 +116,10 @@ impl Operation {
         }
     }
 
-    /// Returns the operations that represent a request with an indeterminate outcome, such as a timeout.
+    /// Returns the operations to add to a history for a request whose outcome is unknown, for example after a timeout.
     ///
-    /// A read yields none, because it has no effect. A plain write yields one, and a transaction yields one for each
-    /// branch that writes.
+    /// A read yields none, because it has no effect. A plain write yields one. A transaction may have run either `then`
+    /// or `otherwise`, so it yields one for each of the two that contains a write.
     pub fn indeterminate(id: u64, input: Input, called: u64) -> Vec<Operation> {
         let operation_with = |input: Input, output| Operation {
             id,

@@ -10,7 +10,7 @@ pub(super) struct SearchProblem<'a> {
     pub completed_ops: &'a [Operation],
     /// The operations that may or may not have taken effect, in any order.
     pub indeterminate_ops: &'a [Operation],
-    /// The exclusive end of the history to check. An operation that returns at or after this time needn't be linearized
-    /// yet.
+    /// The time at which the history is cut off. The search must linearize every operation that returned before this
+    /// time, and may leave out the others.
     pub cutoff_time: u64,
 }

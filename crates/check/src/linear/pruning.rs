@@ -1,4 +1,5 @@
-//! Prunes indeterminate writes that no operation could read.
+//! Speeds up the linearizability search by skipping indeterminate writes (those without a response) that no operation
+//! could read.
 //!
 //! An indeterminate operation only needs to be linearized immediately before an operation that observes its effect.
 //! Otherwise it could just as well take effect later, or never. In a single-key history, an indeterminate write is
@@ -10,26 +11,28 @@ use crate::spec::{Input, ObservedRecord, Output, Relation, Span, Target};
 use bytes::Bytes;
 use quorum_base::SharedSort;
 
-/// The value that an operation must read from the store for its response to be legal.
+/// The value that the key must hold just before an operation, for the operation's response to be legal.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub(super) enum ReadRequirement {
-    /// The operation is a blind write and reads nothing.
+    /// Any value will do, because the operation is a put that overwrites the key without reading it.
     NoRead,
     /// The operation must read one specific value, identified by its index among the history's distinct values.
     ExactValue(u32),
-    /// The requirement can't be expressed as a single value, so any write may be relevant.
+    /// The operation depends on the key, but not on one specific value (a delete, for example), so any write may
+    /// matter.
     Unspecified,
 }
 
-/// Rules out indeterminate writes whose value no operation needs to read. Has no effect unless the history has a single
-/// key.
+/// Tells the search which indeterminate writes to skip because no operation needs to read their value. It skips none
+/// unless all operations in the history access the same single key.
 #[derive(Debug, Default)]
 pub(super) struct WritePruner {
-    /// The read requirement of each completed operation.
+    /// The value that each completed operation needs to read, indexed like `SearchProblem::completed_ops`.
     pub completed_reads: Vec<ReadRequirement>,
     /// The read requirements of the completed operations that could be linearized next.
     pub candidate_reads: Vec<ReadRequirement>,
-    /// For each indeterminate operation, the ID of the value that it writes, if it writes exactly one known value.
+    /// For each indeterminate operation that writes exactly one known value, that value's index as used in
+    /// [`ReadRequirement::ExactValue`].
     written_values: Vec<Option<u32>>,
     /// The read requirements of all indeterminate operations, sorted and deduplicated.
     indeterminate_reads: Vec<ReadRequirement>,
@@ -83,7 +86,8 @@ impl WritePruner {
         }
     }
 
-    /// Returns whether any indeterminate operation is eligible for pruning.
+    /// Returns whether the pruner could ever skip a write. That takes a single-key history with an indeterminate write
+    /// of a known value.
     pub fn can_prune(&self) -> bool {
         self.written_values.iter().any(Option::is_some)
     }
@@ -105,10 +109,11 @@ impl WritePruner {
     }
 }
 
-/// The error for an operation whose read requirement can't be expressed as a single value.
+/// The error for an operation that depends on the key but doesn't need one specific value, such as a delete.
 struct NotSingleValue;
 
-/// Returns the value that `operation` must read for its response to be legal, or `Ok(None)` for a blind write.
+/// Returns the value that the key must hold for `operation`'s response to be legal, or `Ok(None)` for a put that
+/// overwrites the key without reading it.
 fn required_value(operation: &Operation) -> Result<Option<&Bytes>, NotSingleValue> {
     match (&operation.input, &operation.reply.output) {
         (Input::Get { .. }, Some(Output::Got { records, .. })) => match &records[..] {

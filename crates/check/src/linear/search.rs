@@ -10,28 +10,31 @@ use super::search_state::SearchState;
 use super::visited::VisitedStates;
 use rustc_hash::FxHashMap;
 
-/// A backtracking search for a linearization of a history. Its search methods return `None` if they exhaust the step
-/// budget.
+/// A backtracking search for a linearization of a history.
+///
+/// Each attempt to linearize an operation uses one step of a budget. The search methods return `None` if the budget
+/// runs out.
 pub(super) struct Search<'a> {
     problem: SearchProblem<'a>,
     /// The calls and returns before the cutoff time, sorted by time.
     entries: Vec<HistoryEntry>,
     /// For each completed operation, the positions of its call and its return in `entries`.
     call_return_positions: Vec<EntryPair>,
-    /// For each indeterminate operation, the index of the latest identical one called before it, if any.
+    /// For each indeterminate operation, the index of the last earlier one with the same input and reply, if any. Such
+    /// duplicates are interchangeable, so the search uses them only in call order.
     earlier_duplicates: Vec<Option<u32>>,
     pruner: WritePruner,
     /// The revision and index of each completed operation whose response has a revision, sorted by revision.
     ops_by_revision: Vec<(u64, u32)>,
-    /// Whether every completed operation has a revision. If so, candidates come from `ops_by_revision`, and `entries`
-    /// holds only returns.
+    /// Whether every completed operation's response has a revision. If so, the search picks the next operation from
+    /// `ops_by_revision` instead of from the calls in `entries`, so `entries` holds only returns.
     all_have_revisions: bool,
     visited: VisitedStates,
-    /// The unused part of the step budget.
+    /// The number of attempts to linearize an operation that the search may still make before it gives up.
     pub remaining_steps: u64,
     longest_linearization: Vec<OpIndex>,
-    /// The time of the latest return that has blocked a partial linearization. If the search fails, the history is
-    /// linearizable up to this return, but not including it.
+    /// The time of the furthest return that the search has reached. It can't pass a return until that operation is
+    /// linearized, so if the search fails, the history is linearizable only up to just before this time.
     pub blocking_return_time: u64,
 }
 
@@ -60,34 +63,37 @@ impl OpIndex {
     }
 }
 
-/// The position of the search among the candidates for the next operation to linearize. The phases run in the order of
-/// the variants.
+/// The search's progress through the operations that it could linearize next (the *candidates*). Each variant is a
+/// phase, and the phases run in the order listed.
 #[derive(Clone, Copy)]
 enum CandidateCursor {
-    /// Looking for a read that is legal and leaves the model unchanged. Such a read can go first, so no alternative
-    /// needs trying.
+    /// The first phase, which looks for a legal read that leaves the model unchanged. Linearizing such a read next is
+    /// always safe, so if there is one, the other phases are skipped.
     ReadOnly {
-        /// The next position to examine in the entry list.
+        /// The position in `Search::entries` of the next call or return to examine.
         at: u32,
-        /// Whether a legal read was skipped because it would reveal unknown metadata and so change the model.
+        /// Whether this phase has skipped a legal read because the read changes the model, for example by revealing a
+        /// key's unknown version. If so, the next phase tries the reads again.
         refines_model: bool,
     },
-    /// Trying the completed operations.
+    /// The second phase, which tries the operations known to have taken effect.
     Completed {
         /// The next position to examine: in `Search::ops_by_revision` if all operations have revisions, otherwise in
-        /// the entry list.
+        /// `Search::entries`.
         at: u32,
-        /// Whether to try read-only operations as well as writes.
+        /// Whether to try reads as well as writes. It is `false` if the `ReadOnly` phase has already ruled out every
+        /// read.
         retry_reads: bool,
     },
-    /// Trying the indeterminate operations.
+    /// The last phase, which tries the operations that may or may not have taken effect.
     Indeterminate {
         /// The index of the next indeterminate operation to examine.
         index: u32,
-        /// The time of the earliest remaining return. Only operations called before this time are candidates.
+        /// The earliest return time of the completed operations that aren't linearized yet. An operation called after
+        /// that time can't be linearized next.
         called_before: u64,
     },
-    /// No candidates remain.
+    /// The end: no other operation is worth trying next, so the search backtracks.
     Exhausted,
 }
 
@@ -209,7 +215,7 @@ impl<'a> Search<'a> {
         Some(ends)
     }
 
-    /// Returns the longest partial linearization that the search backtracked from, as operation IDs.
+    /// Returns the operation IDs, in order, of the longest legal sequence that the search built before it backtracked.
     pub fn longest_linearization(&self) -> Vec<u64> {
         let id = |op: &OpIndex| self.operation(*op).id;
         self.longest_linearization.iter().map(id).collect()
@@ -423,10 +429,10 @@ impl<'a> Search<'a> {
         (!entry.is_return).then_some(entry.op_index)
     }
 
-    /// Returns the advanced cursor and the next completed operation to try, scanning from position `at`.
+    /// Returns the advanced cursor and the index of the next completed operation to try, scanning from position `at`.
     ///
-    /// If no completed candidate remains, the operation is `None` and the cursor moves on to the indeterminate
-    /// operations. Returns `None` if no operation still has to be linearized.
+    /// - `Some((cursor, None))` means that all have been tried, and `cursor` points to the indeterminate operations.
+    /// - `None` means that no return remains, so nothing more has to be linearized.
     fn next_completed_candidate(
         &mut self,
         position: &SearchPosition<'_>,
@@ -481,10 +487,11 @@ impl<'a> Search<'a> {
         ))
     }
 
-    /// Returns the unlinearized operations that have the lowest remaining revision and were called before the time
-    /// `returned`.
+    /// Returns the completed operations that could be linearized next when all responses have revisions.
     ///
-    /// Scans `ops_by_revision` from position `from`, and yields each position with its operation index.
+    /// Of the operations that aren't linearized yet, these have the lowest revision and were called before `returned`,
+    /// the earliest remaining return time. The scan starts at position `from` of `ops_by_revision`, and yields each
+    /// position with its operation index.
     fn min_revision_candidates<'s>(
         &'s self,
         linearized: &'s BitSet,
@@ -505,7 +512,8 @@ impl<'a> Search<'a> {
         })
     }
 
-    /// Tells the pruner which values the completed operations that could be linearized next need to read.
+    /// Sets the pruner's `candidate_reads` to the values needed by the completed operations that could be linearized
+    /// next.
     fn collect_candidate_reads(
         &mut self,
         list: &EntryList,
@@ -537,7 +545,10 @@ impl<'a> Search<'a> {
         self.pruner.candidate_reads = reads;
     }
 
-    /// Returns whether linearizing this indeterminate operation next could explain a response that other choices can't.
+    /// Returns whether to try the indeterminate `operation`, at `index`, as the next one to linearize.
+    ///
+    /// It is skipped if it is already linearized, if no operation would read its value, if an identical earlier
+    /// operation is still unused, or if it would overwrite an indeterminate write that nothing has read.
     fn is_worth_trying(
         &self,
         position: &SearchPosition<'_>,
@@ -565,7 +576,7 @@ impl<'a> Search<'a> {
     }
 }
 
-/// Returns, for each operation, the index of the latest identical operation called before it.
+/// Returns, for each operation, the index of the last operation called before it with the same input and reply.
 fn find_earlier_duplicates(operations: &[Operation]) -> Vec<Option<u32>> {
     let mut duplicates = vec![None; operations.len()];
     let mut order: Vec<u32> = (0..).take(operations.len()).collect();

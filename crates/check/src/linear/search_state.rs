@@ -1,4 +1,4 @@
-//! The state of a partial linearization, which Knossos and Lowe call a *configuration*.
+//! The state of a partial linearization. (Lowe's paper and the Knossos checker call it a *configuration*.)
 
 use super::super::spec::State;
 use super::bitset::BitSet;
@@ -23,7 +23,8 @@ impl SearchState {
         }
     }
 
-    /// Returns a copy whose model allows for unobserved writes (see [`State::set_hidden_writes`]).
+    /// Returns a copy whose model assumes that the store may also execute writes that the search leaves out (see
+    /// [`State::set_hidden_writes`]).
     pub fn with_hidden_writes(&self) -> SearchState {
         let mut search_state = self.clone();
         search_state.model.set_hidden_writes(true);
@@ -32,8 +33,8 @@ impl SearchState {
 
     /// Combines the search states of two disjoint groups of keys.
     ///
-    /// The operation lists of `other` are taken to be appended to those of `self`, whose lengths are `completed_len`
-    /// and `indeterminate_len`.
+    /// The result numbers the operations of `other` after those of `self`. `completed_len` and `indeterminate_len` are
+    /// the lengths of the two operation lists that `self` refers to.
     pub fn merge(
         &self,
         other: &SearchState,

@@ -6,13 +6,15 @@ use super::search::Search;
 use super::search_state::SearchState;
 use quorum_base::SharedSort;
 
-/// The remaining shrink budget is divided by this number to get the budget for one attempt.
+/// The divisor that limits one shrinking attempt to a fraction of the remaining search budget, so that a hard attempt
+/// can't use it all up.
 const ATTEMPT_BUDGET_DIVISOR: u64 = 10;
 
 /// Shrinks a non-linearizable history, and returns the IDs of the remaining operations, sorted by return time.
 ///
 /// Removes ever smaller chunks of operations while the rest stays non-linearizable, as far as `budget` allows. A
-/// removed operation becomes indeterminate, so that its effect can still explain other responses.
+/// removed write is still allowed to have taken effect (it becomes indeterminate). Otherwise, a read of its value would
+/// look like a violation.
 pub(super) fn minimal_counterexample(
     problem: SearchProblem<'_>,
     start_states: &[SearchState],
@@ -55,7 +57,8 @@ struct Shrinker<'a> {
 }
 
 impl Shrinker<'_> {
-    /// Returns the shortest non-linearizable suffix of `all` among the lengths 1, 2, 4, …, or else all operations.
+    /// Tries the last 1, 2, 4, … operations of `all`, and returns the first such suffix that isn't linearizable.
+    /// Returns all operations if there is none.
     fn shortest_failing_suffix<'o>(&mut self, all: &[&'o Operation]) -> Vec<&'o Operation> {
         let mut count = 1;
         while count < all.len() {
@@ -68,8 +71,8 @@ impl Shrinker<'_> {
         all.to_vec()
     }
 
-    /// Returns whether the history is provably non-linearizable when every operation outside `kept` is made
-    /// indeterminate.
+    /// Returns whether the responses in `kept` are enough to make the history non-linearizable. Every other operation
+    /// may or may not have taken effect. Returns `false` if the search runs out of budget.
     fn is_counterexample(&mut self, kept: &[&Operation]) -> bool {
         let is_kept = |id: u64| kept.iter().any(|operation| operation.id == id);
         let mut completed: Vec<Operation> = kept.iter().copied().cloned().collect();

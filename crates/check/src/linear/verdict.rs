@@ -11,7 +11,7 @@ use super::shrink::minimal_counterexample;
 /// The default budget of a linearizability search, in steps. Each attempt to linearize an operation is one step.
 pub const BUDGET: u64 = 2_000_000;
 
-/// The search budget is divided by this number to get the budget for shrinking a counterexample.
+/// The divisor that limits the shrinking of a counterexample to a fraction of the search budget.
 const SHRINK_BUDGET_DIVISOR: u64 = 4;
 
 /// The result of a linearizability check.
@@ -22,7 +22,7 @@ pub enum Verdict {
     Linearizable,
     /// The history has no valid linearization, as the counterexample shows.
     NotLinearizable(Contradiction),
-    /// The search exhausted its step budget without reaching a result.
+    /// No verdict, because the search reached its limit on attempts to linearize an operation (see [`BUDGET`]).
     Unknown,
 }
 
@@ -30,18 +30,21 @@ pub enum Verdict {
 #[doc(alias = "Counterexample")]
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Contradiction {
-    /// The IDs of the conflicting operations, sorted by return time. The set is shrunk as far as the budget allows.
+    /// The IDs of the conflicting operations, sorted by return time. Operations that aren't needed for the conflict are
+    /// removed, as far as the search budget allows.
     pub operations: Vec<u64>,
-    /// The longest partial linearization that the search found, as operation IDs in order.
+    /// The longest sequence of operations that the search could put in a legal order before it got stuck, as IDs.
     #[doc(alias = "longest_linearization")]
     pub longest: Vec<u64>,
 }
 
 /// Checks whether a history is linearizable, starting from an empty store.
 ///
-/// `operations` must be sorted by call time. The check is meant for histories without revisions (see
-/// [`State::values_only`]). The history is partitioned into independent groups of keys, and the search may take
-/// `budget` steps for each group; [`BUDGET`] is the default.
+/// `operations` must be sorted by call time. The check is meant for histories whose responses show only values, not
+/// revisions (see [`State::values_only`]).
+///
+/// The history is split into independent groups of keys. For each group, the search makes at most `budget` attempts to
+/// linearize an operation; [`BUDGET`] is the default.
 pub fn check_linearizable(operations: &[Operation], budget: u64) -> Verdict {
     let mut verdict = Verdict::Linearizable;
     for group in partition_by_key(operations) {
@@ -85,7 +88,8 @@ fn partition_by_key(operations: &[Operation]) -> Vec<Vec<Operation>> {
     groups
 }
 
-/// Builds a counterexample after `search` has failed, from the history up to the return that blocked it.
+/// Builds a counterexample after `search` has failed. Uses only the history up to the first return that the search
+/// couldn't get past.
 fn find_contradiction(
     problem: SearchProblem<'_>,
     search: &Search<'_>,

@@ -15,7 +15,7 @@ impl VisitedStates {
     /// Records a search state, and returns whether it still needs exploring.
     ///
     /// Returns `false` if the same model state and completed operations were already reached with a subset of these
-    /// indeterminate operations.
+    /// indeterminate operations. That earlier visit had all the options that this one has.
     pub fn insert(&mut self, state: &State, linearized: &BitSet, indeterminate: &BitSet) -> bool {
         let before = self
             .0

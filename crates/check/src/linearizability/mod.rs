@@ -20,10 +20,12 @@ pub(super) use to_spec::{
     is_sorted_by_key, is_unfiltered_range, request_to_input, response_to_reply,
 };
 
-/// The number of recent responses whose arrival times are kept to date the evidence in a violation.
+/// The number of recent responses whose arrival step and time are kept, so that a violation can say when the earlier
+/// response arrived.
 const MAX_RECENT_RESPONSES: usize = 64;
 
-/// The maximum number of operations that a violation shows from the end of the longest partial linearization.
+/// The maximum number of operations that a violation lists as context. They are the last ones that the search could put
+/// in a legal order.
 const MAX_REPORTED_OPERATIONS: usize = 6;
 
 /// Checks the linearizability of client operations, keeping one history per independent group of keys.
@@ -39,8 +41,8 @@ pub(super) struct LinearizabilityChecker {
     recent_responses: VecDeque<(u64, StepTime)>,
     /// The number of key groups whose check was abandoned because it exceeded the search budget.
     pub undecided_groups: u64,
-    /// Whether new key groups use the Raft log as a hint. If set, [`LinearizabilityChecker::on_log_outcome`] must be
-    /// called for every applied operation.
+    /// Whether new key groups use the Raft log to decide which operations without a response took effect. If set,
+    /// [`LinearizabilityChecker::on_log_outcome`] must be called for every applied operation.
     pub use_log_hints: bool,
 }
 
@@ -53,7 +55,7 @@ struct PendingCall {
 }
 
 impl LinearizabilityChecker {
-    /// Passes an operation's outcome according to the Raft log to the operation's key group.
+    /// Tells the history that contains `operation` whether applying its Raft log entry changed any key.
     pub fn on_log_outcome(&mut self, operation: OperationId, outcome: LogOutcome) {
         let is_indeterminate = |group: &Arc<KeyGroupHistory>| group.is_indeterminate(operation.0);
         let group = match self.pending_calls.get(&operation) {

@@ -96,8 +96,10 @@ impl Compare {
         }
     }
 
-    /// Compares a version or revision with the operand `number`. If `known` is `None`, only `lower_bound` (inclusive)
-    /// is known, which may leave the result undecided.
+    /// Compares a key's version or revision, `known`, with the operand `number`.
+    ///
+    /// If `known` is `None`, the key's number is only known to be at least `lower_bound`. Returns `None` if that isn't
+    /// enough to decide.
     fn holds_for_number(&self, known: Option<u64>, lower_bound: u64, number: u64) -> Option<bool> {
         match known {
             Some(known) => Some(satisfies(self.relation, known.cmp(&number))),

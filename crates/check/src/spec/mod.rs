@@ -1,4 +1,4 @@
-//! The sequential specification (Porcupine's *model*) of etcd's key-value store.
+//! The sequential specification of etcd's key-value store: a model of how it behaves when requests run one at a time.
 //!
 //! [`State::step`] takes a request ([`Input`]) and its response ([`Reply`]), and returns the next state if the response
 //! is legal. It is a pure function, written from etcd's documentation, and shares no logic with the store that the
@@ -30,8 +30,8 @@ pub enum Input {
         span: Span,
         /// The maximum number of records to return, counted from the first key; 0 for no limit.
         limit: u64,
-        /// Whether the response may omit any record, because the request uses a filter or a sort order other than
-        /// ascending by key.
+        /// Whether the request uses a filter, or a sort order other than ascending by key. The model implements
+        /// neither, so it then allows the response to omit any record.
         filtered: bool,
     },
     /// A write of one key.
@@ -52,7 +52,7 @@ pub enum Input {
     },
     /// A lease revocation, which deletes all keys attached to the lease.
     Revoke {
-        /// The ID of the lease. 0 matches no key.
+        /// The ID of the lease to revoke. 0 means "no lease", so revoking it deletes nothing.
         lease: i64,
     },
     /// A transaction, which atomically evaluates comparisons and executes one of two branches.
@@ -80,8 +80,8 @@ impl Input {
         }
     }
 
-    /// Returns the key if the request is a blind write: a put that keeps neither the current value nor the current
-    /// lease.
+    /// Returns the key if the request is a blind write: a put that sets both the value and the lease, so that it
+    /// doesn't depend on what the key held before.
     pub fn blind_write_key(&self) -> Option<&Bytes> {
         match self {
             Input::Put {
@@ -150,7 +150,8 @@ pub enum Output {
     Txn {
         /// Whether all of the transaction's comparisons held.
         succeeded: bool,
-        /// One output per request in the executed branch, or `None` if not reported.
+        /// One output per request that the transaction executed (from `then` or `otherwise`), or `None` if not
+        /// reported.
         outputs: Option<Vec<Output>>,
     },
 }

@@ -35,10 +35,10 @@ pub struct Record {
 #[doc(alias = "Model")]
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct State {
-    /// The highest revision that the store is known to have reached.
+    /// A lower bound on the store's revision: the highest revision that it is known to have reached.
     min_revision: u64,
-    /// Whether the store may have executed writes that this state doesn't reflect. If so, a put leaves the key's
-    /// version and create revision unknown.
+    /// Whether the store may have executed writes that this state doesn't reflect, such as puts that timed out. If so,
+    /// the model can't predict a key's version or create revision after a put, and records them as unknown.
     hidden_writes_possible: bool,
     /// The records, sorted by key.
     records: Vec<(Bytes, Record)>,
@@ -53,14 +53,15 @@ struct RequestExecutor<'a> {
     /// The store's revision after the request, if known.
     revision: Option<u64>,
     has_written: bool,
-    /// Whether leased keys are deleted only by an explicit revocation, as in the log, rather than expiring unobserved.
+    /// Whether a leased key disappears only through an [`Input::Revoke`]. This is true when replaying the Raft log,
+    /// where every expiry is an entry. In a client history, a key may expire without any request.
     explicit_lease_expiry: bool,
     on_key_changed: &'a mut dyn FnMut(&Bytes, Option<&Record>),
 }
 
 impl State {
-    /// Creates an empty store that doesn't count versions or create revisions, for histories in which clients see only
-    /// values.
+    /// Creates an empty store for histories in which clients see only values. It doesn't predict a key's `version` or
+    /// `create_revision`.
     pub fn values_only() -> State {
         State {
             hidden_writes_possible: true,
@@ -68,8 +69,10 @@ impl State {
         }
     }
 
-    /// Sets whether the store may execute writes that this state doesn't reflect. While this is set, a put leaves the
-    /// key's version and create revision unknown.
+    /// Sets whether the store may execute writes that this state doesn't reflect, such as puts that timed out.
+    ///
+    /// While this is set, the model can't predict a key's version or create revision after a put, and records them as
+    /// unknown.
     pub fn set_hidden_writes(&mut self, hidden_writes: bool) {
         self.hidden_writes_possible = hidden_writes;
     }
@@ -112,8 +115,8 @@ impl State {
         }
     }
 
-    /// Executes a request from the committed log that created `revision`. Returns `false` if the request can't be
-    /// executed in this state.
+    /// Replays `input`, a request from the committed log, as the change that created `revision`. Returns `false` if the
+    /// request can't be executed in this state.
     ///
     /// Calls `on_key_changed` for each changed key with its new record, or with `None` for a deletion.
     pub(crate) fn apply_committed(
@@ -242,8 +245,8 @@ impl RequestExecutor<'_> {
         self.check_count(span, found, count)
     }
 
-    /// Checks a response's key `count` against the `found` records in `span`. The count may be lower by the number of
-    /// leased records, which may have expired.
+    /// Checks the key `count` that a response reports against `found`, the model's number of keys in `span`. The count
+    /// may be lower by up to the number of leased keys, because those may have expired.
     fn check_count(
         &self,
         span: &Span,
@@ -398,7 +401,8 @@ impl RequestExecutor<'_> {
         Ok(())
     }
 
-    /// Removes leased records whose expiry is the only explanation for a transaction's reported result.
+    /// Removes leased keys that must have expired: with them, a comparison contradicts the response's `succeeded`, and
+    /// without them it agrees.
     fn infer_lease_expiry(&mut self, compare: &[Compare], succeeded: bool) {
         for compare in compare {
             let indexes = self.state.index_range(&compare.span);
