@@ -17,7 +17,7 @@ use std::collections::VecDeque;
 use std::ops::{Bound, RangeBounds};
 use std::sync::Arc;
 
-/// A member's in-memory Raft log, with its commit, apply and disk progress.
+/// A member's in-memory Raft log, which also tracks how much of it is committed, applied and durable.
 ///
 /// Invariants, asserted where they could break:
 /// - indexes are contiguous, and terms never decrease;
@@ -57,10 +57,11 @@ pub(super) struct Log {
 #[derive(Clone, Copy, Debug)]
 struct InFlightWrite {
     number: u64,
-    /// The last index of the *current* log that this write makes durable.
+    /// The index up to which the log is durable once this write completes.
     ///
-    /// Truncating the log lowers this index, and a later write covers the replacement entries. This avoids the ABA
-    /// problem (an entry is replaced, then restored by a third leader) without comparing terms.
+    /// If the log is truncated in the meantime, this index is lowered, because the write does not contain the
+    /// replacement entries. Comparing terms on completion instead would have the ABA problem: an entry can be replaced,
+    /// and then restored by a third leader.
     last_index: Index,
 }
 
@@ -197,8 +198,8 @@ impl Log {
     /// Returns the index and term of the last entry at or before `index` whose term is at most `term`. The search stops
     /// early, returning term 0, at a compacted entry or at index 0.
     ///
-    /// Given another log's term at `index`, the result is the highest index at which the two logs may match: every
-    /// skipped entry has a higher term than the other log can have there.
+    /// This finds the highest index at which this log may match another log that has `term` at `index`. Terms never
+    /// decrease, so that log has no higher term up to `index`, and entries with a higher term cannot match it.
     pub fn find_conflict_by_term(&self, index: Index, term: Term) -> (Index, Term) {
         let mut at = index.min(self.last_index());
         loop {
@@ -306,7 +307,8 @@ impl Log {
         (until > self.applying).then_some(until)
     }
 
-    /// Records that the application has applied all entries up to `index`, capped at the last entry that it was given.
+    /// Records that the application has applied all entries up to `index`. Entries that [`Log::take_committed`] has not
+    /// returned yet do not count.
     pub fn applied_to(&mut self, index: Index) {
         self.applied = index.min(self.applying).max(self.applied);
     }
@@ -366,8 +368,10 @@ impl Log {
             || oldest.is_some_and(|write| write.number <= self.snapshot_write_number)
     }
 
-    /// Takes the pending snapshot from the leader, to be persisted and restored. The applied index advances only here,
-    /// because the snapshot may have been waiting for an earlier write to finish.
+    /// Takes the snapshot from the leader that is waiting to be persisted and restored, if any.
+    ///
+    /// The applied index advances here rather than when the snapshot arrives, because the application may not get the
+    /// snapshot until an earlier disk write has finished.
     pub fn take_snapshot(&mut self) -> Option<Arc<Snapshot>> {
         if !std::mem::take(&mut self.unwritten_snapshot) {
             return None;
@@ -381,8 +385,8 @@ impl Log {
         self.unwritten_compaction.take()
     }
 
-    /// Starts a disk write: marks the unwritten entries as in flight, and returns them with the write's completion
-    /// token.
+    /// Starts a disk write: marks the unwritten entries as in flight, and returns them with the [`WriteDone`] that
+    /// identifies the write. `snapshot` is the index of the leader's snapshot, if the write includes one.
     pub fn begin_write(
         &mut self,
         hard_state: HardState,

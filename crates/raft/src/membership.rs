@@ -67,13 +67,13 @@ impl ConfChange {
         ConfChange::default()
     }
 
-    /// Returns whether the change leaves a joint configuration: it has no steps.
+    /// Returns whether this is the change that leaves joint consensus, which is marked by an empty `changes` list.
     pub fn is_leave(&self) -> bool {
         self.changes.is_empty()
     }
 
-    /// Returns whether the change needs a joint configuration. Any other change has at most one
-    /// step, and so touches at most one voter.
+    /// Returns whether the change goes through joint consensus, because it either requests that or has more than one
+    /// [`ConfChangeStep`].
     fn enters_joint(&self) -> bool {
         self.transition != Transition::Auto || self.changes.len() > 1
     }

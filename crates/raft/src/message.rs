@@ -48,8 +48,9 @@ pub enum Message {
     /// Follower to leader: a failed AppendEntries response. The entry at `prev_index` is missing or has a different
     /// term, or the leader's term is stale.
     AppendRejected {
-        /// The `prev_index` of the rejected request, which lets the leader recognize a stale rejection. 0 means that
-        /// the follower is a new member, which needs a snapshot to learn the cluster's initial configuration.
+        /// The `prev_index` of the rejected request, which lets the leader recognize a stale rejection.
+        ///
+        /// A new member sends 0 instead, to request a snapshot from which it learns the cluster's configuration.
         prev_index: Index,
         /// The highest index at which the follower's log may still match the leader's.
         hint_index: Index,
@@ -60,15 +61,17 @@ pub enum Message {
     Heartbeat {
         /// The leader's commit index, capped at the follower's match index.
         commit: Index,
-        /// The ReadIndex round that a response would confirm; `None` if no read is pending.
+        /// The number of this round of heartbeats, which the follower echoes so that the leader can confirm its pending
+        /// reads; `None` if no read is pending.
         round: Option<ReadRound>,
-        /// The send time, in ticks since the leader started. The follower only echoes it, so that the leader can
-        /// compute the start of its lease.
+        /// The heartbeat's send time, in ticks of the leader's clock. The follower only echoes it, so that the leader
+        /// can compute the start of its lease.
         sent_at: u64,
     },
     /// Follower to leader: the acknowledgement of a heartbeat.
     HeartbeatResponse {
-        /// The ReadIndex round, echoed from the heartbeat.
+        /// The heartbeat's round number, echoed so that the leader knows which pending reads this response helps to
+        /// confirm.
         round: Option<ReadRound>,
         /// The heartbeat's send time in ticks of the leader's clock, echoed from the heartbeat.
         sent_at: u64,
@@ -89,8 +92,8 @@ pub enum Message {
         /// The voter's decision: granted, or rejected with a reason.
         verdict: VoteVerdict,
     },
-    /// Pre-candidate to voter: asks whether the voter would grant its vote in the envelope's term. The request does not
-    /// change the voter's state (dissertation §9.6).
+    /// Pre-candidate to voter: asks whether the voter would grant its vote in the pre-candidate's next term, which
+    /// [`Envelope::term`] carries. The request does not change the voter's state (dissertation §9.6).
     PreVoteRequest {
         /// The index of the candidate's last log entry.
         last_index: Index,
@@ -113,7 +116,7 @@ pub enum Message {
     TimeoutNow,
     /// Follower to leader: client proposals, forwarded for the leader to append.
     Propose {
-        /// Entries whose terms and indexes the leader will assign.
+        /// The forwarded proposals. Only their payloads matter: the leader assigns the terms and indexes.
         entries: Arc<[Entry]>,
     },
     /// Follower to leader: a request for the read index of a linearizable read (dissertation §6.4).
@@ -130,11 +133,13 @@ pub enum Message {
     },
     /// Any member to the leader: a request to transfer leadership to `target`.
     TransferLeader {
-        /// The intended new leader.
+        /// The member to which leadership should be transferred.
         target: NodeId,
     },
-    /// Voter to candidate: the voter's commit index, sent in addition to the vote response. It unblocks a candidate
-    /// that still counts removed members because it has not learned that their removal is committed.
+    /// Voter to candidate: the voter's commit index, sent in addition to the vote response.
+    ///
+    /// A candidate may not know that a member's removal is committed, and so wait forever for that member's vote. This
+    /// message tells it.
     Committed {
         /// The voter's commit index.
         index: Index,
@@ -167,15 +172,16 @@ pub struct ReadContext {
 /// The sequence number of a round of heartbeats with which a leader confirms reads (ReadIndex). Each leader counts from
 /// 1 in its term.
 ///
-/// A read's own ID cannot identify the round, because the network may duplicate a read request. Late responses to the
-/// first copy's round would then wrongly confirm reads that arrived between the two copies.
+/// A read's own ID cannot identify the round, because the network may duplicate a read request. The duplicate could be
+/// queued behind newer reads. Late responses to the original's heartbeats would then confirm those newer reads too,
+/// although the heartbeats were sent before they arrived.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize)]
 pub struct ReadRound(pub u64);
 
 /// A voter's decision on a vote or pre-vote request.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 pub enum VoteVerdict {
-    /// The vote is granted. A real vote is durable before the response is sent.
+    /// The vote is granted. Unless it is a pre-vote, the voter persists it before responding.
     Granted,
     /// The request is rejected for the given reason.
     #[doc(alias = "Rejected")]
@@ -188,17 +194,17 @@ pub enum VoteVerdict {
 pub enum VoteRefusal {
     /// The candidate's term is behind the voter's.
     StaleTerm {
-        /// The voter's term.
+        /// The voter's current term, which is higher than the candidate's.
         current: Term,
     },
     /// The voter has already voted for another candidate in this term.
     AlreadyVoted {
-        /// The candidate that received the vote.
+        /// The other candidate, for which the voter has already voted in this term.
         vote: NodeId,
     },
-    /// The voter already knows the leader of this term.
+    /// The voter already knows the leader of this term, so the election is over.
     KnowsLeader {
-        /// The leader of the term.
+        /// The leader that the voter already knows for this term.
         leader: NodeId,
     },
     /// The voter's log is more up to date than the candidate's (paper §5.4.1).
@@ -214,8 +220,8 @@ pub enum VoteRefusal {
         /// The leader that the voter recently heard from.
         leader: NodeId,
     },
-    /// The voter restarted less than an election timeout ago, so a leader lease that it acknowledged before the restart
-    /// may still be valid. Occurs only with lease-based reads.
+    /// The voter restarted less than an election timeout ago. Before the restart it may have acknowledged a heartbeat,
+    /// and so promised to elect no other leader during that leader's lease. Occurs only with lease-based reads.
     #[doc(alias = "RecentlyRestarted")]
     MayHavePromised,
 }

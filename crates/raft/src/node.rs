@@ -33,8 +33,8 @@ use std::sync::Arc;
 /// The Raft state machine of one cluster member. It does no I/O itself.
 ///
 /// The driver (the code that embeds the node) passes in ticks, messages and requests, and gets back a
-/// [`Ready`](super::ready::Ready) with the work to do. Clones share the log, so cloning a node for a checkpoint is
-/// cheap.
+/// [`Ready`](super::ready::Ready) with the work to do. Cloning a node is cheap, because the clones share the memory of
+/// the log.
 #[derive(Clone, Debug)]
 pub struct Node {
     id: NodeId,
@@ -50,8 +50,8 @@ pub struct Node {
     leader: Option<NodeId>,
     /// Whether the node has run before, as shown by a nonzero term on its disk.
     restarted: bool,
-    /// Whether a membership change was applied while the persisted commit index is still below it. This forces a disk
-    /// write.
+    /// Whether the node has applied a membership change that the commit index on its disk does not cover yet. This
+    /// forces a disk write, so that a crash cannot make the node forget that the change is committed.
     has_unpersisted_conf_change: bool,
     behaviour: Behaviour,
     timers: timer::Timers,
@@ -125,8 +125,9 @@ impl Node {
         Ok(node)
     }
 
-    /// Makes the node behave as in the given edition of the simulator (`WorldOptions::edition`), so that runs recorded
-    /// with older versions replay unchanged. [`Behaviour`] lists the differences between editions.
+    /// Selects the node's edition: a numbered version of the simulator's behaviour. A new node uses the latest. An
+    /// older edition lets a simulation run that was recorded with it (`WorldOptions::edition`) replay unchanged.
+    /// [`Behaviour`] lists the differences between editions.
     #[must_use]
     pub fn in_edition(mut self, edition: u64) -> Node {
         self.behaviour = Behaviour::of_edition(edition);
@@ -295,8 +296,9 @@ impl Node {
         self.log.term_at(self.log.committed()) == Some(self.term)
     }
 
-    /// Returns whether the node makes sure that other members learn of a leader's self-removal (see `conf.rs`). This is
-    /// off when replaying runs from older editions of the simulator.
+    /// Returns whether the node helps to spread the news that a leader has removed itself, so that the remaining
+    /// members can elect a new one (see `conf.rs`). This is off only when replaying old recordings; see
+    /// [`Node::in_edition`].
     fn announces_leader_removal(&self) -> bool {
         self.behaviour.removed_leader_keeps_leading()
     }

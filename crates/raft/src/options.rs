@@ -24,8 +24,8 @@ pub struct Options {
     /// Whether a member runs a pre-vote before starting an election, so that a member returning from a partition does
     /// not disrupt a healthy leader (dissertation §9.6).
     pub pre_vote: bool,
-    /// Whether a leader steps down when it has not heard from a quorum for an election timeout, and
-    /// voters ignore candidates while they hear from a leader (dissertation §6.2 and §4.2.3).
+    /// Whether CheckQuorum is enabled: a leader steps down if it has not heard from a quorum for an election timeout
+    /// (dissertation §6.2). This also makes voters ignore candidates while they hear from a leader (§4.2.3).
     pub check_quorum: bool,
     /// The method by which a leader confirms its leadership before serving a read.
     pub read_mode: ReadMode,
@@ -34,29 +34,30 @@ pub struct Options {
     pub clock_drift_permille: u64,
     /// The maximum payload bytes of the entries in one message. A single larger entry is still sent.
     pub max_bytes_per_message: u64,
-    /// The maximum number of unacknowledged messages with entries per follower.
+    /// The maximum number of unacknowledged AppendEntries requests per follower. Requests without entries do not count.
     pub max_inflight_messages: usize,
     /// The limit on unacknowledged payload bytes per follower. One message may always be in flight, whatever its size.
     pub max_inflight_bytes: u64,
-    /// The limit on the payload bytes of uncommitted entries from the leader's term. Proposals that would exceed it are
-    /// dropped, unless no such bytes are outstanding, so a single command may have any size.
+    /// The limit on the payload bytes of uncommitted entries from the leader's term. The leader drops proposals that
+    /// would exceed it. While that total is 0, it accepts a command of any size.
     pub max_uncommitted_bytes: u64,
-    /// Whether a follower forwards commands to the leader.
+    /// Whether a follower forwards proposals to the leader instead of dropping them.
     pub forward_proposals: bool,
-    /// The number of entries applied since the last snapshot at which [`Node::snapshot_due`](super::Node::snapshot_due)
-    /// tells the application to take a new one. etcd calls it the snapshot count.
+    /// The number of applied entries between snapshots. Once this many have been applied since the last snapshot,
+    /// [`Node::snapshot_due`](super::Node::snapshot_due) returns `true`. etcd calls it the snapshot count.
     #[doc(alias = "snapshot_count")]
     pub compaction_distance: u64,
-    /// The number of entries up to a snapshot's index that compaction keeps, so that slightly lagging followers can
-    /// catch up without a snapshot.
+    /// The number of entries that compaction keeps in the log although the snapshot covers them, so that slightly
+    /// lagging followers can catch up without a snapshot.
     #[doc(alias = "snapshot_catchup_entries")]
     pub compaction_tail: u64,
     /// Whether a node keeps working while a disk write is in flight (`AsyncStorageWrites` in etcd's raft library).
     ///
-    /// If false, as in etcd's server, the node only receives messages until the write is durable: it sends nothing, not
-    /// even heartbeats, applies nothing, and fires no timers. Entries that arrive in the meantime are batched into one
-    /// write and one acknowledgement. A slow disk therefore causes larger writes rather than a longer queue, and a very
-    /// slow disk makes a leader's followers time out.
+    /// If false, as in etcd's server, the node is blocked until the write is durable. It still accepts messages, but
+    /// sends nothing (not even heartbeats), applies nothing and fires no timers.
+    ///
+    /// Entries that arrive while it is blocked are batched into one write and one acknowledgement, so a slow disk
+    /// causes larger writes rather than a longer queue. A very slow disk on a leader makes its followers time out.
     pub async_storage_writes: bool,
     /// The enabled Raft rules: all of them, except in experiments that show why a rule is needed.
     pub rules: Rules,
@@ -161,25 +162,27 @@ pub enum OptionsError {
         /// The configured election timeout, in ticks.
         election_timeout: u64,
     },
-    /// The range of election timeouts is empty.
+    /// `election_timeout_max` is not greater than `election_timeout`, so there is no range to choose timeouts from.
     EmptyRange {
-        /// The inclusive lower bound, in ticks.
+        /// The configured minimum election timeout, in ticks.
         election_timeout: u64,
-        /// The exclusive upper bound, in ticks.
+        /// The configured upper bound (exclusive) of the election timeout, in ticks.
         election_timeout_max: u64,
     },
-    /// `max_inflight_messages` is 0.
+    /// `max_inflight_messages` is 0, so a leader could not replicate entries.
     NothingInFlight,
-    /// Lease-based reads are enabled without CheckQuorum, which they need so that voters ignore other candidates.
+    /// Lease-based reads are enabled without [`Options::check_quorum`]. That option makes voters ignore candidates, so
+    /// without it another leader could be elected during a lease.
     LeaseWithoutCheckQuorum,
     /// The clock drift is 1000 parts per thousand or more, so a leader lease would expire immediately.
     DriftTooLarge {
-        /// The configured drift, in parts per thousand.
+        /// The configured maximum clock drift, in parts per thousand.
         drift: u64,
     },
     /// The node's ID is 0, which is reserved to mean "no node".
     NoId,
-    /// The persistent state is invalid, for the given reason.
+    /// The [`PersistentState`](crate::PersistentState) that the node was to start from is invalid, for the given
+    /// reason.
     #[doc(alias = "InvalidPersistentState")]
     Stored(&'static str),
 }

@@ -31,7 +31,8 @@ pub struct Progress {
     pub next_index: Index,
     /// The replication state, which limits what the leader may send.
     pub state: ProgressState,
-    /// Whether the follower has responded since the last CheckQuorum.
+    /// Whether the follower has responded since the last CheckQuorum, the leader's periodic check that a quorum still
+    /// responds.
     pub recent_active: bool,
     /// The highest commit index sent to the follower.
     pub sent_commit: Index,
@@ -40,7 +41,8 @@ pub struct Progress {
     pub confirmed_at: Option<u64>,
     /// The time, in ticks of the leader's clock, when the latest snapshot was sent to the follower.
     pub(super) snapshot_sent_at: u64,
-    /// Whether to send an AppendEntries request even without new entries, to detect lost messages.
+    /// Whether to send an AppendEntries request even without new entries. If earlier requests were lost, the follower
+    /// rejects this one, which makes the leader resend them.
     pub(super) needs_empty_append: bool,
     /// Whether the follower is a new member, which needs a snapshot to learn the initial configuration.
     pub(super) needs_initial_snapshot: bool,
@@ -51,7 +53,8 @@ pub struct Progress {
 pub enum ProgressState {
     /// The leader does not know where the follower's log matches its own, and sends one request at a time to find out.
     Probe {
-        /// Whether a probe is outstanding. The next one waits for a response to that probe or to a heartbeat.
+        /// Whether the leader is waiting for the response to a probe. It sends no further probe until the follower
+        /// responds to that one or to a heartbeat.
         #[doc(alias = "paused")]
         waiting: bool,
     },
@@ -59,7 +62,7 @@ pub enum ProgressState {
     Replicate(Inflight),
     /// A snapshot is in flight. Replication is paused until it is acknowledged or considered lost.
     Snapshot {
-        /// The index of the snapshot in flight.
+        /// The last log index that the snapshot in flight covers.
         index: Index,
     },
 }
@@ -113,7 +116,8 @@ impl Progress {
 
     /// Records that the follower acknowledged all entries up to `index`, and returns whether the match index changed.
     ///
-    /// The match index only increases unless `allow_decrease` is set, for experiments that disable that rule.
+    /// A late acknowledgement of a lower index is ignored, unless `allow_decrease` is set because
+    /// [`Rule::MonotonicMatch`](crate::rules::Rule::MonotonicMatch) is disabled.
     pub fn update_match_index(&mut self, index: Index, allow_decrease: bool) -> bool {
         let updated = index > self.match_index || (allow_decrease && index < self.match_index);
         if updated {
@@ -158,8 +162,10 @@ impl Progress {
         }
     }
 
-    /// Records a sent AppendEntries request, with entries up to `last`, `bytes` of payload and the commit index
-    /// `commit`. For a request without entries, `last` is the index before `next_index`.
+    /// Records that an AppendEntries request was sent.
+    ///
+    /// `last` is the index of its last entry, or `next_index - 1` if it has none. `bytes` is its payload size, and
+    /// `commit` is the commit index that it carries.
     pub fn record_sent(&mut self, last: Index, bytes: u64, commit: Index) {
         let has_entries = last >= self.next_index;
         match &mut self.state {
@@ -179,8 +185,8 @@ impl Progress {
         !std::mem::replace(&mut self.recent_active, true)
     }
 
-    /// Handles a heartbeat response, which shows that the follower is reachable, by resuming replication that was
-    /// waiting for a response. Set `behind` if the follower is missing entries.
+    /// Resumes stalled replication after a heartbeat response, which shows that the follower is reachable. Set `behind`
+    /// if the follower has not acknowledged the leader's whole log.
     pub fn handle_heartbeat_response(&mut self, behind: bool) {
         match &mut self.state {
             ProgressState::Probe { waiting } => *waiting = false,

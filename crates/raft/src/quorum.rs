@@ -37,8 +37,8 @@ impl<'a> JointConfig<'a> {
     /// Creates a voter configuration.
     ///
     /// `incoming` holds the current (or new) voters. `outgoing` holds the old voters during joint consensus, and is
-    /// otherwise empty. `quorum_size` maps a number of voters to the size of a quorum: it is [`majority`], unless an
-    /// experiment disables that rule.
+    /// otherwise empty. `quorum_size` maps a number of voters to the size of a quorum: it is [`majority`], unless
+    /// [`Rule::MajorityQuorum`](crate::rules::Rule::MajorityQuorum) is disabled.
     pub fn new(
         incoming: impl Into<Cow<'a, [NodeId]>>,
         outgoing: &'a [NodeId],
@@ -108,7 +108,8 @@ impl<'a> JointConfig<'a> {
             && self.outgoing.iter().all(|voter| *voter == id)
     }
 
-    /// Returns the election outcome among `voters`, one half of a joint configuration. An empty half counts as won.
+    /// Returns the election outcome among `voters`, which are either the new or the old voters. An empty list counts as
+    /// won, because there are no old voters outside joint consensus.
     fn majority_vote_result(
         &self,
         voters: &[NodeId],

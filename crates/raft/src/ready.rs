@@ -1,4 +1,4 @@
-//! The output of a node: work for its driver (the code that does the node's I/O), and events for observers.
+//! The output of a node: work for its driver (the code that does the node's I/O), and events for tracing and display.
 
 use super::membership::ConfError;
 use super::message::{Envelope, ReadContext, VoteRefusal};
@@ -16,10 +16,7 @@ use thiserror::Error;
 /// 2. Submit `write` to the disk. Writes must complete in submission order. When a write is durable, send its
 ///    `after_sync` messages and pass its `done` to `Node::report_persisted`. Until then the node returns no further
 ///    work, only events and role changes, unless `Options::async_storage_writes` is set.
-/// 3. Apply `committed` to the state machine in order, and call `Node::report_applied`. A node returns only entries
-///    that it has persisted itself, so its state machine is never ahead of its log after a crash. (etcd with
-///    asynchronous storage writes does the same. Applying an entry as soon as a majority of other members has persisted
-///    it would delay fewer reads on a slow disk, but a crash could then leave a gap in the log.)
+/// 3. Apply `committed` to the state machine in order, and call `Node::report_applied`.
 /// 4. If `snapshot` is set, restore the state machine from it before applying `committed`. (`write` contains the same
 ///    snapshot for the disk.)
 /// 5. Serve each of the `reads` once all entries up to its index are applied.
@@ -27,6 +24,10 @@ use thiserror::Error;
 /// The driver must also call `Node::tick` with the elapsed time before any other method, so that leader leases are
 /// checked against the current time. And it must never reuse a read ID on a member, even after a restart, or a delayed
 /// response could be matched to the wrong read.
+///
+/// `committed` holds only entries that this node has persisted, so its state machine is never ahead of its log after a
+/// crash. etcd with asynchronous storage writes does the same. Applying an entry as soon as a majority of other members
+/// has persisted it would delay fewer reads on a slow disk, but a crash could then leave a gap in the log.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Ready {
     /// The new role and leader; `None` if neither has changed.
@@ -39,7 +40,8 @@ pub struct Ready {
     pub snapshot: Option<Arc<Snapshot>>,
     /// Committed entries to apply, contiguous and in order.
     pub committed: Vec<Entry>,
-    /// Confirmed reads. Each may be served once all entries up to its index are applied.
+    /// Linearizable reads for which the leader has confirmed a read index. Each may be served once all entries up to
+    /// that index are applied.
     pub reads: Vec<ReadState>,
     /// The node's events since the last `Ready`, in order. They are only for tracing and display: the protocol does not
     /// depend on them.
@@ -49,11 +51,11 @@ pub struct Ready {
 /// A disk write that a node requests. All its parts must become durable together.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Write {
-    /// The new hard state; `None` if it has not changed.
+    /// The term, vote and commit index to persist; `None` if none of them has changed.
     pub hard_state: Option<HardState>,
     /// A snapshot received from the leader. It replaces the persisted snapshot and the whole log; `entries` follow it.
     pub snapshot: Option<Arc<Snapshot>>,
-    /// Entries to append. Persisted entries at or after the first one's index are truncated first.
+    /// Entries to append. They replace any persisted entries from the same starting index onward.
     pub entries: Arc<[Entry]>,
     /// A snapshot that this member took itself. It replaces the persisted snapshot and a prefix of the log.
     pub compaction: Option<Compaction>,
@@ -68,28 +70,30 @@ pub struct Write {
 pub struct Compaction {
     /// The snapshot to persist.
     pub snapshot: Arc<Snapshot>,
-    /// The index of the last entry to discard.
+    /// The index of the last entry to discard. The remaining log starts just after it.
     pub prev_index: Index,
     /// The term of the last entry to discard, to be kept as [`PersistentState::prev_term`].
     pub prev_term: Term,
 }
 
-/// The completion token of a [`Write`]. The driver passes it to `Node::report_persisted` once the write is durable.
+/// The completion token that identifies a [`Write`]. The driver passes it to `Node::report_persisted` once the write is
+/// durable.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct WriteDone {
     /// The sequence number of the write, counted from 1 since the node started.
     pub number: u64,
-    /// The index and term of the last entry in the write; `None` if it has no entries. The term shows whether that
-    /// entry is still in the log when the write completes, since a new leader may have replaced it in the meantime.
+    /// The index and term of the last entry in the write; `None` if it has no entries. A new leader may replace that
+    /// entry while the write is in flight, so the index alone would not identify it.
     pub last: Option<(Index, Term)>,
-    /// The index of the leader's snapshot that the write contains, if any.
+    /// The index of [`Write::snapshot`], if the write contains a snapshot from the leader.
     pub snapshot: Option<Index>,
-    /// The node's term when it issued the write. Completing the write makes this term and the node's vote at that time
-    /// durable.
+    /// The node's term when it issued the write. Once the write completes, a candidate in this term knows that its vote
+    /// for itself is durable, and counts it.
     pub term: Term,
 }
 
-/// A confirmed linearizable read, which may be served once all entries up to `index` are applied.
+/// A linearizable read for which the leader has confirmed a read index. It may be served once all entries up to `index`
+/// are applied.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 pub struct ReadState {
     /// The ID of the read request.
@@ -127,50 +131,50 @@ pub struct SoftState {
 pub enum Event {
     /// The role, the term or the known leader changed.
     RoleChanged {
-        /// The new role.
+        /// The node's role after the change.
         role: Role,
-        /// The current term.
+        /// The node's term after the change.
         term: Term,
-        /// The leader of the term, if known.
+        /// The leader that the node knows of after the change, if any.
         leader: Option<NodeId>,
-        /// The cause of the change.
+        /// The cause of the change in role, term or known leader.
         reason: RoleReason,
     },
     /// The node granted a vote or pre-vote.
     VoteGranted {
-        /// The candidate that received the vote.
+        /// The candidate that this node voted for.
         candidate: NodeId,
-        /// The term of the election.
+        /// The term for which the candidate requested the vote.
         term: Term,
-        /// Whether this is a pre-vote.
+        /// Whether the node granted a pre-vote rather than a real vote.
         pre: bool,
     },
     /// The node rejected a vote or pre-vote request.
     #[doc(alias = "VoteRejected")]
     VoteRefused {
-        /// The candidate that requested the vote.
+        /// The candidate whose request this node rejected.
         candidate: NodeId,
-        /// The term of the election.
+        /// The term for which the candidate requested the vote.
         term: Term,
-        /// Whether this is a pre-vote.
+        /// Whether the rejected request was for a pre-vote rather than a real vote.
         pre: bool,
-        /// The reason for the rejection.
+        /// The reason why this node did not grant its vote.
         reason: VoteRefusal,
     },
     /// A candidate counted a response to its vote or pre-vote request.
     VoteCounted {
-        /// The voter that responded.
+        /// The voter whose response the candidate counted, which may be the candidate itself.
         voter: NodeId,
         /// The voter's decision: granted, or rejected with a reason.
         verdict: super::message::VoteVerdict,
-        /// Whether this is a pre-vote.
+        /// Whether the counted response was to a pre-vote request rather than a real vote request.
         pre: bool,
     },
     /// A leader appended new entries to its own log.
     Appended {
-        /// The index of the first new entry.
+        /// The index of the first entry that the leader appended.
         first: Index,
-        /// The index of the last new entry.
+        /// The index of the last entry that the leader appended.
         last: Index,
     },
     /// A follower appended entries from the leader to its log. They are not durable yet.
@@ -182,25 +186,25 @@ pub enum Event {
     },
     /// A follower truncated its log at an entry that conflicts with the leader's (paper §5.3).
     Truncated {
-        /// The index of the first deleted entry.
+        /// The index of the first entry that the follower truncated from its log.
         from: Index,
-        /// The index of the last deleted entry.
+        /// The index of the last entry that the follower truncated from its log.
         to: Index,
     },
     /// A follower rejected an AppendEntries request because the consistency check failed.
     #[doc(alias = "AppendRejected")]
     AppendRefused {
-        /// The leader that sent the request.
+        /// The leader that sent the rejected AppendEntries request.
         leader: NodeId,
-        /// The request's `prevLogIndex`, where the follower has no entry or one with a different term.
+        /// The rejected request's `prevLogIndex`, where the follower has no entry or one with a different term.
         prev_index: Index,
     },
     /// The node received a message from an earlier term or election. It ignored the message or responded with its
     /// current term.
     StaleMessage {
-        /// The sender of the message.
+        /// The sender of the stale message.
         from: NodeId,
-        /// The term of the message.
+        /// The term that the stale message carried.
         term: Term,
     },
     /// Entries were persisted to this member's own disk.
@@ -211,7 +215,7 @@ pub enum Event {
     },
     /// A leader updated a member's match index.
     Matched {
-        /// The follower (or the leader itself).
+        /// The member whose match index changed: a follower, or the leader itself.
         node: NodeId,
         /// The last index up to which the member's log is durable and matches the leader's.
         match_index: Index,
@@ -220,14 +224,16 @@ pub enum Event {
     Mismatched {
         /// The follower that rejected the entries.
         node: NodeId,
-        /// The index at which the two logs differ.
+        /// The `prevLogIndex` of the rejected AppendEntries request, at which the follower's log does not match the
+        /// leader's.
         prev_index: Index,
-        /// The index of the next entry to send.
+        /// The follower's adjusted `nextIndex`, from which the leader retries.
         next_index: Index,
     },
-    /// A leader heard from a member for the first time since it last checked its quorum.
+    /// A leader received a member's first response since the last CheckQuorum, its periodic check that a quorum still
+    /// responds.
     HeardFrom {
-        /// The member that responded.
+        /// The member that responded to the leader.
         node: NodeId,
     },
     /// A leader queued a read that must wait for a round of heartbeats, or for the first commit of its term.
@@ -245,22 +251,23 @@ pub enum Event {
     SnapshotSent {
         /// The follower that the snapshot was sent to.
         to: NodeId,
-        /// The index of the snapshot.
+        /// The last log index that the sent snapshot covers.
         index: Index,
     },
     /// This member took a snapshot and compacted its log.
     Compacted {
-        /// The index of the snapshot.
+        /// The last log index that the new snapshot covers.
         index: Index,
     },
     /// A snapshot from the leader replaced the log.
     SnapshotRestored {
-        /// The last index that the snapshot covers.
+        /// The last log index that the restored snapshot covers.
         index: Index,
-        /// The term of the entry at that index.
+        /// The term of the last entry that the restored snapshot covers.
         term: Term,
     },
-    /// The leader confirmed a linearizable read.
+    /// The leader confirmed the read index of a linearizable read. The follower that requested the read, if any, also
+    /// emits this event.
     ReadConfirmed {
         /// The ID of the confirmed read.
         read: ReadContext,
@@ -269,21 +276,21 @@ pub enum Event {
     },
     /// A new cluster configuration took effect.
     ConfChanged {
-        /// The new configuration.
+        /// The cluster configuration that is now in effect.
         conf: Box<super::types::ConfState>,
     },
     /// A committed membership change was ignored, because it is invalid in the current configuration.
     ConfChangeIgnored {
-        /// The log index of the ignored change.
+        /// The log index of the ignored membership change.
         index: Index,
     },
-    /// A forwarded membership change was rejected.
+    /// The node rejected a membership change that another member forwarded to it.
     #[doc(alias = "ConfChangeRejected")]
     ConfChangeRefused {
-        /// The reason for the rejection.
+        /// The reason why the forwarded membership change was rejected.
         reason: ConfChangeRefusal,
     },
-    /// The node timed out or was told to start an election, but is not allowed to.
+    /// The node did not start an election, although its election timer expired or it was told to start one.
     #[doc(alias = "CampaignRejected")]
     CampaignRefused {
         /// The reason why the node may not start an election.
@@ -292,24 +299,24 @@ pub enum Event {
     /// The node ignored an invalid message. A correct member never sends one, unless a Raft rule is disabled.
     #[doc(alias = "InvalidMessage")]
     Nonsense {
-        /// The sender of the message.
+        /// The sender of the invalid message.
         from: NodeId,
         /// The reason why the message is invalid.
         reason: InvalidMessage,
     },
     /// The node dropped a proposal, a read or a leadership transfer request.
     Dropped {
-        /// The reason for dropping the request.
+        /// The reason why the node dropped the proposal, read or transfer request.
         reason: DropReason,
     },
     /// A leadership transfer began.
     TransferStarted {
-        /// The intended new leader.
+        /// The member to which leadership is being transferred.
         target: NodeId,
     },
     /// A leadership transfer was aborted.
     TransferAborted {
-        /// The intended new leader.
+        /// The member that the aborted transfer would have made leader.
         target: NodeId,
     },
 }
@@ -331,7 +338,7 @@ pub enum RoleReason {
     ElectionLost,
     /// A message with a higher term arrived.
     HigherTerm {
-        /// The sender of the message.
+        /// The sender of the message with the higher term.
         from: NodeId,
     },
     /// The node heard from the leader of the current term for the first time.
@@ -351,9 +358,10 @@ pub enum DropReason {
     Transferring,
     /// The proposal would take the leader's uncommitted entries over `Options::max_uncommitted_bytes`.
     TooMuchUncommitted,
-    /// The node is not the leader, and `Options::forward_proposals` is off.
+    /// The node is not the leader, and may not forward the proposal because `Options::forward_proposals` is off.
     ForwardingDisabled,
-    /// The leader was removed or demoted, and only stays leader so that the other members learn of the change.
+    /// The leader accepts no proposals because it is no longer a voter. It stays leader only so that the other members
+    /// learn of its removal or demotion.
     NotAVoter,
 }
 
@@ -369,8 +377,8 @@ impl PersistentState {
         );
     }
 
-    /// Applies the given parts of a write, like [`PersistentState::apply_write`]. This suits a driver that keeps only
-    /// the persistent parts of a [`Write`].
+    /// Applies a [`Write`] that is passed as separate fields, like [`PersistentState::apply_write`]. This suits a
+    /// driver that stores writes without their messages and completion token.
     pub fn apply_write_parts(
         &mut self,
         hard_state: Option<HardState>,
@@ -415,14 +423,14 @@ impl PersistentState {
 #[doc(alias = "ConfChangeRejection")]
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Error)]
 pub enum ConfChangeRefusal {
-    /// The change was dropped for a reason that applies to any proposal.
+    /// The membership change was dropped for a reason that can affect any proposal, such as there being no leader.
     Dropped(DropReason),
-    /// An earlier membership change may not be applied yet.
+    /// The leader may still have an earlier membership change to apply, and only one change may be pending at a time.
     Pending {
-        /// The highest log index that may hold the earlier change.
+        /// The index up to which the leader must apply its log before it accepts another membership change.
         index: Index,
     },
-    /// No entry of the leader's term is committed yet.
+    /// The leader has not yet committed an entry from its own term, which it must do before it changes the membership.
     NothingCommittedYet,
     /// The change is invalid in the current configuration.
     Invalid(ConfError),
@@ -486,8 +494,8 @@ pub enum InvalidMessage {
     NoTerm,
     /// The sender acts as leader in a term that already has a different leader.
     SecondLeader,
-    /// The message's entries are not contiguous, or their terms decrease or exceed the message's term. For a snapshot,
-    /// its index and term are impossible.
+    /// The message carries entries or a snapshot that no valid log could contain. For example, the entries are not
+    /// contiguous, their terms decrease, or a term exceeds the message's own.
     Malformed,
     /// The follower acknowledges entries that the leader does not have.
     BeyondLog,
@@ -500,12 +508,12 @@ pub enum CampaignRefusal {
     /// The node is already the leader.
     #[doc(alias = "AlreadyLeader")]
     Leads,
-    /// The node is not a voter, or a snapshot from the leader is not durable yet.
+    /// The node is not eligible to become leader: it is not a voter, or is still persisting a snapshot from the leader.
     NotPromotable,
     /// The node knows of a committed membership change that it has not applied.
     UnappliedChange,
-    /// A leader lease may still be valid. The lease relies on this node helping to elect no other leader, including
-    /// itself.
+    /// A leader may still be serving reads under its lease. The lease depends on this node's implicit promise to elect
+    /// no other leader, including itself, for one election timeout.
     #[doc(alias = "InLeaderLease")]
     Promised,
     /// The term has reached `u64::MAX` and cannot be incremented.

@@ -92,7 +92,7 @@ pub enum Payload {
 /// A membership change, replicated as a log entry (dissertation chapter 4). etcd calls it `ConfChangeV2`.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
 pub struct ConfChange {
-    /// The use of joint consensus for this change.
+    /// The choice of whether the change goes through joint consensus, and of how the joint configuration is left.
     pub transition: Transition,
     /// The individual additions and removals. An empty list means "leave the joint configuration".
     pub changes: Vec<ConfChangeStep>,
@@ -103,12 +103,13 @@ pub struct ConfChange {
 /// The way a membership change enters and leaves joint consensus (paper §6). etcd calls it `ConfChangeTransition`.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
 pub enum Transition {
-    /// No joint consensus for a single-step change; otherwise the same as `JointImplicit`.
+    /// Changes a single member directly, without joint consensus. A larger change uses [`Transition::JointImplicit`].
     #[default]
     Auto,
-    /// Joint consensus, which the leader leaves automatically as soon as it may propose another change.
+    /// Always uses joint consensus. The leader proposes leaving it automatically, as soon as another membership change
+    /// is allowed.
     JointImplicit,
-    /// Joint consensus until a client proposes [`ConfChange::leave`].
+    /// Always uses joint consensus, and stays in it until a client proposes [`ConfChange::leave`].
     JointExplicit,
 }
 
@@ -192,8 +193,8 @@ pub struct PersistentState {
     pub entries: SharedVec<Entry>,
     /// The term of the entry just before the first one in `entries`.
     pub prev_term: Term,
-    /// The index of the last entry applied before the restart. It equals `snapshot.index` unless the application
-    /// persists its state machine separately.
+    /// The index of the last entry that the state machine has already applied when the node starts. It equals
+    /// `snapshot.index` unless the application persists its state machine separately.
     pub applied: Index,
 }
 
@@ -214,8 +215,8 @@ impl PersistentState {
         }
     }
 
-    /// Saves memory by sharing the storage of log entries that `other` also has. This is best effort, and never changes
-    /// the contents of the log.
+    /// Saves memory by keeping only one copy of the log entries that both this state and `other` have. This is best
+    /// effort, and never changes the contents of either log.
     pub fn share_log(&mut self, other: &PersistentState) {
         if let Some(offset) = self
             .first_index()
@@ -225,8 +226,8 @@ impl PersistentState {
         }
     }
 
-    /// Returns the index of the first entry, or `None` if the log is empty. Every write calls this, so it is computed
-    /// from the last entry, which is cheaper to access.
+    /// Returns the index of the first entry, or `None` if the log is empty. It is derived from the last entry, which is
+    /// faster to reach in a [`SharedVec`]; this matters because every disk write calls it.
     pub(super) fn first_index(&self) -> Option<Index> {
         let end = self.entries.last()?.index.next();
         Some(Index(end.0.saturating_sub(self.entries.len() as u64)))
@@ -245,8 +246,10 @@ impl PersistentState {
 }
 
 impl Payload {
-    /// Returns the size in bytes that counts towards message and flow-control limits: the length of a command, 0 for a
-    /// no-op, and for a membership change the length of its context plus 9 per step.
+    /// Returns the size in bytes that counts towards message and flow-control limits.
+    ///
+    /// A command counts its length, and a no-op counts 0. A membership change counts the length of its `context`, plus
+    /// 9 bytes for each [`ConfChangeStep`].
     pub fn byte_len(&self) -> u64 {
         match self {
             Payload::Noop => 0,

@@ -20,7 +20,8 @@ impl Node {
         self.start_campaign(RoleReason::ToldToCampaign);
     }
 
-    /// Starts a pre-vote if enabled, or else an election. Only emits an event if the node may not campaign.
+    /// Starts a pre-vote if enabled, or else an election. If the node may not campaign, emits an event with the reason
+    /// instead.
     pub(super) fn start_campaign(&mut self, reason: RoleReason) {
         if !self.may_campaign() {
             return;
@@ -101,7 +102,8 @@ impl Node {
         }
     }
 
-    /// Counts a candidate's vote for itself once a write from `term` is durable, if that is still the current term.
+    /// Counts a candidate's vote for itself, now that a disk write issued in `term` has made the vote durable. Does
+    /// nothing unless the node is still a candidate in that term.
     pub(super) fn count_own_vote(&mut self, term: Term) {
         let is_candidate = matches!(self.role, RoleState::Candidate(_));
         if is_candidate && term == self.term && self.vote == Some(self.id) {
@@ -119,7 +121,8 @@ impl Node {
 // Voting.
 
 impl Node {
-    /// Returns the reason to ignore vote requests while a leader may still be active, or `None` if the node may vote.
+    /// Returns the reason to ignore vote requests because a leader may still be active, or `None` if the node may vote.
+    /// A request that is part of a leadership `transfer` is never ignored.
     pub(super) fn lease_vote_rejection(&self, transfer: bool) -> Option<VoteRefusal> {
         let elapsed = self.timers.election_elapsed;
         let rules = self.rules();
@@ -133,15 +136,16 @@ impl Node {
         None
     }
 
-    /// Returns whether a leader may be serving lease-based reads that rely on this node electing no other leader. If
-    /// so, the node must not campaign either.
+    /// Returns whether this node must not campaign because a leader may still hold a lease. That leader serves reads on
+    /// the assumption that no other leader is elected.
     pub(super) fn is_bound_by_leader_lease(&self) -> bool {
         self.options.read_mode == ReadMode::LeaseBased
             && !self.joint_config().is_sole_voter(self.id)
             && self.lease_vote_rejection(false).is_some()
     }
 
-    /// Returns whether the node restarted so recently that a leader lease it acknowledged earlier may still be valid.
+    /// Returns whether the node must not vote yet, because a leader lease that it acknowledged before restarting may
+    /// still be valid.
     fn must_wait_after_restart(&self) -> bool {
         let (restarted, clock) = (self.restarted, self.timers.clock);
         (self.rules()).must_wait_after_restart(&self.options, restarted, clock)
@@ -314,8 +318,8 @@ impl Node {
         }
     }
 
-    /// Handles a vote or pre-vote response. For a granted pre-vote, `term` is the proposed term; otherwise it is the
-    /// voter's own.
+    /// Handles a vote or pre-vote response. `term` is the voter's term, except in a granted pre-vote, where it is the
+    /// term that this node would campaign in.
     pub(super) fn handle_vote_response(
         &mut self,
         from: NodeId,

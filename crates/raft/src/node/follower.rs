@@ -159,7 +159,8 @@ impl Node {
         self.conf.voters.is_empty()
     }
 
-    /// Sets the commit index to `index` if [`Rule::MonotonicCommit`] allows it, and returns whether it changed.
+    /// Sets the commit index to `index`, and returns whether it changed. A lower index is ignored unless
+    /// [`Rule::MonotonicCommit`] is disabled.
     pub(super) fn commit_to(&mut self, index: Index) -> bool {
         let rules = self.rules();
         let moved = self.log.commit_to(index, rules);

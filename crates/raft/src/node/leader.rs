@@ -14,14 +14,15 @@ use bytes::Bytes;
 pub(super) struct Leader {
     /// The replication progress of each member, including the leader, sorted by ID.
     pub progress: Vec<(NodeId, Progress)>,
-    /// The highest log index that may hold an unapplied membership change.
+    /// The index up to which the log must be applied before another membership change is allowed. It is the index of
+    /// the latest change, or initially the end of the log.
     pub pending_conf_index: Index,
     /// The payload bytes of entries of this term that are not committed yet.
     pub uncommitted_bytes: u64,
     /// The target of the leadership transfer in progress, if any.
     pub transfer_target: Option<NodeId>,
-    /// Whether the leader has sent TimeoutNow in this term. The target may act on it at any later time, so the leader
-    /// can no longer rely on its lease.
+    /// Whether the leader has sent TimeoutNow, for a leadership transfer, in this term. The recipient may start its
+    /// election at any later time, so the leader can no longer rely on its lease.
     pub sent_timeout_now: bool,
     pub reads: ReadQueue,
     /// Whether there may be something to send to the followers in the next `Ready`.
@@ -266,7 +267,7 @@ impl Node {
         true
     }
 
-    /// Subtracts the newly committed entries from the bytes that count towards `max_uncommitted_bytes`.
+    /// Subtracts the payload bytes of this term's newly committed entries from the leader's `uncommitted_bytes`.
     fn reduce_uncommitted_bytes(&mut self, committed_before: Index) {
         let newly_committed = committed_before.next()..=self.log.committed();
         let is_current_term = |entry: &&Entry| entry.term == self.term;

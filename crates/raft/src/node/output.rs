@@ -13,7 +13,8 @@ use thiserror::Error;
 #[derive(Clone, Debug, Default)]
 pub(super) struct Outbox {
     messages: Vec<Envelope>,
-    /// Messages to send only once the node's current state is durable.
+    /// Messages, such as votes and acknowledgements, to send only once the node's current term, vote and log are
+    /// durable.
     messages_after_sync: Vec<Envelope>,
     /// Responses that need no new write, but must wait for a write that is already in flight.
     messages_awaiting_write: Vec<DeferredMessage>,
@@ -107,15 +108,15 @@ fn replace_contents<T>(list: &mut Vec<T>, new_items: &mut Vec<T>) {
 /// The reason why [`Node::compact`] failed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Error)]
 pub enum CompactError {
-    /// The requested index is not yet both applied and durable, as a snapshot requires.
+    /// The requested snapshot index is too high: a snapshot may cover only entries that are applied and durable.
     #[error("index {index} is not applied yet (the last applied one is {applied})")]
     NotApplied {
         /// The requested snapshot index.
         index: Index,
-        /// The last index that is applied and durable.
+        /// The highest index that a snapshot may cover: that of the last entry that is applied and durable.
         applied: Index,
     },
-    /// The latest snapshot already covers the requested index.
+    /// The requested snapshot would be no newer than the latest one, which already covers that index.
     #[error("there is a snapshot at index {snapshot} already")]
     Older {
         /// The index of the latest snapshot.
@@ -124,8 +125,8 @@ pub enum CompactError {
 }
 
 impl Node {
-    /// Returns whether [`Node::ready`] may have work to return. There are no false negatives, but a leader may return
-    /// `true` and then have nothing to send.
+    /// Returns whether [`Node::ready`] may have work to return. `false` means that there is none. On a leader, `true`
+    /// may still be followed by an empty [`Ready`].
     pub fn has_ready(&self) -> bool {
         let outbox = &self.outbox;
         // Check the most common case first.
@@ -189,7 +190,8 @@ impl Node {
         replace_contents(&mut ready.events, &mut self.outbox.events);
     }
 
-    /// Saves memory by sharing the storage of log entries that `other` also has; see [`PersistentState::share_log`].
+    /// Saves memory by keeping only one copy of the log entries that both this node and `other` have; see
+    /// [`PersistentState::share_log`].
     pub fn share_log(&mut self, other: &PersistentState) {
         self.log.share_entries_with(other);
     }
@@ -228,8 +230,9 @@ impl Node {
         behind >= self.options.compaction_distance
     }
 
-    /// Returns whether this leader has a snapshot in flight to any follower. Compaction should wait until the snapshot
-    /// arrives, or the follower will immediately need another one.
+    /// Returns whether this node is a leader with a snapshot in flight to any follower. Compaction should wait until
+    /// the snapshot arrives. Otherwise it may discard the entries that follow, and the follower will need another
+    /// snapshot.
     pub fn sends_snapshot(&self) -> bool {
         let RoleState::Leader(leader) = &self.role else {
             return false;
@@ -277,7 +280,8 @@ impl Node {
     /// Returns whether the node has state that must be persisted.
     ///
     /// A new commit index alone does not need a write: the next write includes it, and after a crash the member learns
-    /// it again. The exception is the commit of a membership change, which no other member may know about.
+    /// it again. The exception is a commit index that covers a membership change: this member may be the only one that
+    /// knows of the commit, so it must not forget it.
     #[inline]
     fn needs_disk_write(&self) -> bool {
         let written = &self.outbox.prev_hard_state;
@@ -287,8 +291,9 @@ impl Node {
             || self.has_unpersisted_conf_change
     }
 
-    /// Returns whether the node is blocked on a disk write, and only receives messages until it is durable. Always
-    /// `false` with [`Options::async_storage_writes`](crate::Options::async_storage_writes).
+    /// Returns whether the node is blocked on a disk write. Until the write is durable, the node accepts messages but
+    /// sends none, applies nothing and fires no timers. Always `false` with
+    /// [`Options::async_storage_writes`](crate::Options::async_storage_writes).
     #[inline]
     pub fn awaits_disk(&self) -> bool {
         !self.options.async_storage_writes && self.log.last_in_flight_write().is_some()
@@ -321,8 +326,8 @@ impl Node {
         });
     }
 
-    /// Releases the messages that wait for durability when no new write is needed: immediately, or after the last write
-    /// in flight.
+    /// Dispatches `messages_after_sync` when there is no new disk write to attach them to. They wait for the newest
+    /// write in flight, or are sent immediately if there is none.
     fn release_sync_responses(&mut self) {
         if self.outbox.messages_after_sync.is_empty() {
             return;

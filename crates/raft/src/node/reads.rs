@@ -3,8 +3,8 @@
 //! A read must see every entry that was committed before it began. The leader's commit index is high enough for that,
 //! provided that (a) an entry from its own term is committed, so that it knows what its predecessors committed, and (b)
 //! it is still the leader. To confirm (b), it either waits for a quorum to acknowledge a round of heartbeats sent after
-//! the read arrived (ReadIndex), or relies on its lease. The requesting member may serve the read once it has applied
-//! that index.
+//! the read arrived (ReadIndex), or relies on its lease. The leader then returns its commit index as the read index.
+//! The requesting member may serve the read once it has applied that index.
 
 use super::{Node, RoleState};
 use crate::message::{Message, ReadContext, ReadRound};
@@ -20,7 +20,7 @@ use std::collections::VecDeque;
 pub(super) struct ReadQueue {
     /// Reads that arrived before an entry of the leader's term was committed.
     awaiting_commit: Vec<ReadContext>,
-    /// Reads that wait for a quorum to confirm the leader, in the order in which they arrived.
+    /// Reads that wait for a quorum to confirm that this node is still the leader, in order of arrival.
     awaiting_quorum: VecDeque<PendingRead>,
     /// Whether the next `Ready` must send a round of heartbeats to confirm reads.
     pub needs_heartbeat_round: bool,

@@ -21,7 +21,8 @@ const SNAPSHOT_RETRY_ELECTION_TIMEOUTS: u64 = 5;
 
 // Responses.
 
-/// The parts of a leader's state that handling a follower's response may update.
+/// Mutable access to one follower's progress and to the leader's `needs_replication` flag, for handling a response from
+/// that follower.
 struct FollowerMut<'a> {
     progress: &'a mut Progress,
     /// The leader's flag that makes the next `Ready` check for entries to send to any follower.
@@ -178,8 +179,9 @@ impl Node {
     /// Reports whether a snapshot was sent to follower `id` successfully. Calling this is optional: the leader resends
     /// a snapshot that stays unacknowledged for five election timeouts.
     ///
-    /// In both cases the leader waits for the follower's next response before probing it, because installing a snapshot
-    /// takes time and a failed one should not be resent immediately.
+    /// Whether or not `ok` is set, the leader then waits for the follower's next response before sending it more
+    /// entries or another snapshot. Installing a snapshot takes time, and a failed one should not be resent
+    /// immediately.
     pub fn report_snapshot(&mut self, id: NodeId, ok: bool) {
         if let Some(FollowerMut { progress, .. }) = self.follower_progress_mut(id)
             && matches!(progress.state, ProgressState::Snapshot { .. })

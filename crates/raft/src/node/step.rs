@@ -37,11 +37,11 @@ impl Node {
         self.dispatch_message(from, term, message);
     }
 
-    /// Becomes a follower in the message's higher term (paper §5.1), and returns whether to process the message
-    /// further.
+    /// Handles a message with a higher term, normally by becoming a follower in that term (paper §5.1). Returns whether
+    /// to process the message further.
     ///
-    /// There are two exceptions: pre-vote requests and grants do not change the term, and a voter that recently heard
-    /// from a leader ignores vote requests.
+    /// The term stays unchanged in two cases: for a pre-vote request or a granted pre-vote, and for a vote request that
+    /// the node ignores because a leader may still be active.
     fn handle_higher_term(&mut self, from: NodeId, term: Term, message: &Message) -> bool {
         match message {
             Message::VoteRequest { transfer, .. } => {

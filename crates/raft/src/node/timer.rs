@@ -12,8 +12,10 @@ use crate::rules::Rule;
 pub(super) struct Timers {
     /// Ticks since the node started.
     pub clock: u64,
-    /// Ticks since the node last heard from the leader, granted a vote or started an election. On a leader, ticks since
-    /// the last CheckQuorum or the start of a leadership transfer.
+    /// Ticks since the node last heard from the leader, granted a vote or started an election.
+    ///
+    /// A leader reuses this timer to schedule CheckQuorum and to limit a leadership transfer, so there it counts from
+    /// the last check or the start of the transfer.
     pub election_elapsed: u64,
     /// The current randomized election timeout, in ticks.
     pub election_timeout: u64,
@@ -35,12 +37,12 @@ pub struct Timer {
 impl Node {
     /// Advances the node's clock by `ticks` and fires any expired timers.
     ///
-    /// Up to [`ticks_until_timer`](Node::ticks_until_timer) ticks have the same effect as that many single ticks. A
-    /// larger value is treated as a process pause: each timer that expired in the meantime fires once, late, and
-    /// restarts. The same happens after a node has waited for its disk.
+    /// If `ticks` is at most [`ticks_until_timer`](Node::ticks_until_timer), the effect is the same as ticking one at a
+    /// time. A larger value is treated as a process pause: each timer that expired in the meantime fires once, late,
+    /// and restarts. The same happens after a node has been blocked on a disk write.
     ///
-    /// etcd differs: Go's ticker drops missed ticks, so its timers continue where they stopped. Here they do not,
-    /// because a leader that was paused must not rely on an expired lease.
+    /// Paused time counts, because a leader that was paused must not rely on an expired lease. In etcd it does not:
+    /// Go's ticker drops missed ticks, so the timers continue where they stopped.
     pub fn tick(&mut self, ticks: u64) {
         if ticks == 0 {
             return;
@@ -54,10 +56,10 @@ impl Node {
         self.fire_timers();
     }
 
-    /// Advances only the election timer, so that a member that has just started and finds its peers running need not
-    /// wait a full election timeout (etcd's `--initial-election-tick-advance`).
+    /// Fast-forwards the election timer by `ticks`, without advancing the node's clock. A member that starts and finds
+    /// its peers running can use this to shorten its first timeout (etcd's `--initial-election-tick-advance`).
     ///
-    /// Does nothing on a leader, or while a leader lease may depend on this member.
+    /// Does nothing on a leader, or while an early election could violate a leader's lease.
     pub fn advance_election_timer(&mut self, ticks: u64) {
         if !matches!(self.role, RoleState::Leader(_)) && !self.is_bound_by_leader_lease() {
             let elapsed = self.timers.election_elapsed.saturating_add(ticks);

@@ -45,8 +45,8 @@ impl Rules {
 // Elections.
 
 impl Rules {
-    /// Returns whether a voter may vote for `candidate`: either it already has in this term, or it has not voted and
-    /// knows no leader. `vote` and `leader` are the voter's current state.
+    /// Returns whether a voter may vote for `candidate`. It may if it has already voted for that candidate in this
+    /// term, or if it has not voted and knows no leader. `vote` and `leader` are the voter's current state.
     pub fn may_vote_for(
         self,
         candidate: NodeId,
@@ -62,11 +62,11 @@ impl Rules {
     /// higher last term wins, then the longer log. For example, with entries shown as their terms:
     ///
     /// ```text
-    /// index    1 2 3 4
-    /// voter    1 1 2
-    /// yes      1 1 2 2    the same last term, and longer
-    /// yes      1 3        shorter, but its last term is later
-    /// no       1 1 1 1    longer, but its last term is earlier
+    /// index         1 2 3 4
+    /// voter         1 1 2
+    /// candidate A   1 1 2 2    yes: the same last term, and longer
+    /// candidate B   1 3        yes: shorter, but its last term is later
+    /// candidate C   1 1 1 1    no: longer, but its last term is earlier
     /// ```
     pub fn is_up_to_date(self, candidate: LogPosition, voter: LogPosition) -> bool {
         candidate >= voter || !self.is_on(Rule::UpToDateLog)
@@ -78,8 +78,9 @@ impl Rules {
     }
 
     /// Returns whether a voter must ignore candidates because it heard from `leader` less than an election timeout ago
-    /// (leader stickiness). `elapsed` is the time since then, in ticks. This needs CheckQuorum, and does not apply to a
-    /// leadership `transfer`.
+    /// (leader stickiness). `elapsed` is the time since then, in ticks.
+    ///
+    /// Always `false` if [`Options::check_quorum`] is off, or if the election is part of a leadership `transfer`.
     pub fn is_in_leader_lease(
         self,
         options: &Options,
@@ -131,26 +132,30 @@ impl Rules {
     /// their terms:
     ///
     /// ```text
-    /// index      1 2 3
-    /// request        3    follows entry 2 of term 1
-    /// accepts    1 1
-    /// rejects    1        entry 2 is missing
-    /// rejects    1 2      entry 2 has another term
+    /// index        1 2 3
+    /// request          3    follows entry 2 of term 1
+    /// follower A   1 1      accepts
+    /// follower B   1        rejects: entry 2 is missing
+    /// follower C   1 2      rejects: entry 2 has another term
     /// ```
     pub fn passes_consistency_check(self, local_term: Option<Term>, prev_term: Term) -> bool {
         local_term == Some(prev_term)
             || (local_term.is_some() && !self.is_on(Rule::ConsistencyCheck))
     }
 
-    /// Returns whether a follower may leave its log unchanged because it already has all entries of a request.
-    /// `matching` of the `sent` entries are in its log. This keeps a delayed request from truncating later entries.
+    /// Returns whether a follower may leave its log unchanged because it already has all entries of an AppendEntries
+    /// request. This keeps a delayed request from truncating later entries.
+    ///
+    /// `sent` is the number of entries in the request, and `matching` is the number of those that are already in the
+    /// log.
     pub fn may_skip_append(self, matching: usize, sent: usize) -> bool {
         matching == sent && self.is_on(Rule::TruncateOnConflict)
     }
 
     /// Returns a follower's new commit index: the leader's, capped at `matched`, the last index at which the logs are
-    /// known to match. With the rule disabled, the cap is `last`, the end of the follower's log. For example, with
-    /// entries shown as their terms:
+    /// known to match. With [`Rule::CommitWithinMatch`] disabled, the cap is `last`, the end of the follower's log.
+    ///
+    /// For example, with entries shown as their terms:
     ///
     /// ```text
     /// index      1 2 3 4
@@ -165,8 +170,9 @@ impl Rules {
         }
     }
 
-    /// Returns the commit index to send in a heartbeat. It is capped at the follower's match index, because heartbeats
-    /// have no consistency check.
+    /// Returns the commit index to send in a heartbeat, capped at the follower's match index (`matched`). Heartbeats
+    /// have no consistency check, so a higher index could make the follower commit entries that differ from the
+    /// leader's.
     pub fn commit_in_heartbeat(self, commit: Index, matched: Index) -> Index {
         if self.is_on(Rule::SafeHeartbeatCommit) {
             commit.min(matched)
@@ -199,7 +205,7 @@ impl Rules {
 
 impl Rules {
     /// Returns whether the leader has applied the previous membership change, and so may propose another. `pending` is
-    /// the last index that may hold a change; a new leader uses the end of its log.
+    /// the index of that change. A new leader passes the end of its log instead, since any entry might be a change.
     pub fn may_change_conf_again(self, pending: Index, applied: Index) -> bool {
         pending <= applied || !self.is_on(Rule::OneChangeAtATime)
     }

@@ -1,6 +1,6 @@
 //! The rules of Raft, each of which protects a safety or liveness property.
 //!
-//! The protocol code consults this module for each of these decisions, so the module doubles as Raft's safety argument.
+//! The protocol code calls this module wherever a rule applies, so the module doubles as Raft's safety argument.
 //! `table.rs` lists the property that each rule protects and the failure that it prevents. `checks.rs` implements the
 //! rules as small functions.
 //!

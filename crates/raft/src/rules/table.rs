@@ -3,16 +3,18 @@
 /// The name and description of a Raft rule.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct RuleInfo {
-    /// The rule that is described.
+    /// The rule that this record describes.
     pub rule: Rule,
-    /// A short, stable name that identifies the rule in shared links, lessons and scripts.
+    /// A short, stable name, such as `one-vote-per-term`, that identifies the rule in scripts, lessons and links to a
+    /// simulation run.
     pub name: &'static str,
     /// A one-sentence statement of the rule.
     #[doc(alias = "description")]
     pub sentence: &'static str,
     /// The source of the rule: a section of the Raft paper or Ongaro's dissertation, or a part of etcd.
     pub section: &'static str,
-    /// The property that the rule protects. Properties from Figure 3 of the Raft paper have their names from there.
+    /// The safety or liveness property that the rule protects, such as "Election Safety". Names follow Figure 3 of the
+    /// Raft paper where possible.
     pub property: &'static str,
     /// A one-sentence description of the failure that can occur with the rule disabled.
     pub without: &'static str,
