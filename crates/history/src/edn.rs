@@ -21,7 +21,8 @@ pub(super) fn parse_history(text: &str) -> Result<History, ParseError> {
     }
 }
 
-/// The maximum number of vectors, lists and tags around an event's map.
+/// The maximum depth at which an event may be nested in EDN vectors, lists and tags. For example, the event in
+/// `[#jepsen.history.Op{…}]` is at depth 2.
 const MAX_NESTING_DEPTH: usize = 3;
 
 fn collect_events(

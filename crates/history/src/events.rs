@@ -32,8 +32,8 @@ pub(super) struct Invocation {
 /// A parsed history: the clients' operations, with their line numbers in the file.
 #[derive(Debug, Default)]
 pub struct History {
-    /// The operations to check, in invocation order. Excludes operations that can't have had any effect: failed
-    /// operations and indeterminate reads.
+    /// The operations to check, in invocation order. Failed operations and reads with an unknown outcome are left out,
+    /// because they changed nothing and returned nothing.
     pub(super) operations: Vec<Operation>,
     /// The operations that completed with `fail`, and so are known not to have taken effect.
     pub(super) failed_operations: Vec<Operation>,
@@ -41,7 +41,8 @@ pub struct History {
     sources: Vec<OperationSource>,
     /// The value of each key that exists before the first operation.
     pub(super) initial_values: BTreeMap<Bytes, Bytes>,
-    /// The keys whose responses carry a per-key version, which is stored in the reply's `revision` field.
+    /// The keys whose responses include the key's version (the number of writes to it so far), as in Jepsen's etcd
+    /// register test. For these keys, `Reply::revision` holds that version.
     pub(super) versioned_keys: BTreeSet<Bytes>,
 }
 
@@ -53,7 +54,7 @@ struct OperationSource {
     completion: Option<EventSource>,
 }
 
-/// The line number of an event in the history file, and the event's description in reports.
+/// An event's line number in the history file, and the text that reports print for it, such as `write x 3`.
 #[derive(Debug)]
 struct EventSource {
     line: usize,
@@ -204,8 +205,8 @@ impl History {
         self
     }
 
-    /// Returns the number of invocations. Operation IDs at or above this number belong to the synthetic puts that set
-    /// initial values.
+    /// Returns the number of operations invoked in the file. Their IDs are below this number. Higher IDs, starting at
+    /// this number, belong to the puts that [`History::with_initial_values`] adds.
     pub(super) fn invocation_count(&self) -> u64 {
         self.sources.len() as u64
     }

@@ -15,7 +15,7 @@ pub enum Format {
     Columns,
 }
 
-/// A sample JSON event for the error message about a history without operations.
+/// A valid JSON event, shown as an example in the error message for a file that contains no operations.
 const EXAMPLE_LINE: &str =
     r#"{"process": 0, "type": "invoke", "op": "put", "key": "x", "value": 1}"#;
 
@@ -65,7 +65,8 @@ fn require_invocations(history: History) -> Result<History, ParseError> {
         .ok_or(ParseError::new(1, message))
 }
 
-/// Skips any title and comments at the start of `text`. Returns the number of skipped lines and the remaining text.
+/// Skips any free text, such as a title or comments, before the first line that looks like JSON or EDN. Returns the
+/// number of skipped lines and the remaining text.
 fn skip_title(text: &str) -> (usize, &str) {
     let starts_history = |line: &str| {
         line.trim_start().starts_with(['{', '[', '(', '#', ';']) && !line.starts_with("# ")

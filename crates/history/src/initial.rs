@@ -9,10 +9,11 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The values that keys have before a history's first operation. By default, no key exists.
 #[derive(Clone, Default, Debug)]
 pub struct InitialValues {
-    /// The initial value of every key that a single-key operation uses, unless `own` overrides it (`--initial`).
+    /// The default initial value (`--initial`). It applies to every key that an operation names individually, rather
+    /// than as part of a range. An entry in [`InitialValues::own`] overrides it.
     #[doc(alias = "default_value")]
     pub all: Option<String>,
-    /// The initial values of individual keys (`--initial-of`).
+    /// The initial values of individual keys, as a map from key to value (`--initial-of KEY=VALUE`).
     #[doc(alias = "per_key")]
     pub own: BTreeMap<String, String>,
 }
@@ -21,7 +22,8 @@ impl History {
     /// Sets the keys' initial values by adding a synthetic put for each key before the first operation.
     ///
     /// # Errors
-    /// Returns an error message if no checked operation uses one of the keys in [`InitialValues::own`].
+    /// Returns an error message if a key in [`InitialValues::own`] is not used by any operation. Failed operations and
+    /// reads with an unknown outcome don't count, because they are not checked.
     pub fn with_initial_values(mut self, initial: &InitialValues) -> Result<History, String> {
         let spans = self.operations.iter().flat_map(|o| o.input.spans());
         let spans: Vec<Span> = spans.collect();
@@ -80,8 +82,11 @@ fn observed_key_value(operation: &Operation) -> Option<(&Bytes, &Bytes)> {
     }
 }
 
-/// Suggests `--initial` or `--initial-of` options if the contradiction is a single operation that observed a value
-/// before any client tried to write that value.
+/// Returns a hint to pass `--initial` or `--initial-of`, if a missing initial value may be the reason why the history
+/// is not linearizable.
+///
+/// `contradiction` holds the IDs of the operations in the counterexample. The hint applies if that is a single
+/// operation, which saw a value before any client tried to write that value.
 pub(super) fn suggest_initial_values(history: &History, contradiction: &[u64]) -> Option<String> {
     let mut first_written = BTreeMap::new();
     for operation in history.operations.iter().chain(&history.failed_operations) {

@@ -1,4 +1,5 @@
-//! Converts Jepsen and Knossos events to operations. The EDN and column parsers share this code.
+//! Converts the events of Jepsen and its checker Knossos to operations. The `edn` and `jepsen_text` parsers share this
+//! code.
 
 use super::events::{
     History, HistoryBuilder, Invocation, ParseError, PendingOperation, cas_input, get_input,
@@ -25,7 +26,8 @@ pub(super) struct RawEvent<'e> {
 #[derive(Default)]
 pub(super) struct JepsenHistoryBuilder {
     inner: HistoryBuilder,
-    /// The key of each process's pending operation, if the invocation had the versioned form `[nil value]`.
+    /// The key of each process's pending operation, if that operation uses the `[version value]` form. The completion
+    /// must then have the same form and key.
     pending_versioned_keys: BTreeMap<String, Bytes>,
     versioned_keys: BTreeSet<Bytes>,
 }
@@ -87,9 +89,10 @@ fn as_pair<'e>(value: &'e NodeKind<'e>) -> Option<(&'e NodeKind<'e>, &'e NodeKin
     }
 }
 
-/// Parses the invocation of an operation on a versioned register: `[key [nil value]]`, or `[nil value]` in a single-key
-/// history, where `nil` stands for the version. Returns the key and the value, or `None` if the invocation has another
-/// form.
+/// Extracts the key and the value from an invocation on a register with versions. Returns `None` for other invocations.
+///
+/// Such an invocation has the form `[key [nil value]]`, or `[nil value]` in a single-key history. The `nil` is a
+/// placeholder for the version, which the completion fills in.
 fn parse_versioned_invocation<'e>(
     event: &RawEvent<'e>,
 ) -> Result<Option<(Bytes, &'e NodeKind<'e>)>, ParseError> {
@@ -109,8 +112,11 @@ fn parse_versioned_invocation<'e>(
     }
 }
 
-/// Parses the `:ok` completion of an operation on a versioned register, and returns the reply and its description. The
-/// version becomes the reply's revision, as if the store held only this key.
+/// Parses an `:ok` completion of the form `[key [version value]]` or `[version value]`. Returns the reply and its text
+/// for reports.
+///
+/// The checker orders replies by store revision, so the version is passed as the revision, as if the store held only
+/// this key.
 fn parse_versioned_reply(
     event: &RawEvent<'_>,
     input: &Input,
@@ -226,7 +232,7 @@ fn parse_invocation(
     Ok(Invocation { input, description })
 }
 
-/// Parses the `:ok` completion of an operation on an unversioned register, and returns the reply and its description.
+/// Parses an `:ok` completion whose `:value` includes no version. Returns the reply and its text for reports.
 fn parse_reply(event: &RawEvent<'_>, input: &Input) -> Result<(Reply, String), ParseError> {
     let (output, description) = match input {
         Input::Get { span, .. } => {
@@ -242,8 +248,8 @@ fn parse_reply(event: &RawEvent<'_>, input: &Input) -> Result<(Reply, String), P
     Ok((Reply { revision, output }, description))
 }
 
-/// Splits an event's `:value` into key and value. Multi-register histories use `[key value]`, or `[key [from to]]` for
-/// a cas. In a single-register history, the returned key is empty.
+/// Splits an event's `:value` into key and value. Histories with several keys use `[key value]`, or `[key [from to]]`
+/// for a compare-and-swap. Histories with a single register name no key, so the returned key is empty.
 fn split_key_value<'e>(event: &RawEvent<'e>) -> Result<(Bytes, &'e NodeKind<'e>), ParseError> {
     let NodeKind::Vector(pair, _) = event.value else {
         return Ok((Bytes::new(), event.value));

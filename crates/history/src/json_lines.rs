@@ -26,8 +26,8 @@ const IGNORED_FIELDS: [&str; 4] = ["time", "index", "error", "comment"];
 
 type JsonObject = Map<String, Value>;
 
-/// Parses a JSON history: one event per line, or a single JSON array of events. Skips blank lines, comments, and array
-/// brackets and commas around a line's event.
+/// Parses a JSON history: one event per line, or a single JSON array of events. Blank lines and comments are skipped.
+/// On a line with an event, a leading `[` and a trailing `,` or `]` are ignored.
 pub(super) fn parse_history(text: &str) -> Result<History, ParseError> {
     let mut builder = HistoryBuilder::default();
     // Some tools write one pretty-printed array, in which an event spans several lines.
@@ -242,8 +242,9 @@ fn parse_output(input: &Input, fields: &mut JsonObject) -> Result<Output, String
     }
 }
 
-/// Parses a transaction's `results` array, which has one bare value, without a field name, for each operation in
-/// `branch`.
+/// Parses a transaction's `results` array, which has one element for each operation in `branch`, the branch that
+/// executed. An element is the result itself, such as the value that a get read or the number of keys that a delete
+/// removed.
 fn parse_txn_outputs(branch: &[Input], results: Value) -> Result<Vec<Output>, String> {
     let results = match results {
         Value::Array(results) if results.len() == branch.len() => results,

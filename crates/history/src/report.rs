@@ -13,7 +13,7 @@ pub enum Outcome {
     Linearizable,
     /// The operations have no valid linearization.
     NotLinearizable,
-    /// The search used up its step budget before it reached a result.
+    /// The checker reached its work limit (the `budget` of [`report`]) before it could decide.
     Unknown,
 }
 
@@ -25,11 +25,14 @@ pub struct Report {
     pub text: String,
 }
 
-/// The maximum number of operations that a report prints from the end of the longest valid order.
+/// The maximum number of operations that a report prints of the longest partial linearization. The last ones are
+/// printed.
 const MAX_PRINTED_OPERATIONS: usize = 10;
 
-/// Checks whether a history is linearizable. `budget` is the maximum number of search steps for each key group: a
-/// single key, or keys linked by transactions or range reads.
+/// Checks whether a history is linearizable.
+///
+/// `budget` limits the search, in attempts to linearize an operation. Each key is checked separately and gets the full
+/// budget, except that keys used together in a transaction or range read are checked as one group.
 pub fn report(history: &History, budget: u64) -> Report {
     let (outcome, details) = match check_linearizable(&history.operations, budget) {
         Verdict::Linearizable => report_version_check(history, budget),
@@ -50,8 +53,8 @@ pub fn report(history: &History, budget: u64) -> Report {
     Report { outcome, text }
 }
 
-/// Checks the register versions of a history that is otherwise linearizable. Returns the final outcome and any lines to
-/// add to the report.
+/// Runs `check_versions`, the last check on a history that has passed the linearizability search. Returns the final
+/// outcome and any lines to add to the report.
 fn report_version_check(history: &History, budget: u64) -> (Outcome, String) {
     let name = |key: &Bytes| {
         if key.is_empty() {
@@ -83,8 +86,8 @@ fn report_version_check(history: &History, budget: u64) -> (Outcome, String) {
     (outcome, text)
 }
 
-/// Formats a counterexample: the operations that contradict each other, the longest valid order found before them, and
-/// any hint about initial values.
+/// Formats a counterexample: the operations that contradict each other, the longest partial linearization that the
+/// search found, and a hint if `--initial` or `--initial-of` may be missing.
 fn describe_contradiction(history: &History, contradiction: &Contradiction) -> String {
     let Contradiction {
         operations,

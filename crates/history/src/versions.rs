@@ -1,7 +1,9 @@
 //! Checks that the version of each versioned register increases by exactly one with each write.
 //!
-//! The linearizability search treats versions as revisions, so it verifies their order but allows gaps. This module
-//! checks the gaps: each version that no acknowledged write created must be explained by an indeterminate write.
+//! A versioned register is a key whose responses include its version: the number of writes to it so far. The
+//! linearizability search verifies that versions are in order, but lets them skip numbers. This module checks those
+//! gaps. If acknowledged writes created versions 1 and 3, then version 2 must come from an indeterminate write (one
+//! whose outcome is unknown).
 
 use super::events::{History, possible_writes};
 use bytes::Bytes;
@@ -9,24 +11,25 @@ use quorum_check::linear::Operation;
 use quorum_check::spec::{Input, Output, Target};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The result of checking one register's versions for gaps.
+/// The result of checking that a write can have created each of a register's versions (1, 2, 3 and so on).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum VersionCheck {
-    /// Every version can be attributed to a write.
+    /// Each version of the register was created by an acknowledged write, or can have been by an indeterminate one.
     Consistent,
-    /// A version can't be attributed to any write.
+    /// A response implies that a version of the register existed, but no write can have created that version in time.
     Inconsistent(VersionGap),
-    /// Some responses have no version, so gaps can't be checked.
+    /// Some responses omit the register's version, so the check could not run.
     MissingVersions,
-    /// The search used up its step budget before it reached a result.
+    /// The search for writes that created the versions reached its work limit (`--budget`) without a result.
     BudgetExhausted,
 }
 
-/// A register version that no acknowledged write created, and an operation that requires the version to exist.
+/// A version of a register that must have existed, although no acknowledged write created it. For example, a read
+/// returned version 3, but the acknowledged writes created only versions 1 and 2.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
 pub(super) struct VersionGap {
     pub version: u64,
-    /// The ID of the operation that returned this version or a later one.
+    /// The ID of an operation that proves that `version` existed, because it returned that version or a later one.
     pub operation: u64,
 }
 
@@ -36,12 +39,13 @@ type RegisterValue<'a> = Option<&'a Bytes>;
 /// A write or compare-and-swap on a register.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 struct RegisterWrite<'a> {
-    /// The value that a compare-and-swap expects, or `None` for an unconditional write.
+    /// The value that a compare-and-swap expects, or `None` for an unconditional write. `Some(None)` expects that the
+    /// key does not exist.
     from: Option<RegisterValue<'a>>,
     to: &'a Bytes,
 }
 
-/// The completion of an operation, ordered by time.
+/// An operation and the time at which it completed. Completions sort by time.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Completion {
     time: u64,
@@ -49,13 +53,14 @@ struct Completion {
     operation: u64,
 }
 
-/// A state of the search for indeterminate writes that fill a register's version gaps.
+/// A state of the search that assigns a write to each version of a register: the version and value reached so far, and
+/// the indeterminate writes used to get there.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 struct SearchState<'a> {
     version: u64,
     value: RegisterValue<'a>,
-    /// The number of writes used so far from each group of identical indeterminate writes. Within a group, the
-    /// earliest invocations are used first.
+    /// The number of writes already assigned to a version, for each entry of `RegisterHistory::indeterminate_writes`. A
+    /// count is enough, because the writes of an entry are identical and are assigned in invocation order.
     used: Vec<u32>,
 }
 
@@ -71,7 +76,8 @@ fn to_register_write(input: &Input) -> Option<RegisterWrite<'_>> {
     Some(RegisterWrite { from, to })
 }
 
-/// Checks each versioned register for version gaps. The history must already have passed the linearizability search.
+/// Checks that a write can have created each version of each key in `History::versioned_keys`. `budget` limits the
+/// search steps for each key. The history must already have passed the linearizability search.
 pub(super) fn check_versions(history: &History, budget: u64) -> Vec<(&Bytes, VersionCheck)> {
     let keys = history.versioned_keys.iter();
     let mut registers: BTreeMap<&Bytes, Vec<&Operation>> =
@@ -100,15 +106,16 @@ pub(super) fn check_versions(history: &History, budget: u64) -> Vec<(&Bytes, Ver
     results.collect()
 }
 
-/// The operations on one versioned register, indexed for the version gap check.
+/// The writes and reads of one register, arranged by the version that they created or returned.
 #[derive(Default)]
 struct RegisterHistory<'a> {
-    /// The value of each version that an acknowledged write created.
+    /// The value that each acknowledged write wrote, keyed by the version that it created.
     written_by_version: BTreeMap<u64, &'a Bytes>,
-    /// The value of each version that a read returned or a successful compare-and-swap replaced.
+    /// The values that clients saw in the register, keyed by version. A read sees the version that it returns, and a
+    /// successful compare-and-swap sees the version that it replaces.
     observed_by_version: BTreeMap<u64, &'a Bytes>,
-    /// For each version in a response, the earliest completion that returned that version or a later one. The version
-    /// must have been written before that completion.
+    /// The time by which each returned version must have been written: the earliest completion of an operation that
+    /// returned that version or a later one.
     deadline_by_version: BTreeMap<u64, Completion>,
     /// The invocation times of the indeterminate writes, grouped by identical write (same expected and new value).
     indeterminate_writes: BTreeMap<RegisterWrite<'a>, Vec<u64>>,
@@ -169,8 +176,9 @@ impl<'a> RegisterHistory<'a> {
             .is_none_or(|found| *found == value)
     }
 
-    /// Returns the versions that the register may have had before the first operation. A register that does not exist
-    /// starts at version 0, but the version of an `initial` value is unknown.
+    /// Returns the versions that the register may have had before the first operation. If `initial` is `None`, the
+    /// register did not exist and starts at version 0. If it starts with a value, its version is unknown, so there may
+    /// be several possibilities.
     fn possible_initial_versions(&self, initial: RegisterValue<'_>) -> Vec<u64> {
         let (Some(value), Some(first)) = (initial, self.deadline_by_version.keys().next()) else {
             return vec![0];
@@ -182,7 +190,8 @@ impl<'a> RegisterHistory<'a> {
             .collect()
     }
 
-    /// Searches depth-first for indeterminate writes that fill all version gaps.
+    /// Searches depth-first for a way to assign an indeterminate write to each version that no acknowledged write
+    /// created. `initial` is the register's value before the first operation, and `budget` limits the search steps.
     fn check_version_gaps(&self, initial: RegisterValue<'a>, mut budget: u64) -> VersionCheck {
         let none_used = vec![0_u32; self.indeterminate_writes.len()];
         let initial_versions = self.possible_initial_versions(initial).into_iter();
