@@ -80,7 +80,8 @@ pub enum KvError {
         "rpc error: code = Unknown desc = auth: authentication failed, password was given for no password user"
     )]
     NoPasswordUser,
-    /// A request to grant a permission contains no permission.
+    /// A request to grant a permission to a role omits the permission. The store never returns this etcd error, because
+    /// [`RolePermission`](super::RolePermission) always includes a permission.
     #[error("etcdserver: permission not given")]
     PermissionNotGiven,
     /// The caller's roles do not allow the request.
@@ -95,14 +96,15 @@ pub enum KvError {
     /// A login was attempted while authentication is disabled.
     #[error("etcdserver: authentication is not enabled")]
     AuthNotEnabled,
-    /// The auth token is unknown or no longer valid.
+    /// The token that the client received when it logged in is unknown or no longer valid.
     #[error("etcdserver: invalid auth token")]
     InvalidAuthToken,
-    /// The request would remove the `root` user or role while authentication is enabled, or it grants a permission on
-    /// an invalid key range.
+    /// A change to users or roles is not allowed. It either grants a permission on an invalid key range or, while
+    /// authentication is enabled, would lock out the administrator by deleting the `root` user or role or by revoking
+    /// that role from that user.
     #[error("etcdserver: invalid auth management")]
     InvalidAuthMgmt,
-    /// The caller's login is out of date: users or roles have changed since then.
+    /// Users or roles have changed since the caller logged in, so the caller must log in again.
     #[error("etcdserver: revision of auth store is old")]
     AuthOldRevision,
     /// The `CORRUPT` alarm is active: one member's data differs from that of the other members.

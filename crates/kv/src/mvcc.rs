@@ -14,7 +14,8 @@ use xxhash_rust::xxh3::xxh3_64_with_seed;
 /// One version of a key, created by a put or a delete. A delete creates a tombstone, whose `version` is 0.
 pub(super) type KeyVersion = Arc<KeyValue>;
 
-/// The bytes counted for each key version in addition to its key and value, for metadata such as revisions.
+/// The estimated size of a key version's metadata, such as its revisions, in bytes. It counts towards the database
+/// size, together with the key and value.
 const VERSION_OVERHEAD: u64 = 40;
 
 /// All uncompacted versions of all keys, ordered by revision and indexed by key.
@@ -119,8 +120,8 @@ impl Mvcc {
         Ok(read_at)
     }
 
-    /// Adds a new version of `key`. `revision` is the next revision, or the current one for a later write of the same
-    /// request.
+    /// Adds a new version of `key` at `revision`, which becomes the current revision. All writes of one request pass
+    /// the same `revision`: one more than the revision before the request.
     pub fn put(&mut self, revision: u64, key: &Bytes, value: &Bytes, lease: LeaseId) {
         let prev = self.get(key);
         let create_revision = prev.map_or(Revision(revision), |kv| kv.create_revision);
@@ -135,8 +136,8 @@ impl Mvcc {
         }));
     }
 
-    /// Adds a tombstone for `key`, which must exist. `revision` is the next revision, or the current one for a later
-    /// write of the same request.
+    /// Deletes `key`, which must exist, by adding a tombstone at `revision`. All writes of one request pass the same
+    /// `revision`: one more than the revision before the request.
     pub fn delete(&mut self, revision: u64, key: &Bytes) {
         self.push_version(Arc::new(KeyValue {
             key: key.clone(),
@@ -207,8 +208,10 @@ impl Mvcc {
         )
     }
 
-    /// Returns the puts and deletes made since `earlier` was cloned, oldest first, or `None` if the history of
-    /// `earlier` is not a prefix of this history. The prefix comparison skips memory that the two share.
+    /// Returns the puts and deletes made since `earlier` was cloned, oldest first.
+    ///
+    /// Returns `None` if the history of `earlier` is not a prefix of this history. That check is cheap for clones,
+    /// because it skips the memory that they share.
     pub fn changes_since(&self, earlier: &Mvcc) -> Option<impl Iterator<Item = &KeyVersion>> {
         let prefix_len = earlier.change_log.len();
         let mut prefix = self.change_log.clone();
@@ -226,8 +229,8 @@ impl Mvcc {
         };
     }
 
-    /// Returns a hash of all puts and deletes up to and including `revision`. As in etcd, tombstones at the compaction
-    /// revision are excluded.
+    /// Returns a hash of all puts and deletes up to and including `revision`. As in etcd, deletes made at exactly
+    /// `compact_revision` are left out, although the compaction keeps them for watches.
     pub fn hash(&self, revision: i64) -> u32 {
         let is_included = |version: &&KeyVersion| {
             let mod_revision = version.mod_revision.0 as i64;
@@ -263,7 +266,7 @@ fn live_version_at(versions: &SharedVec<KeyVersion>, revision: u64) -> Option<&K
     filter_tombstone(last_version_at(versions, revision))
 }
 
-/// Encodes only the two revisions and the change log. Decoding rebuilds the key index and the size from the log.
+/// Encodes only `revision`, `compact_revision` and `change_log`. Decoding rebuilds the other fields from `change_log`.
 impl Codec for Mvcc {
     fn code(&mut self, coder: &mut Coder<'_>) {
         self.revision.code(coder);

@@ -40,8 +40,8 @@ pub struct KeyValue {
 pub struct Response {
     /// The store's revision after the request, as in etcd's response header.
     ///
-    /// Inside a transaction, each operation's response has the revision after that operation. The response to a nested
-    /// transaction has 0, as in etcd.
+    /// In [`TxnResponse::responses`], this is the revision after the individual operation. If that operation is a
+    /// nested transaction, the revision is 0, as in etcd.
     pub revision: Revision,
     /// The request-specific result.
     pub body: ResponseBody,
@@ -70,7 +70,8 @@ pub enum ResponseBody {
     Alarm(Vec<AlarmMember>),
     /// The result of a request about authentication, users or roles.
     Auth(AuthResponse),
-    /// The result of a v2 API request, which may be a v2 error.
+    /// The result of a request of the legacy v2 API. A failed v2 operation is also reported here, as
+    /// [`V2Response::Error`].
     V2(V2Response),
 }
 
@@ -81,7 +82,8 @@ pub struct RangeResponse {
     pub kvs: Vec<KeyValue>,
     /// Whether more keys matched than the request's `limit` allowed.
     pub more: bool,
-    /// The total number of keys in the range, ignoring the request's `limit` and its minimum and maximum revisions.
+    /// The total number of keys in the range, including keys that the request's `limit` or its filters (such as
+    /// `min_mod_revision`) leave out of `kvs`.
     pub count: u64,
 }
 

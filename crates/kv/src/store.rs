@@ -63,17 +63,18 @@ impl Store {
         decode(data)
     }
 
-    /// Converts the store as etcd's `snapshot restore` command does: drops the v2 store and increases the revision by
-    /// `revision_bump`.
+    /// Returns the store that a new cluster starts with after `snapshot restore` is run on a snapshot of this store.
     ///
-    /// If `revision_bump` is not 0, the history before the new revision is also compacted.
+    /// As in etcd, the data of the legacy v2 API is dropped, and the revision increases by `revision_bump`
+    /// (`--bump-revision`). If `revision_bump` is not 0, the history before the new revision is also compacted.
     pub fn into_restored(mut self, revision_bump: u64) -> Store {
         self.v2 = V2Store::default();
         self.mvcc.bump_revision(revision_bump);
         self
     }
 
-    /// Returns a copy of the store without its v3 keys and their history. The revisions and all other state are kept.
+    /// Returns a copy of the store without its keys and their history. Everything else is kept, including the current
+    /// revision, the compaction revision and the data of the legacy v2 API.
     pub fn without_keys(&self) -> Store {
         let mut store = self.clone();
         store.mvcc.clear();
@@ -191,7 +192,7 @@ impl Store {
         &self.alarms
     }
 
-    /// Returns whether authentication is enabled, together with the auth revision.
+    /// Returns whether authentication is enabled, and the counter of changes to users and roles.
     pub fn auth_status(&self) -> AuthStatus {
         self.auth.status()
     }
@@ -206,11 +207,12 @@ impl Store {
         &self.v2
     }
 
-    /// Advances the v2 store's index by `count` to account for etcd's internal writes.
+    /// Advances [`V2Store::index`], the v2 store's counter of changes, by `count` to account for etcd's internal
+    /// writes.
     ///
-    /// etcd keeps the cluster's membership and version in the v2 store, so changes to them use up indexes. A new
-    /// cluster uses one index for adding each member, one for each member publishing its name, and one for setting the
-    /// cluster version.
+    /// etcd keeps the cluster's membership and version in the v2 store, so changes to them are counted too. A new
+    /// cluster makes two such writes for each member (to add it and to publish its name), and one to set the cluster
+    /// version.
     pub fn advance_v2_index(&mut self, count: u64) {
         self.v2.advance_index(count);
     }
@@ -336,8 +338,8 @@ impl Store {
         vec![target]
     }
 
-    /// Rejects a request that an active alarm forbids. `NOSPACE` forbids requests that need space, and `CORRUPT`
-    /// forbids changes to v3 keys and leases, and compactions.
+    /// Rejects a request that an active alarm forbids. `NOSPACE` forbids requests that need space. `CORRUPT` forbids
+    /// compactions and changes to keys or leases, but not requests of the legacy v2 API.
     fn check_alarms(&self, request: &Request) -> Result<(), KvError> {
         let raised = |alarm| self.alarms.iter().any(|active| active.alarm == alarm);
         let touches_keys = !matches!(
@@ -370,7 +372,7 @@ impl Store {
         self.auth.check_read(caller, range)
     }
 
-    /// Checks that `caller` has read permission on every key attached to `lease`, which is required to list those keys.
+    /// Checks that `caller` may list the keys attached to `lease`, which requires read permission on each of them.
     ///
     /// # Errors
     /// Returns an error such as [`KvError::PermissionDenied`] if the caller is not authorized.

@@ -200,8 +200,10 @@ impl Store {
             })
     }
 
-    /// Checks that a read inside a transaction requests a readable revision. Unlike in a standalone read, a negative
-    /// revision counts as a past revision, and so may be rejected as compacted.
+    /// Checks that the `revision` of a read inside a transaction is neither compacted nor in the future.
+    ///
+    /// Only 0 stands for the current revision here. A standalone read treats negative numbers the same way as 0, but
+    /// this check may reject them as compacted.
     fn check_revision(&self, revision: i64) -> Result<(), KvError> {
         match revision {
             0 => Ok(()),

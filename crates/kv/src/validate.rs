@@ -5,10 +5,11 @@ use super::range::KeyRange;
 use super::request::{MAX_REQUEST_BYTES, MAX_TXN_OPS, PutRequest, Request, RequestOp, TxnRequest};
 use bytes::Bytes;
 
-/// The bytes that etcd charges against the quota for a put, in addition to its key and value (`kvOverhead`).
+/// The bytes that etcd adds to the size of a put's key and value when it checks the database's space quota
+/// (`kvOverhead`).
 const KV_OVERHEAD: u64 = 256;
 
-/// The bytes that etcd charges against the quota for a lease grant (`leaseOverhead`).
+/// The size in bytes that etcd assumes for a new lease when it checks the database's space quota (`leaseOverhead`).
 const LEASE_OVERHEAD: u64 = 64;
 
 /// The maximum number of components in a v2 path. This limit is Quorum's own; etcd has none.
@@ -26,9 +27,9 @@ impl Request {
 
     /// Validates the request like [`Request::validate`], with an optional stricter check for duplicate keys.
     ///
-    /// etcd's duplicate-key check ignores deletes of ranges without an upper bound. A transaction may therefore put a
-    /// key and delete such a range around it, and the operations execute in order. If `include_open_ranges` is true,
-    /// that transaction is rejected instead, as older Quorum recordings expect.
+    /// etcd rejects a transaction that both puts and deletes a key, unless the deleted range has no upper bound
+    /// (`etcdctl del --from-key`). In that case, the operations execute in order. If `include_open_ranges` is true,
+    /// such a transaction is rejected too, which is needed to replay runs recorded with older versions of Quorum.
     ///
     /// The stricter check always applies if a put in the transaction sets `ignore_value` or `ignore_lease`, because
     /// such a put crashes a real etcd member when its key has just been deleted.
@@ -74,8 +75,8 @@ impl Request {
         }
     }
 
-    /// Returns the bytes that etcd charges for the request when it checks the space quota, or 0 if the request needs no
-    /// space.
+    /// Returns etcd's estimate of the bytes that the request adds to the database, for the check against the space
+    /// quota. Returns 0 if the request needs no space.
     pub fn quota_cost(&self) -> u64 {
         match self {
             Request::Put(put) => put_quota_cost(put),
@@ -99,7 +100,8 @@ impl Request {
 }
 
 impl TxnRequest {
-    /// Returns whether both branches contain only reads. As in etcd, a nested transaction counts as a write.
+    /// Returns whether `success` and `failure` both contain only reads. As in etcd, a nested transaction counts as a
+    /// write.
     pub fn is_read_only(&self) -> bool {
         self.ops().all(|op| matches!(op, RequestOp::Range(_)))
     }
@@ -192,8 +194,10 @@ struct WriteSet {
 }
 
 impl WriteSet {
-    /// Records a put of `key`. Fails with `DuplicateKey` if the key is in a deleted range, or was already put and is
-    /// not in `exempt`.
+    /// Records a put of `key`. Fails with `DuplicateKey` if the key is in a deleted range or was already put.
+    ///
+    /// The keys in `exempt` may be put again. They come from the other branch of the same nested transaction, and only
+    /// one of the two branches executes.
     fn add_put(&mut self, key: &Bytes, exempt: &[Bytes]) -> Result<(), KvError> {
         let already_put = self.puts.contains(key);
         let deleted = self.deletes.iter().any(|range| range.contains(key));
@@ -207,9 +211,11 @@ impl WriteSet {
     }
 }
 
-/// Checks that a transaction branch writes no key twice, and returns the branch's writes.
+/// Checks that `ops`, one branch of a transaction, neither puts a key twice nor both puts and deletes it. Returns the
+/// keys put and the ranges deleted.
 ///
-/// Only one branch of a nested transaction executes, so both may put the same key. Deleting a key twice is allowed.
+/// The two branches of a nested transaction may put the same key, because only one of them executes. Deletes of ranges
+/// without an upper bound are ignored unless `include_open_ranges` is true.
 fn check_duplicate_keys(ops: &[RequestOp], include_open_ranges: bool) -> Result<WriteSet, KvError> {
     let mut written = WriteSet::default();
     for op in ops {

@@ -32,11 +32,12 @@ pub struct WatchBatch {
 impl Store {
     /// Returns the events at `start_revision` or later that match `filter`.
     ///
-    /// A batch holds the events of at most 1,000 revisions. If more remain, [`WatchBatch::next`] is at most the store's
-    /// current revision.
+    /// A batch holds the events of at most 1,000 revisions. To continue, call this method again with
+    /// [`WatchBatch::next`]. The watch has caught up once `next` is greater than the store's current revision.
     ///
     /// # Errors
-    /// Returns the compaction revision if `start_revision` is older than that revision. The watch can't continue.
+    /// If `start_revision` has been compacted, returns the oldest revision that is still available
+    /// ([`Store::compact_revision`]). The watch can't continue.
     pub fn watch(&self, filter: &WatchFilter, start_revision: i64) -> Result<WatchBatch, i64> {
         if start_revision < self.compact_revision() {
             return Err(self.compact_revision());

@@ -18,7 +18,8 @@ pub type RoleName = String;
 pub struct Caller {
     /// The user's name, or an empty string for the anonymous caller.
     pub user: UserName,
-    /// The auth revision ([`AuthStatus::revision`]) at the time of the user's login, or 0 for the anonymous caller.
+    /// The counter of changes to users and roles ([`AuthStatus::revision`]) at the time of the user's login, or 0 for
+    /// the anonymous caller. It is used to detect that a login is out of date.
     pub revision: u64,
 }
 
@@ -147,9 +148,10 @@ pub struct AuthStatus {
     pub revision: u64,
 }
 
-/// Returns the hash of a password that the Raft log and the store keep in its place.
+/// Returns the hash of a password. The Raft log and the store keep this hash instead of the password.
 ///
-/// etcd uses bcrypt. A simulation has no secrets worth that cost, so this is a fast, non-cryptographic hash.
+/// etcd uses bcrypt, which is slow by design. A simulation has no real secrets, so this is a fast, non-cryptographic
+/// hash.
 pub fn password_digest(password: &str) -> u64 {
     xxh3_64(password.as_bytes())
 }

@@ -8,7 +8,8 @@ use crate::error::{KvError, require};
 use bytes::Bytes;
 use quorum_base::codec::impl_struct_codec;
 
-/// The name of both the user who must exist before authentication can be enabled and the role that allows everything.
+/// The name of the administrator's user and of the role that allows everything. That user must exist before
+/// authentication can be enabled.
 const ROOT: &str = "root";
 
 /// The authentication state of the store: all users and roles, and whether authentication is enabled.
@@ -66,13 +67,13 @@ impl User {
 }
 
 impl Auth {
-    /// Returns whether authentication is enabled, together with the auth revision.
+    /// Returns whether authentication is enabled, and the counter of changes to users and roles.
     pub fn status(&self) -> AuthStatus {
         self.status
     }
 
-    /// Returns the number of auth records in a real etcd's database: one for each user and role, one for the auth
-    /// revision, and one more if authentication is enabled.
+    /// Returns the number of records that a real etcd's database would hold for this state: one for each user and role,
+    /// one for [`AuthStatus::revision`], and one more if authentication is enabled.
     pub(crate) fn record_count(&self) -> u64 {
         let count = self.users.len() + self.roles.len();
         count as u64 + 1 + u64::from(self.status.enabled)
@@ -163,7 +164,8 @@ impl Auth {
         Ok(AuthResponse::Done)
     }
 
-    /// Rejects a change that would lock the administrator out (`locks_out` is true) while authentication is enabled.
+    /// Fails if `locks_out` is true while authentication is enabled. `locks_out` says whether the requested change
+    /// would lock out the administrator, for example by deleting the user `root`.
     fn check_no_lockout(&self, locks_out: bool) -> Result<(), KvError> {
         require(!self.status.enabled || !locks_out, KvError::InvalidAuthMgmt)
     }

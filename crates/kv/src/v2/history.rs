@@ -38,8 +38,8 @@ impl EventHistory {
         }
     }
 
-    /// Returns the first change at index `since` or later that matches a new watch. Fails if `since` is older than the
-    /// retained history. `current` is the store's index.
+    /// Returns the first past change at index `since` or later that a newly started watch on `path` reports. Fails if
+    /// `since` is older than the retained history. `current` is the index of the store's latest change.
     pub fn scan(
         &self,
         path: &str,
@@ -58,8 +58,8 @@ impl EventHistory {
         Ok(self.find_event(since, &|entry| entry.matches_history_scan(path, recursive)))
     }
 
-    /// Returns the first change after `after_index` that matches a watch which was already waiting when the change
-    /// happened.
+    /// Returns the first change after `after_index` to deliver to an already waiting watch on `path`. As in etcd, the
+    /// matching rules differ slightly from those of `scan`, which serves a newly started watch.
     pub fn next_event(&self, path: &str, recursive: bool, after_index: u64) -> Option<&V2Event> {
         self.find_event(after_index + 1, &|entry| {
             entry.should_notify_watcher(path, recursive)
@@ -77,8 +77,10 @@ impl EventHistory {
     }
 }
 
-/// Returns the oldest index in the history when the store's index is `current`. Indexes used by etcd's internal writes
-/// also count towards `CAPACITY`.
+/// Returns the oldest index from which a watch can start when the store's latest change has index `current`.
+///
+/// The history covers the last `CAPACITY` indexes, including those that etcd uses for internal writes such as
+/// membership changes.
 fn oldest_retained_index(current: u64) -> u64 {
     (current + 1).saturating_sub(CAPACITY).max(1)
 }
@@ -88,8 +90,10 @@ impl HistoryEntry {
         self.event.node.modified_index
     }
 
-    /// Returns whether the event matches a new watch on `path`, by the rule that etcd uses to scan its history. The
-    /// removal of a directory matches if the directory's path is a string prefix of `path`.
+    /// Returns whether a newly started watch on `path` reports this past event.
+    ///
+    /// As in etcd, the removal of a directory matches every `path` that starts with the same characters. For example,
+    /// removing `/a` matches both `/a/b` and `/ab`.
     fn matches_history_scan(&self, path: &str, recursive: bool) -> bool {
         let event = &self.event;
         let key = &event.node.key;

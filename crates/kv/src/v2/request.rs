@@ -41,9 +41,11 @@ pub enum V2Method {
     /// Reads a file or directory. The read goes through the Raft log only if the client passes `--quorum`.
     #[default]
     Get,
-    /// Sets, creates, updates or compare-and-swaps a file or directory, depending on the request's `prev_*` fields.
+    /// Writes a file or creates a directory. The request's `prev_exist` can restrict the write to a new or an existing
+    /// path, and `prev_value` or `prev_index` makes it a compare-and-swap.
     Put,
-    /// Creates an in-order key: a file in the given directory, named after the store's next index.
+    /// Creates a file with a generated name in the given directory (etcd's "in-order key"). The name is the new
+    /// [`V2Store::index`](super::V2Store::index), so the files sort in creation order.
     Post,
     /// Deletes a file or directory. If `prev_value` or `prev_index` is set, this is a compare-and-delete.
     Delete,
@@ -63,7 +65,7 @@ pub enum V2Response {
     Synced,
 }
 
-/// The result of a v2 read or write. Watches receive the same type for each change.
+/// The result of a v2 read or write. Watches also report each change as a `V2Event`.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct V2Event {
     /// The operation that was performed.
@@ -84,9 +86,9 @@ pub enum V2Action {
     /// A file or directory was read.
     #[default]
     Get,
-    /// A file or directory was created by a request that requires a new path.
+    /// A file or directory was created by a [`V2Method::Post`], or by a put that required the path not to exist.
     Create,
-    /// A file or directory was created, or a file was replaced unconditionally.
+    /// A put without conditions created a file or directory, or replaced a file.
     Set,
     /// The value or TTL of an existing file was changed.
     Update,
@@ -115,9 +117,11 @@ pub struct V2Node {
     pub ttl: i64,
     /// The directory's children. Only the response to a read includes them.
     pub nodes: Vec<V2Node>,
-    /// The v2 store's index at the node's latest change.
+    /// The v2 store's counter of changes ([`V2Store::index`](super::V2Store::index)) when the file or directory was
+    /// last changed.
     pub modified_index: u64,
-    /// The v2 store's index at the node's creation.
+    /// The v2 store's counter of changes ([`V2Store::index`](super::V2Store::index)) when the file or directory was
+    /// created.
     pub created_index: u64,
 }
 
@@ -129,7 +133,7 @@ pub struct V2Error {
     pub code: u64,
     /// Details of the error, such as the offending path or the values that failed a comparison.
     pub cause: String,
-    /// The v2 store's index when the error occurred.
+    /// The v2 store's counter of changes ([`V2Store::index`](super::V2Store::index)) when the error occurred.
     pub index: u64,
 }
 
@@ -173,7 +177,7 @@ impl V2Error {
     pub const ROOT_READ_ONLY: u64 = 107;
     /// The error code for a non-recursive delete of a directory that is not empty.
     pub const DIR_NOT_EMPTY: u64 = 108;
-    /// The error code for an internal error in etcd.
+    /// The error code for an internal error, which etcd reports as "Raft Internal Error" even if Raft is not involved.
     pub const RAFT_INTERNAL: u64 = 300;
     /// The error code for a watch whose start index is too old. Only the last 1,000 changes are kept.
     pub const EVENT_INDEX_CLEARED: u64 = 401;

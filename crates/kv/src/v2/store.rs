@@ -8,7 +8,8 @@ use std::sync::Arc;
 
 /// The store behind etcd's legacy v2 API: a tree of directories and files, independent of the v3 keys.
 ///
-/// Each change increments the store's index, which plays the role of the v3 revision.
+/// Each change increments a store-wide counter, the index. It corresponds to the [`Revision`](crate::Revision) of the
+/// v3 API and is unrelated to the Raft log index.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct V2Store {
     index: u64,
@@ -21,7 +22,8 @@ impl_struct_codec! { V2Store { index, tree, history } }
 type V2Result = Result<V2Event, V2Error>;
 
 impl V2Store {
-    /// Returns the index of the latest change, counting etcd's internal writes such as membership changes.
+    /// Returns the v2 store's index: the number of changes so far, including etcd's internal writes such as membership
+    /// changes.
     pub fn index(&self) -> u64 {
         self.index
     }
@@ -218,8 +220,10 @@ impl V2Store {
         Ok(self.record_event(action, node, prev_node, refresh, Vec::new()))
     }
 
-    /// Updates an existing file. Updating a directory fails; without a value, the error is the internal message that
-    /// etcd 3.5 leaks to clients.
+    /// Updates an existing file.
+    ///
+    /// Fails for a directory: with `NOT_FILE` if the request has a value, and otherwise with `RAFT_INTERNAL` and the
+    /// internal message that etcd 3.5 leaks to clients in that case.
     fn update(&mut self, path: &str, request: &V2Request) -> V2Result {
         let entry = self.find_writable(path)?;
         if entry.dir && !request.value.is_empty() {
@@ -241,7 +245,8 @@ impl V2Store {
         Ok(self.update_node(V2Action::CompareAndSwap, &entry, request))
     }
 
-    /// Writes the request's value and expiration time to an existing file. A refresh keeps the old value.
+    /// Writes the request's value and expiration time to an existing file. If `request.refresh` is set, the file keeps
+    /// its value.
     fn update_node(&mut self, action: V2Action, entry: &TreeNode, request: &V2Request) -> V2Event {
         let value = if request.refresh {
             &entry.value

@@ -17,9 +17,9 @@ pub(super) struct TreeNode {
     pub dir: bool,
     /// The expiration time in microseconds since the Unix epoch, or 0 if the node never expires.
     pub expiration: u64,
-    /// The v2 store's index at the node's creation.
+    /// The v2 store's counter of changes (`V2Store::index`) when the file or directory was created.
     pub created_index: u64,
-    /// The v2 store's index at the node's latest change.
+    /// The v2 store's counter of changes (`V2Store::index`) when the file or directory was last changed.
     pub modified_index: u64,
 }
 
@@ -40,8 +40,8 @@ impl TreeNode {
         self.path.rsplit('/').next().unwrap_or_default()
     }
 
-    /// Converts the node to the form used in responses, without its children. The remaining TTL is measured from
-    /// `time`.
+    /// Converts the file or directory to the form used in responses, without its children. `time` is the current time
+    /// in microseconds since the Unix epoch, from which the remaining TTL is computed.
     pub fn to_v2_node(&self, time: u64) -> V2Node {
         V2Node {
             key: self.path.clone(),
