@@ -22,22 +22,22 @@ pub struct Campaign {
     pub stop_at_failure: bool,
 }
 
-/// A failed chaos run found by a campaign.
+/// A chaos run that failed during a [`Campaign`], with the inputs needed to reproduce the failure.
 #[derive(Clone, Debug)]
 pub struct Finding {
     pub case: Case,
     pub failure: Failure,
-    /// The run's fault schedule, or `None` if the run panicked and the schedule was lost.
+    /// The run's fault schedule: the actions that were injected. `None` if the run panicked, which loses the schedule.
     #[doc(alias = "schedule")]
     pub story: Option<FaultSchedule>,
 }
 
-/// The results of a campaign.
+/// The totals and the failed runs of a [`Campaign`], a batch of chaos runs.
 #[derive(Clone, Debug, Default)]
 pub struct CampaignResults {
-    /// The number of completed runs.
+    /// The number of seeds that were tested, with one run each.
     pub seeds: u64,
-    /// The total number of simulation steps in all runs.
+    /// The number of simulation events executed, summed over all runs. Each event is one step.
     #[doc(alias = "steps")]
     pub events: u64,
     /// The failed runs, sorted by seed.
@@ -45,7 +45,8 @@ pub struct CampaignResults {
 }
 
 impl Campaign {
-    /// Executes a chaos run for each seed, in parallel. Calls `progress` with the step count of each finished run.
+    /// Executes a chaos run for each seed, in parallel. After each run, calls `progress` with the number of simulation
+    /// events that the run executed.
     pub fn run(&self, progress: impl Fn(u64) + Sync) -> CampaignResults {
         let next = AtomicU64::new(self.seeds.start);
         let stop = AtomicBool::new(false);
@@ -79,7 +80,8 @@ impl Campaign {
     }
 }
 
-/// Executes one chaos run, and returns its step count and its failure, if any. A panic counts as a failure.
+/// Executes one chaos run, and returns the number of simulation events executed and the failure, if any. A panic counts
+/// as a failure.
 fn run_case(case: Case) -> (u64, Option<Finding>) {
     let (steps, failure, schedule) = match catch_panic(|| play(&case, |_| ())) {
         Ok(outcome) => (outcome.steps, outcome.failure, Some(outcome.story)),

@@ -15,18 +15,22 @@ pub struct Case {
     pub seed: u64,
     /// The initial cluster size.
     pub members: usize,
-    /// The length of the fault injection phase, in simulation steps.
+    /// The length of the fault injection phase, as a number of simulation events (steps), such as message deliveries
+    /// and timer expiries.
     #[doc(alias = "steps")]
     pub events: u64,
     /// The kinds of faults to inject.
     pub profile: Profile,
-    /// The Raft rules that are enabled.
+    /// The Raft rules that the members follow, such as pre-vote. Use [`Rules::all`] for correct Raft, or disable a
+    /// [`Rule`] to see what breaks without it.
     pub rules: Rules,
 }
 
 impl Case {
-    /// Derives the simulation's options from the seed. Except in the calm profile, this randomizes the settings that
-    /// Raft must be correct under: pre-vote, read mode, message size, and network and disk latency.
+    /// Derives the simulation's options from the seed.
+    ///
+    /// Raft must be correct under any settings, so pre-vote, read mode, message size, and network and disk latency are
+    /// randomized. The fault-free [`Profile::Calm`] keeps the defaults.
     pub fn options(&self) -> WorldOptions {
         let mut rng = self.rng_stream("chaos options");
         let mut options = WorldOptions::with_members(self.members);
@@ -56,7 +60,8 @@ impl Case {
         options
     }
 
-    /// Returns an independent random number generator for the decisions labelled `kind`.
+    /// Returns a random number generator derived from the seed and the label `kind`, such as `"chaos faults"`. Each
+    /// label gets its own independent sequence.
     pub(super) fn rng_stream(&self, kind: &str) -> Pcg32 {
         rng_stream(self.seed, kind, [self.members as u64, self.profile as u64])
     }
@@ -81,7 +86,8 @@ fn randomize_raft_options(options: Options, rng: &mut Pcg32) -> Options {
     }
 }
 
-/// Selects the read mode that depends on a disabled Raft rule, so that the run can expose the rule's absence.
+/// Switches to the read mode in which a disabled Raft rule matters, so that the run can show what breaks without the
+/// rule. For example, the leader lease rules only matter with lease-based reads.
 fn exercise_disabled_rules(options: &mut Options) {
     let rules = options.rules;
     let any_disabled = |candidates: &[Rule]| candidates.iter().any(|rule| !rules.is_on(*rule));

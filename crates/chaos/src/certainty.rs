@@ -9,10 +9,11 @@ use quorum_timeline::Certainty;
 /// Evidence that [`Certainty`] miscalculated which entries are *certain* (can no longer be lost).
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum CertaintyViolation {
-    /// The member committed the entry at this index while the entry could still be lost.
+    /// The member committed the entry at this index too early: according to [`Certainty`], a future leader could still
+    /// overwrite the entry.
     Early(NodeId, Index),
-    /// The member was elected leader without the entry at this index, although the entry was considered impossible to
-    /// lose.
+    /// The member was elected leader without the entry at this index, although [`Certainty`] had concluded that the
+    /// entry could no longer be lost.
     Lost(NodeId, Index),
 }
 
@@ -23,7 +24,7 @@ pub(super) struct CertaintyChecker {
 }
 
 impl CertaintyChecker {
-    /// Checks the trace events of one step and returns the first violation. Must be called for every step.
+    /// Checks the trace events of one simulation step and returns the first violation. Must be called for every step.
     pub fn observe(&mut self, events: &[TraceEvent], world: &World) -> Option<CertaintyViolation> {
         self.certainty.observe(events, world);
         // The guarantees hold only if all Raft rules are enabled.

@@ -1,4 +1,5 @@
-//! Random client traffic: mostly continuous workloads, as in the web app, plus watches and single requests.
+//! Random client traffic. Most of it comes from workloads, which are clients that send requests continuously. Watches
+//! and single requests make up the rest.
 
 use super::case::Case;
 use bytes::Bytes;
@@ -22,7 +23,7 @@ const WORKLOAD_CLIENTS: u8 = 3;
 /// The number of clients that send single requests and start watches.
 const AD_HOC_CLIENTS: u8 = 3;
 
-/// The number of running client processes at which no further watches are started.
+/// The limit on concurrent client processes. No new watch is started while this many are running.
 const MAX_RUNNING_PROGRAMS: usize = 4;
 
 /// A generator of random client actions: workloads, watches and single requests.
@@ -223,8 +224,10 @@ impl ClientActionGenerator {
         }
     }
 
-    /// Generates a request that covers two keys. No other request writes these keys, because all operations on keys
-    /// that share a request must be checked for linearizability together, which is slow for long histories.
+    /// Generates a request that covers the two keys `pair0` and `pair1`.
+    ///
+    /// The linearizability check must treat keys that appear in the same request as one group, and a group with a long
+    /// history is slow to check. No other kind of request writes these two keys, which keeps their history short.
     fn random_two_key_request(&mut self) -> Request {
         let [first, second] = [Bytes::from_static(b"pair0"), Bytes::from_static(b"pair1")];
         let end = Bytes::from_static(b"pair2");

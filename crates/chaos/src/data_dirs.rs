@@ -17,7 +17,7 @@ pub(super) struct DataDirFaults {
     backup: Option<Backup>,
 }
 
-/// The origin of the most recent data directory backup.
+/// A note of which member was last backed up, and how long its WAL was at the time.
 #[derive(Clone, Debug)]
 struct Backup {
     member: NodeId,
@@ -59,8 +59,9 @@ fn copy_data_dir(from: String, to: String) -> Action {
 
 /// Returns whether `member` is down and can be started safely.
 ///
-/// A wiped member may start only while there is a leader and all running members can reach the wiped member. Otherwise
-/// it would bootstrap as a new member, as it does in etcd.
+/// A member with a wiped disk relies on its peers to tell it that it already belongs to the cluster. Otherwise it would
+/// bootstrap as a new member, as it does in etcd. It may therefore start only while there is a leader and it is
+/// connected to every running member.
 pub(super) fn can_start(world: &World, member: &Member) -> bool {
     let is_known = || {
         let leader = world.leader().map(Member::id);
@@ -74,9 +75,11 @@ pub(super) fn can_start(world: &World, member: &Member) -> bool {
 
 /// Returns whether the disk of `member` can be wiped without risking a safety violation.
 ///
-/// Wiping is unsafe if a temporary fault will restart the member automatically, possibly while its peers are
-/// unreachable. It is also unsafe if the member starts with `--initial-cluster-state existing` or a different cluster
-/// token. In these cases, as in etcd, the member would rejoin despite its lost state, or bootstrap another cluster.
+/// A wiped member must not rejoin without its state, or bootstrap another cluster. As in etcd, that can happen in two
+/// cases:
+///
+/// - A temporary crash fault will restart the member automatically, possibly while its peers are unreachable.
+/// - The member starts with `--initial-cluster-state existing` or with a different cluster token.
 pub(super) fn can_wipe(world: &World, member: &Member) -> bool {
     let bootstraps = |launch: &Launch| !launch.existing && launch.token == CLUSTER_TOKEN;
     let restarts_member = |action: &Action| matches!(action, Action::Crash { member: id } | Action::TearWrite { member: id } if *id == member.id());

@@ -16,13 +16,15 @@ pub(super) const MAX_ELECTION_TIMEOUTS: u64 = 20;
 pub enum Failure {
     /// A checker found a violation of a safety property.
     Violated(Box<Violation>),
-    /// The run contradicted [`Certainty`](quorum_timeline::Certainty), which computes the entries that can no longer be
-    /// lost.
+    /// The run showed that [`Certainty`](quorum_timeline::Certainty), the analysis of which log entries can no longer
+    /// be lost, gave a wrong result.
     Uncertain(CertaintyViolation),
-    /// The failure predicate passed to [`play_with_predicate`](super::play_with_predicate) returned `true`.
+    /// The caller's own failure condition was met: the predicate passed to
+    /// [`play_with_predicate`](super::play_with_predicate) returned `true`.
     #[doc(alias = "PredicateMatched")]
     Met,
-    /// The linearizability check exceeded its step budget without reaching a result.
+    /// The linearizability check was inconclusive, for example because its search for a valid order of operations
+    /// exceeded its budget.
     Undecided,
     /// A liveness failure: the cluster made no progress after all faults were healed.
     Stuck(Stuck),

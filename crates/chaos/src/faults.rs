@@ -17,7 +17,7 @@ use rand_pcg::Pcg32;
 /// The maximum duration of a temporary fault, in microseconds.
 const MAX_FAULT_DURATION_US: u64 = 1_000_000;
 
-/// A kind of action that the nemesis can choose. The target and parameters are sampled afterwards.
+/// A kind of fault or repair that a chaos run can choose at random. The target and parameters are sampled afterwards.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum FaultKind {
     /// A fault on one member, sampled by the given function.
@@ -285,7 +285,8 @@ impl FaultGenerator {
         fault(&mut self.rng).action(links)
     }
 
-    /// Generates an action that drops, holds, releases, duplicates or delivers one random message in flight.
+    /// Picks a random message in flight, and generates an action that drops it, duplicates it, delivers it at once,
+    /// holds it in the network, or releases it from such a hold.
     fn random_message_fault(&mut self, world: &World) -> Option<Action> {
         let flights: Vec<FlightId> = world
             .messages_in_flight()
@@ -336,8 +337,9 @@ impl FaultGenerator {
 
     /// Returns an action that corrupts a random WAL record of `member`, so that its next start fails.
     ///
-    /// Returns `None` if the run may not lose another disk, the WAL is empty, or proposal forwarding is disabled. The
-    /// replacement member needs forwarding to publish its name as a follower.
+    /// Returns `None` if the WAL is empty or the run may not lose another disk. Also returns `None` if followers can't
+    /// forward proposals: the member that replaces this one joins as a follower, and must propose its name before it
+    /// serves clients.
     fn corrupt_disk(&mut self, member: NodeId, world: &World) -> Option<Action> {
         let records = world.member(member)?.disk().durable().len();
         if self.disk_loss_budget_spent || records == 0 || !world.options().raft.forward_proposals {
@@ -360,8 +362,8 @@ impl FaultGenerator {
         Some(Action::WipeDisk { member: down.id() })
     }
 
-    /// Generates a random clock drift for `member`. With lease-based reads, clocks stay within the 10% difference that
-    /// leader leases tolerate. Otherwise Raft is safe with any drift.
+    /// Generates a random clock drift for `member`. With lease-based reads, the rates of any two clocks differ by less
+    /// than 10%, which leader leases tolerate. Without them, Raft is safe with any drift.
     fn random_clock_rate(&mut self, member: NodeId, world: &World) -> Action {
         let max_ppm = if uses_lease_reads(world) {
             45_000

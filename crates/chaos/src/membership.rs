@@ -9,18 +9,18 @@ use rand::RngExt;
 use rand::seq::IndexedRandom;
 use rand_pcg::Pcg32;
 
-/// The client that acts as the operator and sends membership changes. The last client ID is reserved for the requests
-/// that test the recovered cluster.
+/// The client that acts as the operator and sends membership changes. It has the second-highest ID, because the
+/// recovery phase uses the highest for its test requests.
 const OPERATOR_CLIENT: ClientId = ClientId(ClientId::COUNT - 2);
 
 /// The cluster size at which the operator stops adding members.
 const MAX_MEMBERS: usize = 7;
 
-/// The number of voters at which the operator stops removing voters. Going from two voters to one is allowed on
-/// purpose, because removing the leader is most disruptive in that case.
+/// The smallest number of voters that random removals leave. It is 1 on purpose: removing the leader is most disruptive
+/// when only one other voter remains.
 const MIN_VOTERS: usize = 1;
 
-/// The timeout of each operator command, in microseconds.
+/// The `--command-timeout` of the simulated operator's commands, such as `member add`, in microseconds.
 const OPERATOR_TIMEOUT_US: u64 = 2_000_000;
 
 /// An operator action that changes the membership or the leader.

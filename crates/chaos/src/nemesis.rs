@@ -7,10 +7,10 @@ use quorum_cluster::{Action, World};
 use rand::RngExt;
 use rand_pcg::Pcg32;
 
-/// The mean number of steps between random client actions, not counting requests from continuous workloads.
+/// The mean number of simulation steps between random client actions, not counting requests from continuous workloads.
 const MEAN_STEPS_PER_CLIENT_ACTION: u64 = 32;
 
-/// The mean number of steps between injected faults.
+/// The mean number of simulation steps between injected faults.
 const MEAN_STEPS_PER_FAULT: u64 = 40;
 
 /// A generator that interleaves random faults and client actions during the fault injection phase.

@@ -8,8 +8,9 @@ use super::run::{CheckedRun, FailurePredicate};
 use super::schedule::{FaultSchedule, Outcome};
 use quorum_cluster::TraceEvent;
 
-/// Executes a chaos run: injects random faults, then heals them and checks that the cluster recovers. Calls `on_step`
-/// with the trace events of each step.
+/// Executes a chaos run: injects random faults, then heals them and checks that the cluster recovers.
+///
+/// Calls `on_step` with the trace events of each simulation step, such as a message delivery or a timer expiry.
 pub fn play(case: &Case, on_step: impl FnMut(&[TraceEvent])) -> Outcome {
     play_with_predicate(case, None, on_step)
 }

@@ -16,13 +16,16 @@ pub enum Profile {
     Partitions,
     /// Member crashes, restarts, pauses and slowdowns.
     Crashes,
-    /// Slow and stalled disks, and torn writes. At most one disk is corrupted, and its member is replaced in the
-    /// recovery phase. No disk is wiped earlier, because Raft can't tolerate a member that forgets its votes.
+    /// Slow and stalled disks, crashes and torn writes.
+    ///
+    /// At most one disk is corrupted. Its member keeps that disk until the recovery phase replaces the member, because
+    /// Raft can't tolerate a member that restarts with an empty disk and so forgets its votes.
     Disks,
-    /// Clock drift and jumps. With lease-based reads, clocks never jump and drift stays within the lease's bound.
+    /// Clock drift and jumps. With lease-based reads, clocks never jump, and they drift no more than leader leases
+    /// tolerate.
     Clocks,
-    /// Membership changes and leadership transfers, combined with network faults and crashes. Removals target the
-    /// leader most often.
+    /// Membership changes and leadership transfers, combined with network faults and crashes. The leader is the member
+    /// most likely to be removed.
     Membership,
     /// Operator actions, combined with network faults and crashes: wiping a disk, restoring a copy of a data directory,
     /// and restarting members with different flags.

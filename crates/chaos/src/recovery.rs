@@ -17,8 +17,10 @@ const MAX_JOIN_ATTEMPTS: usize = 3;
 /// between reconnection attempts.
 const WATCH_CATCH_UP_TIMEOUT_US: u64 = 20_000_000;
 
-/// The network latency in the recovery phase, in microseconds. Elections need a broadcast time far below the election
-/// timeout (Raft paper §5.6). With slow links and disks, four members occasionally split the vote ten times in a row.
+/// The network latency in the recovery phase, in microseconds.
+///
+/// It is low because elections need a broadcast time far below the election timeout (Raft paper §5.6). With slow links
+/// and disks, four members occasionally split the vote ten times in a row.
 const HEALED_LATENCY_US: u64 = 2_000;
 /// The disk latencies in the recovery phase, low enough that elections finish quickly.
 const HEALED_DISK: DiskOptions = DiskOptions {

@@ -7,8 +7,8 @@ use quorum_cluster::{Action, TICK_US, World, WorldOptions};
 use quorum_raft::rules::{Rule, Rules};
 use quorum_raft::{NodeId, Role, Term};
 
-/// A scripted test of one Raft rule. Takes a seed and the enabled rules, and returns a description of the problem if
-/// the test fails.
+/// A scripted test that shows why a Raft [`Rule`], such as pre-vote, is needed. Takes a seed and the set of enabled
+/// rules. Returns a description of the problem if one occurs, and `None` otherwise.
 pub type RuleScenario = fn(u64, Rules) -> Option<String>;
 
 /// Returns the scenario that demonstrates the need for `rule`. Only pre-vote, leader stickiness and check-quorum have
@@ -22,7 +22,8 @@ pub fn scenario_for_rule(rule: Rule) -> Option<RuleScenario> {
     }
 }
 
-/// Checks that a follower that rejoins after being isolated doesn't depose the leader.
+/// Checks that a follower that rejoins after being isolated doesn't depose the leader. Returns a failure message if it
+/// does.
 fn check_rejoin_keeps_leader(seed: u64, rules: Rules) -> Option<String> {
     check_leader_unchanged(seed, rules, |world, isolated| {
         let groups = vec![vec![isolated]];
@@ -33,7 +34,8 @@ fn check_rejoin_keeps_leader(seed: u64, rules: Rules) -> Option<String> {
     })
 }
 
-/// Checks that a follower that starts an election doesn't depose a healthy leader.
+/// Checks that a follower that starts an election doesn't depose a healthy leader. Returns a failure message if it
+/// does.
 fn check_campaign_keeps_leader(seed: u64, rules: Rules) -> Option<String> {
     check_leader_unchanged(seed, rules, |world, member| {
         world.act(Action::TimeOutNow { member }).ok()?;
@@ -41,8 +43,8 @@ fn check_campaign_keeps_leader(seed: u64, rules: Rules) -> Option<String> {
     })
 }
 
-/// Calls `disturb` on a follower and checks that the leader and term stay the same. Returns a failure message
-/// otherwise, which includes the description of the disturbance that `disturb` returns.
+/// Calls `disturb` on a follower, and returns a failure message if the leader or the term changes as a result.
+/// `disturb` returns a description of what it did, for use in that message.
 fn check_leader_unchanged(
     seed: u64,
     rules: Rules,
@@ -62,7 +64,7 @@ fn check_leader_unchanged(
     })
 }
 
-/// Checks that an isolated leader steps down within ten election timeouts.
+/// Checks that an isolated leader steps down within ten election timeouts. Returns a failure message if it doesn't.
 fn check_isolated_leader_steps_down(seed: u64, rules: Rules) -> Option<String> {
     let mut world = world_with_leader(seed, rules)?;
     let (leader, term) = leader_and_term(&world)?;

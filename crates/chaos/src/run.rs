@@ -1,4 +1,5 @@
-//! A simulation that is checked after every step and records its actions.
+//! The driver of a chaos run. It advances the simulation one event at a time, runs the checkers after each event, and
+//! records the actions that it executes.
 
 use super::certainty::CertaintyChecker;
 use super::failure::Failure;
@@ -11,7 +12,8 @@ use quorum_cluster::{
 use quorum_sim::SimTime;
 use quorum_timeline::{Moment, Operations, Position, RecordedAction, Recording, update_operations};
 
-/// A custom failure condition, evaluated on the state after each step. Returning `true` fails the run.
+/// A custom failure condition for a chaos run. It is called after every simulation step with a [`Moment`], a view of
+/// the run at that step. Returning `true` fails the run.
 pub type FailurePredicate<'a> = &'a dyn Fn(Moment<'_>) -> bool;
 
 /// A simulation that runs all checkers after every step, records the actions executed on it, and stops at the first
@@ -21,21 +23,23 @@ pub(super) struct CheckedRun<'a> {
     pub failure: Option<Failure>,
     checker: Checker,
     certainty_checker: CertaintyChecker,
-    /// The custom failure condition that replaces the built-in checks, if any, and the client operations that it can
-    /// inspect.
+    /// The custom failure condition, if one replaces the built-in checks. It is paired with the history of client
+    /// operations, which is kept only so that the condition can inspect it.
     failure_predicate: Option<(FailurePredicate<'a>, Operations)>,
     schedule: FaultSchedule,
     actions: Vec<RecordedAction>,
     /// The ID of the most recently invoked client operation.
     last_invoked_op: OperationId,
-    /// The count of request timeouts, or `None` until the recovery phase starts counting.
+    /// The count of client requests that timed out after all faults were healed. `None` until the recovery phase starts
+    /// counting.
     timeouts: Option<TimeoutCounter>,
     on_step: &'a mut dyn FnMut(&[TraceEvent]),
 }
 
 /// A count of client operations that timed out although all faults were healed.
 struct TimeoutCounter {
-    /// The first operation to count. Earlier operations are allowed to time out.
+    /// The ID of the first client operation whose timeout is counted. Earlier operations may have been affected by
+    /// faults, so they are allowed to time out.
     first_op: OperationId,
     count: usize,
 }
@@ -101,7 +105,8 @@ impl<'a> CheckedRun<'a> {
         }
     }
 
-    /// Executes `action`, adds it to the run's recording (but not to the fault schedule), and runs the checkers.
+    /// Executes `action` and runs the checkers. The action is added to the recording of the whole run, but not to the
+    /// fault schedule that is replayed and shrunk.
     pub fn execute_action(&mut self, action: Action) -> Result<(), ActionError> {
         self.world.act(action.clone())?;
         self.actions.push(RecordedAction {

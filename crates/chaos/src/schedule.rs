@@ -12,12 +12,13 @@ pub struct TimedAction {
     pub action: Action,
 }
 
-/// The recorded fault injection phase of a chaos run, which can be replayed and shrunk without the random nemesis.
+/// The actions that a chaos run injected before its recovery phase. A schedule can be replayed and shrunk without
+/// generating any new random faults.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct FaultSchedule {
     pub options: WorldOptions,
     pub seed: u64,
-    /// The faults and client actions, in time order.
+    /// The schedule's actions, both faults and client actions, in time order.
     #[doc(alias = "actions")]
     pub deeds: Vec<TimedAction>,
     /// The time at which fault injection ends and the recovery phase begins.
@@ -27,12 +28,13 @@ pub struct FaultSchedule {
 /// The result of a chaos run.
 #[derive(Clone, Debug)]
 pub struct Outcome {
-    /// The actions of the fault injection phase.
+    /// The run's fault schedule: the actions injected before the recovery phase. Pass it to [`replay`](super::replay)
+    /// to repeat the run.
     #[doc(alias = "schedule")]
     pub story: FaultSchedule,
     /// A recording of the whole run, including the recovery phase.
     pub recording: Recording,
-    /// The number of simulation steps executed.
+    /// The number of simulation events executed, such as message deliveries and timer expiries.
     pub steps: u64,
     /// The failure that ended the run, or `None` if the run passed.
     pub failure: Option<Failure>,

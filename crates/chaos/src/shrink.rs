@@ -9,12 +9,13 @@ use quorum_cluster::Action;
 use quorum_raft::NodeId;
 use quorum_sim::SimTime;
 
-/// The budget of replays for shrinking one failure. Later replays are treated as not reproducing the failure.
+/// The maximum number of simplified schedules to try for one failure. Any further schedule counts as not reproducing
+/// the failure, which ends the search.
 const MAX_TRIALS: u32 = 600;
 
 /// Searches for a schedule with fewer members, fewer actions and less time that fails in the same way as `failure`.
 ///
-/// `play` executes a candidate schedule: use [`replay`](super::replay), or a wrapper that catches panics. Returns the
+/// `play` executes each schedule to try: use [`replay`](super::replay), or a wrapper that catches panics. Returns the
 /// outcome of the smallest failing run found, or `None` if `schedule` doesn't reproduce the failure.
 pub fn shrink(
     schedule: &FaultSchedule,
@@ -105,8 +106,9 @@ fn shrink_waits(
     best
 }
 
-/// Returns a copy of `schedule` with `1 / divisor` of the wait before action `index` removed. An `index` past the last
-/// action selects the final wait. Returns `None` if this would save less than 1 ms.
+/// Returns a copy of `schedule` in which the wait before action `index` is shortened by `1 / divisor` of its length. An
+/// `index` past the last action selects the wait before the end of the schedule. Returns `None` if this would save less
+/// than 1 ms.
 fn shorten_wait(schedule: &FaultSchedule, index: usize, divisor: u64) -> Option<FaultSchedule> {
     let time_of = |timed: &TimedAction| timed.time;
     let before = index
