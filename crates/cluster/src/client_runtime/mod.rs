@@ -30,7 +30,7 @@ use subcommands::{CandidateKey, Lease, Step};
 /// The final result of an RPC, after any retries.
 type RpcResult = Result<CallResponse, ClientError>;
 
-/// The result of one step of a subcommand. An error terminates the program.
+/// The result of handling one RPC's response in an `etcdctl` subcommand. An error terminates the client process.
 type StepResult = Result<(), ProgramError>;
 
 /// A running client process: an `etcdctl` command or a component of the Kubernetes demo.
@@ -43,15 +43,16 @@ pub(super) struct ClientProgram {
     pending_rpcs: Vec<Rpc>,
     /// The sequence number of the most recently started RPC.
     last_rpc_number: u64,
-    /// The authenticated user that the program sends with each request.
+    /// The identity sent with each request, which stands in for etcd's auth token. Set by logging in with `--user`.
     auth_identity: Caller,
-    /// The number of watches that the program has started.
+    /// The number of watches that `etcdctl watch` has started. Used to number the next one.
     watch_count: u64,
-    /// The lease that the program keeps alive.
+    /// The etcd lease that this client keeps alive, for `lease keep-alive`, `lock` or `elect`.
     lease: Option<Lease>,
-    /// The program's key in a lock or an election, which it must delete before it exits.
+    /// The key that this client created for `etcdctl lock` or `etcdctl elect`. It is deleted if the client is
+    /// interrupted, so that the next client in line can proceed.
     key_to_release: Option<CandidateKey>,
-    /// Whether the program was interrupted and is cleaning up.
+    /// Whether the client process was interrupted (Ctrl-C). It may still be releasing a lock before it exits.
     interrupted: bool,
     pub exited: bool,
     /// The state of the kubelet or controller manager, if the program runs one of them instead of a subcommand.
@@ -120,7 +121,8 @@ impl ClientProgram {
         }
     }
 
-    /// Interrupts the program, as Ctrl-C does. The program releases its lock or election key before it exits.
+    /// Interrupts the client process, as Ctrl-C does. `etcdctl lock` and `etcdctl elect` delete their key before they
+    /// exit.
     pub(super) fn interrupt(&mut self, ctx: &mut ProgramContext) {
         self.interrupted = true;
         match self.key_to_release.take() {

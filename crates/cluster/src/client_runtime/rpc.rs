@@ -16,7 +16,7 @@ use std::sync::Arc;
 #[derive(Clone, Debug, Default)]
 pub(super) struct Rpc {
     pub number: u64,
-    /// The step of the subcommand that handles the RPC's result.
+    /// The subcommand's state while it waits for this RPC, which selects the handler for the result.
     pub continuation: Step,
     pub call: Call,
     pub target: RpcTarget,
@@ -24,7 +24,7 @@ pub(super) struct Rpc {
     pub in_flight_operation: Option<OperationId>,
     /// The operation ID of the latest attempt, even if that attempt has failed.
     pub latest_attempt: Option<OperationId>,
-    /// The operation ID of the attempt before the latest one.
+    /// The operation ID of the attempt that the latest attempt retries, or `None` if there has been no retry.
     pub previous_attempt: Option<OperationId>,
     /// The index of the connection that the latest attempt was sent on.
     pub connection_index: usize,
@@ -35,7 +35,7 @@ pub(super) struct Rpc {
     pub messages_received: u64,
     /// The time at which the latest attempt was sent or last received a stream message.
     pub last_heard_at: SimTime,
-    /// The first revision that hasn't been received yet. Only used for watches.
+    /// For a watch, the first store revision that the client hasn't received yet. A retry resumes from here.
     pub next_revision: i64,
     /// Whether a member has confirmed creating the watch, in this or an earlier attempt. Only used for watches.
     pub watch_created: bool,
@@ -91,7 +91,8 @@ impl ClientProgram {
         self.send_queued_rpcs(ctx);
     }
 
-    /// Returns the retry information for `operation`, if it is the latest attempt of a pending RPC.
+    /// Looks up the pending RPC whose latest attempt is `operation`. The result names the earlier attempt that
+    /// `operation` retries, if any.
     pub(crate) fn find_attempt(&self, operation: OperationId) -> Option<Attempt> {
         let rpc = self
             .pending_rpcs
@@ -107,8 +108,8 @@ impl ClientProgram {
             .position(|rpc| rpc.number == number)
     }
 
-    /// Sends each RPC that is neither in flight nor backing off. An RPC without a ready connection dials its endpoints
-    /// instead.
+    /// Sends each RPC that is neither in flight nor backing off. If an RPC has no ready connection, dials its endpoints
+    /// and leaves the RPC queued.
     pub(super) fn send_queued_rpcs(&mut self, ctx: &mut ProgramContext) {
         let numbers: Vec<u64> = self.pending_rpcs.iter().map(|rpc| rpc.number).collect();
         for number in numbers {

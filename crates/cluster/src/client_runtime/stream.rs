@@ -113,8 +113,10 @@ impl ClientProgram {
         }
     }
 
-    /// Updates the revision from which the watch at `index` would resume after `response`. Returns `false` if the
-    /// response should be ignored: it isn't a watch response, or it confirms the creation of a resumed watch.
+    /// Records the progress that `response` makes on the watch at `index`, so that a retry can resume from there.
+    ///
+    /// Returns `false` if the response should be ignored: it isn't a watch response, or it is the repeated "created"
+    /// response of a resumed watch.
     pub(super) fn track_watch_progress(&mut self, index: usize, response: &CallResponse) -> bool {
         let rpc = &mut self.pending_rpcs[index];
         let CallResponseBody::Watch(watch_response) = &response.body else {
@@ -140,7 +142,7 @@ impl ClientProgram {
         true
     }
 
-    /// Cancels the stream RPC at `index`, and returns the step that was waiting for its result.
+    /// Cancels the stream RPC at `index` in `pending_rpcs`, and returns the subcommand state that the RPC carried.
     pub(super) fn cancel_stream(&mut self, ctx: &mut ProgramContext, index: usize) -> Step {
         let rpc = self.pending_rpcs.remove(index);
         self.abort_rpc(ctx, &rpc, ClientError::Canceled);
@@ -148,8 +150,8 @@ impl ClientProgram {
     }
 }
 
-/// Returns whether `response` is the reply to a [`StreamRequest::Ping`]. Such a reply repeats the sequence number of
-/// the previous stream message.
+/// Returns whether `response` is the reply to a [`StreamRequest::Ping`]. Such a reply has no sequence number of its
+/// own, and repeats that of the previous stream message.
 fn is_pong(response: &CallResponse) -> bool {
     matches!(response.body, CallResponseBody::Done)
 }

@@ -85,7 +85,10 @@ impl Member {
         self.data_dir_owner
     }
 
-    /// Returns the number of the machine that the member runs on. Machine `n` has the default addresses of member `n`.
+    /// Returns the number of the simulated machine that the member runs on.
+    ///
+    /// The machine determines the default name and URLs: machine 2 has those of `infra2`. The number can differ from
+    /// the member's ID, for example if the member was started from a data directory copied from another machine.
     pub fn machine(&self) -> NodeId {
         self.machine
     }
@@ -98,7 +101,8 @@ impl Member {
         }
     }
 
-    /// Returns the command-line flags that the member was started with, or `None` if it was started without flags.
+    /// Returns the `etcd` command-line flags that the member was started with, or `None` if it runs with the
+    /// simulation's defaults.
     pub fn launch_config(&self) -> Option<&Launch> {
         self.launch_config.as_deref()
     }

@@ -112,8 +112,8 @@ impl Member {
         Ok(server)
     }
 
-    /// Applies a fault to the member. If the fault changes a setting, the change lasts until `fault_id` is reverted, or
-    /// is permanent if `fault_id` is `None`.
+    /// Applies a fault to the member. If the fault changes a setting, passing `fault_id` to [`Member::revert_fault`]
+    /// undoes the change. Without a `fault_id`, the change is permanent.
     pub(crate) fn apply_fault(
         &mut self,
         fault: MemberFault,
@@ -160,7 +160,8 @@ impl Member {
         self.settings.contains(fault)
     }
 
-    /// Applies the current settings to the disk, the clock and the process.
+    /// Applies the current settings to the disk, the clock and the process. `was_paused` is the previous pause setting,
+    /// so that a process that has just resumed can catch up.
     fn apply_settings(&mut self, was_paused: bool, out: &mut Effects) {
         let settings = *self.settings();
         self.disk.set_options(settings.disk);

@@ -15,8 +15,10 @@ use std::sync::Arc;
 /// The error that etcd prints when its member has been removed from the cluster.
 const REMOVED_MESSAGE: &str = "the member has been permanently removed from the cluster";
 
-/// The size of the commit index record at the end of a real etcd WAL. The simulated WAL has no such record, so
-/// truncating this many bytes removes nothing.
+/// The size of the commit index record at the end of a real etcd WAL.
+///
+/// The simulated WAL has no such record. To match etcd, a truncation only reaches simulated records after this many
+/// bytes.
 const COMMIT_RECORD_BYTES: usize = 32;
 
 /// The exit code of a process that panics.
@@ -55,7 +57,8 @@ impl Member {
         self.process_ready(out);
     }
 
-    /// Records that the process failed to start. The exit code is 0 for a removed member and 1 otherwise.
+    /// Records that the process failed to start. The exit code is 1, or 0 if the reason is that the member was removed
+    /// from the cluster.
     pub(crate) fn fail_startup(&mut self, reason: String, out: &mut Effects) {
         let member = self.id;
         self.exit_code = u8::from(reason != REMOVED_MESSAGE);

@@ -34,7 +34,8 @@ use std::sync::Arc;
 #[derive(Clone, Debug)]
 pub struct Member {
     id: NodeId,
-    /// The machine that the member runs on. Machine `n` has the default addresses of member `n`.
+    /// The number of the simulated machine that the member runs on. It determines the default name and URLs: machine 2
+    /// has those of `infra2`.
     machine: NodeId,
     data_dir_owner: DataDirOwner,
     launch_config: Option<Arc<Launch>>,
@@ -59,8 +60,10 @@ pub struct Member {
     server: Option<Server>,
     /// The database size in bytes, including free space, when the process last exited.
     db_size: u64,
-    /// The commit index when the process last exited. It survives a crash without a WAL record, because etcd writes the
-    /// commit index without waiting for an fsync.
+    /// The commit index when the process last exited.
+    ///
+    /// etcd writes the commit index to its WAL without waiting for an fsync. The simulation keeps it here instead, so
+    /// that it survives a crash without a WAL record of its own.
     last_commit_index: Index,
     /// The applied index when the process last exited.
     last_applied_index: Index,
@@ -180,8 +183,8 @@ impl Member {
         self.settings.current()
     }
 
-    /// Converts a Raft tick, counted from the start of the member's process, to simulation time. Returns `None` if the
-    /// member is down.
+    /// Returns the simulation time at which the member's Raft node reaches `tick`. Ticks are milliseconds on the
+    /// member's own clock since its process started. Returns `None` if the member is down.
     ///
     /// For a past tick the result is an estimate, because the clock may have jumped or changed its rate since.
     pub fn time_of_tick(&self, tick: u64) -> Option<SimTime> {
@@ -190,8 +193,8 @@ impl Member {
         Some(self.clock.time_of_reading(clock_us))
     }
 
-    /// Saves memory by sharing data that is identical on another member: the log entries, the WAL records and, if the
-    /// two are equal, the key-value store.
+    /// Reduces the simulator's memory use by sharing allocations with another member, whose log, WAL and key-value
+    /// store are passed in. Only identical data is shared, so behaviour doesn't change.
     pub(super) fn share_memory_with(
         &mut self,
         (log, disk): (&PersistentState, &Wal<WalRecord>),
@@ -380,7 +383,7 @@ impl Member {
 
     /// Processes the Raft node's pending output: applies committed entries, sends messages and starts disk writes.
     ///
-    /// The step numbers in the body refer to the list in the documentation of [`Ready`].
+    /// The numbered comments in the body follow the list of steps in the documentation of [`Ready`].
     fn process_ready(&mut self, out: &mut Effects) {
         while let Some(server) = &mut self.server
             && server.node.has_ready()
@@ -404,7 +407,7 @@ impl Member {
 
     /// Starts writing the Raft node's pending write to disk.
     ///
-    /// Kept out of line because most messages cause no write.
+    /// Never inlined, so that the common path stays small: most messages cause no write.
     #[inline(never)]
     fn write_to_disk(&mut self, out: &mut Effects) {
         let (Some(server), Some(write)) = (&self.server, self.ready.write.take()) else {

@@ -26,7 +26,7 @@ pub struct WalRecord {
 pub struct SyncCompletion {
     /// The Raft messages to send once the record is durable.
     pub after_sync: Vec<Envelope>,
-    /// The receipt that reports the write to the Raft node as persisted.
+    /// The token to pass back to the Raft node once the record is durable, which tells the node that its write is done.
     pub done: WriteDone,
 }
 
@@ -59,8 +59,8 @@ impl WalRecord {
         );
     }
 
-    /// Returns the log index up to which this record's snapshot makes older records obsolete, or `None` if the record
-    /// has no snapshot or compaction.
+    /// Returns the log index up to which this record's snapshot or compaction discards the log, or `None` if it has
+    /// neither. Older records with no entries beyond that index can be purged.
     pub(super) fn superseded_index(&self) -> Option<Index> {
         match (&self.snapshot, &self.compaction) {
             (_, Some(compaction)) => Some(compaction.prev_index),

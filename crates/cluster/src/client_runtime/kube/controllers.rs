@@ -10,20 +10,22 @@ use std::collections::BTreeMap;
 /// The Kubernetes controller manager and scheduler, combined into one component.
 #[derive(Clone, Debug)]
 pub(crate) struct ControllerManager {
-    /// The numbers of workers and pods that the demo starts with. `None` once the Deployment has been written.
+    /// The initial size of the demo, kept until the Deployment object exists in etcd and `None` after that.
     initial_deployment: Option<InitialDeployment>,
-    /// The highest number used in a pod name so far. The number stands in for the random suffix of a real pod name, so
-    /// it is kept even when the leader lease is lost.
+    /// The highest number used in a pod name so far.
+    ///
+    /// Real pod names have a random suffix and so never repeat. To match that, this counter survives the loss of the
+    /// leader election Lease.
     last_pod_number: u64,
     /// The state that the controller manager keeps while it holds its leader election Lease, or `None` without the
     /// Lease.
     leader_state: Option<LeaderState>,
-    /// Whether etcd rejected the last renewal of the leader election Lease.
+    /// Whether etcd responded to the last renewal of the controller manager's own Kubernetes Lease with a rejection.
     lease_rejected: bool,
     /// Whether the last reconciliation found something to change.
     has_pending_change: bool,
-    /// The revision of the controller manager's last write. No further change is made until the object cache has caught
-    /// up to this revision.
+    /// The etcd revision of the controller manager's last write. It makes no further change until its object cache has
+    /// reached this revision, so that it never acts on stale objects.
     last_write_revision: Revision,
 }
 
@@ -32,9 +34,9 @@ pub(crate) struct ControllerManager {
 struct LeaderState {
     started_at: SimTime,
     lease_renewed_at: SimTime,
-    /// The latest heartbeat (renewal of the node Lease) seen from each worker.
+    /// The latest heartbeat (renewal of the Kubernetes node Lease) seen from each worker node, by worker number.
     node_heartbeats: BTreeMap<u8, NodeHeartbeat>,
-    /// The time since which each `NotReady` worker has been seen in that state.
+    /// The time at which each `NotReady` worker node was first seen in that state, by worker number.
     not_ready_since: BTreeMap<u8, SimTime>,
 }
 
@@ -50,7 +52,7 @@ struct InitialDeployment {
 struct NodeHeartbeat {
     /// The etcd revision at which the worker renewed its node Lease.
     lease_revision: Revision,
-    /// The time at which the controller manager first saw the renewal.
+    /// The time at which the controller manager first saw this heartbeat. The worker's silence is measured from then.
     observed_at: SimTime,
 }
 
@@ -66,17 +68,18 @@ impl ControllerManager {
         }
     }
 
-    /// Gives up leadership if the leader election Lease hasn't been renewed in time.
+    /// Discards the controller manager's [`LeaderState`] if it hasn't renewed its Kubernetes leader election Lease in
+    /// time.
     ///
-    /// The real controller manager exits at this point, and its successor restarts all timeouts. Without this reset,
-    /// the pods of a dead worker would be replaced as soon as etcd became available again.
+    /// The real controller manager exits at this point, and its successor starts all timeouts from zero. Without this
+    /// reset, the pods of a dead worker would be replaced as soon as etcd became available again.
     pub(super) fn check_lease_expiry(&mut self, now: SimTime, timings: Timings) {
         self.leader_state
             .take_if(|leader| now.since(leader.lease_renewed_at) >= timings.gives_up_us);
     }
 
-    /// Handles etcd's response to a renewal of the leader election Lease. A successful renewal acquires or extends
-    /// leadership.
+    /// Handles etcd's response to a renewal of the Kubernetes leader election Lease. The controller manager may only
+    /// act while it holds this Lease, which a successful renewal acquires or extends.
     pub(super) fn handle_lease_renewal(
         &mut self,
         now: SimTime,
@@ -100,8 +103,8 @@ impl ControllerManager {
         self.last_write_revision = revision;
     }
 
-    /// Returns the most urgent write needed to reach the desired state. Returns `None` if nothing needs to change, the
-    /// Lease isn't held, or `objects` is stale.
+    /// Returns the most urgent etcd write needed to reach the desired state. Returns `None` if nothing needs to change,
+    /// the controller manager doesn't hold its leader election Lease, or `objects` doesn't reflect its last write yet.
     pub(super) fn next_change(
         &mut self,
         objects: &Objects,
@@ -209,8 +212,10 @@ impl LeaderState {
     }
 }
 
-/// Returns a request that deletes a surplus pod, or schedules a pending or new pod on the ready worker with the fewest
-/// pods. A new pod gets a number above `last_pod_number`.
+/// Returns the next write that brings the pods in line with the Deployment, if any.
+///
+/// If there are too many pods, the write deletes one. Otherwise it assigns a pending or new pod to the ready worker
+/// with the fewest pods. A new pod gets a number above `last_pod_number`.
 fn scale_deployment(objects: &Objects, last_pod_number: u64) -> Option<Request> {
     let (pods, wanted) = (objects.pods.len() as u64, objects.wanted.unwrap_or(0));
     let count = |worker: u8| objects.pods_of(worker).count();

@@ -9,8 +9,8 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug)]
 pub(crate) struct Kubelet {
     worker_number: u8,
-    /// The running pods by number, each with its start time. The time is `None` for pods found in the kubelet's first
-    /// sync.
+    /// The start time of each running pod, by pod number. The time is `None` for pods that were already assigned to
+    /// this worker when the kubelet first read its pod list.
     pub running_pods: BTreeMap<u64, Option<SimTime>>,
     has_synced: bool,
 }

@@ -34,12 +34,12 @@ pub(crate) enum ComponentRole {
     Controllers(ControllerManager),
 }
 
-/// The pending RPC of a kubelet or controller manager, which determines how its result is handled.
+/// The purpose of an RPC sent by a kubelet or controller manager, which determines how the result is handled.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(in crate::client_runtime) enum KubeStep {
     RenewLease,
     ListObjects,
-    /// Watching the objects. The RPC only completes when the watch ends.
+    /// Watching the Kubernetes objects in etcd for changes. The RPC only completes when the watch ends.
     WatchObjects,
     /// Writing a change that the controller manager has decided on.
     WriteChange,
@@ -193,7 +193,8 @@ impl ClientProgram {
         }
     }
 
-    /// Applies the events in a watch response to the object cache, and then reconciles.
+    /// Applies the events in a watch response to the cache of Kubernetes objects, and then lets the kubelet or
+    /// controller manager act on the changes.
     pub(in crate::client_runtime) fn handle_object_events(
         &mut self,
         ctx: &mut ProgramContext,

@@ -1,8 +1,9 @@
 //! The `lock` and `elect` subcommands, built from leases, transactions and watches as in etcd's `concurrency` package.
 //!
+//! A *candidate* here is a client that competes for a lock or an election; it has nothing to do with Raft's candidates.
 //! Each candidate creates the key `NAME/LEASE_ID`, attached to its own lease, where `NAME` is the name of the lock or
-//! election. The key with the lowest create revision wins. Every other candidate waits until its predecessor's key is
-//! deleted.
+//! election. The keys form a queue, ordered by create revision, and the oldest key wins. Every other candidate waits
+//! until its *predecessor*, the key just ahead of its own, is deleted.
 
 use super::{Step, response_body, watch_events};
 use crate::call::{Call, CallResponse, WatchRequest};
@@ -15,28 +16,30 @@ use quorum_kv::{
     RangeRequest, Request, RequestOp, ResponseBody, SortOrder, SortTarget, TxnRequest,
 };
 
-/// The key that a client creates to compete for a lock or an election.
+/// The key that a client creates to queue for `etcdctl lock` or `etcdctl elect`. The client with the oldest key wins.
 #[derive(Clone, Debug)]
 pub(in crate::client_runtime) struct CandidateKey {
     key: Bytes,
-    /// The revision at which the key was created. The candidate with the lowest create revision wins.
+    /// The revision at which the key was created. Among the clients that compete for a lock or an election, the one
+    /// with the lowest create revision wins.
     create_revision: u64,
 }
 
 /// A step of `etcdctl lock` or `etcdctl elect`.
 #[derive(Clone, Debug)]
 pub(in crate::client_runtime) enum CandidateStep {
-    /// Requesting the session lease to which the candidate's key will be attached.
+    /// Requesting a lease for this client's key, so that the key disappears if the client dies.
     GrantLease,
-    /// Running the transaction that creates the candidate's key.
+    /// Creating the given key, which puts this client in the queue for the lock or election.
     CreateKey(Bytes),
-    /// Looking up the predecessor: the newest candidate key created before this one, if any.
+    /// Looking up the key just ahead of this client's key in the queue for the lock or election, if there is one.
     FindPredecessor(CandidateKey),
-    /// Watching the predecessor's key until it is deleted.
+    /// Watching the key just ahead of this client's key in the queue, until that key is deleted.
     WaitForPredecessor(CandidateKey),
-    /// Reading the candidate's own key once no predecessor is left, because the key may have expired with its lease.
+    /// Checking that this client's key still exists, now that no key is ahead of it in the queue. The key may have
+    /// expired with its lease during the wait.
     ConfirmOwnership(CandidateKey),
-    /// Deleting the candidate's own key, to release the lock or resign from the election.
+    /// Deleting this client's key, to release the lock or to resign from `etcdctl elect`.
     DeleteKey,
 }
 
@@ -122,8 +125,8 @@ impl ClientProgram {
         }
     }
 
-    /// Handles watch events on the key of the preceding candidate. If that key was deleted, looks for another
-    /// predecessor.
+    /// Handles watch events on the key just ahead of this client's in the queue for a lock or an election. If that key
+    /// was deleted, checks whether another key is still ahead.
     pub(super) fn handle_predecessor_events(
         &mut self,
         ctx: &mut ProgramContext,
@@ -140,7 +143,8 @@ impl ClientProgram {
         }
     }
 
-    /// Creates this candidate's key, attached to `lease`, unless the key already exists.
+    /// Joins the queue for the lock or election by creating the key `NAME/LEASE_ID`, attached to `lease`. An existing
+    /// key is left unchanged.
     fn create_candidate_key(&mut self, ctx: &mut ProgramContext, lease: LeaseId) {
         let id = format!("{:x}", lease.0);
         let key = Bytes::from([&self.candidate_key_prefix()[..], id.as_bytes()].concat());
@@ -159,8 +163,8 @@ impl ClientProgram {
         self.start_rpc(ctx, Step::Campaign(CandidateStep::CreateKey(key)), call);
     }
 
-    /// Looks up the candidate's predecessor: the newest key of the same lock or election created before
-    /// `candidate_key`.
+    /// Looks up the key just ahead of `candidate_key` in the queue for the lock or election: the newest key that was
+    /// created before it.
     fn find_predecessor(&mut self, ctx: &mut ProgramContext, candidate_key: CandidateKey) {
         let max_create_revision = candidate_key.create_revision as i64 - 1;
         let call = self.first_candidate_call(SortOrder::Descend, max_create_revision);
@@ -171,7 +175,7 @@ impl ClientProgram {
         );
     }
 
-    /// Deletes the candidate's key, to release the lock or resign from the election. The lease isn't revoked.
+    /// Deletes this client's key, to release the lock or to resign from `etcdctl elect`. The lease isn't revoked.
     pub(in crate::client_runtime) fn delete_candidate_key(
         &mut self,
         ctx: &mut ProgramContext,
@@ -197,7 +201,8 @@ impl ClientProgram {
         self.start_rpc(ctx, Step::Campaign(CandidateStep::DeleteKey), call);
     }
 
-    /// Returns the prefix of all candidate keys: the name of the lock or election, followed by a slash.
+    /// Returns the prefix shared by the keys of all clients that compete for the lock or election: its name, followed
+    /// by a slash.
     pub(super) fn candidate_key_prefix(&self) -> Bytes {
         let name = match &self.program.job {
             ClientSubcommand::Lock(lock) => &lock.name,
@@ -208,8 +213,10 @@ impl ClientProgram {
         [&name[..], b"/"].concat().into()
     }
 
-    /// Builds a range request for the oldest (ascending order) or newest (descending order) candidate key. Only keys
-    /// created at or before `max_create_revision` match, and 0 means no limit.
+    /// Builds a range request for one key in the queue for the lock or election: the oldest if `sort_order` is
+    /// ascending, and the newest if it is descending.
+    ///
+    /// Keys created after `max_create_revision` are ignored, unless it is 0.
     pub(super) fn first_candidate_call(
         &self,
         sort_order: SortOrder,

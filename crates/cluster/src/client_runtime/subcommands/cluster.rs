@@ -12,15 +12,16 @@ use quorum_kv::{AlarmAction, ResponseBody};
 /// transfer leadership.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::client_runtime) enum MoveLeaderStep {
-    /// Requesting the status of the endpoint at `endpoint_index`, to see whether it is the leader.
+    /// Requesting the status of the endpoint at `endpoint_index`, to see whether it is the leader. `to` is the ID of
+    /// the member that should take over.
     FindLeader { to: u64, endpoint_index: usize },
-    /// Waiting for the leadership transfer to complete.
+    /// Waiting for leadership to move from the member with the ID `from` to the member with the ID `to`.
     Transfer { from: u64, to: u64 },
 }
 
 impl ClientProgram {
     /// Requests the status of the endpoint at `endpoint_index` to see whether it is the leader. Exits if no endpoints
-    /// are left.
+    /// are left. `to` is the ID of the member that `move-leader` should make the leader.
     pub(super) fn find_leader_endpoint(
         &mut self,
         ctx: &mut ProgramContext,
@@ -87,7 +88,7 @@ impl ClientProgram {
 pub(in crate::client_runtime) enum DisarmStep {
     /// Listing the active alarms, which are then all deactivated concurrently.
     ListAlarms,
-    /// Deactivating one alarm.
+    /// Waiting for the response to a request that clears one of the listed alarms, such as NOSPACE.
     DeactivateAlarm,
 }
 

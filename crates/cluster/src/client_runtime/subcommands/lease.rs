@@ -1,4 +1,5 @@
-//! Client-side lease renewal, for the lease given to `lease keep-alive` or the session lease of a lock or an election.
+//! Client-side lease renewal, for the lease given to `etcdctl lease keep-alive` and for the lease that `lock` and
+//! `elect` create for themselves (their *session*).
 
 use super::{Step, response_body};
 use crate::call::{Call, CallResponse, CallResponseBody};
@@ -8,8 +9,8 @@ use crate::program::{ClientSubcommand, ProgramEvent, ProgramExit};
 use quorum_kv::{LeaseGrantRequest, LeaseId, Request, ResponseBody};
 use quorum_sim::SimTime;
 
-/// The timeout of the first keep-alive request, after which the client considers the lease expired, in microseconds (in
-/// clientv3, the dial timeout plus one second).
+/// The time that a client waits for its first keep-alive response before it considers the lease expired, in
+/// microseconds. In etcd's clientv3, this is the dial timeout plus one second.
 const FIRST_KEEP_ALIVE_TIMEOUT_US: u64 = 3_000_000;
 
 /// A lease that a client program keeps alive.
@@ -18,8 +19,8 @@ pub(in crate::client_runtime) struct Lease {
     id: LeaseId,
     /// The time at which the lease expires unless it is renewed. `None` until the program learns the lease's TTL.
     expires_at: Option<SimTime>,
-    /// Whether the program exits when the lease expires. For a lock or an election, this is only set once the program
-    /// has won.
+    /// Whether the client process exits when the lease expires. `etcdctl lock` and `etcdctl elect` only set this once
+    /// they have acquired the lock or won.
     exit_on_expiry: bool,
     expired: bool,
 }
@@ -31,7 +32,8 @@ pub(super) fn lease_grant_call(ttl: i64) -> Call {
 }
 
 impl ClientProgram {
-    /// Starts keeping the lease granted in `response` alive, and returns the lease's ID.
+    /// Starts sending keep-alives for the lease granted in `response`, and returns the lease's ID. etcd's client calls
+    /// such a lease a session.
     pub(super) fn start_session(
         &mut self,
         ctx: &mut ProgramContext,
@@ -45,8 +47,10 @@ impl ClientProgram {
         id
     }
 
-    /// Starts keeping a lease alive. `expires_at` is `None` for a lease that the user passed to `lease keep-alive`. In
-    /// that case the program exits when the lease expires.
+    /// Starts sending keep-alives for a lease.
+    ///
+    /// `expires_at` is `None` for `etcdctl lease keep-alive`, which doesn't know the lease's TTL yet. That command
+    /// exits when the lease expires.
     pub(super) fn start_keep_alive(
         &mut self,
         ctx: &mut ProgramContext,
@@ -107,8 +111,8 @@ impl ClientProgram {
         ctx.set_timer(ctx.now.after(ttl_us / 3), ProcessTimer::LeaseKeepAlive);
     }
 
-    /// Makes the program exit if its lease has expired or expires later. Called once the program has acquired a lock or
-    /// won an election.
+    /// Makes the client process exit as soon as its lease expires, or now if it already has. Called once `etcdctl lock`
+    /// has acquired its lock or `etcdctl elect` has won.
     pub(super) fn require_lease(&mut self, ctx: &mut ProgramContext) {
         if let Some(lease) = &mut self.lease {
             lease.exit_on_expiry = true;

@@ -32,15 +32,16 @@ use quorum_kv::{AuthRequest, Event, Request, ResponseBody};
 use users::{AuthEnableStep, UserDetailStep};
 use v2::{V2Attempt, V2Step};
 
-/// The default TTL of a session lease, in seconds (etcd's `concurrency.NewSession`).
+/// The default TTL of the lease that a client creates for a lock or an election, in seconds (as in etcd's
+/// `concurrency.NewSession`).
 const DEFAULT_SESSION_TTL_S: i64 = 60;
 
-/// The continuation of an RPC: the step of a subcommand that handles the RPC's result. Subcommands with several steps
-/// have their own step type.
+/// The state of an `etcdctl` subcommand while it waits for an RPC. Each RPC carries one, which selects the handler for
+/// the RPC's result. A subcommand that sends several kinds of RPC nests its own enum here.
 #[derive(Clone, Debug, Default)]
 pub(super) enum Step {
-    /// Requesting an auth token (`--user`). `is_reauth` is set if the previous token was rejected, or may be too old
-    /// for a new stream.
+    /// Requesting an auth token for `--user`. `is_reauth` is set when replacing a token, because a member rejected it
+    /// or because a watch is being reopened.
     LogIn {
         is_reauth: bool,
     },
@@ -49,17 +50,20 @@ pub(super) enum Step {
     FinalResponse,
     /// Listing the members, whose client URLs are then used instead of the given endpoints (`--cluster`).
     ListMembers,
-    /// Querying the endpoint with this connection index, before moving on to the next endpoint.
+    /// Querying one of several endpoints in turn, as `endpoint status` does. Holds the index of that endpoint's
+    /// connection.
     QueryEndpoint(usize),
     EndpointHealth(HealthCheck),
-    /// Running the watch with this number. The RPC only completes when the watch is canceled.
+    /// Running one of the watches of `etcdctl watch`, which are numbered from 0. The RPC only completes when the watch
+    /// is canceled.
     Watch(u64),
     /// Renewing the program's lease.
     LeaseKeepAlive,
     Campaign(CandidateStep),
     ObserveElection(ObserverStep),
     MoveLeader(MoveLeaderStep),
-    /// Adding a member. In runs recorded with older editions, the program then also lists the members.
+    /// Adding a member. When an old recording is replayed (see [`crate::WorldOptions::edition`]), the client then also
+    /// lists the members.
     MemberAdd,
     AlarmDisarm(DisarmStep),
     UserDetail(UserDetailStep),
@@ -132,14 +136,15 @@ impl ClientProgram {
         }
     }
 
-    /// Passes the final result of an RPC to its continuation step, and exits the program if the step fails.
+    /// Passes the final result of an RPC to the subcommand that sent it, and exits the client process if the subcommand
+    /// fails.
     pub(super) fn complete_rpc(&mut self, ctx: &mut ProgramContext, rpc: Rpc, result: RpcResult) {
         if let Err(error) = self.run_step(ctx, rpc, result) {
             self.exit(ctx, ProgramExit::Failed(error));
         }
     }
 
-    /// Dispatches the result of an RPC to the handler of its continuation step.
+    /// Calls the result handler that the RPC's [`Step`] selects.
     fn run_step(&mut self, ctx: &mut ProgramContext, rpc: Rpc, result: RpcResult) -> StepResult {
         match rpc.continuation {
             Step::LogIn { is_reauth } => self.handle_login_result(ctx, is_reauth, result)?,

@@ -9,16 +9,17 @@ use crate::environment::ProgramContext;
 use crate::program::ProgramEvent;
 use quorum_kv::{EventType, KeyValue, ResponseBody, SortOrder};
 
-/// A step of `etcdctl elect --listen`, which observes an election.
+/// A step of `etcdctl elect --listen`, which prints each winner of an election among clients (not a Raft election).
 #[derive(Clone, Copy, Debug)]
 pub(in crate::client_runtime) enum ObserverStep {
-    /// Requesting a session lease. An observer opens a session as a candidate does, although it never uses the lease.
+    /// Requesting a lease. `elect --listen` never uses the lease, but creates one just as a competing client does.
     GrantLease,
-    /// Reading the key of the election's current leader, if any. After the first such query the program emits `Ready`.
+    /// Reading the key of the client that currently leads the election, if any. After the first such query, the command
+    /// reports that its setup is complete.
     GetLeader { is_first_query: bool },
-    /// Watching the election's key prefix until a candidate appears.
+    /// Watching the election's key prefix until some client enters the election by creating a key.
     WaitForCandidate,
-    /// Watching the election leader's key until it is deleted, and reporting each value that the leader proclaims.
+    /// Watching the key of the client that leads the election. Reports each new value until the key is deleted.
     WatchLeader,
 }
 
@@ -62,8 +63,8 @@ impl ClientProgram {
         }
     }
 
-    /// Handles the watch events of `elect --listen`: a first candidate appears, or the leader's key is updated or
-    /// deleted.
+    /// Handles the watch events of `elect --listen`: a first client enters the election, or the leading client's key is
+    /// updated or deleted.
     pub(super) fn handle_observer_events(
         &mut self,
         ctx: &mut ProgramContext,
@@ -99,7 +100,8 @@ impl ClientProgram {
         );
     }
 
-    /// Reports `kv` as the election's new leader, and watches its key from `start_revision` on.
+    /// Reports `kv` as the key of the client that now leads the `etcdctl elect` election, and watches that key from
+    /// `start_revision` on.
     fn watch_election_leader(
         &mut self,
         ctx: &mut ProgramContext,
@@ -117,7 +119,7 @@ impl ClientProgram {
     }
 }
 
-/// Reports the election leader's key and value as program output, in the form of a range response.
+/// Outputs the key and value of the client that leads the `etcdctl elect` election, in the form of a range response.
 fn report_election_leader(ctx: &mut ProgramContext, response: &CallResponse, kv: &KeyValue) {
     let body = CallResponseBody::Store(quorum_kv::Response {
         revision: kv.mod_revision,

@@ -18,7 +18,7 @@ pub(super) const HEADER_TIMEOUT_US: u64 = 2_000_000;
 #[derive(Clone, Debug)]
 pub(in crate::client_runtime) struct V2Attempt {
     step: V2Step,
-    /// The connection index of the endpoint being tried.
+    /// The endpoint being tried, as an index into the client's connections.
     connection_index: usize,
     /// The endpoints that have already been tried, each with its failure.
     failures: Vec<(String, V2Failure)>,
@@ -29,10 +29,11 @@ pub(in crate::client_runtime) struct V2Attempt {
 pub(in crate::client_runtime) enum V2Step {
     /// Listing the members, whose client URLs are then used instead of the given endpoints.
     SyncEndpoints,
-    /// Listing the members again before a membership change. The connections to the members start at the index
-    /// `first_connection`.
+    /// Listing the members again before adding, removing or updating one. `first_connection` is the index of the
+    /// client's first connection to a listed member; earlier connections go to the endpoints that the user gave.
     ListMembersBeforeChange { first_connection: usize },
-    /// Waiting for the response to a request, or for the next change to a watched key.
+    /// Waiting for the response to a v2 key request or watch. Unlike after `FinalResponse`, the subcommand may
+    /// continue: `watch --forever` waits for the next change.
     Response,
     /// Waiting for the subcommand's last response, which the program reports before it exits.
     FinalResponse,

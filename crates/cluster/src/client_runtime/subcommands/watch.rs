@@ -28,8 +28,10 @@ impl ClientProgram {
         self.start_watch_rpc(ctx, Step::Watch(self.watch_count - 1), request);
     }
 
-    /// Starts a watch RPC. Only the `watch` subcommand's watches require a leader, and are canceled without one. The
-    /// watches behind locks and elections stay open.
+    /// Starts a watch RPC.
+    ///
+    /// A member that loses its Raft leader cancels the watches of `etcdctl watch`. The watches that `lock` and `elect`
+    /// use internally stay open.
     pub(super) fn start_watch_rpc(
         &mut self,
         ctx: &mut ProgramContext,
@@ -49,8 +51,8 @@ impl ClientProgram {
         }
     }
 
-    /// Reports a watch response as program output. A "created" response isn't reported, but once all watches are
-    /// created the program emits `Ready`.
+    /// Reports a watch response as output of `etcdctl watch`. "Created" responses are left out; once every watch has
+    /// had one, emits [`crate::ProgramEvent::Ready`] instead.
     pub(super) fn handle_watch_response(
         &mut self,
         ctx: &mut ProgramContext,

@@ -20,7 +20,8 @@ pub struct ClusterMembership {
 /// The number of voters in the cluster, and how many of them have started.
 pub(super) struct VoterCount {
     pub(super) total: usize,
-    /// The number of voters that have started at least once, and so have a name.
+    /// The number of voters that have started at least once. A member counts as started once its name is known, because
+    /// it announces its name when it first runs.
     pub(super) started: usize,
 }
 
@@ -39,8 +40,10 @@ impl Codec for ClusterMembership {
 }
 
 impl ClusterMembership {
-    /// Creates the membership of the initial cluster. If `named` is set, the members' names are already known. If
-    /// `published` is set, their client URLs and the cluster version are known.
+    /// Creates the membership of the initial cluster.
+    ///
+    /// `named` fills in the members' default names. `published` fills in their client URLs and marks the cluster
+    /// version as set. Anything left out is announced later through the Raft log.
     pub(super) fn new(
         ids: impl Iterator<Item = NodeId>,
         named: bool,
@@ -105,7 +108,8 @@ impl ClusterMembership {
         self.removed.contains(&id)
     }
 
-    /// Returns the Raft node ID of the member with the given client-visible member ID.
+    /// Converts an etcd member ID, as shown by `etcdctl member list`, to the member's Raft node ID. Returns `None` if
+    /// no current member has that ID.
     pub(super) fn find_node_id(&self, id: u64) -> Option<NodeId> {
         let (member, _) = self.members.iter().find(|(_, info)| info.id == id)?;
         Some(*member)
@@ -144,7 +148,7 @@ impl ClusterMembership {
         require(is_learner, ClientError::NotLearner).map(|()| member)
     }
 
-    /// Counts the voters other than `id`, and the voters among them that have started (published a name).
+    /// Counts the voters other than `id`, and how many of them have started at least once.
     pub(super) fn count_voters_except(&self, id: Option<NodeId>) -> VoterCount {
         let others = self
             .members

@@ -18,7 +18,7 @@ use quorum_raft::Role;
 use quorum_raft::rules::Rule;
 use quorum_sim::SmallMap;
 
-/// The interval between checks for expired leases, in ticks (500 ms, as in etcd).
+/// The interval between checks for expired leases, in Raft ticks of 1 ms. etcd uses the same interval.
 const EXPIRY_CHECK_TICKS: u64 = 500;
 
 /// The delay before the leader retries revoking an expired lease, in ticks (3 s, as in etcd).
@@ -43,7 +43,8 @@ pub(super) struct Lessor {
 #[derive(Clone, Copy, Debug)]
 struct LeaseExpiry {
     expires_at: u64,
-    /// The tick at which the leader proposes to revoke the lease, unless the lease is renewed first.
+    /// The Raft tick at which the leader next proposes to revoke the lease, unless the lease is renewed first. Equal to
+    /// `expires_at` at first, and postponed after each proposal.
     revoke_at: u64,
     /// The full TTL that the lease was granted with, in ticks.
     ttl_ticks: u64,
@@ -68,8 +69,8 @@ fn ttl_to_ticks(ttl: i64) -> u64 {
 }
 
 impl Server {
-    /// Returns the tick at which a lease expires. Returns `None` if the lease doesn't exist or this member isn't
-    /// tracking expiry times, which only the leader does.
+    /// Returns the Raft tick at which a lease expires, on the scale of [`Server::tick_count`]. Returns `None` if the
+    /// lease doesn't exist or this member isn't tracking expiry times, which only the leader does.
     pub fn lease_expiry_tick(&self, id: LeaseId) -> Option<u64> {
         self.lessor
             .expiries
@@ -239,9 +240,11 @@ impl Server {
         self.respond(operation, Ok(body), out);
     }
 
-    /// Returns whether the leader must delay its response to a lease call. This is the case if a new leader isn't
-    /// tracking expiry times yet, or if the lease to renew has expired but isn't revoked yet and so may survive under
-    /// the next leader.
+    /// Returns whether the leader must delay its response to a lease call. It must in two cases:
+    ///
+    /// - It is newly elected and isn't tracking expiry times yet.
+    /// - The call renews a lease that has expired but isn't revoked yet. Reporting the lease as gone could be wrong,
+    ///   because it survives if the leader changes before the revocation commits.
     fn must_defer_lease_call(&self, call: &Call) -> bool {
         let is_expired = |id| matches!(self.lessor.expiries.get(id), Some(expiry) if expiry.expires_at <= self.tick_count);
         let is_expired = matches!(call, Call::LeaseKeepAlive(id) if is_expired(id));
@@ -249,7 +252,8 @@ impl Server {
             && (is_expired || !self.lessor.is_primary)
     }
 
-    /// Responds with a TTL of 0 to the keep-alives that were deferred until the lease `id` was revoked.
+    /// Responds to the keep-alive calls that were waiting for the expired lease `id` to be revoked. The response has a
+    /// TTL of 0, which tells the client that the lease is gone.
     pub(super) fn fail_pending_keep_alives(&mut self, id: LeaseId, out: &mut Effects) {
         if !self.lessor.is_primary || !self.options.behaviour().revoking_lease_is_not_renewed() {
             return;
@@ -263,7 +267,7 @@ impl Server {
         }
     }
 
-    /// Forwards a call to the leader, or holds the call until a leader is known.
+    /// Forwards a call to the leader, or queues the call until a leader is known.
     pub(super) fn forward_to_leader(&mut self, operation: OperationId, out: &mut Effects) {
         let leader = self.node.leader();
         let Some(pending) = self.pending_calls.get_mut(&operation) else {
@@ -319,7 +323,8 @@ impl Server {
         }
     }
 
-    /// Returns the IDs of all leases. The leader sorts them by expiry time, earliest first.
+    /// Returns the IDs of all leases. On the leader they are sorted by expiry time, earliest first. Other members don't
+    /// know the expiry times.
     pub(super) fn lease_list(&self) -> CallResponseBody {
         let mut leases: Vec<LeaseId> = self.store.leases().iter().map(|lease| lease.id).collect();
         leases

@@ -24,21 +24,24 @@ const HEALTH_INTERVAL_ELECTION_TIMEOUTS: u64 = 5;
 /// `readyPercent`).
 const LEARNER_READY_PERCENT: u64 = 90;
 
-/// The interval at which a newly started process checks for connected peers, in microseconds.
+/// The interval between checks for connected peers after a process starts, in microseconds. Once enough peers are
+/// connected, the process shortens its first election timeout.
 pub(in crate::member) const PEER_CHECK_INTERVAL_US: u64 = 50_000;
-/// The maximum number of times that a newly started process repeats its check for connected peers.
+/// The maximum number of times that a newly started process rechecks for connected peers. After that, it gives up on
+/// shortening its first election timeout.
 pub(in crate::member) const MAX_PEER_CHECKS: u8 = 100;
 
 /// The number of voters in the cluster, and how many of them are healthy.
 struct VoterHealth {
     total: usize,
-    /// The number of voters that have been connected for the whole health interval, counting the local member.
+    /// The number of healthy voters: this member, and the peers that have been connected to it for at least
+    /// [`HEALTH_INTERVAL_ELECTION_TIMEOUTS`] election timeouts.
     healthy: usize,
 }
 
 impl Server {
-    /// Counts the voters, and the healthy voters among them: this member and the peers that have been connected for the
-    /// whole health interval.
+    /// Counts all voters and the healthy ones. This member is healthy, and so is a peer that has been connected for at
+    /// least [`HEALTH_INTERVAL_ELECTION_TIMEOUTS`] election timeouts.
     fn count_healthy_voters(&self, now: SimTime) -> VoterHealth {
         let needed_us = HEALTH_INTERVAL_ELECTION_TIMEOUTS * self.election_timeout_us();
         let is_healthy = |id: NodeId| {
@@ -150,9 +153,9 @@ impl Server {
     /// Validates the membership changes in a proposal that a follower forwarded to the leader, and drops those that the
     /// leader would reject from a client.
     ///
-    /// A lagging follower may have chosen an ID for a new member that is already taken. The leader only accepts a
-    /// change after applying all earlier ones, so it can assign a free ID. (etcd instead derives IDs by hashing, and
-    /// validates a change when applying it.)
+    /// Also reassigns the ID of a new member, because a lagging follower may have chosen one that is taken. The leader
+    /// knows which IDs are free, since it only accepts a change after applying all earlier ones. (etcd instead derives
+    /// IDs by hashing, and validates a change when applying it.)
     pub(in crate::member) fn filter_forwarded_proposals(&self, mut envelope: Envelope) -> Envelope {
         let Message::Propose { entries } = &mut envelope.message else {
             return envelope;
@@ -187,8 +190,9 @@ impl Server {
 
     /// Checks that a member can be added safely (etcd's `--strict-reconfig-check`).
     ///
-    /// All voters must be healthy. If the new member is a voter, the voters that have already started must form a
-    /// quorum of the enlarged cluster, except when a single-member cluster grows to two.
+    /// All voters must be healthy, meaning connected to this member for long enough. If the new member is a voter, the
+    /// voters that have already started must form a quorum of the enlarged cluster, except when a single-member cluster
+    /// grows to two.
     fn check_add_member(&self, now: SimTime, learner: bool) -> Result<(), ClientError> {
         let VoterCount { total, started } = self.membership.count_voters_except(None);
         let alone = total == 1 && started == 1;
@@ -263,12 +267,14 @@ impl Server {
         out.set_timer(exit_at, MemberTimer::ExitAfterRemoval);
     }
 
-    /// Exits the process of a removed member, or waits until a peer confirms the removal.
+    /// Makes a member that has applied its own removal exit, or wait until a peer confirms the removal.
     ///
-    /// This member may be the only one that knows of its removal, and its peers may still need its vote. It therefore
-    /// keeps sending heartbeat responses until a peer replies that it was removed. With `WorldOptions::as_etcd`, the
-    /// process exits unconditionally, as etcd's does. If no peer has learned of the removal by then, the cluster may
-    /// never elect a leader again.
+    /// By default the member waits, because its peers may not know of the removal yet and may still need its vote. It
+    /// sends them heartbeat responses at intervals. A peer that knows of the removal replies with a notice, and the
+    /// member exits.
+    ///
+    /// With [`crate::WorldOptions::as_etcd`], the member exits without waiting, as etcd does. If no peer has learned of
+    /// the removal by then, the cluster may never elect a leader again.
     pub(in crate::member) fn try_exit_after_removal(&mut self, out: &mut Effects) {
         let behaviour = self.options.behaviour();
         let ends_by_itself = self.options.as_etcd && behaviour.removed_member_exits_like_etcd();
@@ -292,9 +298,13 @@ impl Server {
 
     /// Responds to a message from a removed member with a removal notice, which makes that member exit.
     ///
-    /// The notice is delayed until the removal is durable on this member. Otherwise a crash could leave no running
-    /// member that knows of the removal. Only voters send the notice: candidates never request a learner's vote, so
-    /// they wouldn't learn of the removal from a learner.
+    /// The removed member must not exit while the remaining voters may still need its vote, so there are two
+    /// conditions:
+    ///
+    /// - The notice waits until the removal is durable on this member. Otherwise a crash could leave no running member
+    ///   that knows of the removal.
+    /// - Only voters send the notice. Candidates never request a learner's vote, so they wouldn't learn of the removal
+    ///   from a learner.
     pub(in crate::member) fn notify_removed_member(&mut self, from: Address, out: &mut Effects) {
         let removed_leader_stays = self.options.behaviour().removed_leader_keeps_leading();
         let is_voter = self
@@ -349,8 +359,9 @@ impl Server {
         self.store.advance_v2_index(1);
     }
 
-    /// Shortens the first election timeout of a newly started process, if it is the only member or at least two peers
-    /// are connected. Otherwise checks again later, up to `checks_left` more times.
+    /// Shortens the first election timeout of a newly started process, so that a leader is elected sooner. As in etcd,
+    /// this needs a single-member cluster or at least two connected peers. Otherwise checks again later, up to
+    /// `checks_left` more times.
     pub(in crate::member) fn maybe_advance_election_ticks(
         &mut self,
         checks_left: u8,
@@ -371,8 +382,8 @@ impl Server {
         }
     }
 
-    /// Proposes this member's name and client URLs, unless they are already published. On the leader, also proposes the
-    /// cluster version if it isn't set.
+    /// Announces this member's name and client URLs to the cluster by proposing a log entry, unless that is already
+    /// done. The leader also proposes the cluster version (the etcd version that all members run) if it isn't set.
     pub(in crate::member) fn maybe_publish_attributes(&mut self, out: &mut Effects) {
         let (now, leader) = (out.now, self.node.leader());
         if leader.is_none() {

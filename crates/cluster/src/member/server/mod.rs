@@ -2,7 +2,7 @@
 //!
 //! The server validates each client call and then responds in one of three ways: immediately from local state, after a
 //! ReadIndex request to the leader (a linearizable read), or once the call's log entry is applied (a write). A call
-//! that needs a leader is held until a leader is known.
+//! that needs a leader is queued until one is known.
 
 mod cluster_membership;
 mod leases;
@@ -39,7 +39,7 @@ use watches::Watcher;
 #[derive(Clone, Debug)]
 pub struct Server {
     id: NodeId,
-    /// The member ID and cluster ID that are reported to clients.
+    /// The member ID and cluster ID recorded in the data directory. The server reports them in response headers.
     data_dir_owner: DataDirOwner,
     name: Arc<str>,
     client_urls: Vec<String>,
@@ -50,19 +50,23 @@ pub struct Server {
     incarnation: u64,
     /// The reading of the machine's clock when the process started, in microseconds.
     pub(super) start_clock_us: u64,
-    /// The highest reading of the machine's clock that the process has seen, in microseconds.
+    /// The highest reading of the machine's clock that the process has seen, in microseconds. Keeping the maximum stops
+    /// the process's time from going backwards.
     clock_us: u64,
     /// The number of ticks delivered to the Raft node since the process started.
     tick_count: u64,
     /// The events that arrived while the process was paused or slow and haven't been handled yet.
     pub(super) inbox: Inbox,
-    /// The calls that this member has yet to respond to. Boxed because removing an entry shifts all later entries.
+    /// The calls that this member has yet to respond to. They are boxed to keep removal cheap, because the map shifts
+    /// all later elements when one is removed.
     pending_calls: SmallMap<OperationId, Box<PendingCall>>,
-    /// The pending calls that are held until a leader is known.
+    /// The client calls that are queued until this member knows of a leader.
     awaiting_leader: Vec<OperationId>,
-    /// The linearizable reads that can be served once their read index is applied.
+    /// The linearizable reads that are waiting for this member to apply the log, each with the index that it must reach
+    /// (the read index).
     reads_awaiting_apply: Vec<(Index, OperationId)>,
-    /// The outstanding ReadIndex requests, by read ID. Each retry of a read gets a new ID.
+    /// The client operation behind each outstanding ReadIndex request, keyed by the request's ID. A retry gets a new
+    /// ID.
     read_index_requests: SmallMap<u64, OperationId>,
     last_read_id: u64,
     /// The simulation's options, with this member's command-line flags applied.
@@ -70,7 +74,8 @@ pub struct Server {
     lessor: Lessor,
     /// The peak size of the store since the last defragmentation, in bytes.
     peak_db_size: u64,
-    /// The tick at which the leader next checks for expired leases.
+    /// The value of `tick_count` at which the leader next checks for expired leases and v2 keys. `None` if this member
+    /// isn't the leader or nothing can expire.
     pub(super) next_expiry_check_tick: Option<u64>,
     watchers: Vec<Watcher>,
     /// The leader as of the last check, used to detect leader changes.
@@ -79,21 +84,25 @@ pub struct Server {
     leaderless_since: Option<SimTime>,
     /// Whether the server accepts client requests.
     pub(super) serving: bool,
-    /// Whether the member's name and client URLs have been published through the Raft log.
+    /// Whether the member has announced its name and client URLs (its *attributes*, in etcd's terms) through the Raft
+    /// log.
     attributes_published: bool,
-    /// The time at which the member last proposed to publish its name and client URLs.
+    /// The time at which the member last proposed the log entry that announces its name and client URLs. Used to space
+    /// out retries.
     publish_proposed_at: Option<SimTime>,
-    /// The time at which the member last proposed the cluster version.
+    /// The time at which this member, as leader, last proposed the log entry that records the cluster's etcd version.
+    /// Used to space out retries.
     version_proposed_at: Option<SimTime>,
     /// The peers that are connected to this member, each with the time at which it connected.
     pub(super) connected_peers: Vec<(NodeId, SimTime)>,
-    /// The removed members to notify of their removal once it is durable on this member's disk.
+    /// The removed members that this member has yet to tell of their removal. It tells them once the removal is durable
+    /// on its own disk.
     pending_removal_notices: Vec<Address>,
     /// Whether a graceful shutdown has been requested.
     stopping: bool,
 }
 
-/// A call that the member has accepted but not yet responded to.
+/// A client call that the member has received but not yet responded to.
 #[derive(Clone, Debug)]
 struct PendingCall {
     from: Address,
@@ -102,17 +111,22 @@ struct PendingCall {
     stage: CallStage,
 }
 
-/// The progress of a pending call on the member that accepted it.
+/// The progress of a client call that a member has received but not yet responded to.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum CallStage {
-    /// The call is held until a leader is known.
+    /// The call is queued until this member knows of a leader.
     AwaitingLeader,
     /// The call was submitted to Raft, as a proposal (a write) or a ReadIndex request (a read).
     Proposed,
-    /// The call was forwarded unchanged to the leader. The leader also uses this stage for lease calls that it defers.
+    /// The call was forwarded unchanged to the leader.
+    ///
+    /// The leader also puts a lease call in this stage if it can't serve the call yet, because calls in this stage are
+    /// retried on a timer.
     Forwarded,
-    /// The read index is known, and the read can be served once that index is applied. A login, which begins with a
-    /// ReadIndex request, stays in this stage after it is proposed.
+    /// The leader has confirmed the read index, and the read can be served once that index is applied.
+    ///
+    /// A login is a read followed by a proposal. It keeps this stage after it is proposed, so that the read retry timer
+    /// doesn't propose it again.
     ReadIndexConfirmed,
     /// The call is waiting for a leadership transfer to the given member.
     TransferringLeadership(NodeId),
@@ -193,13 +207,14 @@ impl Server {
         &self.membership
     }
 
-    /// Returns whether the server accepts client requests. As in etcd, a newly started server may first have to publish
-    /// its name and client URLs through the Raft log.
+    /// Returns whether the server accepts client requests. As in etcd, a newly started server may first have to
+    /// announce its name and client URLs in a log entry, and wait until that entry is applied.
     pub fn is_serving(&self) -> bool {
         self.serving
     }
 
-    /// Saves memory by sharing the data of `other`, if that store is equal to this server's store.
+    /// Reduces the simulator's memory use by sharing allocations with `other`, another member's store, if the two
+    /// stores are equal.
     pub(in crate::member) fn share_store_memory(&mut self, other: Option<&Store>) {
         if let Some(other) = other.filter(|other| **other == self.store) {
             self.store = other.clone();
@@ -211,8 +226,8 @@ impl Server {
         self.inbox.items.len()
     }
 
-    /// Returns whether the server has received the given write but has neither appended it to its log nor forwarded it
-    /// to the leader.
+    /// Returns whether the client operation `write` has reached this server but got no further: it has been neither
+    /// appended to the log nor forwarded to the leader.
     pub(crate) fn has_unsent_write(&self, write: OperationId) -> bool {
         let mut unsent = self.node.unsent().iter();
         self.call_stage(write) == Some(CallStage::AwaitingLeader)
@@ -223,7 +238,8 @@ impl Server {
             || unsent.any(|envelope| write.is_proposed_in(envelope))
     }
 
-    /// Returns the number of ticks delivered to the Raft node since the process started.
+    /// Returns the number of ticks that the Raft node has received since the process started. A tick is one millisecond
+    /// on the member's own clock.
     pub fn tick_count(&self) -> u64 {
         self.tick_count
     }
@@ -260,8 +276,10 @@ impl Server {
         CallResponse { header, body }
     }
 
-    /// Returns the Raft term to report to clients: the term of the last applied entry, which hides terms in which no
-    /// leader was elected. Runs recorded with older editions report the current term.
+    /// Returns the Raft term to report to clients. This is the term of the last applied entry, so clients never see a
+    /// term in which no leader was elected.
+    ///
+    /// When an old recording is replayed (see [`WorldOptions::edition`]), it is the node's current term instead.
     fn reported_term(&self) -> u64 {
         let applied = self.node.term_at(self.node.applied_index());
         let applied = applied.filter(|_| self.options.behaviour().responses_report_applied_term());
@@ -313,7 +331,7 @@ impl Server {
         }
     }
 
-    /// Holds a call until a leader is known.
+    /// Queues a call until this member knows of a leader.
     fn hold_until_leader(&mut self, operation: OperationId, out: &mut Effects) {
         self.set_call_stage(operation, CallStage::AwaitingLeader);
         self.awaiting_leader.push(operation);

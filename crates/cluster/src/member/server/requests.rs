@@ -167,7 +167,8 @@ impl Server {
         }
     }
 
-    /// Submits a pending call to Raft or forwards it to the leader. If no leader is known, the call is held.
+    /// Submits a pending call to Raft or forwards it to the leader. If no leader is known, queues the call until there
+    /// is one.
     fn dispatch_call(&mut self, operation: OperationId, out: &mut Effects) {
         let Some(pending) = self.pending_calls.get(&operation) else {
             return;
@@ -206,8 +207,8 @@ impl Server {
         self.handle_proposal_result(operation, result, out);
     }
 
-    /// Fills in the fields that the accepting member chooses before proposing a request: a new lease's ID and minimum
-    /// TTL, and a v2 request's timestamps.
+    /// Fills in the parts of a request that must be decided before it enters the log, so that all members apply the
+    /// same values. Gives a new lease an ID and at least the minimum TTL, and sets a v2 request's timestamps.
     fn prepare_request(&mut self, mut request: Request) -> Request {
         match &mut request {
             Request::LeaseGrant(grant) => {
@@ -227,8 +228,8 @@ impl Server {
         request
     }
 
-    /// Continues a login once the member has caught up to the read index: checks the password and, if it is correct,
-    /// proposes the login.
+    /// Checks a login's password and, if it is correct, proposes the login to Raft. Called after a ReadIndex request
+    /// has brought this member up to date, so that it doesn't check against an old password.
     fn authenticate(&mut self, operation: OperationId, login: &Credentials, out: &mut Effects) {
         if let Err(error) = self.store.auth().check_password(login) {
             return self.respond(operation, Err(error.into()), out);
@@ -281,7 +282,7 @@ impl Server {
         out.set_timer(retry, MemberTimer::RetryReadIndex(operation));
     }
 
-    /// Dispatches the calls that were held while no leader was available.
+    /// Dispatches the calls that were queued while no leader was available.
     pub(super) fn dispatch_held_calls(&mut self, out: &mut Effects) {
         if self.awaiting_leader.is_empty() {
             return;
@@ -293,8 +294,8 @@ impl Server {
         }
     }
 
-    /// Retries a ReadIndex request or a forwarded call, which may have been lost with a message or in a leader change.
-    /// etcd also retries periodically. Writes are never retried.
+    /// Sends a ReadIndex request or a call forwarded to the leader again, because a dropped message or a leader change
+    /// may have lost it. etcd also retries periodically. Writes are never retried.
     pub(in crate::member) fn retry_read(&mut self, operation: OperationId, out: &mut Effects) {
         if matches!(
             self.call_stage(operation),
@@ -306,8 +307,9 @@ impl Server {
 
     /// Updates pending calls after a leader change.
     ///
-    /// Calls that were forwarded to the old leader are forwarded again. With `WorldOptions::as_etcd`, pending reads
-    /// fail as they do in etcd, and the client retries immediately. Otherwise they wait for their retry timer.
+    /// Calls that were forwarded to the old leader are forwarded again. Pending reads wait for their retry timer by
+    /// default. With [`crate::WorldOptions::as_etcd`] they fail instead, as in etcd, and the client retries
+    /// immediately.
     pub(super) fn handle_leader_change(&mut self, out: &mut Effects) {
         // Wait briefly, because the new leader must first hear from its followers.
         let retry_at = out.now.after(FORWARD_RETRY_US);
@@ -370,7 +372,7 @@ impl Server {
     /// Applies the snapshot and the committed entries in `ready`, and responds to the writes and reads that they
     /// complete. Removes the snapshot, entries and reads from `ready`.
     ///
-    /// The step numbers in the body refer to the list in the documentation of [`Ready`].
+    /// The numbered comments in the body follow the list of steps in the documentation of [`Ready`].
     pub(in crate::member) fn apply_ready(&mut self, ready: &mut Ready, out: &mut Effects) {
         // Step 4: apply the snapshot before any entries.
         if let Some(snapshot) = ready.snapshot.take() {
@@ -401,7 +403,7 @@ impl Server {
 
     /// Applies a committed entry to the state machine.
     ///
-    /// Kept out of line because most messages commit nothing.
+    /// Never inlined, so that the common path stays small: most messages commit nothing.
     #[inline(never)]
     fn apply_entry(&mut self, entry: &Entry, out: &mut Effects) {
         let command = match &entry.payload {

@@ -30,8 +30,9 @@ enum WatchTarget {
         /// The first revision that hasn't been sent to the client yet.
         next_revision: i64,
     },
-    /// A v2 watch, which waits for a single change after the v2 store index `after_index`. `start_etcd_index` is the
-    /// store's index when the watch began.
+    /// A watch of etcd's v2 API, which completes at the first matching change after `after_index`. `start_etcd_index`
+    /// is the index at which the watch began, and is reported in the response. Both count changes to the v2 store, and
+    /// aren't Raft log indexes.
     V2 {
         request: V2Wait,
         after_index: u64,
@@ -40,8 +41,8 @@ enum WatchTarget {
 }
 
 impl Server {
-    /// Starts a v3 watch and sends any past events that it requests. Rejects the watch if its range is empty, the
-    /// caller lacks permission, or a required leader is missing.
+    /// Starts a v3 watch and sends any past events that it requests. Rejects the watch if its range is empty, if the
+    /// caller lacks permission, or if the call sets `require_leader` and this member has no leader.
     pub(super) fn start_watch(
         &mut self,
         to: Address,
@@ -223,8 +224,8 @@ impl Server {
         }
     }
 
-    /// Records when the member loses or regains a leader. On a loss, sets a timer to cancel the watches that require a
-    /// leader.
+    /// Records the time at which the member lost its leader, or clears it when there is a leader again. On a loss, sets
+    /// a timer to cancel the watches that were opened with `require_leader`.
     pub(super) fn update_leaderless_since(&mut self, out: &mut Effects) {
         let leaderless = self.node.leader().is_none();
         if leaderless == self.leaderless_since.is_some() {
@@ -238,7 +239,8 @@ impl Server {
         }
     }
 
-    /// Cancels the watches that require a leader, if the member has had no leader since the time `since`.
+    /// Cancels the watches that were opened with `require_leader`, if the member has been without a leader continuously
+    /// from the time `since`.
     pub(in crate::member) fn cancel_leaderless_watches(
         &mut self,
         since: SimTime,
