@@ -3,8 +3,9 @@
 //! Each change that brings the simulation closer to etcd belongs to a numbered edition. A recording must replay under
 //! the edition that it was made with, so the affected code checks a flag on [`Behaviour`].
 
-/// The feature flags of an edition, which is a numbered version of member and client behaviour. Later editions are
-/// closer to etcd; earlier editions keep old recordings reproducible.
+/// The feature flags of an *edition*: a numbered version of how simulated members and clients behave.
+///
+/// Later editions are closer to etcd. Earlier editions are kept so that a saved run replays exactly as it was recorded.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Behaviour(u64);
 
@@ -32,13 +33,14 @@ macro_rules! behaviour_flags {
 
 behaviour_flags! {
     since 1 {
-        /// Returns whether a leader rejects renewals of a lease that it has started to revoke, and starts tracking
-        /// lease expiry only after its first commit.
+        /// Returns whether two lease rules apply. A leader rejects the renewal of a lease that it has started to
+        /// revoke, and a new leader expires no leases until it has applied an entry from its own term.
         revoking_lease_is_not_renewed,
-        /// Returns whether clients retry the same RPCs as etcd's client, authenticate again for each stream, and try
-        /// another endpoint when a learner rejects a request.
+        /// Returns whether clients follow etcd's Go client in three ways: they retry the same RPCs, they authenticate
+        /// again for each stream, and they try another endpoint when a learner rejects a request.
         clients_retry_like_etcd,
-        /// Returns whether a transaction may combine puts with a delete whose key range has no upper bound.
+        /// Returns whether a transaction may both put a key and delete a range that covers it, if the range has no
+        /// upper bound. etcd's duplicate-key check ignores such ranges.
         txn_allows_put_with_open_ended_delete,
     }
     since 2 {
@@ -51,13 +53,15 @@ behaviour_flags! {
         corrupt_wal_uses_etcd_error,
         /// Returns whether a leader postpones log compaction while it is sending a snapshot.
         snapshot_send_defers_compaction,
-        /// Returns whether the initial members' names are known before those members publish them through the log.
+        /// Returns whether the initial members know each other's names from the start. Otherwise a name is unknown
+        /// until its member publishes it through the Raft log.
         first_members_are_named,
         /// Returns whether a starting member refuses client connections until it is ready to serve.
         port_closed_until_serving,
         /// Returns whether a starting member shortens its first election timeout once it reaches its peers.
         startup_fast_forwards_election,
-        /// Returns whether the age of a peer connection is reset when the member at either end restarts.
+        /// Returns whether a member's own restart resets the age of its connections to peers. Otherwise only the peer's
+        /// restart does. Members use this age to judge whether the cluster is healthy.
         peer_restart_resets_connection_age,
         /// Returns whether a member cancels a pending request when the client's deadline expires.
         expired_calls_are_forgotten,
@@ -66,58 +70,63 @@ behaviour_flags! {
         responses_report_applied_term,
         /// Returns whether a member without a leader fails lease keep-alive requests with a "no leader" error.
         keep_alive_needs_leader,
-        /// Returns whether a client's first lease keep-alive request has a timeout, and `lease keep-alive --once`
-        /// accepts the first response without retrying.
+        /// Returns whether a client's first keep-alive request for a lease has a timeout. If so, `etcdctl lease
+        /// keep-alive --once` also accepts a member's first response, even an error, without retrying.
         first_keep_alive_has_timeout,
         /// Returns whether clients never retry a transaction, even a read-only one.
         txns_are_sent_once,
         /// Returns whether `etcdctl member add` skips the follow-up request for the member list.
         member_add_skips_member_list,
-        /// Returns whether every endpoint syntax of etcdctl is accepted, and the peer port also serves clients.
+        /// Returns whether client endpoints are parsed as in etcdctl, where `:2379` means localhost, for example. If
+        /// so, a client can also connect to a member's peer port.
         parses_endpoints_like_etcdctl,
-        /// Returns whether script conditions treat a client as awaiting a response for as long as its command runs,
-        /// even before the command sends a request.
+        /// Returns whether a test script sees a client's response as pending for as long as the client's command (such
+        /// as `etcdctl put`) is running. Otherwise the script looks only at the latest request that the client has
+        /// sent.
         running_commands_are_pending,
         /// Returns whether the checkers verify, when a member starts, that it still has the entries that it helped to
         /// commit.
         checks_durability_on_start,
     }
     since 3 {
-        /// Returns whether a removed leader keeps leading, and exits only once another member knows of the removal.
-        /// This ensures that the remaining members can elect a new leader.
+        /// Returns whether a leader that was removed from the cluster stays in office until another member knows of the
+        /// removal. If it exited earlier, the others might still need its vote and never elect a new leader.
         removed_leader_keeps_leading,
-        /// Returns whether a leader treats a snapshot as conveying the commit index, and so sends no redundant commit
-        /// update after the snapshot.
+        /// Returns whether a leader assumes that a follower learns the commit index from a snapshot. The leader then
+        /// sends no separate message to announce that index.
         snapshot_counts_as_commit_update,
         /// Returns whether a member that is started under a different name publishes the new name to the cluster.
         new_names_are_announced,
         /// Returns whether peer messages in flight to a process that has exited are dropped, rather than delivered to
         /// the restarted process.
         connections_end_with_process,
-        /// Returns whether an endpoint that matches several members resolves to the member on its machine's default
-        /// client port.
+        /// Returns whether, if several members listen on an endpoint's port, a client prefers the member whose machine
+        /// uses that port by default.
         endpoint_prefers_default_port,
-        /// Returns whether "the leader" means the leader of the largest cluster when several clusters are running.
+        /// Returns whether `World::leader` prefers the cluster with the most running members when several clusters have
+        /// a leader, as can happen after a snapshot restore.
         prefers_largest_cluster_leader,
-        /// Returns whether `etcdctl endpoint health` reports the latency of its first RPC only.
+        /// Returns whether `etcdctl endpoint health` reports the latency of its test read alone, excluding the request
+        /// for the alarm list that follows.
         health_times_first_rpc_only,
         /// Returns whether `etcdctl --cluster` uses the first endpoint's TLS certificates for all members that it
         /// discovers.
         cluster_flag_reuses_certificates,
         /// Returns whether an added member starts with the name that was passed to `etcdctl member add`.
         added_members_keep_names,
-        /// Returns whether `majority` in a script counts only the current voters, rather than all members that ever
-        /// existed.
+        /// Returns whether the word `majority` in a test script means a majority of the current voters, rather than of
+        /// all members that ever existed.
         majority_excludes_removed_members,
-        /// Returns whether the checkers attribute data that is missing after a snapshot restore to that restore.
+        /// Returns whether safety violations found after a snapshot restore or `--force-new-cluster` name that
+        /// operation as their cause.
         attributes_data_loss_to_restore,
-        /// Returns whether a cluster that is bootstrapped alongside the original cluster is checked separately, rather
-        /// than compared with the original.
+        /// Returns whether a second cluster, bootstrapped alongside the original one, gets its own safety checks.
+        /// Otherwise the checkers treat both as one cluster.
         checks_clusters_separately,
     }
     since 4 {
-        /// Returns whether a removed member exits after one second, even if no other member knows of the removal.
-        /// Applies only with the `as_etcd` option.
+        /// Returns whether a removed member exits after one second, as in etcd, even if no other member knows of the
+        /// removal. Applies only if `WorldOptions::as_etcd` is set.
         removed_member_exits_like_etcd,
     }
 }

@@ -14,7 +14,7 @@ use thiserror::Error;
 #[error("these bytes are not what this version of the store writes")]
 pub struct DecodeError;
 
-/// The maximum list nesting depth when decoding. It exceeds the needs of nested transactions and directories.
+/// The maximum nesting depth of lists when decoding. Valid values, such as nested etcd transactions, stay below it.
 const MAX_DEPTH: usize = 300;
 
 /// A type with a binary encoding.
@@ -120,8 +120,10 @@ impl<'a> Coder<'a> {
         })
     }
 
-    /// Writes or reads a length prefix, and returns the length. Each item must take at least one byte, because decoding
-    /// fails if the length exceeds the remaining input.
+    /// Writes or reads the length of a list or byte string, and returns it.
+    ///
+    /// Decoding fails if the length exceeds the number of bytes left in the input. Each list item must therefore encode
+    /// to at least one byte.
     pub fn length(&mut self, length: usize) -> usize {
         let length = self.number(length as u64);
         if self.decoding && length > self.input.len() as u64 {

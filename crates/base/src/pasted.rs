@@ -52,8 +52,10 @@ pub fn is_fence(line: &str) -> bool {
     is_fence_of('`') || is_fence_of('~')
 }
 
-/// Blanks the first and last code fence lines. Returns `None` if there is no fence, or if a `---` line comes first:
-/// that line starts a lesson's front matter, and a lesson's fences are part of its content.
+/// Blanks the first and last Markdown code fence lines, or returns `None` if there is no fence.
+///
+/// Also returns `None` if a `---` line precedes the first fence. The text is then a Markdown document with front matter
+/// (a Quorum lesson), whose fences must stay.
 fn strip_code_fence(text: &str) -> Option<String> {
     let mut lines: Vec<&str> = text.split('\n').collect();
     let is_opening = |line: &&str| is_fence(line) || line.trim() == "---";
@@ -100,8 +102,8 @@ fn normalize_spaces(text: &str) -> String {
     text.replace(is_invisible, "").replace(is_odd_space, " ")
 }
 
-/// Replaces curly double quotes with straight quotes. Skips lines that already contain a straight quote, because curly
-/// quotes on such lines are intentional.
+/// Replaces curly double quotes with straight quotes. Skips lines that already contain a straight quote: a word
+/// processor would have converted that too, so curly quotes on such a line are intentional.
 fn straighten_quotes(text: &str) -> String {
     let straight = |line: &str| {
         if line.contains('"') {

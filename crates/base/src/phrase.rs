@@ -5,8 +5,8 @@ use std::fmt::Display;
 /// A localizable message: a template with placeholders, and the values to substitute.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Phrase {
-    /// The key of the message in the translation catalogue. If empty, the key is derived from the English text, for
-    /// example `text.a-disk-s-write`.
+    /// The key under which translations of the message are looked up, such as `error.not-paused`. If empty, the key is
+    /// derived from the English text: "a slow disk" becomes `text.a-slow-disk`.
     pub key: &'static str,
     /// The English template, with placeholders written as `{name}`.
     pub english: &'static str,
@@ -36,7 +36,7 @@ impl From<Phrase> for Value {
 }
 
 impl Phrase {
-    /// Creates a phrase without placeholders. Its catalogue key is derived from the English text.
+    /// Creates a phrase without placeholders. The key for looking up its translations is derived from the English text.
     pub fn from_english(english: &'static str) -> Phrase {
         Phrase {
             key: "",
@@ -76,7 +76,7 @@ impl Phrase {
     }
 }
 
-/// A value with a localizable description, such as an error or a checker's observation.
+/// A value that can describe itself in the user's language, such as an error.
 ///
 /// Use [`impl_localized_display!`](crate::impl_localized_display) to implement `Display` with the English text.
 pub trait Localize {
@@ -90,7 +90,7 @@ impl Localize for Phrase {
     }
 }
 
-/// Creates a [`Phrase`] from a catalogue key, an English template and placeholder values, for example
+/// Creates a [`Phrase`] from a translation key, an English template and placeholder values, for example
 /// `phrase!("error.not-paused", "{member} is not paused", member = name)`. A missing value is a compile error.
 #[macro_export]
 macro_rules! phrase {

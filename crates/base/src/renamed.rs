@@ -1,9 +1,10 @@
 //! The macro that declares deprecated aliases for renamed items.
 
-/// Declares deprecated aliases that are hidden from the docs, one per line: `"NewName" => ITEM`.
+/// Keeps the old names of renamed items as deprecated aliases that are hidden from the docs. Each line has the form
+/// `"NewName" => pub type OldName = NewName;`, with any item after the arrow.
 ///
-/// Enums, tuple structs and traits need `pub use`, because a type alias cannot be used to import a variant, call a constructor or
-/// name a trait. The compiler does not warn about uses of such a re-export.
+/// For enums, tuple structs and traits, write `pub use NewName as OldName;`. A type alias cannot import a variant, call
+/// a constructor or name a trait. The compiler gives no deprecation warning for such a re-export.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! renamed {

@@ -1,9 +1,9 @@
 //! A copy-on-write vector that is cheap to clone.
 //!
-//! Each checkpoint of the simulation clones every member's Raft log and store history. To make that cheap, items are
-//! stored in reference-counted chunks, which are grouped into reference-counted blocks. A clone increments one
-//! reference count per [`BLOCK_LEN`] items. The first write after a clone copies one chunk and the block that contains
-//! it.
+//! The simulation is cloned periodically so that it can be rewound, and each clone includes every member's Raft log and
+//! store history. To make that cheap, items are stored in reference-counted chunks, which are grouped into
+//! reference-counted blocks. A clone increments one reference count per [`BLOCK_LEN`] items. The first write after a
+//! clone copies one chunk and the block that contains it.
 //!
 //! `rpds::Vector` is similar, but it can't drop items from the front, which log compaction requires. It also can't
 //! deduplicate equal logs that different members built separately (see [`SharedVec::share_with`]).
@@ -13,10 +13,10 @@ use std::ops::Range;
 use std::slice;
 use std::sync::Arc;
 
-/// The number of items in a full chunk.
+/// The number of items in a full chunk, the unit that clones share and that a write copies.
 const CHUNK_LEN: usize = 32;
 
-/// The number of items (not chunks) in a full block.
+/// The number of items (not chunks) in a full block, which is a reference-counted group of chunks.
 const BLOCK_LEN: usize = 32 * CHUNK_LEN;
 
 /// The initial capacity of a chunk, which then doubles as needed. Clones often retain partly filled chunks, so
@@ -34,8 +34,8 @@ pub struct SharedVec<T> {
     blocks: Vec<Arc<Vec<Chunk<T>>>>,
     /// The last chunk, stored separately because most accesses are near the end. Empty only if the vector is empty.
     last: Chunk<T>,
-    /// The number of trimmed items at the start of the first block, always less than [`BLOCK_LEN`]. Trimmed items stay
-    /// in memory until their whole block is dropped.
+    /// The number of items at the start of the first block that [`SharedVec::trim_front`] has removed. They stay in
+    /// memory until the whole block is dropped, so this is always less than [`BLOCK_LEN`].
     front_offset: usize,
     len: usize,
 }
@@ -122,7 +122,8 @@ impl<T> SharedVec<T> {
         self.front_offset %= BLOCK_LEN;
     }
 
-    /// Returns the chunk at `index`, counting from the start of the first block, including trimmed chunks.
+    /// Returns the chunk at `index`. Index 0 is the first chunk still in memory, even if [`SharedVec::trim_front`] has
+    /// removed all of its items.
     #[inline]
     fn chunk(&self, index: usize) -> Option<&Chunk<T>> {
         if index + 1 == self.chunk_indices().end {
@@ -134,7 +135,8 @@ impl<T> SharedVec<T> {
             .get(at % BLOCK_LEN / CHUNK_LEN)
     }
 
-    /// Returns the indices of the chunks that contain untrimmed items.
+    /// Returns the indices of the chunks that hold the vector's items, skipping chunks emptied by
+    /// [`SharedVec::trim_front`].
     fn chunk_indices(&self) -> Range<usize> {
         self.front_offset / CHUNK_LEN..(self.front_offset + self.len).div_ceil(CHUNK_LEN)
     }
@@ -219,9 +221,9 @@ pub struct Iter<'a, T> {
     list: &'a SharedVec<T>,
     /// The remaining items of the current chunk.
     chunk: slice::Iter<'a, T>,
-    /// The index of the first item after the current chunk, counting trimmed items.
+    /// The index of the first item after the current chunk, plus the vector's `front_offset`.
     next_index: usize,
-    /// The exclusive end index of the iteration, counting trimmed items.
+    /// The index at which the iteration ends (exclusive), plus the vector's `front_offset`.
     end: usize,
 }
 
@@ -256,7 +258,8 @@ impl<'a, T> Iterator for Iter<'a, T> {
 }
 
 impl<T: PartialEq> SharedVec<T> {
-    /// Saves memory by replacing chunks with the equal chunks of `other`. The contents don't change.
+    /// Saves memory by sharing storage with `other` wherever both vectors hold an equal chunk of items. The contents
+    /// don't change.
     ///
     /// `offset` is the index in `other` that corresponds to index 0 in this vector. The scan runs backward from the end
     /// and stops at the first chunk that is already shared.

@@ -35,8 +35,9 @@ impl<T> SharedSort<T> for [T] {
     }
 }
 
-/// Returns the swaps that sort `len` items: swap index `i` with `result[i]`, for each `i` in order. Returns an empty
-/// vector if the items are already sorted.
+/// Returns the swaps that sort `len` items, or an empty vector if the items are already sorted.
+///
+/// To apply the result, call `items.swap(i, swaps[i])` for each `i` in ascending order.
 #[inline(never)]
 fn compute_sort_swaps(len: usize, compare: &mut dyn FnMut(usize, usize) -> Ordering) -> Vec<usize> {
     if (1..len).all(|index| compare(index - 1, index).is_le()) {
