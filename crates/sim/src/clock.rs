@@ -3,7 +3,7 @@
 use super::time::SimTime;
 use serde::Serialize;
 
-/// The scale of clock rates (parts per million), and the number of picoseconds in a microsecond.
+/// The factor for two conversions: a ratio to parts per million, and microseconds to picoseconds.
 const MILLION: i128 = 1_000_000;
 
 /// The drift of a clock, in parts per million: 0 is accurate, −500,000 is half speed, and 1,000,000 is double speed.
@@ -31,7 +31,8 @@ impl ClockRate {
 pub struct Clock {
     /// The virtual time of the last rate change or jump.
     anchor_time: SimTime,
-    /// The reading at `anchor_time`, in picoseconds, before clamping for monotonicity.
+    /// The reading at `anchor_time`, in picoseconds. After a backward jump it is less than the time that the clock
+    /// shows, because reads never go below `max_reading_us`.
     anchor_reading_ps: i128,
     /// The highest reading up to `anchor_time`, in microseconds. Later readings are clamped to at least this value,
     /// which keeps the clock monotonic after a backward jump.

@@ -38,8 +38,10 @@ pub struct WriteTimes {
     pub synced: SimTime,
 }
 
-/// A simulated disk that persists records of type `R` in order. Each write carries a completion token of type `D`,
-/// which is returned once the record is durable.
+/// A simulated disk that persists records of type `R` in order.
+///
+/// The writer attaches a value of type `D`, the *completion token*, to each write. [`Disk::sync`] returns the token
+/// once the record is durable, so that the writer knows which write has finished.
 #[derive(Clone, Debug)]
 pub struct Disk<R, D> {
     options: DiskOptions,
@@ -69,8 +71,8 @@ impl<R: Clone, D> Disk<R, D> {
         self.options = options;
     }
 
-    /// Queues a write behind any pending writes, and returns its completion times. The caller must call [`Disk::sync`]
-    /// at the `synced` time, or later if the disk stalls.
+    /// Queues a write behind any pending writes, and returns the times at which it will be written and synced. The
+    /// caller must call [`Disk::sync`] at [`WriteTimes::synced`], or later if the disk stalls.
     pub fn write(&mut self, now: SimTime, record: R, completion: D) -> WriteTimes {
         // Time is frozen for a stalled disk. `resume` adds the duration of the stall.
         let now = self.stalled_since.unwrap_or(now);
@@ -98,7 +100,8 @@ impl<R: Clone, D> Disk<R, D> {
         }
     }
 
-    /// Makes the oldest pending write durable if its fsync is due by `now`. Returns its record and completion token.
+    /// Makes the oldest pending write durable if its fsync is due by `now`. Returns the record and the `completion`
+    /// value that were passed to [`Disk::write`].
     pub fn sync(&mut self, now: SimTime) -> Option<(&R, D)> {
         if self.next_sync()? > now {
             return None;
@@ -147,8 +150,10 @@ impl<R: Clone, D> Disk<R, D> {
         &self.durable
     }
 
-    /// Saves memory by sharing the durable records that `other`, another disk's log, also holds. Records are matched by
-    /// `key`, which should increase along the log.
+    /// Saves simulator memory by keeping one copy of the durable records that are also in `other`, another disk's log.
+    /// The contents don't change.
+    ///
+    /// `key` pairs up the records of the two logs, and should increase along each log, as a Raft index does.
     pub fn share_with<K: Ord>(&mut self, other: &Wal<R>, key: impl Fn(&R) -> Option<K>)
     where
         R: PartialEq,

@@ -2,7 +2,8 @@
 
 use serde::Serialize;
 
-/// The ID of a temporary fault. IDs start at 1 and are unique within a run.
+/// The ID of a temporary injected fault, such as a link that is cut for two seconds. IDs start at 1 and are unique
+/// within a simulation run.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize)]
 pub struct FaultId(pub u64);
 
@@ -15,7 +16,8 @@ pub trait Change<S>: Copy {
     fn same_setting(self, other: Self) -> bool;
 }
 
-/// Base settings `S` with a stack of temporary overrides `C`, each belonging to a fault.
+/// Settings of type `S` that injected faults can override temporarily. Each override is a [`Change`] of type `C`,
+/// layered on top of the base settings.
 ///
 /// Removing an override restores the value given by the remaining overrides and the base, so overlapping faults can end
 /// in any order. A permanent change updates the base and discards all overrides of that setting.

@@ -23,7 +23,7 @@ pub struct LinkOptions {
     pub duplicate_ppm: u32,
 }
 
-/// The complete configuration of a link: its options, and whether it is cut or held.
+/// The complete configuration of a link: its [`LinkOptions`], and whether it drops or suspends all messages.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct LinkSettings {
     pub options: LinkOptions,
@@ -84,7 +84,7 @@ pub enum LinkVerdict {
     Cut,
     /// The message is dropped by random packet loss.
     Lost,
-    /// The message waits until the link stops holding its traffic.
+    /// The message waits at the end of the link until [`LinkSettings::held`] is cleared.
     Held,
 }
 
@@ -97,7 +97,7 @@ pub struct Link {
 }
 
 impl Link {
-    /// Creates a link that is neither cut nor held.
+    /// Creates a working link with the given options.
     pub(super) fn new(default_options: LinkOptions, rng: Pcg32) -> Link {
         let settings = LinkSettings {
             options: default_options,
@@ -120,7 +120,7 @@ impl Link {
         &self.default_options
     }
 
-    /// Returns whether the link has its original options and is neither cut nor held.
+    /// Returns whether the link has its original options, and neither drops nor suspends all messages.
     pub fn has_default_settings(&self) -> bool {
         let settings = self.settings();
         settings.options == self.default_options && !settings.cut && !settings.held
@@ -139,8 +139,8 @@ impl Link {
         ppm > 0 && self.sample_probability(ppm)
     }
 
-    /// Decides whether an arriving message is delivered, dropped or held. Consumes a random number only if the link is
-    /// lossy and neither cut nor held.
+    /// Decides whether an arriving message is delivered, dropped or kept waiting. Consumes a random number only if the
+    /// outcome depends on random packet loss.
     pub(super) fn decide_delivery(&mut self) -> LinkVerdict {
         let settings = self.settings.current();
         let loss = settings.options.loss_ppm;

@@ -14,12 +14,12 @@ use std::collections::VecDeque;
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize)]
 pub struct FlightId(pub u64);
 
-/// The reason that a message is held, which suspends its delivery until it is released.
+/// The reason that a message is *held*, meaning that its delivery is suspended until it is released.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 pub enum HeldBy {
-    /// The message reached the end of a link that is holding all of its traffic.
+    /// The message is waiting at the end of a link that has suspended all deliveries ([`LinkChange::Held`]).
     Link,
-    /// The message was held individually, by [`Network::hold`].
+    /// This one message was suspended "by hand", with [`Network::hold`].
     #[doc(alias = "Manual")]
     Hand,
 }
@@ -38,25 +38,26 @@ pub struct Flight<A, M> {
     pub from: A,
     pub to: A,
     pub sent: SimTime,
-    /// The send time plus the time spent held, so that progress along the link can be interpolated between `departs`
-    /// and `arrives`.
+    /// The send time, moved later by any time for which delivery was suspended. An animation can interpolate the
+    /// message's position on the link between this time and `arrives`.
     pub departs: SimTime,
-    /// The time at which the message reaches the end of its link. Releasing a held message recomputes this time.
+    /// The time at which the message reaches the receiving end of its link. It is recomputed when a suspended message
+    /// is released.
     pub arrives: SimTime,
     pub payload: M,
-    /// The hold that is suspending the message's delivery, if any.
+    /// The reason and start time of the suspension, if the message's delivery is currently suspended.
     pub held: Option<Hold>,
     /// The index of the message's link in `Network::links`.
     link_index: usize,
 }
 
 impl<A, M> Flight<A, M> {
-    /// Returns whether the message is currently held for the reason `by`.
+    /// Returns whether the message's delivery is currently suspended for the reason `by`.
     pub fn is_held_by(&self, by: HeldBy) -> bool {
         self.held.is_some_and(|hold| hold.by == by)
     }
 
-    /// Releases the hold. The message arrives after the delay that remained when it was held.
+    /// Resumes a suspended message. It arrives after the delay that remained when it was suspended.
     fn release(&mut self, now: SimTime) {
         if let Some(hold) = self.held.take() {
             let pause = now.since(hold.since.min(self.arrives));
@@ -94,9 +95,9 @@ struct LinkEntry<A> {
 /// A simulated network that carries messages of type `M` over directed links between addresses of type `A`. Converting
 /// addresses to `u64` must preserve their order.
 ///
-/// The caller schedules an arrival event for each message that it sends. When the event fires, the caller calls
-/// [`Network::handle_arrival`] and then [`Network::take`]. If the message is held or taken earlier, the caller must
-/// cancel the event.
+/// The network has no event queue, so the caller schedules an arrival event for each message that it sends. When the
+/// event fires, the caller calls [`Network::handle_arrival`] and then [`Network::take`]. The caller must cancel the
+/// event if it suspends ([`Network::hold`]) or takes the message before then.
 #[derive(Clone, Debug)]
 pub struct Network<A, M> {
     /// The links in creation order. Messages refer to their link by its index.
@@ -109,8 +110,8 @@ pub struct Network<A, M> {
     /// a `None` until all earlier messages are removed too.
     in_flight: VecDeque<Option<Flight<A, M>>>,
     first_flight_id: u64,
-    /// The messages that are or were held. They are stored separately because a long-lived message would prevent
-    /// `in_flight` from shrinking.
+    /// The messages in flight whose delivery is or was suspended. They are stored separately because a long-lived
+    /// message would prevent `in_flight` from shrinking.
     held_flights: SmallMap<FlightId, Flight<A, M>>,
 }
 
@@ -238,10 +239,10 @@ impl<A: Copy + Into<u64>, M: Clone> Network<A, M> {
         id
     }
 
-    /// Decides whether a message that has reached the end of its link is delivered, dropped or held. Returns `None` if
-    /// the message is not in flight.
+    /// Decides whether a message that has reached the end of its link is delivered, dropped or kept waiting. Returns
+    /// `None` if the message is not in flight.
     ///
-    /// Unless the message is held, the caller must then remove it with [`Network::take`].
+    /// Unless the result is [`LinkVerdict::Held`], the caller must then remove the message with [`Network::take`].
     pub fn handle_arrival(&mut self, now: SimTime, id: FlightId) -> Option<LinkVerdict> {
         let link = self.flight(id)?.link_index;
         let verdict = self.links[link].decide_delivery();
@@ -283,8 +284,10 @@ impl<A: Copy + Into<u64>, M: Clone> Network<A, M> {
         Some(flight.arrives)
     }
 
-    /// Releases the messages waiting on links that no longer hold their traffic. The messages arrive at `now`. Returns
-    /// their IDs in the order in which they reached the ends of their links.
+    /// Releases the messages that are waiting on links whose deliveries have resumed (see [`LinkChange::Held`]). The
+    /// messages arrive at `now`.
+    ///
+    /// Returns their IDs, in the order in which the messages began to wait.
     pub fn release_all(&mut self, now: SimTime) -> Vec<FlightId> {
         let mut released = Vec::new();
         for (id, flight) in self.held_flights.iter_mut() {
@@ -323,8 +326,8 @@ impl<A, M> Network<A, M> {
         in_flight.or_else(|| self.held_flights.get(&id))
     }
 
-    /// Returns all messages in flight: first the messages that are or were held, then the rest. Each group is in send
-    /// order.
+    /// Returns all messages in flight: first those whose delivery is or was suspended, then the rest. Each group is in
+    /// send order.
     pub fn flights(&self) -> impl Iterator<Item = (FlightId, &Flight<A, M>)> {
         let held = self.held_flights.iter().map(|(id, flight)| (*id, flight));
         let in_flight = (self.first_flight_id..).zip(&self.in_flight);

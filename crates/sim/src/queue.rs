@@ -24,8 +24,9 @@ impl EventKey {
 /// The number of lanes (sorted lists of events) in an [`EventQueue`].
 const LANE_COUNT: usize = 8;
 
-/// The sentinel front time of an empty lane. A real event at this time is still found, because it goes into lane 0,
-/// which wins ties.
+/// The value that marks an empty lane in `EventQueue::lane_front_times`.
+///
+/// An event that really is due at this time is not overlooked: it always goes into lane 0, and lane 0 wins ties.
 const NEVER: SimTime = SimTime(u64::MAX);
 
 /// A priority queue that yields events in order of due time. Simultaneous events are yielded in scheduling order.
@@ -33,15 +34,15 @@ const NEVER: SimTime = SimTime(u64::MAX);
 pub struct EventQueue<E> {
     /// The scheduled events, spread over several lists ("lanes") that are each sorted by key.
     lanes: [VecDeque<(EventKey, E)>; LANE_COUNT],
-    /// The due time of each lane's first event, or [`NEVER`] for an empty lane.
+    /// The due time of the first event in each of `lanes`, or [`NEVER`] for an empty lane.
     ///
-    /// Ties between lanes go to the lower lane index. This preserves scheduling order: `lane_back_times` never
-    /// decrease, so an event never goes into a lower lane than an earlier event with the same due time.
+    /// If two lanes tie, the one with the lower index goes first. That yields simultaneous events in scheduling order:
+    /// the values in `lane_back_times` never decrease, so the later-scheduled event can't be in a lower lane.
     lane_front_times: [SimTime; LANE_COUNT],
-    /// The latest due time ever appended to each lane. The array is in descending order, because an event goes into the
-    /// first lane to which it can be appended.
+    /// The latest due time ever appended to each of `lanes`. A new event goes into the first lane whose value here is
+    /// not after the event's due time, which keeps this array in descending order.
     lane_back_times: [SimTime; LANE_COUNT],
-    /// The index of the lane that holds the next event.
+    /// The index in `lanes` of the list that holds the next event.
     earliest_lane: usize,
     scheduled_count: u64,
 }
@@ -80,8 +81,8 @@ impl<E> EventQueue<E> {
         key
     }
 
-    /// Returns the first lane to which an event due at `time` can be appended in sorted order. Falls back to the last
-    /// lane, where the event must be inserted in the middle.
+    /// Returns the index of the first of `lanes` that stays sorted if an event due at `time` is appended. If there is
+    /// none, returns the last lane, where the caller must insert the event in sorted order.
     fn lane_for_time(&self, time: SimTime) -> usize {
         // Back times are in descending order, so this count is the index of the first suitable lane.
         let later = self
@@ -92,8 +93,8 @@ impl<E> EventQueue<E> {
         later.min(LANE_COUNT - 1)
     }
 
-    /// Allocates a sort key for `time` without scheduling an event, so that an event stored outside the queue can be
-    /// ordered relative to the queued events.
+    /// Returns the sort key that an event scheduled now for `time` would get, but schedules nothing. The caller can use
+    /// the key to order an event that it stores elsewhere, such as a timer, among the queued events.
     pub fn reserve(&mut self, time: SimTime) -> EventKey {
         self.scheduled_count += 1;
         EventKey(u128::from(time.0) << 64 | u128::from(self.scheduled_count))
@@ -127,7 +128,7 @@ impl<E> EventQueue<E> {
         Some((key.time(), event))
     }
 
-    /// Recomputes which lane holds the next event, after an event was removed from the lane `changed`.
+    /// Updates `lane_front_times` and `earliest_lane` after an event was removed from `lanes[changed]`.
     fn update_earliest_lane(&mut self, changed: usize) {
         let front = self.lanes[changed].front();
         self.lane_front_times[changed] = front.map_or(NEVER, |(key, _)| key.time());

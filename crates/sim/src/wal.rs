@@ -152,8 +152,10 @@ impl<R: Clone> Wal<R> {
         self.len() == 0
     }
 
-    /// Drops the oldest records in whole segments, stopping before the first record that is `needed`, torn or corrupt.
-    /// The newest record is always kept.
+    /// Drops the oldest records, stopping before the first record that is `needed`, torn or corrupt. The newest record
+    /// is always kept.
+    ///
+    /// Records are dropped only in groups of 32, because etcd deletes only whole WAL segment files.
     pub fn purge(&mut self, mut needed: impl FnMut(&R) -> bool) {
         let unneeded = self.slots.iter().take_while(|slot| match slot {
             RecordSlot::Intact(record) => !needed(record),
@@ -173,8 +175,9 @@ impl<R: Clone> Wal<R> {
 impl<R: Clone + PartialEq> Wal<R> {
     /// Saves memory by sharing the allocations of records that `other` also holds. The contents don't change.
     ///
-    /// Records are matched by `key`, which should increase along the log; out-of-order records may stay unshared. The
-    /// scan runs backward from the end and stops at the first record that is already shared.
+    /// `key` pairs up the records of the two logs, and should increase along each log, as a Raft index does.
+    /// Out-of-order records may stay unshared. The scan runs backward from the end and stops at the first record that
+    /// is already shared.
     pub(super) fn share_with<K: Ord>(&mut self, other: &Wal<R>, key: impl Fn(&R) -> Option<K>) {
         let keyed_record = |slot: Option<&RecordSlot<R>>| match slot? {
             RecordSlot::Intact(record) => Some((key(record)?, record.clone())),
