@@ -61,8 +61,10 @@ impl SessionLoad {
         self.session.steps() - before
     }
 
-    /// Seeks to `thousandth / 1000` of the run's duration and reads the 100 most recent trace events, as the web app
-    /// does. Returns the number of trace events that precede those 100.
+    /// Jumps to a point in the recorded run and reads the 100 trace events before it, as the web app does. `thousandth`
+    /// selects the point, from 0 (the start) to 1,000 (the end).
+    ///
+    /// Returns the number of trace events that precede those 100.
     pub fn seek(&mut self, thousandth: u64) -> usize {
         let end = self.session.end().time.0;
         self.session.seek(SimTime(end / 1_000 * thousandth));

@@ -9,7 +9,7 @@ use quorum_raft::NodeId;
 /// The amount of work performed by one call to [`WorldLoad::run`].
 #[derive(Clone, Copy, Debug)]
 pub struct WorldWork {
-    /// The number of simulation steps executed.
+    /// The number of simulation steps executed. A step is one event, such as a message delivery, or one client request.
     #[doc(alias = "steps")]
     pub events: u64,
     /// The number of writes completed.
@@ -30,7 +30,7 @@ pub struct WorldLoad {
 
 impl WorldLoad {
     /// Creates a cluster, runs it until it elects a leader, and sends `writes_in_flight` writes. If `checked` is set,
-    /// the safety checkers observe every step.
+    /// the safety properties are checked after every simulation step.
     ///
     /// # Panics
     /// Panics if `members` is not a valid cluster size.
@@ -69,7 +69,7 @@ impl WorldLoad {
         }
     }
 
-    /// Returns whether a checker has found a violation.
+    /// Returns whether a safety property has been violated. Always `false` if checking is disabled.
     pub fn is_violated(&self) -> bool {
         self.checker.as_ref().is_some_and(Checker::is_violated)
     }
