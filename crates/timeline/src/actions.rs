@@ -1,7 +1,7 @@
 //! Compact storage for the actions of a branch.
 //!
-//! Most actions are client requests. The run's operation list already holds everything about a request except its step,
-//! so a request is stored as an index into that list.
+//! Most actions are client requests. The run's [`Operations`] list already holds everything about a request except its
+//! step number, so a request is stored as an index into that list.
 
 use super::position::Position;
 use super::recording::RecordedAction;
@@ -16,16 +16,17 @@ pub(super) struct ActionRecord {
     pub action: StoredAction,
 }
 
-/// An action in compact form.
+/// An [`Action`] in compact form: a client request is only referenced, and any other action is stored in full.
 #[derive(Clone, Debug)]
 pub(super) enum StoredAction {
-    /// A client request, stored as an index into the run's operation list.
+    /// A client request, stored as an index into the run's [`Operations`].
     Request(usize),
     Other(Arc<Action>),
 }
 
 impl ActionRecord {
-    /// Reconstructs the full action. `operations` must be the operation list at the end of the branch.
+    /// Reconstructs the full action. A client request is looked up in `operations`, which must list all requests of the
+    /// branch.
     pub fn to_recorded(&self, operations: &Operations) -> RecordedAction {
         let action = match &self.action {
             StoredAction::Other(action) => (**action).clone(),

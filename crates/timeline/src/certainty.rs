@@ -1,9 +1,9 @@
 //! Detects when a log entry becomes *certain*: no member failure can undo it, as long as a majority of the disks
 //! survives. The Raft paper calls such an entry committed. No member can know this at the instant it happens.
 //!
-//! The test is Raft's commit rule, applied with a global view of all disks. An entry is certain once enough voters have
-//! persisted it (or a later entry) during the term of the leader that created it, so that the remaining voters are too
-//! few to elect a leader.
+//! The test is Raft's commit rule, applied with a view of all disks. Count the voters that persisted the entry (or a
+//! later one) during the term of the leader that created it. The entry is certain once the remaining voters are too few
+//! to elect a leader.
 
 use quorum_cluster::{Member, TraceEvent, TraceEventKind, World};
 use quorum_raft::quorum::majority;
@@ -14,7 +14,7 @@ use std::ops::RangeInclusive;
 /// survives.
 ///
 /// The Raft paper calls such entries committed. The tracker sees every member's disk, so it knows before the leader
-/// does. It keeps only the history that cannot be read from the disks.
+/// does. It remembers only what the disks don't show: the term during which each member received its entries.
 #[derive(Clone, Debug, Default)]
 pub struct Certainty {
     /// The ID of the cluster being tracked, in case several clusters run side by side.
@@ -22,7 +22,7 @@ pub struct Certainty {
     conf_state: ConfState,
     /// Whether no configuration change is in progress.
     is_conf_stable: bool,
-    /// The replication progress per term and member. Terms before that of the last certain entry are dropped.
+    /// The replication progress of each member in each term. Terms older than the term in `last_certain` are dropped.
     replicas: Vec<ReplicaProgress>,
     /// The term and index of the last entry that can no longer be lost.
     last_certain: (Term, Index),
@@ -44,10 +44,10 @@ struct ReplicaProgress {
 pub struct CertainEntry {
     /// The log index of the entry.
     pub index: Index,
-    /// A member that has persisted the entry.
+    /// One of the members that have the entry on disk, from which the caller can read it.
     pub member: NodeId,
-    /// Whether the entry starts a log that is unrelated to any earlier certain entries, as in a new or restored
-    /// cluster.
+    /// Whether the entry belongs to a new or restored cluster, so that its log does not continue the entries reported
+    /// earlier.
     pub is_new_log: bool,
 }
 
@@ -58,9 +58,11 @@ impl Certainty {
         self.last_certain
     }
 
-    /// Processes the trace events of one step and returns the highest entry that became certain in that step, if any.
+    /// Processes the trace events of one simulation step. Returns the highest log entry that became impossible to lose
+    /// in that step, if any.
     ///
-    /// Call this for the startup events and for every step, passing the state after the step as `world`.
+    /// Call this once with the events that creating the [`World`] emits, and then after every step. `world` is the
+    /// state after the events.
     pub fn observe(&mut self, events: &[TraceEvent], world: &World) -> Option<CertainEntry> {
         let mut certain = None;
         for event in events {
@@ -119,8 +121,10 @@ impl Certainty {
         }
     }
 
-    /// Records the entries that a member has persisted, and returns the entry that became certain as a result, if any.
-    /// The disk write may complete after the member has moved to a later term.
+    /// Records the entries that a member has persisted, and returns the highest entry that became impossible to lose as
+    /// a result, if any.
+    ///
+    /// Every tracked term is examined, because a disk write may complete after the member has moved to a later term.
     fn record_persisted(&mut self, id: NodeId, world: &World) -> Option<CertainEntry> {
         let persisted = world.member(id)?.persistent_state();
         let last = persisted.entries.last()?.index;
@@ -150,7 +154,8 @@ impl Certainty {
         certain
     }
 
-    /// Advances `last_certain` if more entries of `term` have become certain, and returns the new last entry.
+    /// Advances `last_certain` if more entries of `term` have become impossible to lose. Returns the highest of them,
+    /// if any.
     fn maybe_advance(&mut self, term: Term) -> Option<CertainEntry> {
         let index = self.certain_index(term);
         if (term, index) <= self.last_certain || index == Index(0) {
@@ -168,8 +173,8 @@ impl Certainty {
         })
     }
 
-    /// Returns the highest index of `term` that so many voters have persisted that no candidate without it can be
-    /// elected.
+    /// Returns the index of the last entry of `term` that can no longer be lost, or 0 if there is none. So many voters
+    /// have persisted that entry that no candidate can be elected without it.
     fn certain_index(&self, term: Term) -> Index {
         let configs = [&self.conf_state.voters, &self.conf_state.voters_outgoing];
         let per_config = configs.into_iter().filter(|voters| !voters.is_empty());
@@ -192,8 +197,8 @@ impl Certainty {
         per_config.min().unwrap_or_default()
     }
 
-    /// Refreshes the tracked configuration. More entries can become certain once the last member has applied a
-    /// configuration change.
+    /// Reloads the set of voters from `world`, and returns the highest entry that became impossible to lose as a
+    /// result, if any. Fewer copies of an entry may suffice once every member has applied a configuration change.
     fn handle_conf_change(&mut self, world: &World) -> Option<CertainEntry> {
         (self.conf_state, self.is_conf_stable) = (world.conf_state(), world.is_membership_stable());
         let latest = self.replicas.iter().map(|replica| replica.term).max();
@@ -210,8 +215,9 @@ impl Certainty {
         }
     }
 
-    /// Reconciles the tracked progress with the disks when a member starts. An operator may have replaced the member's
-    /// data directory or bootstrapped a new cluster.
+    /// Updates the tracker from the disks when a member starts, because an operator may have replaced the member's data
+    /// directory or bootstrapped a new cluster. Returns the highest entry that is newly known to be impossible to lose,
+    /// if any.
     fn handle_member_start(&mut self, id: NodeId, world: &World) -> Option<CertainEntry> {
         let has_entry = |id: NodeId, (term, index): (Term, Index)| {
             world.member(id).is_some_and(|member| {

@@ -4,7 +4,8 @@ use super::position::Position;
 use quorum_cluster::{Action, WorldOptions};
 use quorum_sim::SimTime;
 
-/// The options, seed and actions of a run. The simulation is deterministic, so these inputs reproduce the run exactly.
+/// The inputs of a simulation run: its options, its seed and its actions (such as client requests and injected faults).
+/// The simulation is deterministic, so these inputs reproduce the run exactly.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Recording {
     /// The configuration of the simulated cluster.
@@ -43,7 +44,8 @@ impl Recording {
 /// An action and the position in the run at which it was executed.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct RecordedAction {
-    /// The step number of the action itself. It orders the action among simulator events with the same timestamp.
+    /// The number of the simulation step that executed the action (see [`Position`]). It orders the action among
+    /// simulator events with the same timestamp.
     pub step: u64,
     /// The simulated time at which the action was executed.
     pub time: SimTime,

@@ -12,14 +12,14 @@ use quorum_cluster::{ActionError, WorldOptionsError, localized_enums};
 use quorum_sim::SimTime;
 use thiserror::Error;
 
-/// The maximum number of branches in a saved session.
+/// The maximum number of branches (alternative histories) in a [`Saved`] session.
 pub const MAX_BRANCHES: usize = 200;
 
 /// The maximum number of actions in a saved session, summed over all branches.
 pub const MAX_ACTIONS: usize = 100_000;
 
-/// The maximum number of steps in a saved session, summed over all branches. This is more than an hour of a busy
-/// cluster. Use [`Replayer`] to let the user cancel a long replay.
+/// The maximum number of simulation steps in a [`Saved`] session, summed over all branches. A busy cluster takes more
+/// than an hour of simulated time to reach it. Use [`Replayer`] to let the user cancel a long replay.
 pub const MAX_STEPS: u64 = 100_000_000;
 
 /// The latest simulated time at which a saved session may end: 100 days.
@@ -35,7 +35,8 @@ localized_enums! {
         /// The action recorded at `step` is invalid in the state that the replay has reached.
         Action { step: u64, error: ActionError } => phrase!("error.replay-action",
             "this recording has an invalid action at step {step}: {why}", step = step, why = error.phrase());
-        /// The recorded position (`step`, `time`) is out of order or does not occur in the replayed run.
+        /// A position in the saved session is invalid: it is out of order, or the replayed run is never at step `step`
+        /// at time `time`.
         #[doc(alias = "Position")]
         Place { step: u64, time: SimTime } => phrase!("error.replay-place",
             "this recording cannot be replayed: step {step} does not occur at the recorded time ({time}); the recording was edited, or was made by another version of Quorum",
@@ -52,8 +53,8 @@ localized_enums! {
         TooManyActions(n: usize) => phrase!("error.replay-actions",
             "this recording is too long to open: it has {n} actions (the limit is {most})",
             n = n, most = MAX_ACTIONS);
-        /// The number of branches is 0 or exceeds [`MAX_BRANCHES`], or the current branch does not exist. The value is
-        /// the number of branches.
+        /// The session has no branches or more than [`MAX_BRANCHES`], or [`Saved::current`] is out of range. The value
+        /// is the number of branches.
         Branches(n: usize) => phrase!("error.replay-branches",
             "this recording has {n} branches; it must have between 1 and {most}", n = n, most = MAX_BRANCHES);
         /// The branch at the given index has an invalid parent. Every branch except the first needs a parent that is
@@ -147,7 +148,7 @@ impl Saved {
         Ok(())
     }
 
-    /// Returns the total number of steps in all branches, counting each branch from its fork.
+    /// Returns the number of steps to replay. Steps that a branch shares with its parent are counted only once.
     fn total_steps(&self) -> u64 {
         let steps = self.branches.iter().map(SavedBranch::steps_since_fork);
         steps.fold(0, u64::saturating_add)

@@ -37,7 +37,7 @@ pub struct SavedBranch {
 }
 
 impl From<Recording> for Saved {
-    /// Creates a saved session with a single branch and the playhead at its end.
+    /// Creates a saved session that has the recording as its only branch, and opens at the end of the recording.
     fn from(recording: Recording) -> Saved {
         Saved {
             options: recording.options,
@@ -56,7 +56,7 @@ impl From<Recording> for Saved {
 }
 
 impl Session {
-    /// Saves all branches and the playhead position, for a file or browser storage.
+    /// Saves all branches and the position being viewed. The result suits a file or browser storage.
     pub fn save(&self) -> Saved {
         let infos: Vec<_> = self.branches().collect();
         let index_of = |id: BranchId| infos.iter().position(|info| info.id == id);
@@ -80,7 +80,7 @@ impl Session {
         }
     }
 
-    /// Saves only the current branch and the playhead position, for a link.
+    /// Saves only the current branch and the position being viewed, which keeps a link ([`Saved::to_link`]) short.
     pub fn save_branch(&self) -> Saved {
         Saved {
             playhead: self.position(),

@@ -16,32 +16,35 @@ use super::step_filter::StepFilterSet;
 use quorum_cluster::TraceEvent;
 use std::sync::{Arc, OnceLock};
 
-/// The minimum length of a new segment, in steps.
+/// The minimum length of a new [`Segment`], and thus the minimum number of simulation steps between two checkpoints.
 const NEW_SEGMENT_STEPS: u64 = 2_500;
 
-/// The maximum number of steps by which a new segment is extended until all members have applied the same entries. A
-/// checkpoint is cheapest in that state.
+/// The maximum number of steps by which a checkpoint is postponed while waiting for all members to apply the same
+/// entries. The members' data can then be shared, so the checkpoint takes the least memory.
 const MAX_EXTRA_STEPS: u64 = 300;
 
-/// The number of most recent segments whose trace events are cached. They should cover the events that the UI displays
-/// constantly, because reading any other segment replays it in full.
+/// The number of most recent [`Segment`]s whose trace events stay in memory. They should cover the recent events that
+/// the UI always displays, because reading any other segment means replaying all of it.
 pub(super) const CACHED_SEGMENTS: usize = 4;
 
-/// The length in steps up to which old segments may be merged, regardless of their age. It bounds the replay needed to
-/// seek to a position near the end of the run.
+/// The length, in steps, that merging two [`Segment`]s may always produce. Only segments far from the end of the run
+/// grow longer (see [`AGE_TO_LENGTH_RATIO`]), so a seek near the end replays at most this many steps.
 pub(super) const MERGED_SEGMENT_STEPS: u64 = 4 * (NEW_SEGMENT_STEPS + MAX_EXTRA_STEPS);
 
-/// The ratio that lets old segments grow with age: a merged segment may span its distance from the end of the run
-/// divided by this value. In a busy cluster, the oldest segments outgrow [`MERGED_SEGMENT_STEPS`] after about twenty
-/// minutes.
+/// The minimum ratio of a [`Segment`]'s age to its length, for segments longer than [`MERGED_SEGMENT_STEPS`]. The age
+/// is the number of steps from the segment's start to the end of the run.
+///
+/// For example, a segment that starts 6,000,000 steps back may be 100,000 steps long. In a busy cluster, this limit
+/// starts to matter after about twenty minutes.
 pub(super) const AGE_TO_LENGTH_RATIO: u64 = 60;
 
-/// A range of consecutive steps that starts at a checkpoint and ends at the next one.
+/// A range of consecutive simulation steps between two *checkpoints*, which are stored copies of the run's state.
 #[derive(Clone, Debug)]
 pub(super) struct Segment {
     /// The run state at the start of the segment.
     pub checkpoint: Arc<RunState>,
-    /// The step filters that match at least one step of the segment; empty until the segment has ended.
+    /// The kinds of step (such as commit or election) that occur in the segment, so that a search can skip the segment
+    /// without replaying it. Empty until the segment has ended.
     pub matched_filters: StepFilterSet,
     /// The segment's trace events, if the segment has ended and they are cached.
     pub cached_events: OnceLock<Arc<[TraceEvent]>>,
@@ -60,8 +63,10 @@ impl Segment {
         self.checkpoint.position()
     }
 
-    /// Returns whether the segment is long enough to end at `head`, the latest state of the run. The end is delayed by
-    /// up to [`MAX_EXTRA_STEPS`] until the members have converged, which makes the next checkpoint cheap.
+    /// Returns whether the segment is long enough to end at `head`, the latest state of the run.
+    ///
+    /// The end is postponed by up to [`MAX_EXTRA_STEPS`] until all members have applied the same entries, because the
+    /// next checkpoint then takes less memory.
     pub fn is_full(&self, head: &RunState) -> bool {
         let steps = head.position().step - self.start_position().step;
         steps >= NEW_SEGMENT_STEPS
@@ -69,8 +74,8 @@ impl Segment {
     }
 }
 
-/// Merges adjacent segments whose combined length is within the limit for their age. The open last segment and the
-/// [`CACHED_SEGMENTS`] segments before it are left unchanged.
+/// Merges adjacent segments to save the checkpoints between them, as far as [`MERGED_SEGMENT_STEPS`] and
+/// [`AGE_TO_LENGTH_RATIO`] allow. The last segment and the [`CACHED_SEGMENTS`] segments before it are left unchanged.
 pub(super) fn merge_old_segments(segments: &mut Vec<Segment>) {
     let Some(end) = segments.last().map(|last| last.start_position().step) else {
         return;

@@ -34,19 +34,20 @@ use quorum_sim::SimTime;
 #[derive(Clone, Debug)]
 pub struct Session {
     branches: Branches,
-    /// The replayed state at the playhead; `None` if the playhead is at the end of its branch.
+    /// The past state being viewed after a rewind; `None` while the end of the current branch is being viewed.
     rewound: Option<RewoundPlayhead>,
     nearby_checkpoints: NearbyCheckpoints,
     edits: u64,
 }
 
-/// The state of a playhead that has been moved back from the end of its branch.
+/// The past state that a session shows after its [playhead](Session) has been moved back from the end of the branch.
 #[derive(Clone, Debug)]
 struct RewoundPlayhead {
     state: RunState,
-    /// The index of the history segment that contains the playhead.
+    /// The index of the [`Segment`](crate::segment::Segment) of the current branch that contains `state`.
     segment_index: usize,
-    /// The segment's trace events up to the playhead; `None` if the branch already caches them.
+    /// The trace events from the start of the segment up to `state`; `None` if the [`BranchHistory`] already has the
+    /// segment's events in memory.
     segment_events: Option<Vec<TraceEvent>>,
 }
 
@@ -67,7 +68,7 @@ impl Session {
         })
     }
 
-    /// Returns the simulated world (members, clients and network) at the playhead.
+    /// Returns the simulated members, clients and network at the playhead (the position being viewed).
     pub fn world(&self) -> &World {
         &self.playhead_state().world
     }
@@ -82,18 +83,19 @@ impl Session {
         self.world().seed()
     }
 
-    /// Returns the simulated time at the playhead.
+    /// Returns the simulated time at the [playhead](Session).
     pub fn now(&self) -> SimTime {
         self.world().now()
     }
 
-    /// Returns the number of steps executed before the playhead. Apart from the clock, the visible state changes only
-    /// when this number or the current branch changes.
+    /// Returns the number of simulation steps executed up to the [playhead](Session).
+    ///
+    /// Apart from the clock, [`Session::world`] changes only when this number or the current branch changes.
     pub fn steps(&self) -> u64 {
         self.world().steps()
     }
 
-    /// Returns the position of the playhead.
+    /// Returns the position of the playhead: the point in the run that is being viewed.
     pub fn position(&self) -> Position {
         self.playhead_state().position()
     }
@@ -103,13 +105,13 @@ impl Session {
         self.history().end()
     }
 
-    /// Returns whether the playhead is at the end of its branch, where advancing simulates new steps instead of
-    /// replaying recorded ones.
+    /// Returns whether the [playhead](Session) is at the end of its branch, where advancing simulates new steps instead
+    /// of replaying recorded ones.
     pub fn is_live(&self) -> bool {
         self.rewound.is_none()
     }
 
-    /// Returns the trace events up to the playhead.
+    /// Returns the trace events from the start of the run up to the [playhead](Session).
     pub fn trace(&self) -> Trace<'_> {
         let prefix = self.rewound.as_ref().and_then(|rewound| {
             Some(SegmentPrefix {
@@ -120,7 +122,8 @@ impl Session {
         Trace::new(self.history(), self.playhead_state().event_count, prefix)
     }
 
-    /// Returns all trace events of the current branch, including those after the playhead.
+    /// Returns all trace events of the current branch. Unlike [`Session::trace`], the result is unaffected by
+    /// rewinding.
     pub fn branch_trace(&self) -> Trace<'_> {
         Trace::new(
             self.history(),
@@ -129,36 +132,37 @@ impl Session {
         )
     }
 
-    /// Returns the summary of the whole current branch, including the part after the playhead.
+    /// Returns the summary of the whole current branch, up to its end even if the session is rewound.
     pub fn summary(&self) -> &RunSummary {
         self.history().summary()
     }
 
-    /// Returns the hash of the trace up to the playhead ([`Session::trace`]).
+    /// Returns the hash of the events in [`Session::trace`]. Compare hashes to verify that two runs are identical.
     pub fn trace_hash(&self) -> u64 {
         self.history().trace_hash(self.playhead_state().event_count)
     }
 
-    /// Returns the client operations invoked before the playhead, oldest first. The operation with ID `n` is at index
-    /// `n - 1`.
+    /// Returns the client requests sent up to the [playhead](Session), oldest first. The operation with ID `n` is at
+    /// index `n - 1`.
     pub fn operations(&self) -> &Operations {
         &self.playhead_state().operations
     }
 
-    /// Returns all client operations of the current branch, including those invoked after the playhead.
+    /// Returns all client requests of the current branch. Unlike [`Session::operations`], the result is unaffected by
+    /// rewinding.
     pub fn branch_operations(&self) -> &Operations {
         &self.history().head_state().operations
     }
 
-    /// Returns the violations reported on the current branch, oldest first, including those after the playhead.
+    /// Returns the safety violations on the whole current branch, oldest first, even if the session is rewound.
     ///
-    /// The checkers report only a limited number of violations per property, and merely count the rest.
+    /// Only the first 20 violations of each safety property are listed. The checkers merely count the rest.
     pub fn branch_violations(&self) -> &[Violation] {
         &self.history().head_state().violations
     }
 
-    /// Returns the state of the safety checkers at the playhead. The violations that they reported appear in the trace
-    /// as [`TraceEventKind::Violated`](quorum_cluster::TraceEventKind::Violated).
+    /// Returns the state of the safety checkers at the [playhead](Session). The violations that they reported appear in
+    /// the trace as [`TraceEventKind::Violated`](quorum_cluster::TraceEventKind::Violated).
     pub fn checker(&self) -> &Checker {
         &self.playhead_state().checker
     }
@@ -173,8 +177,8 @@ impl Session {
         }
     }
 
-    /// Executes an action at the playhead and records it. If the playhead is before the end of its branch, the action
-    /// forks a new branch, which becomes the current one.
+    /// Executes an action, such as a client request or a fault, at the [playhead](Session) and records it. If the
+    /// session is rewound, the action forks a new branch, which becomes the current one.
     ///
     /// # Errors
     /// Returns an error if the action is invalid in the current state. The session is then unchanged.
@@ -197,8 +201,8 @@ impl Session {
         self.edits
     }
 
-    /// Moves the playhead forward by one step. Returns `false` if the session is live and no event is scheduled, in
-    /// which case nothing happens until the next action.
+    /// Moves the [playhead](Session) forward by one simulation step. Returns `false` if the playhead is at the end of
+    /// its branch and no event is scheduled. Nothing then happens until the next [`Session::act`].
     pub fn step(&mut self) -> bool {
         if self.rewound.is_some() {
             self.seek_step(self.steps() + 1);
@@ -207,13 +211,14 @@ impl Session {
         self.branches.current_history_mut().step()
     }
 
-    /// Moves the playhead forward by `us` microseconds, executing all events in that interval.
+    /// Runs the simulation for `us` microseconds of simulated time. If the session is rewound, the recorded history is
+    /// replayed first.
     pub fn advance(&mut self, us: u64) {
         self.advance_within(us, u64::MAX);
     }
 
-    /// Moves the playhead forward by `us` microseconds like [`Session::advance`], but stops after `max_steps` steps.
-    /// Returns whether the full duration has elapsed.
+    /// Runs the simulation for `us` microseconds like [`Session::advance`], but stops after `max_steps` steps. Returns
+    /// whether the full duration has elapsed.
     pub fn advance_within(&mut self, us: u64, max_steps: u64) -> bool {
         let target = self.now().after(us);
         if self.rewound.is_some() {
@@ -227,13 +232,13 @@ impl Session {
         self.now() >= target
     }
 
-    /// Forks a new branch at the playhead and makes it the current one. The old branch keeps its history after the
-    /// playhead.
+    /// Starts a new branch (alternative history) at the [playhead](Session) and makes it the current one. The old
+    /// branch is left intact.
     pub fn fork(&mut self) {
         self.open_branch(self.history_until_playhead());
     }
 
-    /// Returns a copy of the current branch's history, truncated at the playhead.
+    /// Returns a copy of the current branch's history that ends at the [playhead](Session).
     fn history_until_playhead(&self) -> BranchHistory {
         let (history, state) = (self.history(), self.playhead_state().clone());
         let segment = history.segment_at(SeekTarget::Step(state.position().step));
@@ -241,7 +246,8 @@ impl Session {
         history.truncated_to(state, events.cloned().collect())
     }
 
-    /// Adds `history` as a branch forked at the playhead, and moves the playhead to the end of the new branch.
+    /// Adds `history` as a new branch that forks at the [playhead](Session), and moves the playhead to the end of that
+    /// branch.
     fn open_branch(&mut self, history: BranchHistory) {
         let fork = self.position();
         self.edits += 1;
@@ -251,7 +257,7 @@ impl Session {
     }
 
     /// Advances the clock at the end of the branch to `time` without executing events. Returns `false` and changes
-    /// nothing if an event is due earlier, `time` is in the past, or the playhead is not at the end.
+    /// nothing if an event is due earlier, `time` is in the past, or the session is rewound.
     pub(super) fn wait_until(&mut self, time: SimTime) -> bool {
         self.is_live() && self.branches.current_history_mut().wait_until(time)
     }

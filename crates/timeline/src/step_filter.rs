@@ -79,7 +79,7 @@ pub(super) fn is_leader_message(kind: &TraceEventKind) -> bool {
     matches!(&**packet, Packet::Raft(envelope) if envelope.message.is_from_leader())
 }
 
-/// A bit set of the step filters that match at least one step in a range of steps.
+/// A set of [`StepFilter`]s, one bit each. It records which kinds of step occur in a part of the run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub(super) struct StepFilterSet(u8);
 

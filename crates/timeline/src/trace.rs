@@ -13,11 +13,12 @@ use std::slice::Iter;
 pub struct Trace<'a> {
     history: &'a BranchHistory,
     len: usize,
-    /// Events already replayed for the segment in which this trace ends. They save replaying that segment in full.
+    /// The events at the end of this trace, if the session already regenerated them while rewinding. Using them avoids
+    /// replaying the whole [`Segment`](crate::segment::Segment) that they belong to.
     partial_segment: Option<SegmentPrefix<'a>>,
 }
 
-/// The index of a segment and a prefix of its trace events.
+/// The first trace events of one [`Segment`](crate::segment::Segment), with the index of that segment.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct SegmentPrefix<'a> {
     pub segment: usize,
@@ -93,11 +94,13 @@ impl<'a> Trace<'a> {
 
 /// An iterator over the events of a [`Trace`].
 ///
-/// This is a dedicated type because a chain of standard iterator adapters would be instantiated again for every caller.
+/// This is a dedicated type to keep the binary small: a chain of standard iterator adapters would be compiled again for
+/// every caller.
 #[derive(Clone, Debug)]
 pub struct TraceIter<'a> {
     trace: Trace<'a>,
-    /// The indices of the segments that have not yet been read from either end.
+    /// The indices of the [`Segment`](crate::segment::Segment)s whose events neither `next` nor `next_back` has started
+    /// to read.
     remaining_segments: Range<usize>,
     start_index: usize,
     end_index: usize,

@@ -168,13 +168,14 @@ impl Session {
         ends.map(|end| end.time).max().unwrap_or_default()
     }
 
-    /// Returns the ID of the branch that the playhead is on.
+    /// Returns the ID of the branch being viewed, to which methods such as [`Session::seek`] and [`Session::act`]
+    /// apply.
     pub fn current_branch(&self) -> BranchId {
         self.branches.current
     }
 
-    /// Moves the playhead to another branch. The playhead keeps its time, or stops at the end of that branch if the
-    /// branch ends earlier.
+    /// Makes another branch the current one, and shows it at the same simulated time. If that branch ends earlier,
+    /// shows its end.
     ///
     /// # Errors
     /// Returns an error if the branch does not exist.

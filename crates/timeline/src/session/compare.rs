@@ -18,10 +18,10 @@ pub struct Comparison {
     /// The position of the first step whose trace events differ between the branches; `None` if the traces are
     /// identical.
     pub first_difference: Option<Position>,
-    /// Up to 40 trace events from each branch, starting at the first difference.
+    /// The trace events at which the branches diverge: for each branch, up to 40 events starting at `first_difference`.
     #[doc(alias = "events")]
     pub facts: [Vec<TraceEvent>; 2],
-    /// The member attributes that differ between the branches at the requested time.
+    /// The member attributes that differ between the branches at the time passed to [`Session::compare_branches`].
     pub differences: Vec<Difference>,
 }
 

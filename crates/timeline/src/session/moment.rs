@@ -1,4 +1,4 @@
-//! Step-by-step inspection of a run without moving the playhead.
+//! Step-by-step inspection of a run, without changing the position that the session shows.
 
 use super::Session;
 use crate::history::SeekTarget;
@@ -16,7 +16,7 @@ pub struct Moment<'a> {
     pub operations: &'a Operations,
     /// The state of the safety checkers.
     pub checker: &'a Checker,
-    /// The violations reported so far, oldest first. Beyond a limit per property, violations are only counted.
+    /// The safety violations so far, oldest first. Only the first 20 of each safety property are listed.
     pub violations: &'a [Violation],
 }
 
@@ -50,14 +50,16 @@ impl<'a> Moment<'a> {
         self.checker
     }
 
-    /// Returns the violations reported so far, oldest first. Beyond a limit per property, violations are only counted.
+    /// Returns the safety violations so far, oldest first. Only the first 20 of each safety property are listed.
     pub fn violations(self) -> &'a [Violation] {
         self.violations
     }
 }
 
-/// A cursor that trails a session's playhead, so that a caller can inspect every step in between with
-/// [`Session::advance_cursor`].
+/// A bookmark in a run, for inspecting the state after every step.
+///
+/// Create it with [`Session::trace_cursor`] and advance the session. [`Session::advance_cursor`] then visits each step
+/// between the bookmark and the session's new position.
 #[derive(Clone, Debug)]
 pub struct TraceCursor {
     state: RunState,
@@ -71,20 +73,21 @@ impl TraceCursor {
 }
 
 impl Session {
-    /// Returns a view of the run at the playhead.
+    /// Returns the world, client operations and checker results at the [playhead](Session), bundled as one view.
     pub fn moment(&self) -> Moment<'_> {
         Moment::from_state(self.playhead_state())
     }
 
-    /// Creates a cursor at the playhead, for use with [`Session::advance_cursor`].
+    /// Bookmarks the session's current position, so that [`Session::advance_cursor`] can later visit every step after
+    /// it.
     pub fn trace_cursor(&self) -> TraceCursor {
         TraceCursor {
             state: self.playhead_state().clone(),
         }
     }
 
-    /// Moves `cursor` forward to the playhead, calling `visit` after each step. Does nothing if the cursor is not
-    /// before the playhead.
+    /// Moves `cursor` forward to [`Session::position`], calling `visit` with the state after each step. Does nothing if
+    /// the cursor is already at or after that position.
     ///
     /// The cursor must be on the current branch.
     pub fn advance_cursor(&self, cursor: &mut TraceCursor, visit: &mut dyn FnMut(Moment<'_>)) {

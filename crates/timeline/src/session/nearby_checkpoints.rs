@@ -1,5 +1,5 @@
-//! A cache of extra checkpoints near the playhead, so that stepping back and scrubbing don't replay from the start of a
-//! segment each time.
+//! A cache of extra checkpoints (copies of the run state) near the position being viewed. The regular checkpoints are
+//! thousands of steps apart, so without this cache every step back would need a long replay.
 
 use crate::history::SeekTarget;
 use crate::run_state::RunState;
@@ -10,7 +10,7 @@ const INTERVAL_STEPS: u64 = 64;
 /// The maximum number of cached checkpoints.
 const MAX_CHECKPOINTS: usize = 16;
 
-/// Cached copies of the run state near the playhead on the current branch, in step order.
+/// Cached copies of the run state near the position being viewed on the current branch, in step order.
 #[derive(Clone, Debug, Default)]
 pub(super) struct NearbyCheckpoints {
     checkpoints: Vec<RunState>,

@@ -1,4 +1,5 @@
-//! Playhead movement: seeking to a time or step, jumping to a matching step, undo and redo.
+//! Movement of the playhead, the position that a session shows: seeking, jumping to the next commit or election, undo
+//! and redo.
 
 use super::{RewoundPlayhead, Session};
 use crate::history::SeekTarget;
@@ -9,13 +10,13 @@ use crate::step_filter::StepFilter;
 use quorum_cluster::World;
 use quorum_sim::SimTime;
 
-/// The maximum number of new steps that [`Session::step_forward`] simulates in search of a match. This is about a
-/// minute of an idle cluster.
+/// The maximum number of new steps that [`Session::step_forward`] simulates in search of a match. An idle cluster
+/// executes this many in about a minute of simulated time.
 const MAX_LOOKAHEAD_STEPS: u64 = 20_000;
 
 impl Session {
-    /// Moves the playhead to `time` on the current branch, after all events at that time. Stops at the end of the
-    /// branch if the branch ends earlier.
+    /// Moves the [playhead](Session) to `time` on the current branch, after all events at that time. Stops at the end
+    /// of the branch if the branch ends earlier.
     pub fn seek(&mut self, time: SimTime) {
         self.seek_within(time, u64::MAX);
     }
@@ -29,8 +30,8 @@ impl Session {
         }
     }
 
-    /// Moves the playhead to just after `step` on the current branch, or to the end of the branch if it has fewer
-    /// steps. Step 0 is the start of the run.
+    /// Moves the [playhead](Session) to just after the simulation step with the given number, or to the end of the
+    /// current branch if it has fewer steps. Step 0 is the start of the run.
     pub fn seek_step(&mut self, step: u64) {
         // Compare strictly: the branch may end at a later time than its last step.
         if step > self.end().step {
@@ -40,8 +41,10 @@ impl Session {
         }
     }
 
-    /// Moves the playhead to an exact position (step and time) on the current branch. If the branch does not contain
-    /// that position, moves the playhead to a nearby one.
+    /// Moves the [playhead](Session) to an exact step and time on the current branch.
+    ///
+    /// If the branch never was at that position, the playhead goes to the given step and keeps a time that is valid
+    /// there. A position beyond the end of the branch selects the end.
     pub fn seek_position(&mut self, position: Position) {
         if position >= self.end() {
             return self.go_live();
@@ -59,16 +62,15 @@ impl Session {
         }
     }
 
-    /// Moves the playhead to the end of the current branch.
+    /// Moves the [playhead](Session) to the end of the current branch, so that [`Session::is_live`] returns `true`.
     pub fn go_live(&mut self) {
         self.rewound = None;
     }
 
-    /// Moves the playhead to just after the next step that matches `filter`.
+    /// Moves the [playhead](Session) to just after the next step that matches `filter`, such as the next election.
     ///
-    /// If the rest of the branch has no match, the branch is extended to the next match, provided that it occurs within
-    /// 20,000 steps (about a minute of an idle cluster). Returns `false` and leaves the playhead in place if no match
-    /// is found.
+    /// If the recorded history has no later match, simulates up to 20,000 new steps (about a minute for an idle
+    /// cluster) to find one. Returns `false` and changes nothing if there is still no match.
     pub fn step_forward(&mut self, filter: StepFilter) -> bool {
         let from = self.steps();
         if let Some(step) = self.history().next_matching_step(from, filter) {
@@ -85,8 +87,8 @@ impl Session {
         true
     }
 
-    /// Calls `visit` with the world after each step in the next `us` microseconds, without moving the playhead. Beyond
-    /// the end of the branch, the steps are simulated as if no further actions were taken.
+    /// Previews the next `us` microseconds without changing the session, calling `visit` with the world after each
+    /// step. Beyond the end of the current branch, the steps are simulated as if no further actions were taken.
     pub fn look_ahead(&self, us: u64, visit: &mut dyn FnMut(&World)) {
         self.look_ahead_within(us, u64::MAX, visit);
     }
@@ -105,8 +107,8 @@ impl Session {
         }
     }
 
-    /// Calls `visit` with the world at the step of `from`, and again after each later step up to `to` on the current
-    /// branch. Does not move the playhead.
+    /// Replays the current branch from `from` to `to` without changing the session. Calls `visit` with the world after
+    /// step `from.step`, and again after each later step up to and including `to.step`.
     pub fn visit_range(&self, from: Position, to: Position, visit: &mut dyn FnMut(&World)) {
         let (history, start) = (self.history(), SeekTarget::Step(from.step));
         let (mut state, _) = history.restore_checkpoint(history.segment_at(start));
@@ -133,8 +135,8 @@ impl Session {
         None
     }
 
-    /// Moves the playhead back to just after the previous step that matches `filter`. Returns `false` and leaves the
-    /// playhead in place if no earlier step matches.
+    /// Moves the [playhead](Session) back to just after the previous step that matches `filter`. Returns `false` and
+    /// leaves the playhead in place if no earlier step matches.
     ///
     /// [`StepFilter::Step`] can go back as far as step 0, where the members have just started.
     pub fn step_back(&mut self, filter: StepFilter) -> bool {
@@ -149,27 +151,28 @@ impl Session {
         true
     }
 
-    /// Returns the actions before the playhead, most recent first.
+    /// Returns the actions executed up to the [playhead](Session), most recent first.
     pub fn past_actions(&self) -> impl Iterator<Item = RecordedAction> + '_ {
         let history = self.history();
         let past = 0..history.count_actions_until(self.steps());
         past.rev().filter_map(|index| history.action(index))
     }
 
-    /// Returns the last action before the playhead, which [`Session::undo`] would undo.
+    /// Returns the last action before the [playhead](Session), which [`Session::undo`] would undo.
     pub fn last_action(&self) -> Option<RecordedAction> {
         self.past_actions().next()
     }
 
-    /// Returns the next action after the playhead on the current branch, which [`Session::redo`] would redo.
+    /// Returns the first action after the [playhead](Session) on the current branch, which [`Session::redo`] would
+    /// redo.
     pub fn next_action(&self) -> Option<RecordedAction> {
         let history = self.history();
         history.action(history.count_actions_until(self.steps()))
     }
 
-    /// Moves the playhead to just before the last action. Returns `false` if there is no earlier action.
+    /// Rewinds to just before [`Session::last_action`]. Returns `false` if there is no such action.
     ///
-    /// The branch keeps its later history, so a new action at this position forks a new branch.
+    /// Nothing is deleted: the branch keeps its later history, and a new action at this position forks a new branch.
     pub fn undo(&mut self) -> bool {
         let Some(action) = self.last_action() else {
             return false;
@@ -178,8 +181,8 @@ impl Session {
         true
     }
 
-    /// Moves the playhead to just after the next action on the current branch. Returns `false` if there is no later
-    /// action.
+    /// Moves forward to just after [`Session::next_action`], reversing a [`Session::undo`]. Returns `false` if there is
+    /// no such action.
     pub fn redo(&mut self) -> bool {
         let Some(action) = self.next_action() else {
             return false;
@@ -189,8 +192,8 @@ impl Session {
         true
     }
 
-    /// Moves the playhead to `target`, stopping early after `budget` replayed steps. The target must not be after the
-    /// end of the current branch.
+    /// Moves the [playhead](Session) to `target`, stopping early after `budget` replayed steps. The target must not be
+    /// after the end of the current branch.
     fn seek_to_target(&mut self, target: SeekTarget, budget: u64) {
         let history = self.branches.current_history();
         let segment = history.segment_at(target);

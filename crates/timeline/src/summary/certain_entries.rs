@@ -33,8 +33,8 @@ struct CertainBatch {
 #[derive(Clone, PartialEq, Eq, Debug)]
 struct CertainLog {
     start: Position,
-    /// Whether this log is unrelated to the previous log, as after a restore. Otherwise it replaces a suffix of the
-    /// previous log.
+    /// Whether this log belongs to a new or restored cluster, and is unrelated to the previous log in
+    /// `CertainEntries::logs`. Otherwise this log overwrites the last entries of the previous one.
     is_new_cluster: bool,
     batches: Vec<CertainBatch>,
 }
@@ -46,7 +46,8 @@ impl CertainLog {
             .partition_point(|batch| batch.certain_at <= now)]
     }
 
-    /// Returns the outcome of an entry as of `now`, or `None` if this log does not decide it.
+    /// Returns whether the entry with this index and term is impossible to lose or already lost as of `now`. Returns
+    /// `None` if this log shows neither.
     fn entry_outcome(&self, (index, term): (Index, Term), now: Position) -> Option<EntryOutcome> {
         let batches = self.batches_until(now);
         // Terms never decrease within a log, so the entry is also lost if a lower index already has a later term.
@@ -66,8 +67,8 @@ impl CertainLog {
 /// A record of all log entries that have become certain (impossible to lose), and of when they did.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct CertainEntries {
-    /// The sequences of certain entries, oldest first. There are several only if disks lost persisted data or a Raft
-    /// rule is disabled.
+    /// The sequences of entries that became impossible to lose, oldest first. There is normally only one. Another
+    /// begins if such entries are lost after all: through a restore, lost disk data or a disabled Raft safety rule.
     logs: Vec<CertainLog>,
 }
 
@@ -134,7 +135,7 @@ impl CertainEntries {
         }
     }
 
-    /// Returns the highest log index that was certain at position `at`, or 0 if no entry was.
+    /// Returns the highest log index that was impossible to lose at position `at`, or 0 if no entry was.
     pub fn last_index_at(&self, at: Position) -> Index {
         let last = self
             .logs
@@ -144,7 +145,7 @@ impl CertainEntries {
         last.map_or(Index(0), |batch| batch.last_index)
     }
 
-    /// Returns a copy with only the entries that were certain at or before `end`.
+    /// Returns a copy with only the entries that had become impossible to lose at or before `end`.
     pub fn truncated_to(&self, end: Position) -> CertainEntries {
         let started = self.logs.iter().filter(|log| log.start <= end);
         let logs = started.map(|log| CertainLog {

@@ -70,7 +70,8 @@ impl Request {
     }
 }
 
-/// The latencies of a range of requests, stored as one bit mask of occupied [`LatencyBucket`]s per [`RequestClass`].
+/// The set of latencies that occur among some requests. For each [`RequestClass`], it records which [`LatencyBucket`]s
+/// contain a request, but not how many.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct LatencyDistribution {
     all_attempts: [u64; 4],
@@ -78,8 +79,8 @@ pub struct LatencyDistribution {
 }
 
 impl LatencyDistribution {
-    /// Returns a mask in which bit `n` is set if a request of `class` falls into latency bucket `n`. The mask is 0 for
-    /// pending requests.
+    /// Returns a mask in which bit `n` is set if a request of `class` falls into [`LatencyBucket`] `n`. The mask is 0
+    /// for [`RequestClass::Waiting`], because pending requests have no latency yet.
     pub fn bucket_mask(&self, class: RequestClass) -> u64 {
         self.all_attempts.get(class as usize).copied().unwrap_or(0)
     }
@@ -127,7 +128,8 @@ impl LatencyIndex {
         latency_index
     }
 
-    /// Updates the index after the request at `index` was sent or completed.
+    /// Updates the aggregated latencies after `request`, which is at `index` in [`RunSummary::requests`], was sent or
+    /// completed.
     pub fn record(&mut self, index: usize, request: &Request) {
         match request.class() {
             Some(RequestClass::Waiting) => _ = self.pending_requests.insert(index),
@@ -140,8 +142,9 @@ impl LatencyIndex {
         self.blocks[index / REQUESTS_PER_BLOCK].add(request);
     }
 
-    /// Recomputes the block that contains the request at `index`, after that request was retried. Its bit cannot simply
-    /// be cleared, because other requests may share the bucket.
+    /// Recomputes the [`LatencyDistribution`] that covers `requests[index]`, after that request was retried and so
+    /// stopped being a last attempt. Clearing the bit of its latency bucket would be wrong, because other requests may
+    /// fall into the same bucket.
     pub fn rebuild_block(&mut self, index: usize, requests: &[Request]) {
         let block = &mut self.blocks[index / REQUESTS_PER_BLOCK];
         *block = LatencyDistribution::default();

@@ -57,7 +57,7 @@ pub struct StatusInterval {
 pub struct MemberTimeline {
     /// The member that the intervals describe.
     pub member: NodeId,
-    /// The member's status intervals, oldest first. The first interval begins when the member was created.
+    /// The intervals of constant term and status, oldest first. The first begins when the member was created.
     #[doc(alias = "intervals")]
     pub stretches: Vec<StatusInterval>,
 }
@@ -85,7 +85,7 @@ pub enum MarkerKind {
     Elected(NodeId, Term),
     /// The given member crashed.
     Crashed(NodeId),
-    /// The given member restarted, or started for the first time after the run began.
+    /// The given member restarted, or was started for the first time partway through the run.
     Restarted(NodeId),
     /// A leader advanced its commit index to the given index.
     Committed(Index),
@@ -103,14 +103,14 @@ pub struct PartitionInterval {
     pub to: Option<Position>,
 }
 
-/// An interval during which a member was removed from the cluster and not running.
+/// An interval during which a member was absent: it had been removed from the cluster, and its process had stopped.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct RemovalInterval {
     /// The removed member.
     pub member: NodeId,
     /// The position from which the member was both removed and not running.
     pub from: Position,
-    /// The position at which the member came back; `None` if it is still absent.
+    /// The position at which the member was running or part of the cluster again; `None` if it is still absent.
     pub to: Option<Position>,
 }
 
@@ -120,7 +120,8 @@ pub struct RemovalInterval {
 pub struct RunSummary {
     member_timelines: Vec<MemberTimeline>,
     markers: Vec<Marker>,
-    /// The markers without the commit markers, which are as numerous as writes.
+    /// A copy of `markers` without [`MarkerKind::Committed`]. There are about as many of those as writes, so filtering
+    /// them out on demand would be slow.
     non_commit_markers: Vec<Marker>,
     partitions: Vec<PartitionInterval>,
     removals: Vec<RemovalInterval>,
@@ -132,12 +133,14 @@ pub struct RunSummary {
     vacancies: OnceLock<Vec<Outage>>,
     cut_links: Vec<(Address, Address)>,
     change_count: u64,
-    /// Whether the current step may have changed a member's status, a partition, a removal or an outage.
+    /// Whether `finish_step` must update the member statuses, partitions, removals and outages, because the current
+    /// step may have changed them.
     needs_refresh: bool,
-    /// Whether the current step may have changed write availability, even if `needs_refresh` is not set.
+    /// Whether `finish_step` must update the outages even if `needs_refresh` is not set, because the current step may
+    /// have changed whether the cluster can commit writes.
     needs_outage_check: bool,
-    /// Whether writes are unavailable or a disk is stalled. In that state, any disk write or applied entry may change
-    /// write availability.
+    /// Whether the cluster can't commit writes, or a member's disk is stalled. While this is set, any disk write or
+    /// applied entry may start or end an outage.
     is_outage_or_stalled: bool,
     /// The log entries that leaders appended in the current step, as (leader, index range) pairs.
     step_appends: Vec<(NodeId, RangeInclusive<Index>)>,
@@ -151,8 +154,8 @@ pub struct RunSummary {
 }
 
 impl RunSummary {
-    /// Builds a summary from externally supplied data instead of a simulated run. Each list must be in chronological
-    /// order.
+    /// Builds a summary of something other than a simulated run, such as the logs of a real cluster. Each list must be
+    /// in chronological order.
     pub fn from_parts(
         member_timelines: Vec<MemberTimeline>,
         markers: Vec<Marker>,
@@ -369,7 +372,7 @@ impl RunSummary {
         self.cut_links = cut;
     }
 
-    /// Returns a copy of the summary that ends at the position of `state`, including its last step.
+    /// Returns a copy of the summary as it was at `state`, an earlier state of the same run.
     pub(super) fn truncated_to(&self, state: &RunState) -> RunSummary {
         let (step, world) = (state.position().step, &state.world);
         let before = |at: &Position| at.step <= step;

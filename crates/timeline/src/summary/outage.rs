@@ -29,8 +29,8 @@ impl Outage {
 }
 
 impl RunSummary {
-    /// Returns all intervals during which the cluster could not commit writes, oldest first. The first is the startup
-    /// outage, unless the summary does not cover the start of the cluster.
+    /// Returns all intervals during which the cluster could not commit writes, oldest first. For a simulated run, the
+    /// first is the wait for the initial election ([`Outage::is_startup`]).
     pub fn outages(&self) -> &[Outage] {
         &self.outages
     }

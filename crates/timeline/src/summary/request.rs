@@ -21,7 +21,8 @@ pub struct Request {
     /// The outcome of the request as seen by the client.
     #[doc(alias = "outcome")]
     pub end: RequestEnd,
-    /// The log entry for a write and the position at which a leader appended it; `None` until then.
+    /// The Raft log entry that contains this write; `None` if the request is not a write or no leader has appended it
+    /// yet.
     log_entry: Option<AppendedEntry>,
     previous_attempt: Option<OperationId>,
     next_attempt: Option<OperationId>,
@@ -75,7 +76,8 @@ impl Request {
         self.previous_attempt
     }
 
-    /// Returns the retry of this request, if any. The client reports only the outcome of the last attempt.
+    /// Returns the ID of the request with which the client retried this one, if any. The client reports only the
+    /// outcome of its last attempt to the user.
     pub fn next_attempt(&self) -> Option<OperationId> {
         self.next_attempt
     }
@@ -121,7 +123,7 @@ impl RunSummary {
         self.requests.get(request_index(id))
     }
 
-    /// Returns the retries of a request in order, including those after the playhead.
+    /// Returns the IDs of all later attempts at the request `id`, in order, up to the end of the branch.
     pub fn retries(&self, id: OperationId) -> impl Iterator<Item = OperationId> {
         let next = |id: &OperationId| self.request(*id)?.next_attempt;
         std::iter::successors(next(&id), next)
@@ -227,8 +229,8 @@ impl RunSummary {
         }
     }
 
-    /// Returns the requests as they stood just after `step`, without later outcomes, retries and log entries.
-    /// `operations` must be the operation list at that step.
+    /// Returns the requests as they were just after `step`, omitting the outcomes, retries and log entries that came
+    /// later. `operations` must be [`RunState::operations`] at that step.
     pub(super) fn requests_until(&self, step: u64, operations: &Operations) -> Vec<Request> {
         let requests = self.requests.iter().zip(operations.iter());
         let requests = requests.map(|(request, operation)| {

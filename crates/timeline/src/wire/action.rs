@@ -12,14 +12,14 @@ use quorum_kv::{DeleteRangeRequest, PutRequest, RangeRequest, Request};
 use quorum_raft::NodeId;
 use quorum_sim::SimTime;
 
-/// The tags (field numbers) of client requests. A plain put, get or delete has a short form; any other request uses
-/// [`GENERIC_REQUEST_TAG`].
+/// The field number of a put request without options. Puts, gets and deletes have such short encodings; all other
+/// requests use [`GENERIC_REQUEST_TAG`].
 const PUT_TAG: u32 = 3;
 const GET_TAG: u32 = 4;
 const DELETE_TAG: u32 = 5;
 const GENERIC_REQUEST_TAG: u32 = 37;
 
-/// The signals in wire order: a signal is encoded as its index in this list.
+/// The signals that can be sent to a client process. A signal is encoded as its index in this list.
 const SIGNALS: [Signal; 3] = [Signal::Stop, Signal::Continue, Signal::Kill];
 
 /// The maximum length of a list of members, and the error message for a longer list.
@@ -28,8 +28,8 @@ const MEMBER_LIMIT: ListLimit = ListLimit {
     error: "a list of members is too long",
 };
 
-/// Defines the tag (field number) of each non-fault action, and the empty action that decoding fills in. The tags of
-/// faults are in the fault table of `quorum_cluster`.
+/// Assigns a tag (field number) to each kind of action, with the placeholder field values that decoding overwrites.
+/// Faults get their tags from `define_faults!` in `quorum_cluster` instead.
 macro_rules! action_tags {
     ($($number:literal => $variant:ident { $($field:ident: $empty:expr),* },)*) => {
         fn action_tag(action: &Action) -> u32 {
@@ -71,8 +71,10 @@ action_tags! {
     48 => RestartWorker { client: ClientId(0) },
 }
 
-/// Reads or writes an action. Reading fails if actions are nested deeply enough to risk a stack overflow; the world
-/// applies its own nesting limit when it executes the action.
+/// Reads or writes an action.
+///
+/// An action such as [`Action::At`] contains another action. Reading fails only if the nesting is deep enough to risk a
+/// stack overflow; the simulation enforces its own limit when it executes the action.
 pub(super) fn visit_action(coder: &mut FieldCodec<'_>, action: &mut Action) {
     let number = coder.peek_field_number(action_tag(action));
     if coder.is_reading() {
@@ -94,7 +96,8 @@ pub(super) fn visit_action(coder: &mut FieldCodec<'_>, action: &mut Action) {
     }
 }
 
-/// Reads or writes a fault: either its target alone, or a message with its target and its parameters.
+/// Reads or writes a fault as the field `number`. The field holds the fault's target (a member, a network message or a
+/// set of links) and its parameters, if it has any.
 fn visit_fault(coder: &mut FieldCodec<'_>, number: u32, fault: &mut Fault) {
     match fault {
         Fault::Message(flight, _) => coder.visit_required_u64(number, &mut flight.0),
@@ -234,7 +237,8 @@ fn visit_action_fields(coder: &mut FieldCodec<'_>, number: u32, target: &mut Act
     }
 }
 
-/// Reads or writes a value in its own [`Codec`] encoding, as the bytes of field 2.
+/// Reads or writes `value` as a bytes field with the number 2. The bytes are in the [`Codec`] format instead of
+/// Protocol Buffers.
 fn visit_encoded<T: Codec + Clone + Default>(coder: &mut FieldCodec<'_>, value: &mut T) {
     let mut bytes = if coder.is_reading() {
         Bytes::new()
@@ -250,7 +254,8 @@ fn visit_encoded<T: Codec + Clone + Default>(coder: &mut FieldCodec<'_>, value: 
     }
 }
 
-/// Returns the tag of the shortest encoding that represents `request` without loss.
+/// Returns the field number under which to encode `request`: that of a plain put, get or delete if that short form can
+/// represent it, or else [`GENERIC_REQUEST_TAG`].
 fn request_tag(request: &Request) -> u32 {
     let (number, plain) = match request.clone() {
         Request::Put(PutRequest { key, value, .. }) => (PUT_TAG, Request::put(key, value)),

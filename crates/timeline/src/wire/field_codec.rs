@@ -4,8 +4,9 @@
 //! writes each visited value or overwrites it with the decoded value, so encoding and decoding always agree. A field
 //! that has its default value is omitted.
 //!
-//! Decoding accepts only canonical input, which encodes back to the same bytes. An unknown field, an explicit default
-//! or an overlong varint may have a meaning in a later version, and ignoring it would replay a different run.
+//! Decoding accepts only canonical input, which encodes back to the same bytes. It rejects unknown fields, explicitly
+//! written defaults and overlong varints. A later version may give them a meaning, and ignoring that would replay a
+//! different run.
 
 use super::error::OpenError;
 use bytes::Bytes;
@@ -14,7 +15,7 @@ use quorum_base::varint;
 /// The maximum nesting depth of messages. It is greater than any valid action needs.
 const MAX_DEPTH: usize = 100;
 
-/// The Protocol Buffers wire types in use (the low three bits of a field key): varint and length-delimited.
+/// The Protocol Buffers wire type (the low three bits of a field key) of an integer field.
 const WIRE_TYPE_VARINT: u64 = 0;
 const WIRE_TYPE_LEN: u64 = 2;
 
@@ -179,7 +180,7 @@ impl<'a> FieldCodec<'a> {
         value as usize
     }
 
-    /// Reads or writes the probability of a message fault, in parts per million.
+    /// Reads or writes a probability in parts per million, such as a network link's loss rate.
     pub fn visit_ppm(&mut self, field: u32, ppm: &mut u32) {
         *ppm = self.visit_usize(0, field, *ppm as usize, "a message fault probability") as u32;
     }

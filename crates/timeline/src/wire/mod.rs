@@ -29,13 +29,14 @@ pub const FORMAT_VERSION: u32 = 1;
 /// The maximum length of the text that [`Saved::from_text`] accepts, in bytes.
 pub const MAX_TEXT: usize = 16 * 1024 * 1024;
 
-/// The maximum length of the encoded session in a link, in characters. Browsers accept longer links, but many programs
-/// that forward links don't.
+/// The maximum length of the text after `#r=` in a link from [`Saved::to_link`], in characters. Browsers accept longer
+/// URLs, but many applications through which people share them don't.
 pub const MAX_LINK: usize = 30_000;
 
-/// The file name suffix of a saved run. It ends in `.txt` so that every system opens the file as text.
+/// The file name suffix of a saved session. It ends in `.txt` so that every system opens the file as text.
 ///
-/// Scripts end in `.quorum` instead. A saved run with that suffix still opens, because only the content is examined.
+/// The suffix is only a convention, because files are recognized by their content. A saved session also opens if it is
+/// named `.quorum`, like a test script.
 pub const FILE_ENDING: &str = ".quorum.txt";
 
 /// The text with which every recording file starts.

@@ -1,5 +1,7 @@
-//! Encoding of world options as numbered fields. Only values that differ from the format's defaults are written. The
-//! format's defaults never change, even if the application's defaults do.
+//! Encoding of [`WorldOptions`] as numbered fields.
+//!
+//! A value is omitted if it equals the default that the format defines for it. Those defaults never change, even if
+//! `WorldOptions::default` does, so that old recordings keep their meaning.
 
 use super::error::OpenError;
 use super::field_codec::FieldCodec;
