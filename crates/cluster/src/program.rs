@@ -17,8 +17,8 @@ use serde::Serialize;
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct ProcessId(pub u64);
 
-/// Prints `RunId(1)`, the type's former name, because golden files and the output of `quorum-headless chaos` depend on
-/// it.
+/// Prints `RunId(1)` rather than `ProcessId(1)`, because the expected output of tests and the output of
+/// `quorum-headless chaos` depend on that text.
 impl std::fmt::Debug for ProcessId {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.debug_tuple("RunId").field(&self.0).finish()
@@ -48,9 +48,9 @@ pub struct Program {
     /// The credentials to log in with (`--user`), or `None` to skip authentication.
     pub user: Option<Login>,
     /// The timeout for each call, in microseconds (`--command-timeout`). For the v2 API, it limits the whole command.
-    /// Some subcommands ignore it.
+    /// Some subcommands, such as [`ClientSubcommand::Patient`], ignore it.
     pub command_timeout_us: u64,
-    /// The subcommand to execute.
+    /// The `etcdctl` subcommand to execute, such as `put` or `watch`, with its arguments.
     #[doc(alias = "subcommand")]
     pub job: ClientSubcommand,
 }
@@ -69,8 +69,8 @@ pub struct Login {
 pub enum ClientSubcommand {
     /// Sends one call to any endpoint, and reports the response as [`ProgramEvent::Answered`].
     Call(Call),
-    /// Sends one call to any endpoint, without a timeout. Used for `txn`, `snapshot save`, `lease list`, `lease
-    /// timetolive`, `lease keep-alive --once`, and all `user` and `role` commands.
+    /// Like [`ClientSubcommand::Call`], but waits for the response without a timeout. Used for `txn`, `snapshot save`,
+    /// `lease list`, `lease timetolive`, `lease keep-alive --once`, and all `user` and `role` commands.
     #[doc(alias = "CallWithoutTimeout")]
     Patient(Call),
     /// Sends a call to each endpoint in turn, each time with the command timeout. Used for `endpoint status`, `endpoint
@@ -84,22 +84,23 @@ pub enum ClientSubcommand {
     Health,
     /// Like [`ClientSubcommand::Health`], but fetches the member list and checks every member (`--cluster`).
     HealthOfMembers,
-    /// Watches keys until all watches are canceled or the program is interrupted. As in etcd's client library, a watch
-    /// fails over to another member if its member goes down. [`Action::Feed`](super::Action::Feed) can add more
-    /// watches.
+    /// Watches keys until all watches are canceled or the command is interrupted. As in etcd's client library, a watch
+    /// fails over to another member if its member goes down. More watches can be added while the command runs, with
+    /// [`Input::Watch`].
     Watch(Vec<WatchRequest>),
     /// Keeps renewing a lease until the lease expires or is revoked, or the program is interrupted.
     KeepAlive(LeaseId),
     /// Waits to acquire a distributed lock (`etcdctl lock`), and then reports [`ProgramEvent::Locked`].
     Lock(Lock),
-    /// Campaigns in an application-level election (`etcdctl elect`). After winning, reports the candidate's key as
-    /// [`ProgramEvent::Answered`], and stays the leader until the program is interrupted.
+    /// Competes with other clients in a named election (`etcdctl elect`), which is unrelated to Raft elections. After
+    /// winning, reports its own election key as [`ProgramEvent::Answered`], and remains the winner until the command is
+    /// interrupted.
     Elect(Elect),
-    /// Observes the application-level election with this name until the program is interrupted (`etcdctl elect
-    /// --listen`). Reports each winner's key as [`ProgramEvent::Answered`].
+    /// Follows the named election among clients, without competing in it (`etcdctl elect --listen`). Reports each
+    /// winner's key as [`ProgramEvent::Answered`], until the command is interrupted.
     Observe(Bytes),
-    /// Finds the leader among the endpoints, and requests a leadership transfer to the member with this id. Reports
-    /// [`ProgramEvent::Moved`] or [`ProgramEvent::NoLeaderEndpoint`].
+    /// Finds the leader among the endpoints, and asks it to transfer leadership to the member with this etcd member id
+    /// (`move-leader`). Reports [`ProgramEvent::Moved`] or [`ProgramEvent::NoLeaderEndpoint`].
     MoveLeader(u64),
     /// Adds a member to the cluster, and reports the response as [`ProgramEvent::Answered`].
     MemberAdd(NewMember),
@@ -112,8 +113,8 @@ pub enum ClientSubcommand {
     /// Enables authentication, creating the `root` role and granting it to the root user if necessary. Reports one
     /// [`ProgramEvent::Answered`].
     AuthEnable,
-    /// Runs a command of the v2 API. It fetches the member list from the endpoints, and then sends its request to those
-    /// members. It fails with [`ProgramError::Unavailable`] if none of them responds.
+    /// Runs a subcommand of etcd's legacy v2 API. The client fetches the member list from the endpoints, and then sends
+    /// its request to those members. It fails with [`ProgramError::Unavailable`] if none of them responds.
     V2(V2ClientSubcommand),
 }
 
@@ -124,19 +125,19 @@ pub struct Lock {
     pub name: Bytes,
     /// The time to live of the lock's lease, in seconds (`--ttl`).
     pub ttl: i64,
-    /// Whether to hold the lock until the program is interrupted. If `false`, the lock is released as soon as it is
-    /// acquired, as if the command run under the lock had exited immediately.
+    /// Whether to hold the lock until `etcdctl lock` is interrupted. If `false`, the lock is released as soon as it is
+    /// acquired, as in `etcdctl lock NAME true`.
     pub hold: bool,
 }
 
-/// The arguments of `etcdctl elect`, which campaigns in an application-level election (unrelated to Raft elections).
+/// The arguments of `etcdctl elect`, with which clients elect one of themselves. This is unrelated to Raft elections.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Elect {
-    /// The name of the election.
+    /// The name of the election. Clients that use the same name compete with each other.
     pub name: Bytes,
-    /// The value that this candidate publishes if it wins.
+    /// The value that the client publishes if it wins, as in `etcdctl elect NAME PROPOSAL`. It is not a Raft proposal.
     pub proposal: Bytes,
-    /// The time to live of the candidate's lease, in seconds.
+    /// The time to live, in seconds, of the lease that keeps the client in the election.
     pub ttl: i64,
 }
 
@@ -165,7 +166,7 @@ pub enum V2ClientSubcommand {
     MemberUpdate(MemberUrls),
 }
 
-/// Input for a running client program.
+/// Interactive input for a running `etcdctl` command, sent with [`Action::Feed`](crate::Action::Feed).
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub enum Input {
     /// Adds a watch, like typing a `watch` line in `etcdctl watch -i`.
@@ -173,7 +174,7 @@ pub enum Input {
     /// Requests a progress notification for all watches, like typing `progress` in `etcdctl watch -i`.
     #[default]
     Progress,
-    /// Kills the process without any cleanup. Its locks stay held until its lease expires.
+    /// Kills the `etcdctl` process without any cleanup. A lock that it holds isn't released until its lease expires.
     Exit,
 }
 
@@ -200,16 +201,21 @@ impl_struct_codec! {
 
 serde_as_bytes!(Program, Input);
 
-/// An event reported by a running client program: the structured equivalent of `etcdctl`'s output.
+/// An event reported by a running [`Program`]: the structured equivalent of `etcdctl`'s output.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 pub enum ProgramEvent {
-    /// A long-running program has finished its setup: it has created all its watches, has acquired or is waiting for a
-    /// lock, is waiting in an election, or has renewed its lease once.
+    /// A long-running `etcdctl` command has finished its setup:
+    ///
+    /// - `watch` has created all its watches.
+    /// - `lock` or `elect` has joined the queue of competing clients, possibly at the front.
+    /// - `elect --listen` has looked up the current winner.
+    /// - `lease keep-alive` has renewed its lease once.
     Ready,
     /// A call received a successful response.
     #[doc(alias = "Response")]
     Answered {
-        /// The endpoint that responded, if the program queries each endpoint separately. Otherwise empty.
+        /// The endpoint that responded, for a command that queries each endpoint separately, such as `endpoint status`.
+        /// Empty for other commands.
         endpoint: String,
         /// The response to the call.
         #[doc(alias = "response")]
@@ -218,78 +224,80 @@ pub enum ProgramEvent {
     /// A watch received a message: key changes, a progress notification (without events), or a cancellation.
     #[doc(alias = "WatchResponse")]
     Watched {
-        /// The index of the watch within the program, starting at 0.
+        /// The index of the watch that received the message, among the watches of one `etcdctl watch` command. Starts
+        /// at 0.
         watch: u64,
         /// The watch message. Its body is a [`CallResponseBody::Watch`](super::CallResponseBody::Watch).
         #[doc(alias = "response")]
         answer: CallResponse,
     },
-    /// A call to one endpoint failed. The program continues with the next endpoint.
+    /// A call to one endpoint failed, in a command that queries each endpoint separately. The command continues with
+    /// the next endpoint.
     Failed {
         /// The endpoint that failed.
         endpoint: String,
-        /// The cause of the failure.
+        /// The error that the call to this endpoint failed with.
         error: ProgramError,
     },
-    /// The result of a health check.
+    /// The result of `etcdctl endpoint health` for one endpoint.
     Health {
-        /// The endpoint that was checked.
+        /// The endpoint whose health was checked.
         endpoint: String,
-        /// The duration of the check, in microseconds.
+        /// The duration of the endpoint's health check, in microseconds.
         took_us: u64,
         /// etcd's error message, or `None` if the endpoint is healthy.
         error: Option<String>,
     },
-    /// The program acquired its lock.
+    /// An `etcdctl lock` command acquired its lock.
     Locked {
-        /// The response to the program's last read of its lock key.
+        /// The response to the read of `key` with which the client confirmed that it owns the lock.
         #[doc(alias = "response")]
         answer: CallResponse,
-        /// The key that this program created, which represents its ownership of the lock.
+        /// The key that `etcdctl lock` created. The client owns the lock for as long as this key exists.
         key: Bytes,
     },
-    /// The program renewed a lease.
+    /// An `etcdctl lease keep-alive` command renewed its lease.
     KeptAlive {
         /// The response header, which identifies the responding member.
         header: Header,
-        /// The id of the lease.
+        /// The id of the renewed lease.
         id: LeaseId,
         /// The lease's new time to live, in seconds.
         ttl: i64,
     },
-    /// The lease that the program was keeping alive has expired or been revoked.
+    /// The lease that a `lease keep-alive`, `lock` or `elect` command was renewing has expired or been revoked.
     #[doc(alias = "LeaseExpired")]
     LeaseGone {
-        /// The id of the lease.
+        /// The id of the expired or revoked lease.
         id: LeaseId,
     },
     /// A leadership transfer (`move-leader`) succeeded.
     #[doc(alias = "LeadershipTransferred")]
     Moved {
-        /// The id of the old leader.
+        /// The etcd member id of the leader before the transfer.
         from: u64,
-        /// The id of the new leader.
+        /// The etcd member id of the leader after the transfer.
         to: u64,
     },
     /// A leadership transfer (`move-leader`) is impossible because none of the endpoints is the leader.
     NoLeaderEndpoint,
-    /// The program exited. This is always its last event.
+    /// The `etcdctl` command exited. This is always its last event.
     #[doc(alias = "Exited")]
     Ended(ProgramExit),
 }
 
-/// The exit status of a client program.
+/// The exit status of a simulated `etcdctl` command ([`Program`]).
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 pub enum ProgramExit {
-    /// The program ran to completion. Calls to individual endpoints may still have failed.
+    /// The command ran to completion. If it queries each endpoint separately, some endpoints may still have failed.
     Done,
-    /// The program exited with an error.
+    /// The command exited with an error.
     Failed(ProgramError),
-    /// The program was interrupted, and exited after cleaning up.
+    /// The command was interrupted, as by Ctrl-C, and exited after cleaning up.
     Interrupted,
 }
 
-/// An error in a client program, or in one of its calls.
+/// An error in a simulated `etcdctl` command ([`Program`]), or in one of its calls.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
 pub enum ProgramError {
     /// A call to the cluster failed.
@@ -300,15 +308,17 @@ pub enum ProgramError {
     Members(ClientError),
     /// The server canceled a watch. The preceding [`ProgramEvent::Watched`] contains the reason.
     WatchCanceled,
-    /// The session's lease expired before the program acquired its lock or won its election.
+    /// The lease of an `etcdctl lock` command expired before the command acquired the lock. etcd calls this lease a
+    /// session.
     SessionExpired,
-    /// The program has no endpoints.
+    /// The command has no endpoints to connect to: [`Program::endpoints`] is empty.
     NoEndpoints,
     /// `snapshot save` requires exactly one endpoint, but was given the listed endpoints.
     ManyEndpoints(Vec<String>),
     /// No endpoint responded to a v2 API command.
     Unavailable {
-        /// Whether the failure occurred while fetching the member list, before the actual request was sent.
+        /// Whether the v2 command failed while it was syncing (fetching) the member list, before it sent its actual
+        /// request.
         at_sync: bool,
         /// The address and failure of each endpoint, in the order in which they were tried.
         endpoints: Vec<(String, V2Failure)>,
@@ -335,7 +345,7 @@ pub enum V2Failure {
 }
 
 localized_enums! {
-    /// The reason for rejecting a client program before it starts.
+    /// The reason why a [`Program`] is invalid, and is rejected before it starts.
     #[derive(Clone, Copy, PartialEq, Eq, Debug, thiserror::Error)]
     pub enum ProgramRefusal {
         /// The number of endpoints or watches exceeds [`Program::MAX_ENDPOINTS_OR_WATCHES`].

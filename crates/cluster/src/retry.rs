@@ -3,8 +3,8 @@
 //!
 //! All clients share this policy, but their retries look different in the trace:
 //!
-//! - A program ([`ClientProgram`](super::client_runtime::ClientProgram)) opens a connection before it sends a request.
-//! - A workload starts a new operation for each attempt.
+//! - An `etcdctl` command ([`Program`](crate::Program)) opens a connection before it sends a request.
+//! - A [`Workload`](crate::Workload) starts a new [`Operation`](crate::Operation), with a new id, for each attempt.
 //! - A single request ([`Action::Request`](super::Action::Request)) keeps the same operation for all attempts.
 
 use super::client::{ClientError, OperationId};
@@ -57,7 +57,7 @@ impl AttemptCounter {
     }
 
     /// Returns the backoff before the next attempt, in microseconds, or `None` to try the next member immediately. A
-    /// client backs off each time it has tried a quorum of the `members`.
+    /// client backs off each time it has tried a majority of the `members`: with 5 members, after every third attempt.
     pub fn backoff_us(self, members: usize) -> Option<u64> {
         let quorum = members as u32 / 2 + 1;
         self.0.is_multiple_of(quorum).then_some(BACKOFF_US)
@@ -79,8 +79,8 @@ impl DialFailures {
         self.0 += 1;
     }
 
-    /// Returns the delay before reconnecting after the next failure, in microseconds. The delay grows exponentially
-    /// with the number of earlier failures.
+    /// Returns the time to wait before reconnecting if the current connection attempt fails too, in microseconds. It
+    /// grows exponentially with the number of failures so far.
     pub fn redial_delay_us(self) -> u64 {
         let mut wait = REDIAL_BASE_US;
         for _ in 0..self.0.min(16) {
@@ -149,10 +149,10 @@ impl Balancer {
     }
 }
 
-/// The latest attempt of a request that the client hasn't completed or given up on yet.
+/// The latest attempt to send a request that is still unfinished: the client is waiting for a response or will retry.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Attempt {
-    /// The operation that this attempt retries; `None` for the first attempt.
+    /// The id of the failed attempt before this one, or `None` if this is the first attempt.
     pub previous: Option<OperationId>,
 }
 

@@ -20,23 +20,23 @@ use std::sync::Arc;
 pub struct TraceEvent {
     /// The simulated time of the event.
     pub time: SimTime,
-    /// The simulation step that produced the event, starting at 1. A step handles one scheduled event or one action,
-    /// and can produce many trace events.
+    /// The number of the simulation step that produced the event, starting at 1. A step is one call of
+    /// [`World::step`](crate::World::step) or [`World::act`](crate::World::act), and can produce many trace events.
     pub step: u64,
-    /// The kind of event, with its details.
+    /// The fact that the event records: its kind and details, such as a message being sent or a member crashing.
     #[doc(alias = "kind")]
     pub fact: TraceEventKind,
 }
 
 /// The kind and details of a [`TraceEvent`].
 ///
-/// Trace hashes depend on the order of the variants, both in this enum and in every type that it contains, so new
-/// variants go at the end.
+/// A run is identified by a hash of its serialized trace. That hash depends on the order of the variants, both in this
+/// enum and in every type that it contains, so new variants go at the end.
 ///
 /// Later versions may add variants, so match it with a `_` arm.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub enum TraceEventKind {
-    /// An external [`Action`] was executed.
+    /// An [`Action`], such as a client request or an injected fault, was executed.
     #[doc(alias = "ActionExecuted")]
     Acted(Box<Action>),
     /// A member's process started or restarted.
@@ -53,24 +53,24 @@ pub enum TraceEventKind {
     },
     /// A message was sent.
     Sent {
-        /// The id of the message.
+        /// The id that identifies the message while it is in flight, and in later trace events.
         flight: FlightId,
-        /// The sender.
+        /// The member or client that sent the message.
         from: Address,
-        /// The receiver.
+        /// The member or client that the message is addressed to.
         to: Address,
-        /// The time at which the message will arrive, unless it is held or lost.
+        /// The time at which the message will arrive, unless a fault delays or drops it.
         arrives: SimTime,
         /// The message's payload.
         packet: Arc<Packet>,
     },
     /// A message was delivered to its receiver.
     Delivered {
-        /// The id of the message.
+        /// The id of the delivered message.
         flight: FlightId,
-        /// The sender.
+        /// The member or client that sent the message.
         from: Address,
-        /// The receiver.
+        /// The member or client that received the message.
         to: Address,
         /// The time at which the message was sent.
         sent: SimTime,
@@ -79,11 +79,11 @@ pub enum TraceEventKind {
     },
     /// A message was lost instead of being delivered.
     Lost {
-        /// The id of the message.
+        /// The id of the lost message.
         flight: FlightId,
-        /// The sender.
+        /// The member or client that sent the lost message.
         from: Address,
-        /// The receiver.
+        /// The member or client that the lost message was addressed to.
         to: Address,
         /// The time at which the message was sent.
         sent: SimTime,
@@ -105,18 +105,20 @@ pub enum TraceEventKind {
     Wrote {
         /// The member that submitted the write.
         member: NodeId,
-        /// The indexes of the first and last log entry in the write, or `None` if it contains no entries.
+        /// The indexes of the first and last log entry in the submitted disk write, or `None` if it contains no
+        /// entries.
         entries: Option<(Index, Index)>,
-        /// The time at which the write completes, before the fsync. A power failure at that time would still lose it.
+        /// The time at which the disk write completes and its fsync begins. The data is not yet durable at that time.
         written_at: SimTime,
         /// The time at which the fsync completes and the write becomes durable, unless the disk stalls first.
         synced_at: SimTime,
     },
     /// A disk write was fsynced, and is now durable.
     Synced {
-        /// The member that owns the disk.
+        /// The member whose disk completed the fsync.
         member: NodeId,
-        /// The indexes of the first and last log entry in the write, or `None` if it contains no entries.
+        /// The indexes of the first and last log entry that became durable, or `None` if the write contained no
+        /// entries.
         entries: Option<(Index, Index)>,
     },
     /// A member applied a committed log entry to its store.
@@ -125,15 +127,17 @@ pub enum TraceEventKind {
         member: NodeId,
         /// The log index of the entry.
         index: Index,
-        /// The client operation that produced the entry, or `None` for an internal entry such as a no-op.
+        /// The id of the client request that produced the applied entry, or `None` for an internal entry such as a
+        /// no-op.
         operation: Option<OperationId>,
         /// The store's revision after applying the entry.
         revision: Revision,
     },
-    /// A client invoked an operation by sending a request.
+    /// A client sent a request. This begins an [`Operation`](crate::Operation), which ends with
+    /// [`TraceEventKind::Returned`].
     #[doc(alias = "Invoked")]
     Called {
-        /// The id of the operation.
+        /// The id of the new request. Its [`TraceEventKind::Returned`] event has the same id.
         operation: OperationId,
         /// The client that sent the request.
         client: ClientId,
@@ -141,27 +145,27 @@ pub enum TraceEventKind {
         member: NodeId,
         /// The API method and its arguments.
         call: Arc<Call>,
-        /// The client program's RPC that this operation is an attempt of; retries share the same id. `None` if the
-        /// request didn't come from a client program.
+        /// The id of the RPC that this request is an attempt of, which links the retries of one RPC. `None` if the
+        /// request didn't come from an `etcdctl` command or another [`Program`](crate::Program).
         #[doc(alias = "rpc")]
         question: Option<RpcId>,
     },
-    /// A member queued a client request because it doesn't know of a leader.
+    /// A member is holding a client request in a queue, because it doesn't know of a leader.
     #[doc(alias = "RequestQueued")]
     Held {
         /// The member that queued the request.
         member: NodeId,
-        /// The id of the queued operation.
+        /// The id of the queued client request.
         operation: OperationId,
     },
-    /// A client operation completed with a response, an error or a timeout.
+    /// A client's request ([`TraceEventKind::Called`]) completed with a response, an error or a timeout.
     #[doc(alias = "Completed")]
     Returned {
-        /// The id of the operation.
+        /// The id of the completed request, as in its [`TraceEventKind::Called`] event.
         operation: OperationId,
-        /// The client that invoked the operation.
+        /// The client that sent the completed request.
         client: ClientId,
-        /// The response or the error.
+        /// The result that the client got: a response or an error.
         outcome: Outcome,
     },
     /// A safety property was violated in this step. A [`World`](crate::World) never emits this event itself: the code
@@ -171,28 +175,28 @@ pub enum TraceEventKind {
     Duplicated {
         /// The id of the original message.
         original: FlightId,
-        /// The id of the copy.
+        /// The id of the duplicate message.
         flight: FlightId,
-        /// The sender.
+        /// The sender of both the original message and the duplicate.
         from: Address,
-        /// The receiver.
+        /// The receiver of both the original message and the duplicate.
         to: Address,
-        /// The time at which the copy will arrive, unless it is held or lost.
+        /// The time at which the duplicate message will arrive, unless a fault delays or drops it.
         arrives: SimTime,
         /// The message's payload.
         packet: Arc<Packet>,
     },
-    /// A message's delivery is delayed, because it is on hold or its receiver is paused or busy.
+    /// A message has to wait before it is delivered, because a fault holds it back or its receiver is paused or busy.
     Waiting {
-        /// The id of the message.
+        /// The id of the waiting message.
         flight: FlightId,
-        /// The sender.
+        /// The member or client that sent the waiting message.
         from: Address,
-        /// The receiver.
+        /// The member or client that the waiting message is addressed to.
         to: Address,
         /// The message's payload.
         packet: Arc<Packet>,
-        /// The cause of the delay.
+        /// The reason why the message can't be delivered yet.
         reason: WaitReason,
     },
     /// A crash left a torn (partially written) record in a member's write-ahead log.
@@ -214,21 +218,21 @@ pub enum TraceEventKind {
         /// The process's final log message, worded as in etcd.
         error: String,
     },
-    /// A running client program reported an event, such as a response or its exit.
+    /// A running `etcdctl` command ([`Program`](crate::Program)) produced output, such as a response, or exited.
     #[doc(alias = "ProcessEvent")]
     Ran {
-        /// The client that runs the program.
+        /// The client that runs the `etcdctl` command.
         client: ClientId,
-        /// The id of the client process.
+        /// The id of the process that runs the `etcdctl` command.
         #[doc(alias = "process")]
         run: ProcessId,
-        /// The event that the program reported.
+        /// The `etcdctl` command's output or exit, in structured form.
         event: Box<ProgramEvent>,
     },
     /// A temporary fault ([`Action::During`]) reached the end of its duration and was undone.
     #[doc(alias = "FaultEnded")]
     Ended {
-        /// The action that injected the fault.
+        /// The action that had injected the fault that is now undone.
         action: Box<Action>,
     },
     /// A scheduled action ([`Action::At`]) was rejected because it was invalid when it became due.
@@ -236,7 +240,8 @@ pub enum TraceEventKind {
     Refused {
         /// The rejected action.
         action: Box<Action>,
-        /// The error message. It is part of the trace hash, so its wording never changes.
+        /// The message of the [`ActionError`](crate::ActionError) that the action was rejected with. It keeps its
+        /// original wording, because rewording it would change the hash that identifies a run's trace.
         reason: String,
     },
 }
@@ -275,14 +280,14 @@ impl TraceEventKind {
 /// The reason why a message's delivery is delayed.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 pub enum WaitReason {
-    /// The message's link is on hold ([`Action::HoldLinks`]).
+    /// The message's link buffers all arriving messages until it is released ([`Action::HoldLinks`]).
     LinkHeld,
-    /// The individual message is on hold ([`Action::HoldMessage`]).
+    /// This one message was held back "by hand", with [`Action::HoldMessage`], until it is released.
     #[doc(alias = "MessageHeld")]
     Hand,
     /// The receiving process is paused.
     Paused,
-    /// The receiving process is busy with earlier messages.
+    /// The receiving member is slowed down ([`Action::SlowDown`]), or is still working through earlier messages.
     Busy,
 }
 
@@ -296,7 +301,7 @@ pub enum Packet {
     Raft(Envelope),
     /// A call from a client to a member, or from a member that forwards the call to the leader.
     Request {
-        /// The id of the operation.
+        /// The id of the client request, which the response repeats.
         operation: OperationId,
         /// The API method and its arguments.
         call: Arc<Call>,
@@ -305,7 +310,7 @@ pub enum Packet {
     },
     /// A member's response to a [`Packet::Request`].
     Response {
-        /// The id of the operation that this packet responds to.
+        /// The id of the client request that this packet responds to.
         operation: OperationId,
         /// The response, or the error that the call failed with.
         result: Result<Arc<CallResponse>, ClientError>,
@@ -313,7 +318,7 @@ pub enum Packet {
     /// A message from a member to a client on an open stream, such as a watch.
     #[doc(alias = "StreamResponse")]
     Streamed {
-        /// The operation that opened the stream.
+        /// The id of the request that opened the stream, which also identifies the stream.
         operation: OperationId,
         /// The message's sequence number in the stream, starting at 1. The client uses it to detect lost messages.
         #[doc(alias = "sequence_number")]
@@ -325,9 +330,9 @@ pub enum Packet {
     /// A control message from a client to a member on an open stream, such as a watch.
     #[doc(alias = "StreamRequest")]
     Upstream {
-        /// The operation that opened the stream.
+        /// The id of the request that opened the stream, which also identifies the stream.
         operation: OperationId,
-        /// The client's request: a cancellation, a ping or a progress request.
+        /// The control message for the stream: a cancellation, a ping or a progress request.
         #[doc(alias = "request")]
         note: StreamRequest,
     },
@@ -377,8 +382,8 @@ impl Packet {
         }
     }
 
-    /// Returns whether this packet carries the request of operation `wanted`, either from its client or forwarded by a
-    /// member.
+    /// Returns whether this packet carries the client request with the id `wanted`, either from the client itself or
+    /// forwarded by a member.
     pub fn carries_request(&self, wanted: OperationId) -> bool {
         match self {
             Packet::Request { operation, .. } => *operation == wanted,
@@ -393,7 +398,7 @@ impl Packet {
 /// Later versions may add variants, so match it with a `_` arm.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 pub enum LossReason {
-    /// The link was cut at the time the message would have arrived.
+    /// A network partition had cut the message's link at the time the message would have arrived.
     #[doc(alias = "Partitioned")]
     Cut,
     /// The receiver was down when the message arrived, or crashed before it handled the message.

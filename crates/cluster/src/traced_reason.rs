@@ -1,7 +1,8 @@
 //! Stable error messages for [`TraceEventKind::Refused`](super::TraceEventKind::Refused).
 //!
-//! The message is part of the trace hash, which identifies student submissions, so it must keep the wording of the
-//! first release. Before you reword an [`ActionError`], add its current text here.
+//! Students submit a hash of their run's trace, and the trace includes these messages. Rewording one would invalidate
+//! those hashes, so the trace keeps the wording of the first release. Before you reword an [`ActionError`], add its
+//! current text here.
 
 use super::action_error::ActionError;
 use quorum_base::{Localize, Phrase};
@@ -13,8 +14,8 @@ impl ActionError {
     }
 }
 
-/// Returns the originally released template for a message that has since been reworded, or otherwise its current
-/// template.
+/// Returns the English text, with placeholders, that an error message had in the first release. Messages that aren't
+/// listed here still have that text.
 #[rustfmt::skip]
 fn released_template(phrase: &Phrase) -> &'static str {
     match phrase.key {

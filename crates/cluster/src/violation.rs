@@ -13,7 +13,8 @@ use std::fmt;
 /// Defines [`Property`] from a table that gives each property's display name, source and one-sentence definition.
 macro_rules! define_properties {
     ($($(#[$attr:meta])* $property:ident => $name:literal, $origin:literal, $sentence:literal;)+) => {
-        /// A safety property that must hold in every simulation run, unless a Raft rule has been switched off.
+        /// A safety property that must hold in every simulation run, unless one of Raft's rules, such as the election
+        /// restriction, has been disabled for an experiment ([`Rule`](quorum_raft::rules::Rule)).
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize)]
         pub enum Property {
             $(#[doc = concat!($name, ": ", $sentence, " (", $origin, ")")] $(#[$attr])* $property,)+
@@ -107,18 +108,20 @@ impl fmt::Display for Property {
     }
 }
 
-/// A violation of a safety property, shown by two observations that contradict each other.
+/// A violation of a safety property, shown by two observations that contradict each other, such as "infra1 is the
+/// leader of term 2" and "infra3 is the leader of term 2".
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub struct Violation {
     /// The property that was violated.
     pub property: Property,
-    /// The observation that came first.
+    /// The first of the two observations that contradict each other.
     pub earlier: Evidence,
     /// The later observation, which contradicts the earlier observation.
     pub later: Evidence,
 }
 
-/// Omits the step numbers and times, which the UI displays separately.
+/// Builds the translatable violation message. Unlike `Display`, it omits the step numbers and times, which the UI
+/// displays separately.
 impl Localize for Violation {
     fn phrase(&self) -> Phrase {
         let [earlier, later] = [&self.earlier, &self.later].map(|evidence| evidence.claim.phrase());
@@ -139,14 +142,15 @@ impl fmt::Display for Violation {
     }
 }
 
-/// An observation that supports a [`Violation`], with the step and time at which it was made.
+/// One of the two contradicting observations in a [`Violation`], with the simulation step and time at which it was
+/// made.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub struct Evidence {
     /// The simulation step in which the observation was made, starting at 1.
     pub step: u64,
     /// The simulated time at which the observation was made.
     pub time: SimTime,
-    /// The observation itself.
+    /// The observed statement, such as "infra1 is the leader of term 2".
     #[doc(alias = "observation")]
     pub claim: Observation,
 }

@@ -122,8 +122,8 @@ impl Workload {
 
 impl_enum_codec! { KeyChoice { 0 => Uniform, 1 => Zipf } }
 
-/// Omits `stale` and `leased` if both are 0. Runs shared as URLs by the first release lack these fields, and must
-/// re-encode to the same bytes.
+/// Omits `stale` and `leased` if both are 0. A shared URL encodes a simulation run, and URLs from the first release
+/// lack these fields. Decoding and re-encoding such a URL must give the same bytes.
 impl Codec for Workload {
     fn code(&mut self, coder: &mut Coder<'_>) {
         self.per_second.code(coder);

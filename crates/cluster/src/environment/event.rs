@@ -10,18 +10,19 @@ use quorum_sim::{FaultId, FlightId, SimTime};
 /// An event in the simulation's event queue.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum ScheduledEvent {
-    /// A message reaches the end of its link.
+    /// A message has finished crossing the network, and is due to be delivered unless a fault prevents that.
     MessageArrival(FlightId),
     /// A member's timer fires.
     MemberTimer {
         member: NodeId,
-        /// The member's count of process starts when it set the timer. A restarted process ignores old timers.
+        /// The number of times that the member had been started when it set the timer. If the member has restarted
+        /// since, the numbers differ and the timer is ignored.
         incarnation: u64,
         timer: MemberTimer,
     },
-    /// A client operation reaches its deadline.
+    /// A client stops waiting for the response to this request, because its timeout has elapsed.
     ClientTimeout(OperationId),
-    /// A client retries a single request.
+    /// A client resends a failed [`Action::Request`](crate::Action::Request).
     RetryRequest(OperationId),
     /// A workload sends its next request.
     WorkloadRequest { client: ClientId, workload_id: u64 },
@@ -33,7 +34,8 @@ pub(crate) enum ScheduledEvent {
     },
     /// A client process's timer fires.
     ProcessTimer(ProcessId, ProcessTimer),
-    /// A scheduled action becomes due, or a temporary fault ends.
+    /// An [`Action::At`](crate::Action::At) becomes due, or the fault of an [`Action::During`](crate::Action::During)
+    /// ends.
     TimedAction(FaultId),
 }
 
@@ -60,22 +62,23 @@ pub(crate) enum Effect {
 pub(crate) enum MemberTimer {
     /// The oldest pending disk write has become durable.
     DiskSynced,
-    /// The process is ready to handle the next item in its inbox.
+    /// The process is ready to handle the next message or timer that was queued while it was paused or slowed down.
     ProcessInbox,
-    /// A client request has reached the member's request timeout.
+    /// The member stops waiting for this client request to complete, and responds with a timeout error.
     RequestTimedOut(OperationId),
     /// A ReadIndex request is due to be retried, if it still has no response.
     RetryReadIndex(OperationId),
-    /// Watches that require a leader are due to be canceled, if the member has had no leader since the given time.
+    /// The member cancels the watches that require a leader, if it has had no leader ever since the given time.
     NoLeaderTimeout(SimTime),
     /// A newly started process checks whether its peers are up, and if so shortens its first election timeout. The
     /// field is the number of checks remaining.
     AdvanceElectionTicks(u8),
-    /// The process publishes its name and client URLs again, in case the last proposal was lost.
+    /// The member again proposes the log entry that announces its name and client URLs, in case the last proposal was
+    /// lost.
     RetryPublish,
     /// The grace period after the member's removal from the cluster has elapsed, so its process should exit.
     ExitAfterRemoval,
-    /// A graceful shutdown stops waiting for the leadership transfer, and the process exits.
+    /// A leader that is shutting down gracefully stops waiting for its leadership transfer, and exits.
     ShutdownTimeout,
 }
 
@@ -86,11 +89,12 @@ pub(crate) enum ProcessTimer {
     RpcDeadline(u64),
     /// The RPC with this sequence number is due to be retried.
     RetryRpc(u64),
-    /// The streaming RPC with this sequence number is due to check that its member is still alive.
+    /// The client pings the member that serves a stream, such as a watch, to check that the member is still alive. The
+    /// field is the sequence number of the stream's RPC.
     PingStream(u64),
-    /// The connection with this index is due to be dialed again.
+    /// The client tries to reconnect. The field is an index into the process's list of connections.
     Redial(usize),
-    /// The process's lease is due to be renewed.
+    /// The client renews the etcd lease that it is keeping alive, such as the lease of a lock.
     LeaseKeepAlive,
     /// A Kubernetes component is due to renew its Lease object, which shows that it is alive.
     KubernetesHeartbeat,

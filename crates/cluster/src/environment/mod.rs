@@ -30,7 +30,8 @@ pub(super) struct Environment {
     pub(super) seed: u64,
     pub(super) now: SimTime,
     pub(super) steps: u64,
-    /// The scheduled events. The first event is never stale; see `World::drop_stale_events`.
+    /// The scheduled events. The first one is never the timeout or retry of a request that has already completed,
+    /// because `World::drop_stale_events` removes those.
     pub(super) queue: EventQueue<ScheduledEvent>,
     pub(super) network: Network<Address, SharedPacket>,
     /// The options for newly created links between clients and members.
@@ -142,7 +143,7 @@ impl Environment {
             .schedule(arrives, ScheduledEvent::MessageArrival(flight));
     }
 
-    /// Removes a message's arrival from the event queue.
+    /// Removes an in-flight message's [`ScheduledEvent::MessageArrival`] from the event queue.
     pub(super) fn cancel_arrival(&mut self, flight: FlightId) {
         self.queue.cancel(
             &|event| matches!(event, ScheduledEvent::MessageArrival(other) if *other == flight),
@@ -157,14 +158,16 @@ impl Environment {
 
 /// A member's handle for side effects: sending messages, setting timers and emitting trace events.
 ///
-/// Side effects are executed immediately and in order. The exception is a process exit, which needs access to the whole
-/// world. The exit and all later side effects are deferred until the member has finished handling the current event.
+/// Side effects are executed immediately and in order. The exception is a process exit, which only the
+/// [`World`](crate::World) can execute, since it also closes the clients' connections. The exit and all later side
+/// effects are deferred until the member has finished handling the current event.
 #[derive(Debug)]
 pub(super) struct Effects<'a> {
     pub(super) now: SimTime,
     environment: &'a mut Environment,
     member_id: NodeId,
-    /// The member's count of process starts. Timers are tagged with it, so that a restarted process ignores old timers.
+    /// The number of times that the member has been started. Timers are tagged with it, so that a restarted process
+    /// ignores old timers.
     incarnation: u64,
 }
 
@@ -182,7 +185,7 @@ impl<'a> Effects<'a> {
         }
     }
 
-    /// Updates the incarnation after the member has restarted, so that later timers belong to the new process.
+    /// Updates the member's start count after a restart, so that later timers belong to the new process.
     pub(super) fn set_incarnation(&mut self, incarnation: u64) {
         self.incarnation = incarnation;
     }

@@ -22,7 +22,7 @@ pub(crate) struct ProgramContext<'a> {
 }
 
 impl ProgramContext<'_> {
-    /// Records the completion of an operation in the trace.
+    /// Records in the trace that a request has completed, as a [`TraceEventKind::Returned`].
     pub fn emit_returned(&mut self, operation: OperationId, outcome: Outcome) {
         self.environment.emit(TraceEventKind::Returned {
             operation,

@@ -38,8 +38,8 @@ impl Kubectl {
     }
 
     /// Returns the client program that executes this command, to be run by
-    /// [`ClientId::KUBECTL`](crate::ClientId::KUBECTL). Its timeout is longer than the member's, so that it reports
-    /// etcd's timeout error rather than its own.
+    /// [`ClientId::KUBECTL`](crate::ClientId::KUBECTL). The program waits longer than the member's request timeout, so
+    /// that a stuck request fails with etcd's timeout error rather than a client-side one.
     pub fn program(&self, options: &WorldOptions) -> Program {
         Program {
             command_timeout_us: options.request_timeout_us + options.client_timeout_us,

@@ -2,8 +2,10 @@
 //!
 //! [`Action::OpenShop`](crate::Action::OpenShop) starts the controllers, and a kubelet on each worker node. These
 //! components and [`Kubectl`] are ordinary etcd clients. The API server is not simulated as a process; it is only the
-//! policy that routes these clients to a member. Customers aren't simulated either: the demo counts one customer per
-//! Service endpoint known to the worker nodes.
+//! policy that routes these clients to a member.
+//!
+//! The shop's customers aren't simulated either. The demo counts one customer for each Pod that the worker nodes route
+//! traffic to, that is, for each endpoint of the shop's Service.
 //!
 //! [`World::kubernetes_status`](crate::World::kubernetes_status) returns the demo's current state. `docs/shop.md` lists
 //! what the demo leaves out.
@@ -26,11 +28,12 @@ pub const MAX_WORKERS: u8 = 5;
 /// The maximum number of Pods in the Kubernetes demo.
 pub const MAX_PODS: u8 = 12;
 
-/// The placeholder endpoint of the Kubernetes clients. The simulation resolves it to a member, as a load-balanced API
-/// server would.
+/// The name that the Kubernetes demo's clients connect to, instead of a member's address. The simulation picks a member
+/// for them, as a load-balanced API server would.
 pub(crate) const API_SERVER_ENDPOINT: &str = "api-server";
 
-/// The ids of the Kubernetes demo's clients, which are higher than those of the clients A to Z.
+/// The client ids reserved for the Kubernetes demo. They are higher than the ids of the ordinary clients, which are
+/// named A to Z.
 impl ClientId {
     /// The client that runs [`Kubectl`] commands.
     pub const KUBECTL: ClientId = ClientId(32);
@@ -49,8 +52,8 @@ impl ClientId {
         (1..=MAX_WORKERS).contains(&number).then_some(number)
     }
 
-    /// Returns whether this client is a kubelet or the Kubernetes controllers. These clients keep sending requests for
-    /// as long as they run.
+    /// Returns whether this client is a long-running part of the Kubernetes demo: a kubelet or the controllers, but not
+    /// kubectl. These clients keep sending requests for as long as they run.
     pub fn is_kube_component(self) -> bool {
         self == ClientId::CONTROLLERS || self.worker_number().is_some()
     }
@@ -73,7 +76,8 @@ pub struct KubernetesStatus {
     /// The Deployment's desired number of Pods, as last read by the controllers. `None` if there is no Deployment.
     #[doc(alias = "desired_replicas")]
     pub wanted: Option<u64>,
-    /// The number of Pods that the controllers consider available.
+    /// The number of Pods that the controllers see as available, going by their last view of etcd. It can differ from
+    /// the number of Pods that are actually running.
     #[doc(alias = "available_replicas")]
     pub seen: usize,
 }
@@ -87,8 +91,8 @@ pub struct Worker {
     /// Whether the node is up.
     #[doc(alias = "is_running")]
     pub runs: bool,
-    /// The node's Pods, oldest first. Includes Pods that aren't running, but that the other worker nodes still believe
-    /// to be on this node.
+    /// The Pods on this worker node, oldest first. Includes Pods that aren't running, for example after the node
+    /// crashed, if the worker nodes' latest view of etcd still assigns them to it.
     pub pods: Vec<Pod>,
 }
 
@@ -101,10 +105,11 @@ pub struct Pod {
     /// Whether the Pod is actually running, regardless of what etcd says.
     #[doc(alias = "is_running")]
     pub runs: bool,
-    /// Whether the Pod is one of the Service's endpoints, and therefore receives customer traffic.
+    /// Whether the Pod's address is listed in the Kubernetes Service's endpoints, so that traffic is routed to it.
     #[doc(alias = "is_endpoint")]
     pub has_address: bool,
-    /// Whether the Pod was started recently, and is not one of the demo's initial Pods.
+    /// Whether the Pod was added after the demo's initial Pods, and started less than [`Timings::gives_up_us`] ago (1 s
+    /// by default).
     pub is_new: bool,
 }
 
@@ -113,20 +118,22 @@ pub struct Pod {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Controllers {
-    /// The controllers are starting up, and haven't created the Deployment yet.
+    /// The controllers are starting up ("opening the shop"), and haven't created the demo's Deployment yet.
     #[doc(alias = "Starting")]
     Open,
     /// The controllers are working normally, reconciling the actual state with the desired state.
     #[doc(alias = "Reconciling")]
     Act,
-    /// The controllers are waiting for a crashed worker node to come back. The field is the total length of the wait,
-    /// in microseconds.
+    /// The controllers are waiting for a crashed worker node to come back, before they mark it `NotReady` or replace
+    /// its Pods. The field is the full timeout in microseconds, not the time remaining: [`Timings::silent_us`] or
+    /// [`Timings::replaced_us`].
     Wait(u64),
-    /// The controllers have lost their leader Lease because etcd isn't responding. Once etcd responds again, they
-    /// restart all their timeouts.
+    /// The controllers have stopped working, because etcd isn't responding and they couldn't renew their Kubernetes
+    /// leader-election Lease. Once etcd responds again, they restart all their timeouts.
     #[doc(alias = "EtcdUnavailable")]
     HearNothing,
-    /// The controllers have lost their leader Lease because etcd rejects their writes.
+    /// The controllers have stopped working, because etcd rejects their writes and they couldn't renew their Kubernetes
+    /// leader-election Lease.
     #[doc(alias = "WritesRejected")]
     AreRefused,
 }
@@ -142,12 +149,13 @@ impl KubernetesStatus {
         self.pods().filter(|pod| pod.runs).count()
     }
 
-    /// Returns the number of customers being served: one for each Service endpoint whose Pod is running.
+    /// Returns the number of Pods that receive traffic and are running. The demo shows one served customer for each.
     pub fn served_customers(&self) -> usize {
         self.pods().filter(|pod| pod.is_serving()).count()
     }
 
-    /// Returns the number of customers who get no response: one for each Service endpoint whose Pod isn't running.
+    /// Returns the number of Pods that receive traffic but aren't running. The demo shows one waiting customer for
+    /// each.
     pub fn waiting_customers(&self) -> usize {
         self.pods().filter(|pod| pod.is_dead_endpoint()).count()
     }

@@ -27,7 +27,8 @@ pub struct Objects {
     pub pods: BTreeMap<u64, PodObject>,
     /// The Node objects, keyed by worker node number.
     pub nodes: BTreeMap<u8, NodeObject>,
-    /// The numbers of the Pods that are Service endpoints, and therefore receive customer traffic.
+    /// The Pods that the Kubernetes Service routes traffic to (its endpoints), each as the number in its name, such as
+    /// 7 for `shop-7`.
     #[doc(alias = "endpoints")]
     pub addresses: Vec<u64>,
     /// The latest etcd revision that this view reflects.
@@ -49,9 +50,9 @@ pub struct PodObject {
 pub struct NodeObject {
     /// Whether the controllers have marked the node as `Ready`. `None` if they haven't set a status yet.
     pub ready: Option<bool>,
-    /// The revision at which the controllers last wrote the node's status.
+    /// The etcd revision at which the Kubernetes controllers last wrote the worker node's status.
     pub(crate) status_revision: Revision,
-    /// The revision at which the node last renewed its Lease.
+    /// The etcd revision at which the worker node last renewed its Lease object, which is its heartbeat.
     pub(crate) lease_revision: Revision,
 }
 
@@ -104,8 +105,8 @@ impl Objects {
         assigned.map(|(number, _)| *number)
     }
 
-    /// Returns whether a Pod has started. A worker node reports this by renewing its Lease after the Pod was assigned
-    /// to it.
+    /// Returns whether a Pod has started. In the demo, a Pod counts as started once its worker node has renewed its
+    /// Lease (its heartbeat) after the Pod was assigned to it.
     pub fn has_started(&self, pod: &PodObject) -> bool {
         self.node_of(pod)
             .is_some_and(|node| node.lease_revision > pod.mod_revision)

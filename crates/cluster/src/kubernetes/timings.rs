@@ -4,22 +4,23 @@ use crate::options::{TICK_US, WorldOptions};
 
 /// The intervals and timeouts of the Kubernetes demo, in microseconds.
 ///
-/// They are shorter than in Kubernetes, and scale with the Raft election timeout. As in a real cluster, an etcd leader
-/// election finishes before the controllers lose their Lease.
+/// They are shorter than in Kubernetes, and scale with the Raft election timeout. As in a real cluster, they are long
+/// enough for the Kubernetes controllers to keep working through an etcd leader election.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct Timings {
     /// The interval at which a worker node renews its Lease (10 s in Kubernetes). It is also the longest time that a
     /// Kubernetes component waits for a response.
     pub worker_renews_us: u64,
-    /// The interval at which the controllers renew their leader Lease (2 s in Kubernetes).
+    /// The interval at which the Kubernetes controllers renew their leader-election Lease, which entitles them to act
+    /// (2 s in Kubernetes).
     pub controllers_renew_us: u64,
-    /// The time without a successful renewal after which the controllers give up their leader Lease (10 s in
-    /// Kubernetes).
+    /// The time for which the Kubernetes controllers may fail to renew their leader-election Lease before they give up
+    /// and stop acting (10 s in Kubernetes).
     #[doc(alias = "renew_deadline")]
     pub gives_up_us: u64,
-    /// The time without a Lease renewal after which a worker node is marked `NotReady`, and its Pods are removed from
-    /// the Service endpoints (50 s in Kubernetes).
+    /// The time for which a worker node may be silent (not renew its Lease) before it is marked `NotReady` and its Pods
+    /// stop receiving traffic (50 s in Kubernetes).
     #[doc(alias = "node_monitor_grace_period")]
     pub silent_us: u64,
     /// The time that a worker node stays `NotReady` before its Pods are evicted and replaced (300 s in Kubernetes).

@@ -70,7 +70,8 @@ pub fn default_data_dir(name: &str) -> String {
 }
 
 impl Launch {
-    /// Returns the flags that start the member on `machine` as part of the simulation's initial cluster.
+    /// Returns the flags of one of the simulation's initial members. `machine` is the number of its simulated host,
+    /// which determines its name and URLs: machine 2 runs `infra2`.
     pub fn for_machine(machine: NodeId, options: &WorldOptions) -> Launch {
         let initial_members = options.member_ids();
         let initial_members =
@@ -101,8 +102,8 @@ impl Launch {
         }
     }
 
-    /// Returns the machine that the first peer URL points to, or `None` if the URL isn't the address of a simulated
-    /// machine.
+    /// Returns the number of the simulated host that the first peer URL points to. Machine *n* has the default URLs of
+    /// member *n*. Returns `None` if the URL belongs to no machine.
     pub fn machine(&self) -> Option<NodeId> {
         machine_by_peer_url(self.peer_urls.first()?)
     }
@@ -112,11 +113,15 @@ impl Launch {
         Launch::control_plane(NodeId(1), 1)
     }
 
-    /// Returns kubeadm-style flags for the member on `machine`, in a control plane of `members` nodes.
+    /// Returns kubeadm-style flags for the etcd member on host number `machine`, in a Kubernetes control plane of
+    /// `members` nodes.
     ///
-    /// The setup differs from kubeadm's in three ways. The members bootstrap the cluster together, instead of being
-    /// added one by one. Their names are shortened to fit the log display. And every machine but the first appends its
-    /// number to `/var/lib/etcd`, because data directory names must be unique within a simulation.
+    /// The setup differs from kubeadm's in three ways:
+    ///
+    /// - The members bootstrap the cluster together, instead of being added one by one.
+    /// - Their names are shortened to `cp1`, `cp2` and so on, to fit the UI's log display.
+    /// - Every machine but the first appends its number to `/var/lib/etcd`, because data directory names must be unique
+    ///   within a simulation.
     pub fn control_plane(machine: NodeId, members: usize) -> Launch {
         let to_https = |url: String| url.replacen("http:", "https:", 1);
         let name = |machine: NodeId| match members {

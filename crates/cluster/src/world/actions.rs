@@ -28,8 +28,8 @@ impl World {
         Ok(())
     }
 
-    /// Executes an action that has passed [`World::check`]. If `fault` is set, the change is temporary and is undone
-    /// when that fault ends.
+    /// Executes an action that has passed [`World::check`]. For an action inside an [`Action::During`], `fault` is the
+    /// id to tag its changes with, so that they can be undone when the duration ends.
     pub(super) fn execute_action(&mut self, action: Action, fault: Option<FaultId>) {
         match action {
             Action::Request {
@@ -87,8 +87,8 @@ impl World {
         }
     }
 
-    /// Starts a newly added member for the first time. If its peer URL is the default URL of a free machine, the member
-    /// runs on that machine and uses the machine's addresses.
+    /// Starts a newly added member for the first time, on the simulated host that [`World::machine_for_added_member`]
+    /// finds for its peer URL, if any. The member then uses that host's addresses.
     fn start_added_member(&mut self, id: NodeId) {
         let machine = self.machine_for_added_member(id).unwrap_or(id);
         let name = self.added_member_name(id);
@@ -119,8 +119,9 @@ impl World {
         free.cloned().unwrap_or_else(default)
     }
 
-    /// Returns the machine whose default peer URL a newly added member uses, unless a running member already has that
-    /// machine's default name.
+    /// Returns the simulated host that a newly added member's peer URL points to, such as machine 4 for the default
+    /// peer URL of `infra4`. Returns `None` if there is no such host, or if a member called `infra4` is already
+    /// running.
     fn machine_for_added_member(&self, id: NodeId) -> Option<NodeId> {
         let url = self.added_member_peer_url(id)?;
         let is_free = |id: NodeId| !self.is_name_taken(&default_name(id));
@@ -196,7 +197,8 @@ impl World {
         self.release_held_messages();
     }
 
-    /// Permanently applies the changes returned by `changes` to every link.
+    /// Calls `changes` for every network link, and applies the result to that link. Unlike a temporary fault, these
+    /// changes aren't undone later.
     fn change_all_links(&mut self, changes: impl Fn(&Link) -> Vec<LinkChange>) {
         self.last_healed_at = self.environment.now;
         let links = self.environment.network.links();

@@ -22,8 +22,8 @@ impl World {
             .any(|member| self.can_commit_writes(member) && self.is_in_main_cluster(member))
     }
 
-    /// Returns whether a write can still reach a leader's log, because a message carries it or a member has queued it.
-    /// Members propose a write only once, so any other write is either already in a log or never will be.
+    /// Returns whether a client's write can still reach a leader's log, because a message carries it or a member has
+    /// queued it. If not, the write is either already in a log or never will be, since members don't retry proposals.
     pub fn is_write_in_flight(&self, write: OperationId) -> bool {
         let mut servers = self.members().filter_map(Member::server);
         self.messages_in_flight()

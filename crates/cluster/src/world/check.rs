@@ -118,7 +118,8 @@ impl World {
         }
     }
 
-    /// Checks that `member` has been added to the cluster but never started, and that the member limit isn't reached.
+    /// Checks that `member` has been added to the cluster but never started, and that there are fewer than
+    /// [`MAX_TOTAL_MEMBERS`] members.
     fn check_join(&self, member: NodeId) -> Result<(), ActionError> {
         require(
             self.member(member).is_none(),
@@ -132,7 +133,8 @@ impl World {
         require(has_capacity, ActionError::TooManyMembers(MAX_TOTAL_MEMBERS))
     }
 
-    /// Checks that no process is running on `machine`, and that the member limit isn't reached.
+    /// Checks that no `etcd` process is running on the simulated host `machine`, and that there are fewer than
+    /// [`MAX_TOTAL_MEMBERS`] members.
     fn check_launch(&self, machine: NodeId) -> Result<(), ActionError> {
         let is_running = self
             .member_on_machine(machine)
@@ -201,8 +203,8 @@ impl World {
         }
     }
 
-    /// Checks that a link fault is valid: a delay or probability must be within its limit, and any other fault must
-    /// change at least one link.
+    /// Checks that a fault on `links` is valid. A delay or probability must be within its limit. Cutting, restoring,
+    /// holding or releasing must change at least one link; for example, the links to cut can't all be cut already.
     fn check_link_fault(&self, links: &Links, fault: LinkFault) -> Result<(), ActionError> {
         let ends = self.require_links(links)?;
         let mut settings = ends.iter().map(|ends| self.link_settings(*ends));
@@ -260,8 +262,8 @@ impl World {
         Ok(ends)
     }
 
-    /// Returns a link's settings. A link that doesn't exist yet has the default settings, so it is neither cut nor
-    /// held.
+    /// Returns a link's settings. A client's link is created on first use; until then it has the default settings, and
+    /// so neither drops nor buffers messages.
     fn link_settings(&self, (from, to): (Address, Address)) -> LinkSettings {
         let link = self.environment.network.link(from, to);
         link.map_or_else(LinkSettings::default, |link| *link.settings())

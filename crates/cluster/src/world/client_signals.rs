@@ -14,7 +14,8 @@ use quorum_sim::{FaultId, Flight, FlightId};
 #[derive(Clone, Debug, Default)]
 pub(super) struct PausedClient {
     deferred: Vec<DeferredInput>,
-    /// The temporary fault that paused the client, or `None` if the client won't resume automatically.
+    /// The id of the [`Action::During`](crate::Action::During) that paused the client and will resume it, or `None` if
+    /// the client won't resume automatically.
     pub fault: Option<FaultId>,
 }
 
@@ -32,7 +33,8 @@ impl World {
         self.paused_clients.get(&client).is_some()
     }
 
-    /// Returns whether a client is active: it has a running program, a workload or a pending request.
+    /// Returns whether a client has a process that could receive a signal: it is running a [`Program`](crate::Program)
+    /// or a workload, or is waiting for a response.
     pub fn has_process(&self, client: ClientId) -> bool {
         self.processes
             .values()
@@ -88,8 +90,8 @@ impl World {
         }
     }
 
-    /// Terminates a client's programs, workload and pending requests without any cleanup. Its locks stay held until
-    /// their leases expire.
+    /// Terminates a client's `etcdctl` commands, workload and pending requests without any cleanup. Locks that it holds
+    /// aren't released until their leases expire.
     fn kill_client(&mut self, client: ClientId) {
         self.paused_clients.remove(&client);
         self.set_workload(client, None, None);

@@ -11,13 +11,14 @@ use quorum_raft::NodeId;
 use quorum_sim::{Flight, SimTime};
 
 impl World {
-    /// Returns whether a machine's TLS certificates have expired, which prevents new connections to it.
+    /// Returns whether the TLS certificates of the simulated host with the number `machine` have expired, which
+    /// prevents new connections to it.
     pub fn has_expired_certificates(&self, machine: NodeId) -> bool {
         self.certs_expired_at.get(&machine).is_some()
     }
 
-    /// Returns whether delivering a message needs a new connection that an expired certificate prevents. Connections
-    /// opened before the expiry keep working.
+    /// Returns whether a message is lost because it needs a new TLS connection and a certificate has expired.
+    /// Connections opened before the expiry keep working.
     pub(super) fn is_blocked_by_expired_cert(
         &self,
         flight: &Flight<Address, SharedPacket>,
@@ -87,8 +88,8 @@ impl World {
         }
     }
 
-    /// Fails a single request or workload request that reached a member that is down. Returns whether an error was sent
-    /// to the client.
+    /// Responds with a connection error to an [`Action::Request`](crate::Action::Request) or a workload's request that
+    /// reached a member that is down. Returns whether an error was sent.
     fn reject_request(&mut self, member: NodeId, client: ClientId, operation: OperationId) -> bool {
         if self.pending_operations.get(&operation).is_none()
             || !self.sees_connection_errors(client, operation)

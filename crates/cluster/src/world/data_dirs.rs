@@ -16,12 +16,14 @@ use quorum_raft::{
 };
 use std::sync::Arc;
 
-/// The base of the fallback node ids for a new cluster's initial members. A member normally uses its machine's number
-/// as its node id. It gets a fallback id if its peer URL matches no machine, or if a member on another machine already
-/// has that id.
+/// The offset for the node id of a new cluster's initial member that can't have its normal id.
+///
+/// A member on machine (simulated host) *n* normally gets node id *n*. If a member on another machine already has that
+/// id, it gets 100 + *n*. If its peer URL matches no machine, it gets 200 plus its position in `--initial-cluster`.
 const FALLBACK_NODE_ID_BASE: u64 = 100;
 
-/// The maximum revision of a restored store, which leaves room for later revisions.
+/// The maximum revision after `snapshot restore --bump-revision`. The limit keeps later writes from overflowing the
+/// revision.
 const MAX_RESTORE_REVISION: u64 = 1 << 60;
 
 /// The id and initial members of a new cluster, as derived from the bootstrap flags.
@@ -52,15 +54,16 @@ impl World {
         all
     }
 
-    /// Returns the member whose disk holds the named data directory. If several do, prefers a running member, and then
-    /// the most recently started.
+    /// Returns the member whose disk holds the named data directory. If several members have a directory of that name,
+    /// prefers a running member, and then the most recently started.
     pub fn data_dir_holder(&self, directory: &str) -> Option<NodeId> {
         let holds = |member: &&Member| member.has_data() && member.data_dir() == directory;
         let newest = |member: &&Member| (member.server().is_some(), member.started_at, member.id());
         Some(self.members.iter().filter(holds).max_by_key(newest)?.id())
     }
 
-    /// Returns the member that is running on `machine`, or else the member that last ran there.
+    /// Returns the member that is running on the simulated host with the number `machine`, or else the member that last
+    /// ran there. A host can run different members over time, for example after a restore.
     pub fn member_on_machine(&self, machine: NodeId) -> Option<&Member> {
         let is_on_machine = |member: &&Member| member.machine() == machine;
         let newest = |member: &&Member| {
@@ -170,8 +173,8 @@ impl World {
         }
     }
 
-    /// Prepares the data directory for a starting process, and returns the member that the process will run as: the
-    /// directory's owner if the directory exists, or otherwise a newly bootstrapped member.
+    /// Prepares the data directory for a starting `etcd` process, and returns the member that the process will run as.
+    /// An existing directory determines the member. Otherwise the directory is created from the flags in `launch`.
     fn attach_data_dir(&mut self, machine: NodeId, launch: &Launch) -> Result<NodeId, String> {
         let data = match self.detached_data_dirs.remove(&launch.data_dir) {
             Some(data) => data,
@@ -414,8 +417,8 @@ impl World {
         Ok(Directory::new(owner, start))
     }
 
-    /// Returns the term of the first log entry of `cluster`, which all members must agree on. Returns 1 if no data
-    /// directory has that entry.
+    /// Returns the term of log entry 1 in the existing data directories of `cluster`, or 1 if none has that entry. A
+    /// restored member must use the same term, or its log would conflict with theirs.
     fn first_entry_term(&self, cluster: u64) -> Term {
         let held = self.members.iter().filter(|member| member.starts() > 0);
         let all = self
@@ -432,8 +435,8 @@ impl World {
         terms.next().unwrap_or(Term(1))
     }
 
-    /// Returns the machine and flags for a full launch if a member can't simply restart, because its data directory is
-    /// missing or has been replaced. Returns `None` if a normal restart is possible.
+    /// Returns the machine and the `etcd` flags with which to start a member from scratch, if its data directory is
+    /// missing or has been replaced. Returns `None` if the member can simply restart from its disk.
     pub(super) fn relaunch_if_data_lost(&self, id: NodeId) -> Option<(NodeId, Launch)> {
         let member = self.members.get(id)?;
         let is_empty = !member.has_data() && self.options.behaviour().empty_disk_fails_startup();
@@ -445,8 +448,8 @@ impl World {
         Some((member.machine(), launch))
     }
 
-    /// Returns the implied flags of a member that was started without explicit flags. A member that was added later
-    /// gets the flags for joining an existing cluster.
+    /// Returns the `etcd` flags for a member that the simulation started by itself, without a command line. A member
+    /// that was added after the cluster was created gets the flags for joining an existing cluster.
     fn default_launch(&self, member: &Member) -> Launch {
         let mut launch = Launch::for_machine(member.machine(), &self.options);
         launch.existing = !self.options.member_ids().any(|first| first == member.id());
@@ -483,7 +486,8 @@ impl BootstrapCluster {
         self.members.iter().map(|(id, _)| *id)
     }
 
-    /// Returns the identity of the initial member called `name`. Panics if there is no such member.
+    /// Returns the node, member and cluster ids to record in the data directory of the initial member called `name`.
+    /// Panics if there is no such member.
     fn data_dir_owner(&self, name: &str) -> DataDirOwner {
         let named = self.members.iter().find(|(_, info)| info.name == name);
         let (node, info) = named.expect("member is not in --initial-cluster");

@@ -1,5 +1,5 @@
-//! The world's part of the Kubernetes demo: starts the components, stands in for the API server, and reports the demo's
-//! status.
+//! The Kubernetes demo's methods on [`World`]. They start the kubelets and controllers, stand in for the API server,
+//! and report the demo's status.
 
 use super::World;
 use crate::action_error::ActionError;
@@ -16,20 +16,21 @@ use quorum_raft::NodeId;
 use quorum_sim::{FaultId, SmallMap};
 use std::collections::BTreeSet;
 
-/// The state of the Kubernetes demo that isn't kept in its components' client processes.
+/// The Kubernetes demo's global state. The kubelets and controllers keep their own state in their client processes.
 #[derive(Clone, Debug, Default)]
 pub(super) struct KubernetesState {
     worker_count: u8,
     initial_pod_count: u8,
-    /// The worker nodes that are down. A node that will restart automatically is mapped to the temporary fault that
-    /// crashed it.
+    /// The worker nodes that are down. The value is the id of the temporary fault whose end will restart the node, or
+    /// `None` if the node won't restart automatically.
     crashed_workers: SmallMap<ClientId, Option<FaultId>>,
-    /// The newest objects known to any worker node at the time of the last crash. They determine where customer traffic
-    /// goes when no running node has read anything from etcd.
+    /// The worker nodes' newest view of the Kubernetes objects, saved when a worker node last crashed. It is the
+    /// fallback for routing traffic to Pods while no running worker node has read the objects from etcd.
     last_known_objects: Objects,
 }
 
-/// The health of a member as a backend for the API server. Members are ranked by these fields, in order.
+/// The health of an etcd member, used to choose the member that serves a Kubernetes client. Members are compared by
+/// these fields, in order.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct BackendHealth {
     /// Whether the member is running and is a voter.
@@ -119,8 +120,9 @@ impl World {
         }
     }
 
-    /// Returns the member that a Kubernetes client would reach if it connected now. This models an API server on each
-    /// control plane node that uses its local member, behind a load balancer that prefers healthy API servers.
+    /// Returns the member that a Kubernetes client would reach if it connected now: one of the healthiest members. This
+    /// models a load balancer that prefers healthy API servers, where each API server uses the etcd member on its own
+    /// host.
     pub(super) fn api_server_backend(&self, client: ClientId) -> Option<NodeId> {
         let health = |member: &Member| {
             let node = member.server().map(|server| server.node());

@@ -58,7 +58,7 @@ impl Members {
         self.slots.insert(index, MemberSlot { member, timer });
     }
 
-    /// Returns the member whose Raft timer fires first, with the timer's position in the event order.
+    /// Returns the member whose Raft timer fires first, with a sort key for comparing that timer with queued events.
     pub fn earliest_timer(&self) -> Option<(NodeId, EventKey)> {
         self.earliest_timer
     }
@@ -71,8 +71,9 @@ impl Members {
         }
     }
 
-    /// Sets a member's timer to its Raft node's next deadline, or to `now` if that has passed. `reserve` allocates the
-    /// timer's position in the event order, which breaks ties with queued events.
+    /// Sets a member's timer to its Raft node's next deadline, or to `now` if that has passed. The timer isn't in the
+    /// event queue, so `reserve` gets it a sort key from the queue. The key orders it among events due at the same
+    /// time.
     pub fn set_timer(
         &mut self,
         id: NodeId,

@@ -12,7 +12,8 @@ use quorum_raft::NodeId;
 use quorum_sim::{Flight, FlightId, LinkVerdict};
 
 impl World {
-    /// Handles a message that has reached the end of its link: delivers it, holds it or records its loss.
+    /// Handles a message that has finished crossing the network: delivers it, buffers it if a fault holds it back, or
+    /// records its loss.
     pub(super) fn handle_arrival(&mut self, id: FlightId) {
         let verdict = self
             .environment
@@ -145,8 +146,8 @@ impl World {
         }
     }
 
-    /// Tells a member which peers it is connected to, and since when. The member needs this to check the cluster's
-    /// health.
+    /// Tells a member which peers it is connected to, and since when. The member uses this to check that a membership
+    /// change is safe, to choose a successor when it shuts down, and to shorten its first election timeout.
     pub(super) fn update_active_peers(&mut self, id: NodeId) {
         let connected =
             |other: &&Member| self.connected(id, other.id()) && self.connected(other.id(), id);
@@ -173,8 +174,8 @@ impl World {
         }
     }
 
-    /// Resends the request of a pending operation. A write is still delivered at most once across all attempts, while a
-    /// failed read may be delivered again.
+    /// Resends a pending request. If it is a write, at most one copy is delivered across all attempts, so that it can't
+    /// be applied twice. A read may be delivered once more after each resend.
     pub(super) fn resend_request(&mut self, operation: &Operation) {
         let packet = Packet::Request {
             operation: operation.id,
@@ -215,7 +216,8 @@ impl World {
         delivered.is_some_and(|delivered| std::mem::replace(delivered, true))
     }
 
-    /// Schedules the immediate arrival of the messages buffered on links that are no longer on hold.
+    /// Makes the messages that an [`Action::HoldLinks`](crate::Action::HoldLinks) buffered arrive now, if their link
+    /// has since been released.
     pub(super) fn release_held_messages(&mut self) {
         for id in self.environment.network.release_all(self.environment.now) {
             self.environment.schedule_arrival(id, self.environment.now);

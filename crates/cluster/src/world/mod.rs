@@ -52,7 +52,8 @@ pub struct World {
     options: WorldOptions,
     environment: Environment,
     members: Members,
-    /// The incomplete operations of single requests and workloads. Client processes track their own operations.
+    /// The requests from [`Action::Request`](crate::Action::Request) and from workloads that haven't completed yet.
+    /// Client processes, such as `etcdctl` commands, track their own requests.
     pending_operations: SmallMap<OperationId, Box<Operation>>,
     /// The retry state of the pending operations that have failed at least once.
     retries: SmallMap<OperationId, RetryState>,
@@ -62,8 +63,8 @@ pub struct World {
     workload_count: u64,
     /// The clients that are paused by SIGSTOP.
     paused_clients: SmallMap<ClientId, PausedClient>,
-    /// The last time that a link was restored or a certificate was renewed. No connection between members counts as
-    /// older than this.
+    /// The last time that any link was restored or any certificate was renewed. The simulation doesn't track individual
+    /// connections between members, so it treats all of them as reopened at this time.
     last_healed_at: SimTime,
     /// The temporary faults and scheduled actions that are still pending.
     timed_actions: SmallMap<FaultId, TimedAction>,
@@ -202,8 +203,8 @@ impl World {
         largest.map(|(member, _)| member)
     }
 
-    /// Returns all in-flight messages in the order in which they were sent, except that messages that are or were on
-    /// hold come first.
+    /// Returns all in-flight messages. Messages that a fault is holding back, or held back earlier, come first. Each of
+    /// the two groups is in the order in which it was sent.
     pub fn messages_in_flight(
         &self,
     ) -> impl Iterator<Item = (FlightId, &Flight<Address, SharedPacket>)> {
@@ -222,7 +223,9 @@ impl World {
         self.environment.network.links()
     }
 
-    /// Returns the operations of single requests and workloads that are waiting for a response, oldest first.
+    /// Returns the client requests that are waiting for a response, oldest first. Covers
+    /// [`Action::Request`](crate::Action::Request) and workloads, but not the requests of a
+    /// [`Program`](crate::Program).
     pub fn pending_operations(&self) -> impl Iterator<Item = &Operation> {
         self.pending_operations
             .values()
@@ -356,8 +359,8 @@ impl World {
         }
     }
 
-    /// Returns whether an operation is still pending. Not inlined, because its caller runs on every step but rarely
-    /// needs this check.
+    /// Returns whether a client request is still pending. Not inlined, to keep [`World::drop_stale_events`] small: that
+    /// runs on every simulation step, but rarely needs this check.
     #[inline(never)]
     fn is_operation_pending(&self, operation: OperationId) -> bool {
         self.pending_operations.get(&operation).is_some()

@@ -15,13 +15,13 @@ use quorum_base::Behaviour;
 use quorum_raft::NodeId;
 use quorum_sim::{SimTime, SmallMap};
 
-/// The maximum number of client programs that can run at the same time.
+/// The maximum number of [`Program`]s, such as `etcdctl` commands, that can run at the same time.
 pub(super) const MAX_PROCESSES: usize = 1_000;
 
-/// A read-only view of a running client program.
+/// A read-only view of a running [`Program`], such as an `etcdctl` command.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct RunningProgram<'a> {
-    /// The id of the client process.
+    /// The id of the process that runs the program.
     #[doc(alias = "process")]
     pub run: ProcessId,
     /// The client that runs the program.
@@ -31,8 +31,8 @@ pub struct RunningProgram<'a> {
 }
 
 impl World {
-    /// Returns the running client programs, oldest first. The Kubernetes demo's kubelets and controllers are not
-    /// included.
+    /// Returns the running [`Program`]s, such as `etcdctl` commands, oldest first. The Kubernetes demo's kubelets and
+    /// controllers are not included.
     pub fn programs(&self) -> impl Iterator<Item = RunningProgram<'_>> {
         let commands = self
             .processes
@@ -52,7 +52,7 @@ impl World {
             .map(|process| &*process.program)
     }
 
-    /// Returns the id that the next client process will get.
+    /// Returns the process id that the next [`Program`] will get when it starts.
     pub fn next_process_id(&self) -> ProcessId {
         ProcessId(self.process_count + 1)
     }

@@ -1,8 +1,8 @@
 //! Retries of single requests ([`Action::Request`](crate::Action::Request)).
 //!
-//! A single request is resent to the same member, as the same operation, until it gets a response or times out.
-//! Workloads and client programs instead start a new operation for each attempt; [`World::previous_attempt`] and
-//! [`World::awaits_retry`] link those attempts together.
+//! A single request is resent to the same member, under the same [`OperationId`], until it gets a response or times
+//! out. Workloads and `etcdctl` commands instead start a new [`Operation`] for each attempt;
+//! [`World::previous_attempt`] and [`World::awaits_retry`] link those attempts together.
 
 use super::World;
 use crate::client::{ClientError, Operation, OperationId};
@@ -10,7 +10,7 @@ use crate::environment::ScheduledEvent;
 use crate::retry::{Attempt, AttemptCounter, DialFailures, is_safe_retry};
 use quorum_sim::SimTime;
 
-/// The retry state of a single request that has failed at least once.
+/// The retry state of an [`Action::Request`](crate::Action::Request) that has failed at least once.
 #[derive(Clone, Copy, Default, Debug)]
 pub(super) struct RetryState {
     attempts: AttemptCounter,
@@ -27,13 +27,17 @@ impl World {
         self.retries.get(&operation)?.retry_at
     }
 
-    /// Returns the failed operation that `operation` is a retry of. Returns `None` for a first attempt, and once the
-    /// client has finished the request or retried it again.
+    /// Returns the id of the failed attempt that `operation` retries. Workloads and `etcdctl` commands start a new
+    /// [`Operation`] for each attempt of a request.
+    ///
+    /// Returns `None` for a first attempt. Only the latest attempt of an unfinished request is tracked, so this also
+    /// returns `None` once the request has finished or been retried again.
     pub fn previous_attempt(&self, operation: &Operation) -> Option<OperationId> {
         self.find_attempt(operation)?.previous
     }
 
-    /// Returns whether `operation` has failed, and its client is waiting to retry it as a new operation.
+    /// Returns whether `operation` is a failed attempt of a request that its client is waiting to send again. The next
+    /// attempt will be a new [`Operation`].
     pub fn awaits_retry(&self, operation: &Operation) -> bool {
         operation.returned.is_some() && self.find_attempt(operation).is_some()
     }
@@ -48,7 +52,8 @@ impl World {
             .or_else(of_program)
     }
 
-    /// Schedules a retry of a single request if `error` allows one. Returns whether a retry is scheduled.
+    /// Schedules a retry of a failed [`Action::Request`](crate::Action::Request) if `error` allows one. Returns whether
+    /// a retry is scheduled.
     pub(super) fn maybe_schedule_retry(&mut self, id: OperationId, error: ClientError) -> bool {
         let Some(operation) = self.pending_operations.get(&id) else {
             return false;
@@ -91,7 +96,7 @@ impl World {
         true
     }
 
-    /// Resends a single request whose backoff has elapsed.
+    /// Resends a failed [`Action::Request`](crate::Action::Request) whose backoff has elapsed.
     pub(super) fn retry_operation(&mut self, id: OperationId) {
         if let Some(retry) = self.retries.get_mut(&id)
             && let Some(operation) = self.pending_operations.get(&id)

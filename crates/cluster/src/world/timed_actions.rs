@@ -20,8 +20,8 @@ pub(super) enum TimedAction {
     TemporaryFault {
         action: Action,
         until: SimTime,
-        /// For a crash, the member's count of process starts at the time of the crash. If the count changes, the member
-        /// has already been restarted.
+        /// If the fault is a crash, the number of times that the member had been started when it crashed. A higher
+        /// number at `until` means that something else has already restarted the member.
         incarnation: u64,
     },
 }
@@ -148,7 +148,8 @@ impl World {
         }
     }
 
-    /// Returns whether a temporary fault still has an effect to undo.
+    /// Returns whether a temporary fault is still in effect. It isn't if another action has undone it early, for
+    /// example by restarting the crashed member.
     fn is_fault_active(&self, id: FaultId, action: &Action, incarnation: u64) -> bool {
         if let Some(crashed) = crash_target(action).and_then(|id| self.member(id)) {
             return crashed.server().is_none() && crashed.starts() == incarnation;
@@ -197,7 +198,8 @@ impl World {
         }
     }
 
-    /// Cancels the automatic release of a temporarily held message, because the message is being released now.
+    /// Cancels the timer that would end a temporary [`Action::HoldMessage`] on the message `held`, because the message
+    /// is being released now.
     pub(super) fn cancel_hold_expiry(&mut self, held: FlightId) {
         let queue = &mut self.environment.queue;
         self.timed_actions.retain(|id, timed| match timed {

@@ -26,9 +26,10 @@ pub(super) struct RequestGenerator {
     rng: Pcg32,
     /// The number of requests generated so far.
     request_count: u64,
-    /// The revision at which the client last saw each key, indexed by key number; 0 if it hasn't seen the key.
+    /// The modification revision that the client last saw for each key, or 0 if it hasn't seen the key. Index *n* is
+    /// the key `load/n`. Compare-and-swaps compare against this revision.
     seen_revisions: Vec<i64>,
-    /// The lease for the next leased put, or `None` if a new lease has to be granted first.
+    /// The lease to attach to the next put that uses a lease, or `None` if a new lease has to be granted first.
     current_lease: Option<LeaseUsage>,
     lease_count: u64,
 }
@@ -67,8 +68,8 @@ impl RequestGenerator {
         self.rng.random_range(0..=max_delay_us).max(1)
     }
 
-    /// Records the key revision from a completed request, for use in later compare-and-swaps. Also forgets the current
-    /// lease if the request failed because a lease wasn't found.
+    /// Remembers the revision of the key that a completed request read or wrote, for use in later compare-and-swaps. If
+    /// the request failed because a lease wasn't found, forgets the current lease instead.
     pub fn record_outcome(&mut self, call: &Call, outcome: &Outcome) {
         let Outcome::Answered(call_response) = outcome else {
             if *outcome == Outcome::Failed(KvError::LeaseNotFound.into()) {

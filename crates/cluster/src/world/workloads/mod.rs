@@ -1,7 +1,7 @@
 //! Execution of workloads, in which a client continuously generates random requests.
 //!
 //! A workload client sends its requests to several members in round-robin order, and skips an unreachable member until
-//! it is time to reconnect. Each attempt of a request is a separate operation.
+//! it is time to reconnect. Each attempt of a request is a separate [`Operation`], with its own id.
 
 mod generator;
 
@@ -24,7 +24,8 @@ pub(super) struct ActiveWorkload {
     pending_requests: Vec<PendingRequest>,
     /// The load balancer, which tracks the members that are unreachable.
     balancer: Balancer,
-    /// The temporary fault that started the workload, or `None` if the workload won't stop automatically.
+    /// The id of the [`Action::During`](crate::Action::During) that started the workload and will stop it, or `None` if
+    /// the workload won't stop automatically.
     pub fault: Option<FaultId>,
 }
 
@@ -33,9 +34,9 @@ pub(super) struct ActiveWorkload {
 struct PendingRequest {
     /// The request's position in the workload, starting at 0. It selects the first member to try.
     sequence_number: u64,
-    /// The operation of the latest attempt.
+    /// The id of the latest attempt to send the request. Each attempt has its own id.
     operation: OperationId,
-    /// The operation of the previous attempt, or `None` during the first attempt.
+    /// The id of the attempt before the latest one, or `None` during the first attempt.
     previous_operation: Option<OperationId>,
     call: Arc<Call>,
     /// The time of the first attempt, from which the request's timeout is measured.
@@ -84,8 +85,8 @@ impl World {
         }
     }
 
-    /// Returns the client's workload if its id is `workload_id`. The id check makes events scheduled by an earlier
-    /// workload have no effect.
+    /// Returns the client's workload if its id is `workload_id`. A workload that was replaced may have left events in
+    /// the queue, and comparing the ids keeps them from affecting its successor.
     fn active_workload_mut(
         &mut self,
         client: ClientId,
@@ -223,7 +224,8 @@ impl World {
         }
     }
 
-    /// Returns the attempt for `operation` if it is the latest attempt of a pending request in the client's workload.
+    /// Returns the retry information for `operation` if it is the latest attempt of an unfinished request in the
+    /// client's workload, and `None` otherwise.
     pub(super) fn workload_attempt(
         &self,
         client: ClientId,
