@@ -3,13 +3,13 @@
 //! `ARCHITECTURE.md` has a map of the code. This package holds the page. Everything else is in crates of their own,
 //! which are re-exported here in reading order.
 //!
-//! **These are for programs**, and change only with a major version: [`raft`], [`kv`], [`cluster`], [`timeline`], [`script`] and
-//! [`check`].
+//! **The stable API**, which changes only with a major version, is [`raft`], [`kv`], [`cluster`], [`timeline`], [`script`] and
+//! [`check`]. Each begins with an introduction and an example. `examples/partition.rs` is a complete program.
 //!
 //! The other crates are internal. What they offered when Quorum was released keeps working, but whatever is new in them may change
 //! at any time.
 //!
-//! Some enums grow, such as [`cluster::Action`], [`cluster::Fact`] and [`raft::Message`]: their documentation says so, and your
+//! Some enums grow, such as [`cluster::Action`], [`cluster::TraceEventKind`] and [`raft::Message`]: their documentation says so, and your
 //! `match` needs a `_` arm for them.
 
 #![recursion_limit = "512"]
