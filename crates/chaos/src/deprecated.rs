@@ -1,5 +1,4 @@
 //! Deprecated aliases of released names. The project itself uses none of them.
-#![deprecated(note = "each name in here says what it is called now")]
 
 use super::{
     Case, FailurePredicate, FaultSchedule, Outcome, TimedAction, play_with_predicate,
@@ -15,13 +14,10 @@ use quorum_raft::rules::Rule;
 use quorum_script::{Condition, NameBindings};
 use quorum_timeline::Moment;
 
-/// Deprecated alias of [`TimedAction`].
-#[deprecated(note = "now `chaos::TimedAction`")]
-pub type Deed = TimedAction;
-
 /// Deprecated: use [`play_with_predicate`]. If `condition` is given, the run fails if and only if the condition holds
 /// after some step.
-#[deprecated(note = "now `chaos::play_with_predicate`")]
+#[doc(hidden)]
+#[deprecated = "use `play_with_predicate`"]
 pub fn play_unless(
     case: &Case,
     condition: Option<&Condition>,
@@ -35,7 +31,8 @@ pub fn play_unless(
 
 /// Deprecated: use [`replay_with_predicate`]. If `condition` is given, the run fails if and only if the condition holds
 /// after some step.
-#[deprecated(note = "now `chaos::replay_with_predicate`")]
+#[doc(hidden)]
+#[deprecated = "use `replay_with_predicate`"]
 pub fn replay_unless(
     story: &FaultSchedule,
     condition: Option<&Condition>,
@@ -48,6 +45,7 @@ pub fn replay_unless(
 }
 
 quorum_base::renamed! {
+    "TimedAction" => pub type Deed = TimedAction;
     "CampaignResults" => #[cfg(not(target_arch = "wasm32"))] pub type Tally = CampaignResults;
     "CertaintyViolation" => pub use crate::certainty::CertaintyViolation as Refutation;
     "play_with_predicate" => pub fn play_judged(case: &Case, fails_when: Option<FailurePredicate<'_>>, on_step: impl FnMut(&[TraceEvent])) -> Outcome { play_with_predicate(case, fails_when, on_step) }

@@ -39,7 +39,6 @@ mod shrink;
 pub use campaign::{Campaign, CampaignResults, Finding};
 pub use case::Case;
 pub use certainty::CertaintyViolation;
-#[expect(deprecated, reason = "re-exports the deprecated aliases")]
 pub use deprecated::*;
 pub use failure::{Failure, Stuck};
 pub use play::{

@@ -1,14 +1,10 @@
-//! Deprecated aliases for released names, kept for backward compatibility. Each alias names its replacement. Quorum
-//! itself uses none of them.
-#![deprecated(note = "each name in here says what it is called now")]
+//! Deprecated aliases of released names. The project itself uses none of them.
 
-use super::client::ClientId;
-use super::workload::Workload;
-use super::world::World;
 use crate::action::{Action, Links};
 use crate::action_error::ActionError;
 use crate::address::Address;
 use crate::call::{CallResponse, WatchResponse};
+use crate::client::ClientId;
 use crate::client::{ClientError, Operation, OperationId};
 use crate::endpoint::{Security, strip_tls_prefix, with_tls_prefix};
 use crate::fault::{MemberFault, backup_data_dir};
@@ -25,28 +21,16 @@ use crate::options::WorldOptions;
 use crate::program::{ProcessId, Program, RpcId};
 use crate::trace::{Packet, SharedPacket};
 use crate::violation::Property;
+use crate::workload::Workload;
+use crate::world::World;
 use quorum_base::{Phrase, Value};
 use quorum_kv::{KeyValue, LeaseId, Revision};
 use quorum_raft::{ConfState, NodeId, Payload, PersistentState, SnapshotData};
 use quorum_sim::{DiskOptions, Flight, FlightId, SimTime};
 
-/// Deprecated alias for [`Workload`].
-#[deprecated(note = "now `cluster::Workload`")]
-pub type Load = Workload;
-
-// A re-export rather than a type alias, because enum variants can't be imported through a type alias.
-#[deprecated(note = "now `cluster::WorkloadError`")]
-pub use super::workload::WorkloadError as LoadError;
-
-impl World {
-    /// Deprecated alias for [`World::workload_of`].
-    #[deprecated(note = "now `World::workload_of`")]
-    pub fn load_of(&self, client: ClientId) -> Option<&Workload> {
-        self.workload_of(client)
-    }
-}
-
 quorum_base::renamed! {
+    "Workload" => pub type Load = Workload;
+    "WorkloadError" => pub use crate::workload::WorkloadError as LoadError;
     "CallResponse" => pub type Answer = CallResponse;
     "CallResponseBody" => pub use crate::call::CallResponseBody as AnswerBody;
     "WatchResponse" => pub type WatchAnswer = WatchResponse;
@@ -224,6 +208,7 @@ impl Timings {
 
 impl World {
     quorum_base::renamed! {
+        "World::workload_of" => pub fn load_of(&self, client: ClientId) -> Option<&Workload> { self.workload_of(client) }
         "World::unstarted_members" => pub fn unstarted(&self) -> Vec<(NodeId, String)> { self.unstarted_members() }
         "World::membership" => pub fn roster(&self) -> Vec<(NodeId, MemberInfo)> { self.membership() }
         "World::has_expired_certificates" => pub fn has_expired(&self, machine: NodeId) -> bool { self.has_expired_certificates(machine) }

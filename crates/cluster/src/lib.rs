@@ -120,7 +120,6 @@ pub use call::{
 pub use client::{ClientError, ClientId, Operation, OperationId, Outcome};
 pub use command::{Command, CommandKind, Publish};
 pub use data_change::{Certificates, DataChange, DataCopy, LogCut, Restore};
-#[expect(deprecated, reason = "re-exported for backward compatibility")]
 pub use deprecated::*;
 pub use endpoint::{Security, strip_tls_prefix, with_tls_prefix};
 pub use fault::{Fault, LinkFault, MemberFault, MessageFault, backup_data_dir};

@@ -276,4 +276,15 @@ mod tests {
         assert_eq!(duration("soon"), None);
         assert_eq!(duration(""), None);
     }
+
+    #[test]
+    #[expect(
+        deprecated,
+        reason = "the API check does not follow re-exports across crates"
+    )]
+    fn released_reexports_still_work() {
+        let at: Moment = SECOND;
+        assert_eq!(day(at), "1970-01-01");
+        assert_eq!(time(at, 0), "00:00:01");
+    }
 }

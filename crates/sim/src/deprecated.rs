@@ -1,4 +1,4 @@
-//! Deprecated aliases of released names.
+//! Deprecated aliases of released names. The project itself uses none of them.
 
 use super::{Change, FaultId, Layered, Network};
 use crate::clock::Clock;
@@ -12,28 +12,6 @@ use crate::wal::{Corruption, Wal};
 use rand_pcg::Pcg32;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
-
-impl<S: Copy, C: Change<S>> Layered<S, C> {
-    /// Deprecated alias of [`Layered::add`].
-    #[deprecated(note = "now `Layered::add`")]
-    pub fn lay(&mut self, fault: FaultId, change: C) {
-        self.add(fault, change);
-    }
-
-    /// Deprecated alias of [`Layered::contains`].
-    #[deprecated(note = "now `Layered::contains`")]
-    pub fn bears(&self, fault: FaultId) -> bool {
-        self.contains(fault)
-    }
-}
-
-impl<A: Copy + Into<u64>, M> Network<A, M> {
-    /// Deprecated alias of [`Network::contains`].
-    #[deprecated(note = "now `Network::contains`")]
-    pub fn bears(&self, fault: FaultId) -> bool {
-        self.contains(fault)
-    }
-}
 
 quorum_base::renamed! {
     "SendResult" => pub type Departure = SendResult;
@@ -62,6 +40,7 @@ impl<A: Copy + Into<u64>, M: Clone> Network<A, M> {
 
 impl<A: Copy + Into<u64>, M> Network<A, M> {
     quorum_base::renamed! {
+        "Network::contains" => pub fn bears(&self, fault: FaultId) -> bool { self.contains(fault) }
         "Network::change_link" => pub fn change(&mut self, ends: (A, A), change: LinkChange, fault: Option<FaultId>) { self.change_link(ends, change, fault) }
         "Network::remove_fault" => pub fn lift(&mut self, fault: FaultId) -> bool { self.remove_fault(fault) }
     }
@@ -98,6 +77,8 @@ impl<R: Clone, D> Disk<R, D> {
 
 impl<S: Copy, C: Change<S>> Layered<S, C> {
     quorum_base::renamed! {
+        "Layered::add" => pub fn lay(&mut self, fault: FaultId, change: C) { self.add(fault, change) }
+        "Layered::contains" => pub fn bears(&self, fault: FaultId) -> bool { self.contains(fault) }
         "Layered::current" => pub fn now(&self) -> &S { self.current() }
         "Layered::remove_fault" => pub fn lift(&mut self, fault: FaultId) -> bool { self.remove_fault(fault) }
     }

@@ -4,6 +4,7 @@ use super::{MemberStatus, Outage, RunSummary};
 use crate::position::Position;
 
 /// An interval during which the cluster had no leader.
+#[doc(hidden)]
 #[deprecated(note = "use `Outage`")]
 pub type Vacancy = Outage;
 
@@ -18,6 +19,7 @@ struct StatusChange {
 impl RunSummary {
     /// Returns all intervals without a leader, oldest first. A stale leader, which doesn't yet know that it was
     /// replaced, counts as a leader.
+    #[doc(hidden)]
     #[deprecated(
         note = "use `outages`: with a leader, too, there are times in which nobody can write"
     )]
