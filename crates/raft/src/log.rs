@@ -372,7 +372,7 @@ impl Log {
     ///
     /// The applied index advances here rather than when the snapshot arrives, because the application may not get the
     /// snapshot until an earlier disk write has finished.
-    pub fn take_snapshot(&mut self) -> Option<Arc<Snapshot>> {
+    pub fn take_unwritten_snapshot(&mut self) -> Option<Arc<Snapshot>> {
         if !std::mem::take(&mut self.unwritten_snapshot) {
             return None;
         }

@@ -52,7 +52,7 @@ pub struct Node {
     restarted: bool,
     /// Whether the node has applied a membership change that the commit index on its disk does not cover yet. This
     /// forces a disk write, so that a crash cannot make the node forget that the change is committed.
-    has_unpersisted_conf_change: bool,
+    has_unpersisted_conf_commit: bool,
     behaviour: Behaviour,
     timers: timer::Timers,
     outbox: Outbox,
@@ -107,7 +107,7 @@ impl Node {
             role: RoleState::Follower,
             leader: None,
             restarted: hard_state.term > Term(0),
-            has_unpersisted_conf_change: false,
+            has_unpersisted_conf_commit: false,
             behaviour: Behaviour::of_edition(u64::MAX),
             timers: timer::Timers::default(),
             outbox: Outbox::new(hard_state),

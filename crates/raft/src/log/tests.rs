@@ -44,7 +44,7 @@ fn take_committed(log: &mut Log, rules: Rules) -> Vec<Entry> {
 }
 
 fn start_write(log: &mut Log) -> WriteDone {
-    let index = log.take_snapshot().map(|snapshot| snapshot.index);
+    let index = log.take_unwritten_snapshot().map(|snapshot| snapshot.index);
     log.begin_write(HardState::default(), index).1
 }
 
@@ -260,9 +260,9 @@ fn restored_snapshot_counts_as_applied_once_taken() {
     log.applied_to(Index(1));
     log.restore(snapshot(9, 2));
     assert_eq!((log.committed(), log.applied()), (Index(9), Index(1)));
-    assert!(log.take_snapshot().is_some());
+    assert!(log.take_unwritten_snapshot().is_some());
     assert_eq!(log.applied(), Index(9));
-    assert!(log.take_snapshot().is_none());
+    assert!(log.take_unwritten_snapshot().is_none());
 }
 
 #[test]

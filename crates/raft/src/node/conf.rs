@@ -97,7 +97,7 @@ impl Node {
         match self.conf.with_change(change) {
             Ok(conf) => {
                 let is_new = entry.index > self.outbox.written_commit_index();
-                self.has_unpersisted_conf_change |= is_new && self.announces_leader_removal();
+                self.has_unpersisted_conf_commit |= is_new && self.announces_leader_removal();
                 self.switch_to_conf(conf);
             }
             Err(_) => self

@@ -84,7 +84,7 @@ impl Node {
     /// the longer one.
     pub(super) fn become_candidate(&mut self, reason: RoleReason, transfer: bool) {
         // Test: candidates_increment_term_and_request_votes
-        self.enter_term(self.term.next());
+        self.reset_for_role_change(self.term.next());
         self.vote = Some(self.id);
         self.role = RoleState::Candidate(Vec::new());
         self.emit_role_changed(reason);
@@ -123,7 +123,7 @@ impl Node {
 impl Node {
     /// Returns the reason to ignore vote requests because a leader may still be active, or `None` if the node may vote.
     /// A request that is part of a leadership `transfer` is never ignored.
-    pub(super) fn lease_vote_rejection(&self, transfer: bool) -> Option<VoteRefusal> {
+    pub(super) fn reason_to_ignore_vote_requests(&self, transfer: bool) -> Option<VoteRefusal> {
         let elapsed = self.timers.election_elapsed;
         let rules = self.rules();
         if rules.is_in_leader_lease(&self.options, self.leader, elapsed, transfer) {
@@ -141,7 +141,7 @@ impl Node {
     pub(super) fn is_bound_by_leader_lease(&self) -> bool {
         self.options.read_mode == ReadMode::LeaseBased
             && !self.joint_config().is_sole_voter(self.id)
-            && self.lease_vote_rejection(false).is_some()
+            && self.reason_to_ignore_vote_requests(false).is_some()
     }
 
     /// Returns whether the node must not vote yet, because a leader lease that it acknowledged before restarting may
@@ -178,7 +178,7 @@ impl Node {
     /// Responds whether this node would grant its vote, without changing its term, vote or timer.
     pub(super) fn handle_pre_vote_request(&mut self, from: NodeId, term: Term, last: LogPosition) {
         if term > self.term
-            && let Some(reason) = self.lease_vote_rejection(false)
+            && let Some(reason) = self.reason_to_ignore_vote_requests(false)
         {
             return self.outbox.emit(Event::VoteRefused {
                 candidate: from,
@@ -381,7 +381,7 @@ impl Node {
         leader: Option<NodeId>,
         reason: RoleReason,
     ) {
-        self.enter_term(term);
+        self.reset_for_role_change(term);
         self.role = RoleState::Follower;
         self.leader = leader;
         self.emit_role_changed(reason);
@@ -404,7 +404,7 @@ impl Node {
     }
 
     /// Resets the known leader and the timers for a role change. If `term` is new, also adopts it and clears the vote.
-    pub(super) fn enter_term(&mut self, term: Term) {
+    pub(super) fn reset_for_role_change(&mut self, term: Term) {
         assert!(term >= self.term, "the term must not decrease");
         if term > self.term {
             self.term = term;

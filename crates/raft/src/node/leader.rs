@@ -60,7 +60,7 @@ impl Node {
     /// Becomes leader after winning an election, and appends the no-op entry that starts the term.
     pub(super) fn become_leader(&mut self) {
         let last = self.log.last_index();
-        self.enter_term(self.term);
+        self.reset_for_role_change(self.term);
         self.leader = Some(self.id);
         let members = self.conf.members();
         let fresh = |id| {

@@ -180,7 +180,7 @@ impl Node {
             if self.needs_disk_write() {
                 self.prepare_write(ready);
             } else {
-                self.release_sync_responses();
+                self.dispatch_messages_after_sync();
             }
             replace_contents(&mut ready.messages, &mut self.outbox.messages);
             replace_contents(&mut ready.reads, &mut self.outbox.reads);
@@ -288,7 +288,7 @@ impl Node {
         self.log.has_unwritten()
             || written.term != self.term
             || written.vote != self.vote
-            || self.has_unpersisted_conf_change
+            || self.has_unpersisted_conf_commit
     }
 
     /// Returns whether the node is blocked on a disk write. Until the write is durable, the node accepts messages but
@@ -310,8 +310,8 @@ impl Node {
         let hard_state = self.hard_state();
         let changed = hard_state != self.outbox.prev_hard_state;
         self.outbox.prev_hard_state = hard_state;
-        self.has_unpersisted_conf_change = false;
-        let snapshot = self.log.take_snapshot();
+        self.has_unpersisted_conf_commit = false;
+        let snapshot = self.log.take_unwritten_snapshot();
         let compaction = self.log.take_compaction();
         let index = snapshot.as_ref().map(|snapshot| snapshot.index);
         let (entries, done) = self.log.begin_write(hard_state, index);
@@ -328,7 +328,7 @@ impl Node {
 
     /// Dispatches `messages_after_sync` when there is no new disk write to attach them to. They wait for the newest
     /// write in flight, or are sent immediately if there is none.
-    fn release_sync_responses(&mut self) {
+    fn dispatch_messages_after_sync(&mut self) {
         if self.outbox.messages_after_sync.is_empty() {
             return;
         }

@@ -23,7 +23,7 @@ const SNAPSHOT_RETRY_ELECTION_TIMEOUTS: u64 = 5;
 
 /// Mutable access to one follower's progress and to the leader's `needs_replication` flag, for handling a response from
 /// that follower.
-struct FollowerMut<'a> {
+struct FollowerProgressMut<'a> {
     progress: &'a mut Progress,
     /// The leader's flag that makes the next `Ready` check for entries to send to any follower.
     needs_replication: &'a mut bool,
@@ -35,7 +35,7 @@ impl Node {
         let allow_decrease = !self.rules().is_on(Rule::MonotonicMatch);
         let first = self.log.first_index();
         let last = self.log.last_index();
-        let Some(FollowerMut {
+        let Some(FollowerProgressMut {
             progress,
             needs_replication,
         }) = self.follower_progress_mut(from)
@@ -106,7 +106,7 @@ impl Node {
         } else {
             hint_index
         };
-        let Some(FollowerMut {
+        let Some(FollowerProgressMut {
             progress,
             needs_replication,
         }) = self.follower_progress_mut(from)
@@ -138,7 +138,7 @@ impl Node {
         let clock = self.timers.clock;
         let retry_ticks =
             SNAPSHOT_RETRY_ELECTION_TIMEOUTS.saturating_mul(self.options.election_timeout);
-        let Some(FollowerMut {
+        let Some(FollowerProgressMut {
             progress,
             needs_replication,
         }) = self.follower_progress_mut(from)
@@ -165,7 +165,7 @@ impl Node {
     /// Reports that a message to follower `id` could not be delivered. Pipelined entries may have been lost, so the
     /// leader goes back to probing that follower.
     pub fn report_unreachable(&mut self, id: NodeId) {
-        if let Some(FollowerMut {
+        if let Some(FollowerProgressMut {
             progress,
             needs_replication,
         }) = self.follower_progress_mut(id)
@@ -183,7 +183,7 @@ impl Node {
     /// entries or another snapshot. Installing a snapshot takes time, and a failed one should not be resent
     /// immediately.
     pub fn report_snapshot(&mut self, id: NodeId, ok: bool) {
-        if let Some(FollowerMut { progress, .. }) = self.follower_progress_mut(id)
+        if let Some(FollowerProgressMut { progress, .. }) = self.follower_progress_mut(id)
             && matches!(progress.state, ProgressState::Snapshot { .. })
         {
             if !ok {
@@ -202,7 +202,7 @@ impl Node {
     /// Returns a follower's progress and the leader's `needs_replication` flag, or `None` unless this node is the
     /// leader and `id` is another member.
     #[inline]
-    fn follower_progress_mut(&mut self, id: NodeId) -> Option<FollowerMut<'_>> {
+    fn follower_progress_mut(&mut self, id: NodeId) -> Option<FollowerProgressMut<'_>> {
         if id == self.id {
             return None;
         }
@@ -210,7 +210,7 @@ impl Node {
             return None;
         };
         let position = leader.progress_position(id)?;
-        Some(FollowerMut {
+        Some(FollowerProgressMut {
             progress: &mut leader.progress[position].1,
             needs_replication: &mut leader.needs_replication,
         })

@@ -46,7 +46,7 @@ impl Node {
         match message {
             Message::VoteRequest { transfer, .. } => {
                 // Test: section_4_2_3, disruptive_removed_member
-                if let Some(reason) = self.lease_vote_rejection(*transfer) {
+                if let Some(reason) = self.reason_to_ignore_vote_requests(*transfer) {
                     self.outbox.emit(Event::VoteRefused {
                         candidate: from,
                         term,
