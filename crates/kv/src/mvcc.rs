@@ -62,7 +62,7 @@ impl Mvcc {
 
     /// Returns the current version of `key`, or `None` if the key does not exist.
     pub fn get(&self, key: &[u8]) -> Option<&KeyVersion> {
-        filter_tombstone(self.key_index.get(key)?.last())
+        unless_tombstone(self.key_index.get(key)?.last())
     }
 
     /// Returns the version of `key` as of `revision`, or `None` if the key did not exist then.
@@ -74,7 +74,7 @@ impl Mvcc {
     pub fn iter(&self) -> impl Iterator<Item = &KeyVersion> {
         // Uses `range`, as `for_each_in_range` does, so that the Wasm module needs only one copy of the tree traversal.
         let all = self.key_index.range::<[u8], _>(..);
-        all.filter_map(|(_, versions)| filter_tombstone(versions.last()))
+        all.filter_map(|(_, versions)| unless_tombstone(versions.last()))
     }
 
     /// Calls `visit`, in key order, with each key in `range` as of `revision`. Skips keys that did not exist then.
@@ -248,7 +248,7 @@ impl Mvcc {
     }
 }
 
-fn filter_tombstone(version: Option<&KeyVersion>) -> Option<&KeyVersion> {
+fn unless_tombstone(version: Option<&KeyVersion>) -> Option<&KeyVersion> {
     version.filter(|version| version.version > 0)
 }
 
@@ -263,7 +263,7 @@ fn last_version_at(versions: &SharedVec<KeyVersion>, revision: u64) -> Option<&K
 }
 
 fn live_version_at(versions: &SharedVec<KeyVersion>, revision: u64) -> Option<&KeyVersion> {
-    filter_tombstone(last_version_at(versions, revision))
+    unless_tombstone(last_version_at(versions, revision))
 }
 
 /// Encodes only `revision`, `compact_revision` and `change_log`. Decoding rebuilds the other fields from `change_log`.

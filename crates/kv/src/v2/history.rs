@@ -55,7 +55,7 @@ impl EventHistory {
                 index: current,
             });
         }
-        Ok(self.find_event(since, &|entry| entry.matches_history_scan(path, recursive)))
+        Ok(self.find_event(since, &|entry| entry.matches_new_watch(path, recursive)))
     }
 
     /// Returns the first change after `after_index` to deliver to an already waiting watch on `path`. As in etcd, the
@@ -94,7 +94,7 @@ impl HistoryEntry {
     ///
     /// As in etcd, the removal of a directory matches every `path` that starts with the same characters. For example,
     /// removing `/a` matches both `/a/b` and `/ab`.
-    fn matches_history_scan(&self, path: &str, recursive: bool) -> bool {
+    fn matches_new_watch(&self, path: &str, recursive: bool) -> bool {
         let event = &self.event;
         let key = &event.node.key;
         let removes = matches!(event.action, V2Action::Delete | V2Action::Expire);
