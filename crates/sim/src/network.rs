@@ -255,7 +255,7 @@ impl<A: Copy + Into<u64>, M: Clone> Network<A, M> {
     /// Removes a message from the network and returns it, or `None` if it is not in flight.
     pub fn take(&mut self, id: FlightId) -> Option<Flight<A, M>> {
         let Some(index) = self
-            .queue_index(id)
+            .in_flight_index(id)
             .filter(|index| self.in_flight[*index].is_some())
         else {
             return self.held_flights.remove(&id);
@@ -321,7 +321,7 @@ impl<A, M> Network<A, M> {
     /// Returns the message `id`, or `None` if it is not in flight.
     pub fn flight(&self, id: FlightId) -> Option<&Flight<A, M>> {
         let in_flight = self
-            .queue_index(id)
+            .in_flight_index(id)
             .and_then(|index| self.in_flight[index].as_ref());
         in_flight.or_else(|| self.held_flights.get(&id))
     }
@@ -335,7 +335,7 @@ impl<A, M> Network<A, M> {
     }
 
     /// Returns the index of the slot for `id` in `in_flight`, if `id` is within range. The slot may be empty.
-    fn queue_index(&self, id: FlightId) -> Option<usize> {
+    fn in_flight_index(&self, id: FlightId) -> Option<usize> {
         let index = usize::try_from(id.0.checked_sub(self.first_flight_id)?).ok()?;
         (index < self.in_flight.len()).then_some(index)
     }

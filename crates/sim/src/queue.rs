@@ -27,14 +27,14 @@ const LANE_COUNT: usize = 8;
 /// The value that marks an empty lane in `EventQueue::lane_front_times`.
 ///
 /// An event that really is due at this time is not overlooked: it always goes into lane 0, and lane 0 wins ties.
-const NEVER: SimTime = SimTime(u64::MAX);
+const EMPTY_LANE_TIME: SimTime = SimTime(u64::MAX);
 
 /// A priority queue that yields events in order of due time. Simultaneous events are yielded in scheduling order.
 #[derive(Clone, Debug)]
 pub struct EventQueue<E> {
     /// The scheduled events, spread over several lists ("lanes") that are each sorted by key.
     lanes: [VecDeque<(EventKey, E)>; LANE_COUNT],
-    /// The due time of the first event in each of `lanes`, or [`NEVER`] for an empty lane.
+    /// The due time of the first event in each of `lanes`, or [`EMPTY_LANE_TIME`] for an empty lane.
     ///
     /// If two lanes tie, the one with the lower index goes first. That yields simultaneous events in scheduling order:
     /// the values in `lane_back_times` never decrease, so the later-scheduled event can't be in a lower lane.
@@ -51,7 +51,7 @@ impl<E> Default for EventQueue<E> {
     fn default() -> Self {
         EventQueue {
             lanes: Default::default(),
-            lane_front_times: [NEVER; LANE_COUNT],
+            lane_front_times: [EMPTY_LANE_TIME; LANE_COUNT],
             lane_back_times: [SimTime::ZERO; LANE_COUNT],
             earliest_lane: 0,
             scheduled_count: 0,
@@ -131,7 +131,7 @@ impl<E> EventQueue<E> {
     /// Updates `lane_front_times` and `earliest_lane` after an event was removed from `lanes[changed]`.
     fn update_earliest_lane(&mut self, changed: usize) {
         let front = self.lanes[changed].front();
-        self.lane_front_times[changed] = front.map_or(NEVER, |(key, _)| key.time());
+        self.lane_front_times[changed] = front.map_or(EMPTY_LANE_TIME, |(key, _)| key.time());
         let (mut first, mut earliest) = (0, self.lane_front_times[0]);
         for (lane, front) in self.lane_front_times.iter().enumerate() {
             if *front < earliest {
