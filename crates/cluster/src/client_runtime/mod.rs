@@ -25,7 +25,7 @@ use quorum_kv::Caller;
 use quorum_sim::SimTime;
 use rpc::{Rpc, RpcTarget};
 use std::sync::Arc;
-use subcommands::{CandidateKey, Lease, Step};
+use subcommands::{ContenderKey, Lease, Step};
 
 /// The final result of an RPC, after any retries.
 type RpcResult = Result<CallResponse, ClientError>;
@@ -51,7 +51,7 @@ pub(super) struct ClientProgram {
     lease: Option<Lease>,
     /// The key that this client created for `etcdctl lock` or `etcdctl elect`. It is deleted if the client is
     /// interrupted, so that the next client in line can proceed.
-    key_to_release: Option<CandidateKey>,
+    key_to_release: Option<ContenderKey>,
     /// Whether the client process was interrupted (Ctrl-C). It may still be releasing a lock before it exits.
     interrupted: bool,
     pub exited: bool,

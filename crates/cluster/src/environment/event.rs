@@ -50,7 +50,7 @@ pub(crate) enum Effect {
     /// Adds an event to the event queue.
     Schedule(SimTime, ScheduledEvent),
     /// Terminates the member's process because the member was removed from the cluster.
-    ExitRemoved,
+    ExitAfterRemoval,
     /// Terminates the member's process with a fatal error message.
     ExitWithError(String),
     /// Terminates the member's process at the end of a graceful shutdown.
@@ -63,7 +63,7 @@ pub(crate) enum MemberTimer {
     /// The oldest pending disk write has become durable.
     DiskSynced,
     /// The process is ready to handle the next message or timer that was queued while it was paused or slowed down.
-    ProcessInbox,
+    HandleNextInboxItem,
     /// The member stops waiting for this client request to complete, and responds with a timeout error.
     RequestTimedOut(OperationId),
     /// A ReadIndex request is due to be retried, if it still has no response.

@@ -284,7 +284,7 @@ mod tests {
         out.emit(|| started.clone());
         out.defer(Effect::Emit(crashed.clone()));
         out.emit(|| torn.clone());
-        out.defer(Effect::ExitRemoved);
+        out.defer(Effect::ExitAfterRemoval);
         out.send(NodeId(2), Packet::Removed);
         let emitted = |environment: &Environment| -> Vec<TraceEventKind> {
             let trace = environment.trace.iter();

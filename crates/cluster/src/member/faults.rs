@@ -196,7 +196,7 @@ impl Member {
         {
             let dequeue_at = out.now.after(settings.delay_us);
             server.inbox.next_dequeue_at = Some(dequeue_at);
-            out.set_timer(dequeue_at, MemberTimer::ProcessInbox);
+            out.set_timer(dequeue_at, MemberTimer::HandleNextInboxItem);
         }
     }
 }

@@ -278,7 +278,7 @@ impl Member {
                 out.send(from, Packet::Accepted { run: *process });
             }
             Packet::Dial { run: process } => out.send(from, Packet::Closed { run: *process }),
-            Packet::Removed => out.defer(Effect::ExitRemoved),
+            Packet::Removed => out.defer(Effect::ExitAfterRemoval),
             Packet::Streamed { .. } | Packet::Accepted { .. } | Packet::Closed { .. } => {}
         });
     }
@@ -298,7 +298,7 @@ impl Member {
         match timer {
             // The disk keeps working while the process is paused or slow.
             MemberTimer::DiskSynced => self.handle_disk_sync(out),
-            MemberTimer::ProcessInbox => self.process_next_inbox_item(out),
+            MemberTimer::HandleNextInboxItem => self.process_next_inbox_item(out),
             _ => {
                 if self.wait_reason().is_some() {
                     self.enqueue(InboxItem::Timer(timer), out);
@@ -312,7 +312,7 @@ impl Member {
     fn fire_timer(&mut self, timer: MemberTimer, out: &mut Effects) {
         self.with_server(out, |server, out| match timer {
             MemberTimer::RequestTimedOut(operation) => server.handle_call_timeout(operation, out),
-            MemberTimer::RetryReadIndex(operation) => server.retry_read(operation, out),
+            MemberTimer::RetryReadIndex(operation) => server.retry_call(operation, out),
             MemberTimer::NoLeaderTimeout(since) => server.cancel_leaderless_watches(since, out),
             MemberTimer::AdvanceElectionTicks(checks_left) => {
                 server.maybe_advance_election_ticks(checks_left, out)
@@ -320,7 +320,7 @@ impl Member {
             MemberTimer::RetryPublish => server.maybe_publish_attributes(out),
             MemberTimer::ExitAfterRemoval => server.try_exit_after_removal(out),
             MemberTimer::ShutdownTimeout => out.defer(Effect::Shutdown),
-            MemberTimer::DiskSynced | MemberTimer::ProcessInbox => {}
+            MemberTimer::DiskSynced | MemberTimer::HandleNextInboxItem => {}
         });
     }
 

@@ -165,7 +165,7 @@ impl World {
     }
 
     pub(super) fn restart_member(&mut self, id: NodeId) {
-        if let Some((machine, launch)) = self.relaunch_if_data_lost(id) {
+        if let Some((machine, launch)) = self.launch_flags_if_data_lost(id) {
             return self.launch_member(machine, launch);
         }
         self.start_member(id);

@@ -437,7 +437,7 @@ impl World {
 
     /// Returns the machine and the `etcd` flags with which to start a member from scratch, if its data directory is
     /// missing or has been replaced. Returns `None` if the member can simply restart from its disk.
-    pub(super) fn relaunch_if_data_lost(&self, id: NodeId) -> Option<(NodeId, Launch)> {
+    pub(super) fn launch_flags_if_data_lost(&self, id: NodeId) -> Option<(NodeId, Launch)> {
         let member = self.members.get(id)?;
         let is_empty = !member.has_data() && self.options.behaviour().empty_disk_fails_startup();
         if !is_empty && self.detached_data_dirs.get(&member.data_dir()).is_none() {

@@ -68,7 +68,7 @@ pub struct World {
     last_healed_at: SimTime,
     /// The temporary faults and scheduled actions that are still pending.
     timed_actions: SmallMap<FaultId, TimedAction>,
-    fault_count: u64,
+    timed_action_count: u64,
     /// The data directories that aren't on any member's disk, such as backups, keyed by name.
     detached_data_dirs: SmallMap<String, Directory>,
     /// The expiry time for each machine whose TLS certificates have expired.
@@ -99,7 +99,7 @@ impl Clone for World {
             paused_clients: self.paused_clients.clone(),
             last_healed_at: self.last_healed_at,
             timed_actions: self.timed_actions.clone(),
-            fault_count: self.fault_count,
+            timed_action_count: self.timed_action_count,
             detached_data_dirs: self.detached_data_dirs.clone(),
             certs_expired_at: self.certs_expired_at.clone(),
             first_message_after_exit: self.first_message_after_exit.clone(),
@@ -128,7 +128,7 @@ impl World {
             paused_clients: SmallMap::default(),
             last_healed_at: SimTime::ZERO,
             timed_actions: SmallMap::default(),
-            fault_count: 0,
+            timed_action_count: 0,
             detached_data_dirs: SmallMap::default(),
             certs_expired_at: SmallMap::default(),
             first_message_after_exit: SmallMap::default(),
@@ -466,12 +466,12 @@ impl World {
         if let Some(member) = self.members.get_mut(id) {
             let mut out = Effects::new(&mut self.environment, id, member.starts());
             act(member, &mut out);
-            self.finish_member_step(id);
+            self.flush_member_effects(id);
         }
     }
 
     /// Executes a member's deferred side effects, and reschedules its Raft timer.
-    fn finish_member_step(&mut self, id: NodeId) {
+    fn flush_member_effects(&mut self, id: NodeId) {
         if let Some(deferred) = self.environment.take_deferred_effects() {
             self.execute_effects(id, deferred);
         }
@@ -495,7 +495,7 @@ impl World {
                 Effect::Schedule(time, event) => {
                     self.environment.queue.schedule(time, event);
                 }
-                Effect::ExitRemoved => {
+                Effect::ExitAfterRemoval => {
                     self.with_member(id, |member, out| member.exit_after_removal(out))
                 }
                 Effect::Shutdown => {

@@ -48,7 +48,7 @@ impl World {
                 .values()
                 .find_map(|process| process.find_attempt(operation.id))
         };
-        self.workload_attempt(operation.client, operation.id)
+        self.find_workload_attempt(operation.client, operation.id)
             .or_else(of_program)
     }
 

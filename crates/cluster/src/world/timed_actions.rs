@@ -116,8 +116,8 @@ impl World {
     }
 
     fn next_fault_id(&mut self) -> FaultId {
-        self.fault_count += 1;
-        FaultId(self.fault_count)
+        self.timed_action_count += 1;
+        FaultId(self.timed_action_count)
     }
 
     /// Executes a scheduled action that has become due, or undoes a temporary fault that has expired.

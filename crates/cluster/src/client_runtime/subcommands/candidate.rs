@@ -18,7 +18,7 @@ use quorum_kv::{
 
 /// The key that a client creates to queue for `etcdctl lock` or `etcdctl elect`. The client with the oldest key wins.
 #[derive(Clone, Debug)]
-pub(in crate::client_runtime) struct CandidateKey {
+pub(in crate::client_runtime) struct ContenderKey {
     key: Bytes,
     /// The revision at which the key was created. Among the clients that compete for a lock or an election, the one
     /// with the lowest create revision wins.
@@ -27,18 +27,18 @@ pub(in crate::client_runtime) struct CandidateKey {
 
 /// A step of `etcdctl lock` or `etcdctl elect`.
 #[derive(Clone, Debug)]
-pub(in crate::client_runtime) enum CandidateStep {
+pub(in crate::client_runtime) enum ContenderStep {
     /// Requesting a lease for this client's key, so that the key disappears if the client dies.
     GrantLease,
     /// Creating the given key, which puts this client in the queue for the lock or election.
     CreateKey(Bytes),
     /// Looking up the key just ahead of this client's key in the queue for the lock or election, if there is one.
-    FindPredecessor(CandidateKey),
+    FindPredecessor(ContenderKey),
     /// Watching the key just ahead of this client's key in the queue, until that key is deleted.
-    WaitForPredecessor(CandidateKey),
+    WaitForPredecessor(ContenderKey),
     /// Checking that this client's key still exists, now that no key is ahead of it in the queue. The key may have
     /// expired with its lease during the wait.
-    ConfirmOwnership(CandidateKey),
+    ConfirmOwnership(ContenderKey),
     /// Deleting this client's key, to release the lock or to resign from `etcdctl elect`.
     DeleteKey,
 }
@@ -47,15 +47,15 @@ impl ClientProgram {
     pub(super) fn handle_candidate_step(
         &mut self,
         ctx: &mut ProgramContext,
-        step: CandidateStep,
+        step: ContenderStep,
         response: CallResponse,
     ) {
         match step {
-            CandidateStep::GrantLease => {
+            ContenderStep::GrantLease => {
                 let lease = self.start_session(ctx, &response);
                 self.create_candidate_key(ctx, lease);
             }
-            CandidateStep::CreateKey(key) => {
+            ContenderStep::CreateKey(key) => {
                 let Some(ResponseBody::Txn(txn)) = response_body(&response) else {
                     return;
                 };
@@ -65,7 +65,7 @@ impl ClientProgram {
                     .and_then(|existing| first_key_value(&existing.body));
                 let create_revision =
                     existing.map_or(response.header.revision, |kv| kv.create_revision.0);
-                let candidate_key = CandidateKey {
+                let candidate_key = ContenderKey {
                     key,
                     create_revision,
                 };
@@ -73,7 +73,7 @@ impl ClientProgram {
                 ctx.emit(ProgramEvent::Ready);
                 self.find_predecessor(ctx, candidate_key);
             }
-            CandidateStep::FindPredecessor(candidate_key) => match response_body(&response)
+            ContenderStep::FindPredecessor(candidate_key) => match response_body(&response)
                 .and_then(first_key_value)
             {
                 Some(predecessor) => {
@@ -81,7 +81,7 @@ impl ClientProgram {
                         single_key_watch(predecessor.key.clone(), response.header.revision);
                     self.start_watch_rpc(
                         ctx,
-                        Step::Campaign(CandidateStep::WaitForPredecessor(candidate_key)),
+                        Step::Campaign(ContenderStep::WaitForPredecessor(candidate_key)),
                         request,
                     );
                 }
@@ -90,16 +90,16 @@ impl ClientProgram {
                         Call::Store(Request::Range(single_key_range(candidate_key.key.clone())));
                     self.start_rpc(
                         ctx,
-                        Step::Campaign(CandidateStep::ConfirmOwnership(candidate_key)),
+                        Step::Campaign(ContenderStep::ConfirmOwnership(candidate_key)),
                         call,
                     );
                 }
             },
             // The watch on the predecessor has ended, so look for a predecessor again.
-            CandidateStep::WaitForPredecessor(candidate_key) => {
+            ContenderStep::WaitForPredecessor(candidate_key) => {
                 self.find_predecessor(ctx, candidate_key)
             }
-            CandidateStep::ConfirmOwnership(candidate_key) => match &self.program.job {
+            ContenderStep::ConfirmOwnership(candidate_key) => match &self.program.job {
                 ClientSubcommand::Lock(lock) => {
                     if response_body(&response).and_then(first_key_value).is_none() {
                         return self.exit(ctx, ProgramExit::Failed(ProgramError::SessionExpired));
@@ -121,7 +121,7 @@ impl ClientProgram {
                     self.require_lease(ctx);
                 }
             },
-            CandidateStep::DeleteKey => self.exit(ctx, ProgramExit::Done),
+            ContenderStep::DeleteKey => self.exit(ctx, ProgramExit::Done),
         }
     }
 
@@ -136,7 +136,7 @@ impl ClientProgram {
         if watch_events(response)
             .iter()
             .any(|event| event.kind == EventType::Delete)
-            && let Step::Campaign(CandidateStep::WaitForPredecessor(candidate_key)) =
+            && let Step::Campaign(ContenderStep::WaitForPredecessor(candidate_key)) =
                 self.cancel_stream(ctx, index)
         {
             self.find_predecessor(ctx, candidate_key);
@@ -160,17 +160,17 @@ impl ClientProgram {
         });
         let get = RequestOp::Range(single_key_range(key.clone()));
         let call = txn_if_created_at(0, key.clone(), vec![put], vec![get]);
-        self.start_rpc(ctx, Step::Campaign(CandidateStep::CreateKey(key)), call);
+        self.start_rpc(ctx, Step::Campaign(ContenderStep::CreateKey(key)), call);
     }
 
     /// Looks up the key just ahead of `candidate_key` in the queue for the lock or election: the newest key that was
     /// created before it.
-    fn find_predecessor(&mut self, ctx: &mut ProgramContext, candidate_key: CandidateKey) {
+    fn find_predecessor(&mut self, ctx: &mut ProgramContext, candidate_key: ContenderKey) {
         let max_create_revision = candidate_key.create_revision as i64 - 1;
-        let call = self.first_candidate_call(SortOrder::Descend, max_create_revision);
+        let call = self.oldest_or_newest_key_call(SortOrder::Descend, max_create_revision);
         self.start_rpc(
             ctx,
-            Step::Campaign(CandidateStep::FindPredecessor(candidate_key)),
+            Step::Campaign(ContenderStep::FindPredecessor(candidate_key)),
             call,
         );
     }
@@ -179,7 +179,7 @@ impl ClientProgram {
     pub(in crate::client_runtime) fn delete_candidate_key(
         &mut self,
         ctx: &mut ProgramContext,
-        candidate_key: CandidateKey,
+        candidate_key: ContenderKey,
     ) {
         self.key_to_release = None;
         let delete = DeleteRangeRequest {
@@ -198,7 +198,7 @@ impl ClientProgram {
                 )
             }
         };
-        self.start_rpc(ctx, Step::Campaign(CandidateStep::DeleteKey), call);
+        self.start_rpc(ctx, Step::Campaign(ContenderStep::DeleteKey), call);
     }
 
     /// Returns the prefix shared by the keys of all clients that compete for the lock or election: its name, followed
@@ -217,7 +217,7 @@ impl ClientProgram {
     /// ascending, and the newest if it is descending.
     ///
     /// Keys created after `max_create_revision` are ignored, unless it is 0.
-    pub(super) fn first_candidate_call(
+    pub(super) fn oldest_or_newest_key_call(
         &self,
         sort_order: SortOrder,
         max_create_revision: i64,

@@ -15,7 +15,7 @@ mod users;
 mod v2;
 mod watch;
 
-pub(super) use candidate::CandidateKey;
+pub(super) use candidate::ContenderKey;
 pub(super) use lease::Lease;
 
 use super::kube::KubeStep;
@@ -23,7 +23,7 @@ use super::{ClientProgram, Rpc, RpcResult, RpcTarget, StepResult};
 use crate::call::{Call, CallResponse, CallResponseBody};
 use crate::environment::ProgramContext;
 use crate::program::{ClientSubcommand, Elect, Lock, ProgramError, ProgramEvent, ProgramExit};
-use candidate::CandidateStep;
+use candidate::ContenderStep;
 use cluster::{DisarmStep, MoveLeaderStep};
 use endpoints::{HealthCheck, list_alarms_call};
 use lease::lease_grant_call;
@@ -59,7 +59,7 @@ pub(super) enum Step {
     Watch(u64),
     /// Renewing the program's lease.
     LeaseKeepAlive,
-    Campaign(CandidateStep),
+    Campaign(ContenderStep),
     ObserveElection(ObserverStep),
     MoveLeader(MoveLeaderStep),
     /// Adding a member. When an old recording is replayed (see [`crate::WorldOptions::edition`]), the client then also
@@ -102,7 +102,7 @@ impl ClientProgram {
             | ClientSubcommand::Elect(Elect { ttl, .. }) => {
                 self.start_rpc(
                     ctx,
-                    Step::Campaign(CandidateStep::GrantLease),
+                    Step::Campaign(ContenderStep::GrantLease),
                     lease_grant_call(*ttl),
                 );
             }

@@ -92,7 +92,7 @@ impl ClientProgram {
     }
 
     fn query_election_leader(&mut self, ctx: &mut ProgramContext, is_first_query: bool) {
-        let call = self.first_candidate_call(SortOrder::Ascend, 0);
+        let call = self.oldest_or_newest_key_call(SortOrder::Ascend, 0);
         self.start_rpc(
             ctx,
             Step::ObserveElection(ObserverStep::GetLeader { is_first_query }),

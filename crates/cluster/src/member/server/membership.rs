@@ -279,7 +279,7 @@ impl Server {
         let behaviour = self.options.behaviour();
         let ends_by_itself = self.options.as_etcd && behaviour.removed_member_exits_like_etcd();
         if ends_by_itself || !behaviour.removed_leader_keeps_leading() {
-            return out.defer(Effect::ExitRemoved);
+            return out.defer(Effect::ExitAfterRemoval);
         }
         for (peer, _) in self.membership.members() {
             let heartbeat_response = Envelope {

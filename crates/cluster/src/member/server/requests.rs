@@ -237,7 +237,7 @@ impl Server {
         let login = Request::Auth(AuthRequest::Authenticate(login.clone()));
         self.propose(operation, &login, out);
         if self.call_stage(operation) == Some(CallStage::Proposed) {
-            // This stage stops `retry_read` from dispatching the login again.
+            // This stage stops `retry_call` from dispatching the login again.
             self.set_call_stage(operation, CallStage::ReadIndexConfirmed);
         }
     }
@@ -296,7 +296,7 @@ impl Server {
 
     /// Sends a ReadIndex request or a call forwarded to the leader again, because a dropped message or a leader change
     /// may have lost it. etcd also retries periodically. Writes are never retried.
-    pub(in crate::member) fn retry_read(&mut self, operation: OperationId, out: &mut Effects) {
+    pub(in crate::member) fn retry_call(&mut self, operation: OperationId, out: &mut Effects) {
         if matches!(
             self.call_stage(operation),
             Some(CallStage::Proposed | CallStage::Forwarded)

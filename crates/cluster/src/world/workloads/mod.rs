@@ -226,7 +226,7 @@ impl World {
 
     /// Returns the retry information for `operation` if it is the latest attempt of an unfinished request in the
     /// client's workload, and `None` otherwise.
-    pub(super) fn workload_attempt(
+    pub(super) fn find_workload_attempt(
         &self,
         client: ClientId,
         operation: OperationId,
