@@ -58,7 +58,7 @@ impl ClusterFilter {
     /// Returns whether member `id` belongs to the selected cluster. Also returns `true` if the world has no such
     /// member.
     #[inline]
-    pub fn contains_or_unknown(&self, id: NodeId, world: &World) -> bool {
+    pub fn contains_or_missing(&self, id: NodeId, world: &World) -> bool {
         // Nearly all runs have one cluster.
         let is_only = self.checked_cluster_id.is_none() && self.coexisting_ids.is_empty();
         is_only

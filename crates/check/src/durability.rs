@@ -53,7 +53,10 @@ pub(super) fn check_persisted_on_quorum(
 ) {
     let durable = is_quorum(after, &has_entry) || is_quorum(before, &has_entry);
     report.check(Property::CommittedIsDurable, durable, || {
-        (evidence, durable_on_observation(index, after, has_entry))
+        (
+            evidence,
+            observe_members_with_entry(index, after, has_entry),
+        )
     });
 }
 
@@ -94,11 +97,11 @@ pub(super) fn check_entry_not_lost(
 ) {
     let lost = is_quorum(conf, |id| !has_entry(id));
     report.check(Property::CommittedIsDurable, !lost, || {
-        (evidence, durable_on_observation(index, conf, has_entry))
+        (evidence, observe_members_with_entry(index, conf, has_entry))
     });
 }
 
-fn durable_on_observation(
+fn observe_members_with_entry(
     index: Index,
     conf: &ConfState,
     has_entry: impl Fn(NodeId) -> bool,

@@ -19,7 +19,7 @@ pub(super) struct ApplyChecker {
     snapshots: SmallMap<Index, ObservedSnapshot>,
     /// For each member, the store in its last snapshot and the hash of that store's key history. To hash the member's
     /// next snapshot, only the changes since then need to be read.
-    last_snapshot_keys: SmallMap<NodeId, (Store, u64)>,
+    last_hashed_stores: SmallMap<NodeId, (Store, u64)>,
 }
 
 /// The result of applying the log up to some index, and the member that produced it.
@@ -124,7 +124,7 @@ impl ApplyChecker {
             return xxh3_64_with_seed(&data.bytes(), seed);
         };
         let store = state.store();
-        let latest = self.last_snapshot_keys.remove(&member);
+        let latest = self.last_hashed_stores.remove(&member);
         // If versions in the previous snapshot have since been removed, start from an empty store and hash every key.
         let mut known = latest.into_iter().chain([Default::default()]);
         let keys_hash = known.find_map(|(earlier, keys_hash)| {
@@ -132,7 +132,7 @@ impl ApplyChecker {
             Some(new_versions.fold(keys_hash, hash_key_version))
         });
         let keys_hash = keys_hash.unwrap_or_default();
-        self.last_snapshot_keys
+        self.last_hashed_stores
             .get_or_insert(member, (store.clone(), keys_hash));
         xxh3_64_with_seed(&state.without_keys().bytes(), seed ^ keys_hash)
     }

@@ -110,7 +110,7 @@ impl Checker {
 }
 
 /// Returns whether member `id` has persisted the entry with this index and term. A member that was wiped or has joined
-/// another cluster counts as having it (see [`is_wiped_or_foreign`]).
+/// another cluster counts as having it (see [`is_wiped_or_in_other_cluster`]).
 pub(super) fn is_persisted_on(
     clusters: &ClusterFilter,
     world: &World,
@@ -119,7 +119,7 @@ pub(super) fn is_persisted_on(
     term: Term,
 ) -> bool {
     world.member(id).is_some_and(|member| {
-        is_wiped_or_foreign(clusters, member)
+        is_wiped_or_in_other_cluster(clusters, member)
             || is_persisted(member.persistent_state(), index, term)
     })
 }
@@ -128,7 +128,7 @@ pub(super) fn is_persisted_on(
 ///
 /// Durability checks exempt such a member. It did persist the entries that it acknowledged. Their loss is safe because
 /// it can only return as a new member, so it never votes again under its old ID.
-pub(super) fn is_wiped_or_foreign(clusters: &ClusterFilter, member: &Member) -> bool {
+pub(super) fn is_wiped_or_in_other_cluster(clusters: &ClusterFilter, member: &Member) -> bool {
     (member.server().is_none() && !member.has_data()) || !clusters.contains_member(member)
 }
 

@@ -76,7 +76,7 @@ struct ObservedMember {
     /// The member's most recent vote that was checked for One Vote per Term.
     last_checked_vote: Option<Vote>,
     /// The most recent term in which the member sent a message that only a leader sends.
-    last_sent_as_leader: Option<Term>,
+    last_leader_message_term: Option<Term>,
     /// The member's leader state, or `None` if it isn't a leader.
     leadership: Option<Leadership>,
     /// The last entry of the member's log, and the step in which that entry was observed.
@@ -270,7 +270,7 @@ impl Checker {
                 call,
                 question: rpc,
                 ..
-            } if self.cluster_filter.contains_or_unknown(*member, world) => {
+            } if self.cluster_filter.contains_or_missing(*member, world) => {
                 self.on_invoke(*operation, *member, call, *rpc, world);
             }
             TraceEventKind::Returned {
@@ -376,7 +376,7 @@ impl Checker {
         world: &World,
         step: &mut StepActivity,
     ) -> Option<usize> {
-        if !self.cluster_filter.contains_or_unknown(id, world) {
+        if !self.cluster_filter.contains_or_missing(id, world) {
             return None;
         }
         // Fast path: member IDs are usually consecutive, starting at 1.

@@ -16,8 +16,8 @@ impl Checker {
             | Message::Heartbeat { .. }
             | Message::SnapshotRequest { .. }
             | Message::TimeoutNow => {
-                if observed.last_sent_as_leader != Some(term) {
-                    observed.last_sent_as_leader = Some(term);
+                if observed.last_leader_message_term != Some(term) {
+                    observed.last_leader_message_term = Some(term);
                     self.election_safety
                         .check_leader(&mut self.report, observed.id, term);
                 }

@@ -9,7 +9,7 @@ use super::super::log_matching::{
 };
 use super::super::monotonicity::MonotonicCounter;
 use super::super::state_machine_safety::extend_prefix_hash;
-use super::disks::{is_persisted_on, is_wiped_or_foreign};
+use super::disks::{is_persisted_on, is_wiped_or_in_other_cluster};
 use super::{Checker, Leadership, StepActivity};
 use quorum_cluster::{Counter, OperationId, Property, World};
 use quorum_kv::Revision;
@@ -204,7 +204,7 @@ impl Checker {
         known.check_and_update(report, observed.id, Counter::Match(member), index.0);
         let disk = world
             .member(member)
-            .filter(|member| !is_wiped_or_foreign(&self.cluster_filter, member));
+            .filter(|member| !is_wiped_or_in_other_cluster(&self.cluster_filter, member));
         let disk = disk.map(|member| member.persistent_state());
         if let (Some(disk), Some(entry_term)) = (disk, node.term_at(index)) {
             let entry = EntryId {

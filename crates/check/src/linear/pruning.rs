@@ -20,7 +20,7 @@ pub(super) enum ReadRequirement {
     ExactValue(u32),
     /// The operation depends on the key, but not on one specific value (a delete, for example), so any write may
     /// matter.
-    Unspecified,
+    AnyWriteMayMatter,
 }
 
 /// Tells the search which indeterminate writes to skip because no operation needs to read their value. It skips none
@@ -64,11 +64,12 @@ impl WritePruner {
             index.ok().map(|index| index as u32)
         };
         let requirement = |operation: &Operation| match required_value(operation) {
-            Ok(Some(value)) => {
-                value_id(value).map_or(ReadRequirement::Unspecified, ReadRequirement::ExactValue)
-            }
+            Ok(Some(value)) => value_id(value).map_or(
+                ReadRequirement::AnyWriteMayMatter,
+                ReadRequirement::ExactValue,
+            ),
             Ok(None) => ReadRequirement::NoRead,
-            Err(NotSingleValue) => ReadRequirement::Unspecified,
+            Err(NotSingleValue) => ReadRequirement::AnyWriteMayMatter,
         };
         let mut indeterminate_reads: Vec<ReadRequirement> =
             problem.indeterminate_ops.iter().map(requirement).collect();
@@ -99,7 +100,7 @@ impl WritePruner {
         };
         [
             ReadRequirement::ExactValue(value),
-            ReadRequirement::Unspecified,
+            ReadRequirement::AnyWriteMayMatter,
         ]
         .iter()
         .any(|requirement| {

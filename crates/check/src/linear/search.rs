@@ -35,7 +35,7 @@ pub(super) struct Search<'a> {
     longest_linearization: Vec<OpIndex>,
     /// The time of the furthest return that the search has reached. It can't pass a return until that operation is
     /// linearized, so if the search fails, the history is linearizable only up to just before this time.
-    pub blocking_return_time: u64,
+    pub furthest_return_time: u64,
 }
 
 /// A call or return event in the history.
@@ -74,7 +74,7 @@ enum CandidateCursor {
         at: u32,
         /// Whether this phase has skipped a legal read because the read changes the model, for example by revealing a
         /// key's unknown version. If so, the next phase tries the reads again.
-        refines_model: bool,
+        skipped_legal_read: bool,
     },
     /// The second phase, which tries the operations known to have taken effect.
     Completed {
@@ -83,7 +83,7 @@ enum CandidateCursor {
         at: u32,
         /// Whether to try reads as well as writes. It is `false` if the `ReadOnly` phase has already ruled out every
         /// read.
-        retry_reads: bool,
+        include_reads: bool,
     },
     /// The last phase, which tries the operations that may or may not have taken effect.
     Indeterminate {
@@ -171,7 +171,7 @@ impl<'a> Search<'a> {
             visited: VisitedStates::default(),
             remaining_steps: budget,
             longest_linearization: Vec::new(),
-            blocking_return_time: 0,
+            furthest_return_time: 0,
         }
     }
 
@@ -300,10 +300,12 @@ impl<'a> Search<'a> {
             // follow it.
             let is_noop_read =
                 operation.returned.is_some() && operation.is_read_only() && after == state.model;
-            if let CandidateCursor::ReadOnly { refines_model, .. } = &mut cursor
+            if let CandidateCursor::ReadOnly {
+                skipped_legal_read, ..
+            } = &mut cursor
                 && !is_noop_read
             {
-                *refines_model = true;
+                *skipped_legal_read = true;
                 continue;
             }
             match op {
@@ -355,12 +357,12 @@ impl<'a> Search<'a> {
         if self.all_have_revisions {
             CandidateCursor::Completed {
                 at: min_revision_index as u32,
-                retry_reads: true,
+                include_reads: true,
             }
         } else {
             CandidateCursor::ReadOnly {
                 at: list.first(),
-                refines_model: false,
+                skipped_legal_read: false,
             }
         }
     }
@@ -374,11 +376,14 @@ impl<'a> Search<'a> {
     ) -> Option<OpIndex> {
         loop {
             match *cursor {
-                CandidateCursor::ReadOnly { at, refines_model } => match self.call_at(at) {
+                CandidateCursor::ReadOnly {
+                    at,
+                    skipped_legal_read,
+                } => match self.call_at(at) {
                     Some(operation) => {
                         *cursor = CandidateCursor::ReadOnly {
                             at: position.remaining_entries.next(at),
-                            refines_model,
+                            skipped_legal_read,
                         };
                         if self.problem.completed_ops[operation as usize].is_read_only() {
                             return Some(OpIndex::Completed(operation));
@@ -387,13 +392,13 @@ impl<'a> Search<'a> {
                     None => {
                         *cursor = CandidateCursor::Completed {
                             at: position.remaining_entries.first(),
-                            retry_reads: refines_model,
+                            include_reads: skipped_legal_read,
                         }
                     }
                 },
-                CandidateCursor::Completed { at, retry_reads } => {
+                CandidateCursor::Completed { at, include_reads } => {
                     let (next, operation) =
-                        self.next_completed_candidate(position, at, retry_reads)?;
+                        self.next_completed_candidate(position, at, include_reads)?;
                     *cursor = next;
                     if let Some(operation) = operation {
                         return Some(OpIndex::Completed(operation));
@@ -437,7 +442,7 @@ impl<'a> Search<'a> {
         &mut self,
         position: &SearchPosition<'_>,
         mut at: u32,
-        retry_reads: bool,
+        include_reads: bool,
     ) -> Option<(CandidateCursor, Option<u32>)> {
         let at = if self.all_have_revisions {
             let first = position.remaining_entries.first();
@@ -454,7 +459,7 @@ impl<'a> Search<'a> {
                 return Some((
                     CandidateCursor::Completed {
                         at: at as u32 + 1,
-                        retry_reads,
+                        include_reads,
                     },
                     Some(index),
                 ));
@@ -463,11 +468,11 @@ impl<'a> Search<'a> {
         } else {
             while let Some(operation) = self.call_at(at) {
                 let next = position.remaining_entries.next(at);
-                if retry_reads || !self.problem.completed_ops[operation as usize].is_read_only() {
+                if include_reads || !self.problem.completed_ops[operation as usize].is_read_only() {
                     return Some((
                         CandidateCursor::Completed {
                             at: next,
-                            retry_reads,
+                            include_reads,
                         },
                         Some(operation),
                     ));
@@ -477,7 +482,7 @@ impl<'a> Search<'a> {
             at
         };
         let returned = self.entries[at as usize].time;
-        self.blocking_return_time = self.blocking_return_time.max(returned);
+        self.furthest_return_time = self.furthest_return_time.max(returned);
         Some((
             CandidateCursor::Indeterminate {
                 index: 0,

@@ -95,7 +95,7 @@ fn find_contradiction(
     search: &Search<'_>,
     budget: u64,
 ) -> Contradiction {
-    let cutoff_time = search.blocking_return_time + 1;
+    let cutoff_time = search.furthest_return_time + 1;
     let called = problem
         .completed_ops
         .iter()
