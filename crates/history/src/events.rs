@@ -38,7 +38,7 @@ pub struct History {
     /// The operations that completed with `fail`, and so are known not to have taken effect.
     pub(super) failed_operations: Vec<Operation>,
     /// The line numbers and descriptions of all invoked operations, indexed by operation ID.
-    sources: Vec<OperationSource>,
+    sources: Vec<OperationLabel>,
     /// The value of each key that exists before the first operation.
     pub(super) initial_values: BTreeMap<Bytes, Bytes>,
     /// The keys whose responses include the key's version (the number of writes to it so far), as in Jepsen's etcd
@@ -48,15 +48,15 @@ pub struct History {
 
 /// The data needed to print an operation: its process, and its invocation and completion events.
 #[derive(Debug)]
-struct OperationSource {
+struct OperationLabel {
     process: String,
-    invocation: EventSource,
-    completion: Option<EventSource>,
+    invocation: EventLabel,
+    completion: Option<EventLabel>,
 }
 
 /// An event's line number in the history file, and the text that reports print for it, such as `write x 3`.
 #[derive(Debug)]
-struct EventSource {
+struct EventLabel {
     line: usize,
     description: String,
 }
@@ -75,7 +75,7 @@ pub(super) struct HistoryBuilder {
     /// The operations in invocation order, indexed by ID. A failed operation is replaced by `None`.
     operations: Vec<Option<Operation>>,
     failed_operations: Vec<Operation>,
-    sources: Vec<OperationSource>,
+    sources: Vec<OperationLabel>,
     /// The pending operation of each process that has one.
     pending_by_process: BTreeMap<String, PendingOperation>,
     event_count: u64,
@@ -106,9 +106,9 @@ impl HistoryBuilder {
             called,
             returned: None,
         }));
-        self.sources.push(OperationSource {
+        self.sources.push(OperationLabel {
             process: process.clone(),
-            invocation: EventSource {
+            invocation: EventLabel {
                 line,
                 description: invocation.description,
             },
@@ -141,7 +141,7 @@ impl HistoryBuilder {
         if let Some(operation) = &mut self.operations[operation] {
             (operation.reply, operation.returned) = (reply, returned);
         }
-        self.sources[operation].completion = Some(EventSource { line, description });
+        self.sources[operation].completion = Some(EventLabel { line, description });
     }
 
     /// Completes the pending operation of `process` as failed (`fail`): the operation did not take effect.
@@ -156,7 +156,7 @@ impl HistoryBuilder {
     /// effect.
     pub fn record_indeterminate(&mut self, line: usize, process: &str) -> Result<(), ParseError> {
         let operation = self.take_pending(line, process)?.id;
-        self.sources[operation].completion = Some(EventSource {
+        self.sources[operation].completion = Some(EventLabel {
             line,
             description: "unknown outcome".to_owned(),
         });
@@ -191,7 +191,7 @@ impl HistoryBuilder {
 impl History {
     /// Adds `lines` to every line number, to account for lines that were skipped at the start of the file.
     pub(super) fn with_line_offset(mut self, lines: usize) -> History {
-        for OperationSource {
+        for OperationLabel {
             invocation,
             completion,
             ..
@@ -229,7 +229,7 @@ impl History {
     /// Formats the operation with the given ID as one line of a report.
     pub(super) fn describe_operation(&self, operation: u64) -> String {
         let index = operation as usize;
-        let Some(OperationSource {
+        let Some(OperationLabel {
             process,
             invocation,
             completion,
@@ -241,9 +241,9 @@ impl History {
                 format!("initial value: {key} = {value}")
             });
         };
-        let EventSource { line, description } = invocation;
+        let EventLabel { line, description } = invocation;
         match completion {
-            Some(EventSource {
+            Some(EventLabel {
                 line: completion,
                 description: result,
             }) => {

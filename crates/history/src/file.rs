@@ -28,7 +28,7 @@ pub fn read(text: &str, format: Option<Format>) -> Result<History, ParseError> {
         Some(format) => parse_with_format(text, format),
         // A `jepsen.log` also contains EDN maps that aren't operations, so fall back to the column format.
         None => parse_with_format(text, detect_format(skip_title(text).1)).or_else(|error| {
-            if jepsen_text::has_operations(text) {
+            if jepsen_text::has_client_events(text) {
                 parse_with_format(text, Format::Columns)
             } else {
                 Err(error)
