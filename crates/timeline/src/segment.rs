@@ -21,7 +21,7 @@ const NEW_SEGMENT_STEPS: u64 = 2_500;
 
 /// The maximum number of steps by which a checkpoint is postponed while waiting for all members to apply the same
 /// entries. The members' data can then be shared, so the checkpoint takes the least memory.
-const MAX_EXTRA_STEPS: u64 = 300;
+const MAX_CHECKPOINT_DELAY_STEPS: u64 = 300;
 
 /// The number of most recent [`Segment`]s whose trace events stay in memory. They should cover the recent events that
 /// the UI always displays, because reading any other segment means replaying all of it.
@@ -29,7 +29,7 @@ pub(super) const CACHED_SEGMENTS: usize = 4;
 
 /// The length, in steps, that merging two [`Segment`]s may always produce. Only segments far from the end of the run
 /// grow longer (see [`AGE_TO_LENGTH_RATIO`]), so a seek near the end replays at most this many steps.
-pub(super) const MERGED_SEGMENT_STEPS: u64 = 4 * (NEW_SEGMENT_STEPS + MAX_EXTRA_STEPS);
+pub(super) const MERGED_SEGMENT_STEPS: u64 = 4 * (NEW_SEGMENT_STEPS + MAX_CHECKPOINT_DELAY_STEPS);
 
 /// The minimum ratio of a [`Segment`]'s age to its length, for segments longer than [`MERGED_SEGMENT_STEPS`]. The age
 /// is the number of steps from the segment's start to the end of the run.
@@ -65,12 +65,13 @@ impl Segment {
 
     /// Returns whether the segment is long enough to end at `head`, the latest state of the run.
     ///
-    /// The end is postponed by up to [`MAX_EXTRA_STEPS`] until all members have applied the same entries, because the
+    /// The end is postponed by up to [`MAX_CHECKPOINT_DELAY_STEPS`] until all members have applied the same entries, because the
     /// next checkpoint then takes less memory.
     pub fn is_full(&self, head: &RunState) -> bool {
         let steps = head.position().step - self.start_position().step;
         steps >= NEW_SEGMENT_STEPS
-            && (head.world.is_converged() || steps >= NEW_SEGMENT_STEPS + MAX_EXTRA_STEPS)
+            && (head.world.is_converged()
+                || steps >= NEW_SEGMENT_STEPS + MAX_CHECKPOINT_DELAY_STEPS)
     }
 }
 

@@ -188,7 +188,7 @@ impl Session {
             Some(_) => {
                 let mut history = self.history_until_playhead();
                 history.append_action(action)?;
-                self.open_branch(history);
+                self.add_fork_at_playhead(history);
             }
         }
         self.edits += 1;
@@ -235,7 +235,7 @@ impl Session {
     /// Starts a new branch (alternative history) at the [playhead](Session) and makes it the current one. The old
     /// branch is left intact.
     pub fn fork(&mut self) {
-        self.open_branch(self.history_until_playhead());
+        self.add_fork_at_playhead(self.history_until_playhead());
     }
 
     /// Returns a copy of the current branch's history that ends at the [playhead](Session).
@@ -248,7 +248,7 @@ impl Session {
 
     /// Adds `history` as a new branch that forks at the [playhead](Session), and moves the playhead to the end of that
     /// branch.
-    fn open_branch(&mut self, history: BranchHistory) {
+    fn add_fork_at_playhead(&mut self, history: BranchHistory) {
         let fork = self.position();
         self.edits += 1;
         self.branches.add_fork(history, fork);

@@ -5,7 +5,7 @@ use crate::history::SeekTarget;
 use crate::run_state::RunState;
 
 /// The distance between two cached checkpoints, in steps.
-const INTERVAL_STEPS: u64 = 64;
+const CHECKPOINT_SPACING_STEPS: u64 = 64;
 
 /// The maximum number of cached checkpoints.
 const MAX_CHECKPOINTS: usize = 16;
@@ -17,7 +17,7 @@ pub(super) struct NearbyCheckpoints {
 }
 
 impl NearbyCheckpoints {
-    /// Caches a copy of `state` if its step is a multiple of [`INTERVAL_STEPS`]. If the cache is full, evicts the
+    /// Caches a copy of `state` if its step is a multiple of [`CHECKPOINT_SPACING_STEPS`]. If the cache is full, evicts the
     /// checkpoint furthest from the new one.
     pub fn maybe_add(&mut self, state: &RunState) {
         let step = state.position().step;
@@ -25,7 +25,7 @@ impl NearbyCheckpoints {
         let before = index
             .checked_sub(1)
             .map(|last| step_number(&self.checkpoints[last]));
-        if !step.is_multiple_of(INTERVAL_STEPS) || before == Some(step) {
+        if !step.is_multiple_of(CHECKPOINT_SPACING_STEPS) || before == Some(step) {
             return;
         }
         self.checkpoints.insert(index, state.clone());

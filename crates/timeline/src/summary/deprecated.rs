@@ -21,7 +21,7 @@ impl RunSummary {
     /// replaced, counts as a leader.
     #[doc(hidden)]
     #[deprecated(
-        note = "use `outages`: with a leader, too, there are times in which nobody can write"
+        note = "use `outages`: a cluster with a leader can be unavailable for writes, too"
     )]
     pub fn vacancies(&self) -> &[Outage] {
         self.vacancies.get_or_init(|| {

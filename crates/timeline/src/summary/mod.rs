@@ -135,8 +135,8 @@ pub struct RunSummary {
     change_count: u64,
     /// Whether `finish_step` must update the member statuses, partitions, removals and outages, because the current
     /// step may have changed them.
-    needs_refresh: bool,
-    /// Whether `finish_step` must update the outages even if `needs_refresh` is not set, because the current step may
+    needs_interval_update: bool,
+    /// Whether `finish_step` must update the outages even if `needs_interval_update` is not set, because the current step may
     /// have changed whether the cluster can commit writes.
     needs_outage_check: bool,
     /// Whether the cluster can't commit writes, or a member's disk is stalled. While this is set, any disk write or
@@ -222,7 +222,7 @@ impl RunSummary {
             TraceEventKind::Violated(_) => self.add_marker(at, MarkerKind::Violated),
             TraceEventKind::Learned { member, event } => match event {
                 Event::RoleChanged { role, term, .. } => {
-                    self.needs_refresh = true;
+                    self.needs_interval_update = true;
                     if *role == Role::Leader {
                         self.add_marker(at, MarkerKind::Elected(*member, *term));
                     }
@@ -233,7 +233,7 @@ impl RunSummary {
                 Event::Appended { first, last } => {
                     self.step_appends.push((*member, *first..=*last))
                 }
-                Event::ConfChanged { .. } => self.needs_refresh = true,
+                Event::ConfChanged { .. } => self.needs_interval_update = true,
                 Event::TransferStarted { .. } | Event::TransferAborted { .. } => {
                     self.needs_outage_check = true;
                 }
@@ -255,7 +255,7 @@ impl RunSummary {
             } => self.record_return(at, *operation, outcome),
             TraceEventKind::Acted(_)
             | TraceEventKind::Ended { .. }
-            | TraceEventKind::FailedToStart { .. } => self.needs_refresh = true,
+            | TraceEventKind::FailedToStart { .. } => self.needs_interval_update = true,
             kind => self.heard_from_leader |= is_leader_message(kind),
         }
     }
@@ -274,14 +274,14 @@ impl RunSummary {
         if let Some(certain) = state.newly_certain {
             self.certain_entries.record(at, certain, world);
         }
-        let needs_refresh = std::mem::take(&mut self.needs_refresh);
-        if needs_refresh {
+        let needs_interval_update = std::mem::take(&mut self.needs_interval_update);
+        if needs_interval_update {
             self.vacancies = OnceLock::new();
             self.update_member_statuses(at, world);
             self.update_removals(at, world);
             self.update_partitions(at, world);
         }
-        if std::mem::take(&mut self.needs_outage_check) || needs_refresh {
+        if std::mem::take(&mut self.needs_outage_check) || needs_interval_update {
             self.update_outages(at, world);
         }
     }
@@ -295,7 +295,7 @@ impl RunSummary {
                 .extend(Some(marker).filter(Marker::is_non_commit));
             self.change_count += 1;
         }
-        self.needs_refresh |= Marker { at, what: kind }.is_non_commit();
+        self.needs_interval_update |= Marker { at, what: kind }.is_non_commit();
     }
 
     fn update_member_statuses(&mut self, at: Position, world: &World) {

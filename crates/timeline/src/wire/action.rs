@@ -174,14 +174,14 @@ fn visit_action_fields(coder: &mut FieldCodec<'_>, number: u32, target: &mut Act
             typed,
         } => {
             visit_client_id(coder, from);
-            visit_encoded(coder, program);
+            visit_codec_bytes(coder, program);
             coder.visit_string(3, typed);
         }
         Action::Launch { machine, launch } => {
             coder.visit_u64(1, &mut machine.0);
-            visit_encoded(coder, launch);
+            visit_codec_bytes(coder, launch);
         }
-        Action::Data { change } => visit_encoded(coder, change),
+        Action::Data { change } => visit_codec_bytes(coder, change),
         Action::Signal { client: to, signal } => {
             visit_client_id(coder, to);
             let mut number = SIGNALS
@@ -204,14 +204,14 @@ fn visit_action_fields(coder: &mut FieldCodec<'_>, number: u32, target: &mut Act
         Action::RestartWorker { client: worker } => visit_client_id(coder, worker),
         Action::Feed { run, input } => {
             coder.visit_u64(1, &mut run.0);
-            visit_encoded(coder, input);
+            visit_codec_bytes(coder, input);
         }
         Action::SetLoad { client: from, load } => {
             visit_client_id(coder, from);
             // Field 2 is omitted if there is no workload.
             let next = if load.is_some() { 2 } else { 0 };
             if coder.peek_field_number(next) == 2 {
-                visit_encoded(coder, load.get_or_insert_default());
+                visit_codec_bytes(coder, load.get_or_insert_default());
             }
         }
         Action::Partition { groups } => {
@@ -239,7 +239,7 @@ fn visit_action_fields(coder: &mut FieldCodec<'_>, number: u32, target: &mut Act
 
 /// Reads or writes `value` as a bytes field with the number 2. The bytes are in the [`Codec`] format instead of
 /// Protocol Buffers.
-fn visit_encoded<T: Codec + Clone + Default>(coder: &mut FieldCodec<'_>, value: &mut T) {
+fn visit_codec_bytes<T: Codec + Clone + Default>(coder: &mut FieldCodec<'_>, value: &mut T) {
     let mut bytes = if coder.is_reading() {
         Bytes::new()
     } else {
