@@ -222,7 +222,7 @@ impl Evaluator<'_> {
             behaviour.majority_excludes_removed_members()
         });
         let is_voter = |id| conf.is_none_or(|conf| conf.voters.contains(&id));
-        let quorum = conf.map_or(self.resolver.quorum_size(), |conf| {
+        let quorum = conf.map_or(self.resolver.legacy_majority_size(), |conf| {
             majority(conf.voters.len())
         });
         let follows_leader = |member_state: &MemberState<'_>| {

@@ -51,7 +51,7 @@ impl MemberResolver<'_> {
     ///
     /// This is not Raft's quorum. The `leader` predicate uses it to stay compatible with
     /// [editions](quorum_cluster::EDITION) 2 and older, which count members this way.
-    pub(super) fn quorum_size(&self) -> usize {
+    pub(super) fn legacy_majority_size(&self) -> usize {
         majority(self.world.members().count())
     }
 

@@ -118,7 +118,7 @@ fn parse_absence_predicate(
     }
     cursor.expect_keyword("value")?;
     let key = parse_key(cursor)?;
-    Ok(parse_at_members(cursor, context, MemberPredicate::Value(key, None))?.into())
+    Ok(parse_at_clause(cursor, context, MemberPredicate::Value(key, None))?.into())
 }
 
 fn parse_key(cursor: &mut Cursor<'_>) -> ParseResult<bytes::Bytes> {
@@ -131,7 +131,7 @@ fn parse_key(cursor: &mut Cursor<'_>) -> ParseResult<bytes::Bytes> {
 
 /// Parses an `at SELECTION` clause, such as `at any of minority`, and returns the predicate that checks `predicate` on
 /// those members.
-fn parse_at_members(
+fn parse_at_clause(
     cursor: &mut Cursor<'_>,
     context: &ParseContext,
     predicate: MemberPredicate,
@@ -178,7 +178,7 @@ fn parse_value_predicate(
         None => return Err(cursor.unexpected_token()),
     }
     let value = parse_bytes(cursor, "a value")?;
-    parse_at_members(cursor, context, MemberPredicate::Value(key, Some(value)))
+    parse_at_clause(cursor, context, MemberPredicate::Value(key, Some(value)))
 }
 
 /// Parses the rest of `entry INDEX [of term TERM] is STATE at SELECTION`, as in `entry 4 is committed at leader`.
@@ -195,7 +195,7 @@ fn parse_entry_predicate(
     let state = cursor
         .eat_one_of(&ENTRY_STATE_KEYWORDS)
         .ok_or_else(|| cursor.unexpected_token())?;
-    parse_at_members(cursor, context, MemberPredicate::Entry(index, term, state))
+    parse_at_clause(cursor, context, MemberPredicate::Entry(index, term, state))
 }
 
 /// Parses the rest of `log has ( put KEY VALUE | delete KEY | lost write ) at SELECTION`, as in `log has put name joe
@@ -204,10 +204,10 @@ fn parse_log_predicate(cursor: &mut Cursor<'_>, context: &ParseContext) -> Parse
     cursor.expect_keyword("has")?;
     if cursor.eat_keyword("lost") {
         cursor.expect_keyword("write")?;
-        return parse_at_members(cursor, context, MemberPredicate::LostWrite);
+        return parse_at_clause(cursor, context, MemberPredicate::LostWrite);
     }
     let request = parse_write_request(cursor)?;
-    parse_at_members(cursor, context, MemberPredicate::LogHas(request))
+    parse_at_clause(cursor, context, MemberPredicate::LogHas(request))
 }
 
 /// Parses `put KEY VALUE` or `delete KEY` inside a predicate.

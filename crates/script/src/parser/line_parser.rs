@@ -128,12 +128,12 @@ impl LineParser {
         parse: impl FnOnce(&mut FragmentParser<'_>) -> ParseResult<T>,
     ) -> ParseResult<T> {
         let mut tokens = tokenize(line, text).map_err(|error| ScriptError {
-            place: offset_by_column(error.place, column),
+            place: fragment_span_to_line_span(error.place, column),
             source: source.to_owned(),
             ..error
         })?;
         for token in &mut tokens {
-            token.span = offset_by_column(token.span, column);
+            token.span = fragment_span_to_line_span(token.span, column);
         }
         let mut parser = FragmentParser {
             cursor: Cursor::new(line, source, &tokens),
@@ -146,7 +146,7 @@ impl LineParser {
 }
 
 /// Converts a span within a fragment to a span within the whole line. The fragment begins at `column`.
-fn offset_by_column(span: SourcePosition, column: usize) -> SourcePosition {
+fn fragment_span_to_line_span(span: SourcePosition, column: usize) -> SourcePosition {
     SourcePosition {
         column: span.column + column - 1,
         ..span
