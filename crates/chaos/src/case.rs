@@ -37,7 +37,7 @@ impl Case {
         options.raft.rules = self.rules;
         if self.profile != Profile::Calm {
             options.raft = randomize_raft_options(options.raft, &mut rng);
-            exercise_disabled_rules(&mut options.raft);
+            select_read_mode_for_disabled_rules(&mut options.raft);
             // A joining member publishes its name through the log, so followers must be able to forward proposals.
             options.raft.forward_proposals |= self.profile == Profile::Membership;
             options.network = LinkOptions {
@@ -88,7 +88,7 @@ fn randomize_raft_options(options: Options, rng: &mut Pcg32) -> Options {
 
 /// Switches to the read mode in which a disabled Raft rule matters, so that the run can show what breaks without the
 /// rule. For example, the leader lease rules only matter with lease-based reads.
-fn exercise_disabled_rules(options: &mut Options) {
+fn select_read_mode_for_disabled_rules(options: &mut Options) {
     let rules = options.rules;
     let any_disabled = |candidates: &[Rule]| candidates.iter().any(|rule| !rules.is_on(*rule));
     if any_disabled(&[

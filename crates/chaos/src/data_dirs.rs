@@ -13,7 +13,7 @@ const BACKUP_DIR: &str = "image";
 
 /// A generator of actions that back up and restore a member's data directory.
 #[derive(Clone, Debug, Default)]
-pub(super) struct DataDirFaults {
+pub(super) struct BackupActionGenerator {
     backup: Option<Backup>,
 }
 
@@ -25,7 +25,7 @@ struct Backup {
     wal_len: u64,
 }
 
-impl DataDirFaults {
+impl BackupActionGenerator {
     /// Returns an action that restores the previous backup if its member is down and has written nothing since.
     /// Otherwise, returns an action that backs up a stopped member's data directory.
     ///

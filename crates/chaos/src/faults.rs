@@ -3,7 +3,7 @@
 use super::case::Case;
 use super::clients::random_member;
 use super::data_dirs::{
-    DataDirFaults, can_start, can_wipe, launch_wiped_as_existing, launch_with_random_flags,
+    BackupActionGenerator, can_start, can_wipe, launch_wiped_as_existing, launch_with_random_flags,
 };
 use super::membership::{MembershipChange, random_membership_change};
 use super::profile::Profile;
@@ -30,7 +30,7 @@ pub(super) enum FaultKind {
     Crash(MemberFault),
     ForceElectionTimeout,
     ReleaseHeldLinks,
-    SingleMessage,
+    MessageFault,
     Partition,
     Heal,
     Restart,
@@ -52,7 +52,7 @@ const LOSSY_WEIGHTS: Weights = &[
     (FaultKind::Links(random_delay), 2),
     (FaultKind::Links(|_| LinkFault::Hold), 2),
     (FaultKind::ReleaseHeldLinks, 2),
-    (FaultKind::SingleMessage, 6),
+    (FaultKind::MessageFault, 6),
     (FaultKind::ForceElectionTimeout, 1),
 ];
 
@@ -167,7 +167,7 @@ pub(super) struct FaultGenerator {
     /// Whether corrupting or wiping a disk is no longer allowed. A run loses at most one disk, because a second loss
     /// could cost the cluster its quorum permanently.
     disk_loss_budget_spent: bool,
-    data_dirs: DataDirFaults,
+    data_dirs: BackupActionGenerator,
     /// Whether to restart wiped members under their old identity, which is an unsafe operator error.
     restarts_wiped_members: bool,
 }
@@ -185,7 +185,7 @@ impl FaultGenerator {
             // lost member. With four, every election would need all three survivors, and split votes would often
             // outlast the time limit of the recovery phase.
             disk_loss_budget_spent: case.members < 3 || case.members.is_multiple_of(2),
-            data_dirs: DataDirFaults::default(),
+            data_dirs: BackupActionGenerator::default(),
             restarts_wiped_members,
         }
     }
@@ -244,7 +244,7 @@ impl FaultGenerator {
             }
             FaultKind::Links(fault) => self.random_link_fault(world, fault),
             FaultKind::ReleaseHeldLinks => LinkFault::Release.action(Links::BetweenMembers),
-            FaultKind::SingleMessage => return self.random_message_fault(world),
+            FaultKind::MessageFault => return self.random_message_fault(world),
             FaultKind::Partition => self.random_partition(world),
             FaultKind::Heal => self.random_heal(world),
             FaultKind::Crash(crash_fault) => self.crash_or_restart(crash_fault, member, world),
