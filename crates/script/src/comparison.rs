@@ -5,7 +5,7 @@ use std::fmt;
 /// A comparison of a member's metric with a constant, such as `commit >= 3`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct NumericPredicate {
-    /// The member's value to compare, such as the commit index in `commit >= 3`.
+    /// The member's metric to compare, such as the commit index in `commit >= 3`.
     #[doc(alias = "metric")]
     pub quantity: MemberMetric,
     /// The operator, such as `>=` in `commit >= 3`.

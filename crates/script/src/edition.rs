@@ -1,13 +1,13 @@
 //! Selects the edition for a script that doesn't specify one. An edition is a numbered version of the simulated etcd
-//! behaviour, which lets old scripts keep passing when that behaviour changes.
+//! behaviour. When that behaviour changes, an old script can still pass by running under an older edition.
 
 use super::lexer::{TokenKind, tokenize};
 use super::runner::{Runner, Verdict};
 use super::syntax::Script;
 use quorum_cluster::EDITION;
 
-/// The oldest edition (version of the simulated etcd behaviour) to try for a script that doesn't specify one. Scripts
-/// that predate the `edition` option expect this edition, so there is no need to try edition 0.
+/// The oldest [edition](EDITION) to try for a script that doesn't specify one. Even the oldest such scripts were
+/// written for edition 1, so there is no need to try edition 0.
 const FIRST_EDITION: u64 = 1;
 
 impl Script {

@@ -209,8 +209,8 @@ impl Evaluator<'_> {
         roles.join(", ")
     }
 
-    /// Returns whether there is a running leader that a majority of the voters, counting the leader, recognize in its
-    /// current term and are connected to in both directions.
+    /// Returns whether the cluster has an established leader. A majority of the voters, counting the leader itself,
+    /// must recognize it in its current term and be connected to it in both directions.
     fn has_established_leader(&self) -> bool {
         let Some(leader) = self.resolver.world.leader() else {
             return false;
@@ -376,8 +376,8 @@ impl Evaluator<'_> {
         operations.find(|operation| operation.client == client)
     }
 
-    /// Returns whether `client` is running a command, such as `etcdctl defrag`. Its response then counts as pending,
-    /// even if the command hasn't sent a request yet.
+    /// Returns whether `client` is running a command, such as `etcdctl defrag`. If so, `answer is pending` holds for
+    /// the client, even if the command hasn't sent a request yet.
     ///
     /// Always returns `false` if the run simulates [edition](quorum_cluster::EDITION) 1 or older, so that old scripts
     /// keep their results.

@@ -63,8 +63,8 @@ pub enum StartTime {
 }
 
 impl Timing {
-    /// Returns `action`, scheduled for the start time (`at`, `after`) and set to be undone after the duration (`for`),
-    /// where these are given. An `after` delay counts from `now`.
+    /// Returns `action` with this timing applied: delayed until the start time, if any, and undone after the duration,
+    /// if any. An `after` delay counts from `now`.
     pub(super) fn apply_to(self, action: Action, now: SimTime) -> Action {
         let action = match self.for_us {
             Some(us) => action.during(us),
@@ -109,11 +109,10 @@ impl Fault {
     }
 }
 
-/// Returns whether `fault` applies to an in-flight message: a message can't be held twice, or released unless it is
-/// held.
+/// Returns whether `fault` can be applied to an in-flight message. Holding a message suspends its delivery until it is
+/// released, so `Hold` needs a message that isn't held yet, and `Release` needs one that is.
 ///
-/// `held` is true if `hold messages` has suspended this message's delivery. It is false for a message that only waits
-/// because its whole link is on hold.
+/// `held` says whether this particular message is held, as by `hold messages`. A hold on its whole link doesn't count.
 fn is_applicable_to_message(fault: MessageFault, held: bool) -> bool {
     match fault {
         MessageFault::Hold => !held,

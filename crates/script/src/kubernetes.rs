@@ -49,8 +49,9 @@ pub(super) fn evaluate_predicate(
     })
 }
 
-/// Describes the state of the Kubernetes demo for a failure message: the running Pods, the example shop's served and
-/// waiting customers, the crashed worker nodes and the controllers.
+/// Describes the state of the Kubernetes demo for a failure message. Reports the number of running Pods, the number of
+/// served and waiting customers (see [`KubernetesPredicate`]), the crashed worker nodes, and whether the controllers
+/// are running.
 pub(super) fn describe_status(world: &World) -> String {
     let Some(status) = world.kubernetes_status() else {
         return NOT_RUNNING_MESSAGE.to_owned();

@@ -7,7 +7,7 @@ use quorum_raft::{Entry, Payload};
 use quorum_timeline::Moment;
 
 /// Finds an acknowledged write that has been lost: the write is in one member's log, but another member has committed a
-/// different entry at the same index. Returns the client operation, or `None` if there is no such write.
+/// different entry at the same index. Returns the client operation that made the write, or `None` if no write is lost.
 pub fn lost_write(moment: Moment<'_>) -> Option<&Operation> {
     // An acknowledged write can only be lost if a safety property is violated.
     if !moment.checker().is_violated() {

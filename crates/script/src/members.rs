@@ -69,13 +69,13 @@ pub enum MembersItem {
 /// The members to evaluate a predicate on, together with a quantifier, as in `any of minority` or `3 of running`.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct MemberSelection {
-    /// The requirement on how many of `members` satisfy the predicate: all, any, none or at least a given number.
+    /// The number of `members` that must satisfy the predicate: all, any, none or at least a given number.
     pub quantifier: Quantifier,
     /// The members to evaluate the predicate on.
     pub members: Members,
 }
 
-/// A requirement on how many of the selected members satisfy a predicate, such as `any` in `any of followers`.
+/// The number of selected members that must satisfy a predicate, such as `any` in `any of followers`.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Quantifier {
     /// Every selected member must satisfy the predicate. This is the default.

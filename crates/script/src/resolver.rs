@@ -40,7 +40,8 @@ pub(super) type ResolveError = String;
 
 /// The cluster's members and voters, as needed to resolve `majority` and `minority` (the sides of a network partition).
 struct Membership {
-    /// The members that `majority` and `minority` can select, including learners.
+    /// The cluster's members, including learners. A network partition divides them into the `majority` and `minority`
+    /// groups of a script.
     members: Vec<NodeId>,
     /// The members that count towards a majority.
     voters: Vec<NodeId>,
@@ -49,8 +50,8 @@ struct Membership {
 impl MemberResolver<'_> {
     /// Returns the size of a majority of all members that have ever existed, including removed members and learners.
     ///
-    /// This is not Raft's quorum. The `leader` predicate uses it to stay compatible with
-    /// [editions](quorum_cluster::EDITION) 2 and older, which count members this way.
+    /// This is not Raft's quorum. The `leader` predicate uses it only when simulating
+    /// [edition](quorum_cluster::EDITION) 2 or older, so that old scripts keep their results.
     pub(super) fn legacy_majority_size(&self) -> usize {
         majority(self.world.members().count())
     }

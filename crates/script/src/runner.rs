@@ -19,9 +19,9 @@ use std::fmt;
 
 /// An interpreter that executes a script step by step.
 ///
-/// The runner doesn't own the simulation or its clock. Each call to [`Runner::next`] takes the session and a limit in
-/// virtual time, and performs one small step within that limit. Between calls, the caller may inspect, draw or even
-/// modify the session. [`Runner::run`] executes the whole script at once.
+/// The caller owns the simulation, a [`Session`], and passes it to each call of [`Runner::next`] with a limit in
+/// virtual time. A call runs at most one statement or simulation event, and stays within that limit. Between calls, the
+/// caller may inspect, render or even modify the session. [`Runner::run`] executes the whole script at once.
 #[derive(Clone, Debug)]
 pub struct Runner {
     script: Script,
@@ -44,7 +44,7 @@ enum StatementState {
     EventsRemaining(u64),
 }
 
-/// The outcome of one attempt to advance the current statement, which runs at most one simulation event.
+/// The outcome of one attempt to advance the current statement. An attempt runs at most one simulation event.
 enum StepOutcome {
     /// One simulation event ran, and the statement isn't finished yet.
     Advanced,
@@ -57,7 +57,8 @@ enum StepOutcome {
 /// The reason why a statement failed.
 struct StatementError {
     kind: FailureKind,
-    /// The state that was found instead of the expected one, or the reason why the statement couldn't be executed.
+    /// The explanation for the failure report: the actual state if a check failed, or else the reason why the statement
+    /// couldn't be executed.
     found: String,
 }
 
@@ -100,14 +101,14 @@ pub enum Verdict {
 /// A report on a failed script: the failing statement, the cause, and the cluster's state at that time.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Failure {
-    /// The line number of the failing statement, starting at 1. It is 0 if there is no statement to blame, because the
-    /// script consists only of `start`.
+    /// The line number of the failing statement, starting at 1; 0 if the script has no statements besides `start`.
     pub line: usize,
     /// The source text of the failing statement.
     pub statement: String,
     /// The category of the failure, such as a false `expect` or a timeout.
     pub kind: FailureKind,
-    /// The state that was found instead of the expected one, or the reason why the statement couldn't be executed.
+    /// The explanation of the failure: the actual state if a check failed, or else the reason why the statement
+    /// couldn't be executed, such as "there is no leader".
     #[doc(alias = "actual")]
     pub found: String,
     /// The virtual time of the failure.

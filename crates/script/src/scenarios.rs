@@ -44,12 +44,12 @@ pub struct Scenario {
     pub name: &'static str,
     /// The category under which the scenario is listed.
     pub theme: Theme,
-    /// The scenario's title, as a [`Key`] into the catalogue of translated texts.
+    /// The translation [`Key`] of the scenario's title.
     pub title: Key,
-    /// The scenario's one-paragraph description, as a [`Key`] into the catalogue of translated texts.
+    /// The translation [`Key`] of the scenario's one-paragraph description.
     #[doc(alias = "description")]
     pub text: Key,
-    /// The scenario's search keywords, as a [`Key`] into the catalogue of translated texts. They aren't displayed.
+    /// The translation [`Key`] of the keywords that a search for this scenario matches. They aren't displayed.
     #[doc(alias = "keywords")]
     pub words: Key,
     /// The source text of the scenario's script.
@@ -57,9 +57,9 @@ pub struct Scenario {
     /// A recording of the script's run, which the web app replays instead of executing the script. It has two lines:
     ///
     /// 1. The saved [`Session`](quorum_timeline::Session), encoded as text.
-    /// 2. The points in the run at which each statement begins, followed by the end of the run. Each point is two
-    ///    numbers, both relative to the previous point: the steps taken (simulation events and actions), and the
-    ///    microseconds elapsed.
+    /// 2. The position in the run at which each statement begins, and finally the position at which the run ends. Each
+    ///    position is two numbers: the steps (simulation events and actions) and the microseconds since the previous
+    ///    position.
     ///
     /// `view::scenarios` reads this format, and its tests regenerate the `.played` files.
     #[doc(alias = "recording")]
@@ -67,13 +67,14 @@ pub struct Scenario {
 }
 
 impl Scenario {
-    /// Returns the source text of the script. Use the `script` field instead.
+    /// Returns the source text of the script. Deprecated: read the `script` field instead.
     #[deprecated(note = "the field says the same")]
     pub fn script(&self) -> &'static str {
         self.script
     }
 
-    /// Returns the recording of the script's run, which the web app replays. Use the `played` field instead.
+    /// Returns the recording of the script's run, which the web app replays. Deprecated: read the `played` field
+    /// instead.
     #[deprecated(note = "the field says the same")]
     pub fn played(&self) -> &'static str {
         self.played

@@ -96,8 +96,8 @@ pub enum StatementKind {
     /// `pause client A`, `resume client A` or `kill client A`: sends a signal to a client's process.
     #[doc(alias = "SignalClient")]
     Client(Signal, ClientId),
-    /// `restore infra1 at all`: gives the [`Members`] new data directories, restored from a backup of the [`Target`]
-    /// member. The script must have made that backup earlier, with the statement `keep infra1`.
+    /// `restore infra1 at all`: gives the [`Members`] (here `all`) new data directories, restored from a backup of the
+    /// [`Target`] (here `infra1`). An earlier `keep` statement must have made that backup.
     Restore(Members, Target),
     /// `join infra6`: starts members for the first time, after `add` statements have added them to the cluster.
     Join(Members),
@@ -139,8 +139,8 @@ pub enum StatementKind {
     Step(u64),
     /// `expect`: fails the script unless the condition holds at the current time.
     Expect(Condition),
-    /// A second or later `start`, which discards the simulation run, creates a new cluster and clears all `let`
-    /// bindings.
+    /// Any `start` statement after the first. It discards the current simulation run, creates a new cluster and clears
+    /// all `let` bindings.
     ///
     /// Only a script embedded in a lesson (one of the web app's tutorials) may contain this statement. See
     /// [`LineParser::reset_for_new_cluster`](crate::LineParser::reset_for_new_cluster).
@@ -212,19 +212,20 @@ pub struct Condition {
 /// Later versions may add variants, so match it with a `_` arm.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Predicate {
-    /// `leader`: the cluster has an established leader. This requires a majority of the voters (counting the leader) to
-    /// recognize that leader in its current term, and to be connected to it in both directions.
+    /// `leader`: the cluster has an established leader. A majority of the voters, counting the leader itself, must
+    /// recognize it in its current term and be connected to it in both directions.
     LeaderKnown,
     /// `leader is infra2`: the expressions on the two sides of `is` select the same member.
     Same(Target, Target),
     /// A check of individual members, such as `any is candidate`. The [`MemberSelection`] gives the members to check,
     /// and how many of them must satisfy the [`MemberPredicate`].
     Members(MemberSelection, MemberPredicate),
-    /// A comparison that names no members, such as `term >= 2`. It uses the highest value that any member has.
+    /// A comparison without an `at` clause, such as `term >= 2`. It checks the highest value across all members, in
+    /// this example the highest term.
     Highest(NumericPredicate),
     /// `logs equal` or `stores equal`: the given members have identical Raft logs or key-value stores.
     Equal(ComparedState, Members),
-    /// `safe`: no safety property has been violated so far in the run.
+    /// `safe`: the run hasn't violated any safety property so far, such as Election Safety or linearizability.
     Safe,
     /// `answer of client A …`: the response to the client's latest request matches the [`ExpectedResponse`], such as
     /// `is joe` or `fails`.
@@ -233,45 +234,49 @@ pub enum Predicate {
     /// `answer of any …`: for at least one client, the response to its latest request matches the [`ExpectedResponse`].
     #[doc(alias = "AnyResponse")]
     AnyAnswer(ExpectedResponse),
-    /// `answer of client A was stale`: the client's latest request was a read that missed a write to the same key,
-    /// although the write was acknowledged before the read was sent. If the client is `None` (`answer of any was
-    /// stale`), any one client suffices.
+    /// `answer of client A was stale`: the client's latest request was a stale read. It missed a write to the same key
+    /// that had been acknowledged before the read was sent.
+    ///
+    /// `None` stands for `answer of any was stale`, which holds if this is true of at least one client.
     #[doc(alias = "StaleRead")]
     Stale(Option<ClientId>),
-    /// `answer of client A lacks own write`: the client's latest request was a read that missed one of the client's own
-    /// acknowledged writes (a read-your-writes violation). If the client is `None` (`answer of any lacks own write`),
-    /// any one client suffices.
+    /// `answer of client A lacks own write`: the client's latest request was a read that violated read-your-writes. It
+    /// missed one of the client's own acknowledged writes.
+    ///
+    /// `None` stands for `answer of any lacks own write`, which holds if this is true of at least one client.
     LacksOwnWrite(Option<ClientId>),
     /// `answer to put name joe is pending`: a client has sent the given write and is still waiting for the response.
     #[doc(alias = "RequestPending")]
     Awaited(Request),
-    /// `somebody can write`: the cluster is available for writes. A write sent now would be acknowledged without a new
-    /// election and without any fault ending.
+    /// `somebody can write`: the cluster is available for writes. At least one client could send a write now and have
+    /// it acknowledged, without waiting for an election or for a fault to end.
     #[doc(alias = "WriteAvailable")]
     CanWrite,
-    /// A predicate on the Kubernetes demo that the [`shop`](StatementKind::Shop) statement starts, such as `6 pods
-    /// run`.
+    /// A predicate on the Kubernetes demo, such as `6 pods run`. The variant is named after the
+    /// [`shop`](StatementKind::Shop) statement, which starts the demo.
     #[doc(alias = "Kubernetes")]
     Shop(KubernetesPredicate),
 }
 
 /// A predicate on the Kubernetes demo: a simulated Kubernetes cluster whose Pods run an example shop.
 ///
-/// The demo models traffic as one customer for each Pod that the shop's Service routes to. A number of Pods or
-/// customers in a predicate must match exactly.
+/// The demo models the shop's traffic as customers: one for each Pod that the shop's Kubernetes Service routes to. A
+/// customer is served if that Pod is running, and waits otherwise. Counts must match exactly, so `6 pods run` is false
+/// if 7 are running.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum KubernetesPredicate {
     /// `6 pods run`: exactly this many Pods are actually running, regardless of their status in etcd.
     #[doc(alias = "PodsRunning")]
     PodsRun(usize),
-    /// `6 customers are served`: the demo's Service routes to exactly this many running Pods. Each of them counts as
-    /// one customer who is served.
+    /// `6 customers are served`: exactly this many customers of the demo's example shop get a response. The demo counts
+    /// one served customer for each running Pod that the shop's Kubernetes Service routes to.
     CustomersAreServed(usize),
-    /// `2 customers wait`: the demo's Service routes to exactly this many Pods that aren't running. Each of them counts
-    /// as one customer who gets no response.
+    /// `2 customers wait`: exactly this many customers of the demo's example shop get no response. The demo counts one
+    /// waiting customer for each Pod that isn't running but still receives traffic from the shop's Kubernetes Service.
     CustomersWait(usize),
-    /// `worker3 is running`: the given worker node hasn't crashed, or has been restarted since.
+    /// `worker3 is running`: the given Kubernetes worker node is up. The ID is that of the etcd client that simulates
+    /// the node's kubelet.
     #[doc(alias = "WorkerRunning")]
     WorkerRuns(ClientId),
     /// `controllers have given up`: the Kubernetes controllers have lost their leader election Lease, because etcd
@@ -297,8 +302,8 @@ pub enum MemberPredicate {
     /// `value name = joe`: the member's key-value store maps the key to the value. `None` means that the key is absent
     /// (`no value name`). Both forms are false for a crashed member, which has no store.
     Value(Bytes, Option<Bytes>),
-    /// `entry 4 of term 2 is committed`: the member's log entry at the index is in the given state. If a term is given,
-    /// an entry with a different term counts as missing.
+    /// `entry 4 of term 2 is committed`: the member's log entry at the given index is in the given [`EntryState`]. `of
+    /// term` is optional; with it, an entry from a different term counts as missing.
     Entry(Index, Option<Term>, EntryState),
     /// `log has put name joe`: the member's Raft log contains an entry for the given write.
     LogHas(Request),
@@ -343,7 +348,7 @@ pub enum EntryState {
     Missing,
 }
 
-/// The part of the members' state that an `equal` predicate compares.
+/// The state that a `logs equal` or `stores equal` predicate compares across members.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum ComparedState {
     /// `logs equal`: compares the members' Raft logs, entry by entry.
@@ -356,7 +361,7 @@ pub enum ComparedState {
 /// The response that an `answer` predicate expects for a client's latest request.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum ExpectedResponse {
-    /// `answer` with no expectation after it: a response has been given, either a result or an error.
+    /// A bare `answer`, as in `wait until answer`: the client has received a response, either a result or an error.
     #[doc(alias = "Completed")]
     Given,
     /// `is pending`: the client is still waiting for the response.

@@ -29,11 +29,11 @@ const ENTRY_STATE_KEYWORDS: [(&str, EntryState); 5] = [
     ("missing", EntryState::Missing),
 ];
 
-/// A parsed predicate, and whether its wording negates it.
+/// A parsed predicate, and whether the script used its negative form, such as `no leader`.
 pub(super) struct ParsedPredicate {
     pub(super) predicate: Predicate,
-    /// Whether the wording means the opposite of `predicate`, as in `no leader` or `nobody can write`. A leading `not`
-    /// is handled separately.
+    /// Whether the script used the negative form of `predicate`, such as `no leader` for `leader`. A leading `not`
+    /// doesn't affect this flag; [`parse_condition`] handles it.
     pub(super) inverted: bool,
 }
 
@@ -129,8 +129,8 @@ fn parse_key(cursor: &mut Cursor<'_>) -> ParseResult<bytes::Bytes> {
     Ok(key)
 }
 
-/// Parses an `at SELECTION` clause, such as `at any of minority`, and returns the predicate that checks `predicate` on
-/// those members.
+/// Parses an `at SELECTION` clause, such as `at any of minority`. Returns a [`Predicate::Members`] that applies
+/// `predicate` to the selected members.
 fn parse_at_clause(
     cursor: &mut Cursor<'_>,
     context: &ParseContext,

@@ -211,8 +211,8 @@ impl<'a> Cursor<'a> {
         }
     }
 
-    /// Records that a non-keyword token, such as "a duration", would be valid at the current position, for
-    /// [`Cursor::unexpected_token`] to list.
+    /// Records that a kind of token, such as "a duration", would be valid at the current position.
+    /// [`Cursor::unexpected_token`] lists `description` among the expected tokens.
     pub(super) fn record_expected(&mut self, description: &'static str) {
         self.expected_descriptions.push(description);
     }
@@ -241,8 +241,8 @@ impl<'a> Cursor<'a> {
         }
     }
 
-    /// Creates an "expected …, found …" error for the next token or the end of the line, listing all recorded
-    /// alternatives.
+    /// Creates an "expected …, found …" error for the next token or the end of the line. It lists every token that the
+    /// parser tried to match at this position.
     pub(super) fn unexpected_token(&self) -> ScriptError {
         let found = self.describe_next_token();
         let mut expected: Vec<String> = self

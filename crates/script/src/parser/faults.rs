@@ -42,7 +42,7 @@ pub(super) fn fault_keywords() -> impl Iterator<Item = &'static str> {
     member_faults.chain(FAULT_KEYWORDS)
 }
 
-/// The description of a percentage in "expected …" error messages.
+/// The text that "expected …" error messages use for a percentage.
 const PERCENTAGE_DESCRIPTION: &str = "a percentage (10%, 0.5%)";
 
 /// Parses the rest of a fault statement, whose first keyword is `verb`.

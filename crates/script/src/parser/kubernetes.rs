@@ -116,8 +116,8 @@ pub(super) fn parse_workers(
     Ok(workers)
 }
 
-/// Returns a specific error if `word` is a Kubernetes name, such as `worker1` or `pods`, used in place of an etcd
-/// member. Returns `None` for any other word.
+/// Returns the error to report if the parser expected an etcd member but `word` is a Kubernetes name, such as `worker1`
+/// or `pods`. Returns `None` for any other word.
 pub(super) fn not_a_member_error(
     cursor: &Cursor<'_>,
     word: &str,

@@ -205,7 +205,8 @@ impl FragmentParser<'_> {
             .transpose()
     }
 
-    /// Parses the name of a [`Rule`], such as `one-vote-per-term`: a part of Raft that an experiment can disable.
+    /// Parses the name of a [`Rule`], such as `one-vote-per-term`. A rule is a part of Raft that a script can disable
+    /// to show why it is needed.
     pub fn rule(&mut self) -> ParseResult<Rule> {
         start::parse_raft_rule(&mut self.cursor)
     }

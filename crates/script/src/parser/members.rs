@@ -6,7 +6,7 @@ use super::cursor::{Cursor, ParseResult, parse_positive_number, peek_word_withou
 use super::{ParseContext, kubernetes};
 use quorum_raft::{NodeId, Term};
 
-/// The two keywords that refer to a group of members.
+/// The plural and singular keywords for a group of members, such as `followers` and `follower`.
 struct GroupKeywords {
     /// The keyword for the whole group, such as `followers`.
     plural: &'static str,

@@ -97,8 +97,10 @@ struct ParseContext {
     /// The number of worker nodes in the Kubernetes demo; `None` until the statement that starts the demo (`shop`) has
     /// been parsed.
     worker_count: Option<u8>,
-    /// The client whose response a predicate checks if it names no client, as in `answer is OK`. This is client A or
-    /// kubectl, whichever appeared in the more recent request statement; initially client A.
+    /// The client to check in an `answer` predicate that names none, such as `answer is OK`.
+    ///
+    /// It starts as client A. A `kubectl` statement changes it to kubectl, and a request from client A changes it back.
+    /// Requests from other clients don't affect it.
     default_client: ClientId,
 }
 
@@ -137,8 +139,8 @@ impl Condition {
     }
 }
 
-/// Rewrites the errors' source lines and columns to refer to the original `text`. They can differ because a failed
-/// parse is retried on a copy with the indentation removed.
+/// Makes the errors' source lines and columns refer to the original `text`. [`Script::parse`] retries a failed parse
+/// with the indentation removed, so the errors may refer to that modified copy.
 fn remap_errors_to_source(mut errors: ScriptErrors, text: &str) -> ScriptErrors {
     let lines: Vec<&str> = text.lines().collect();
     for error in errors
@@ -528,8 +530,8 @@ fn split_decimal(number: &str) -> Option<(&str, &str)> {
     (is_digits(integer) && is_digits(fraction)).then_some((integer, fraction))
 }
 
-/// Converts a duration, such as `200ms`, to microseconds. Returns `Err(None)` if `word` isn't a duration, and an error
-/// message if the duration is too long or too precise.
+/// Converts a duration, such as `200ms`, to microseconds. Returns `Err(None)` if `word` isn't a duration, and
+/// `Err(Some(message))` if the duration is too long or too precise.
 fn duration_us_from_str(word: &str) -> Result<u64, Option<String>> {
     let digits = word
         .find(|c: char| !c.is_ascii_digit() && c != '.')

@@ -104,7 +104,7 @@ fn parse_option(cursor: &mut Cursor<'_>, options: &mut WorldOptions) -> ParseRes
     Ok(())
 }
 
-/// Parses the name of a [`Rule`], such as `one-vote-per-term`: a part of Raft that an experiment can disable.
+/// Parses the name of a Raft [`Rule`] to disable, such as `one-vote-per-term` in `rule one-vote-per-term off`.
 pub(super) fn parse_raft_rule(cursor: &mut Cursor<'_>) -> ParseResult<Rule> {
     let span = cursor.peek_span();
     let name = cursor.expect_text("a Raft rule")?.text;
