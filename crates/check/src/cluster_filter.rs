@@ -32,8 +32,10 @@ impl ClusterFilter {
         self.checked_cluster_id.is_none()
     }
 
-    /// Records whether the cluster of member `id`, which has just started, replaces the original cluster or runs
-    /// alongside it. Returns the cluster's ID if it is a new one that runs alongside, and so needs its own checker.
+    /// Detects whether member `id`, which has just started, belongs to a cluster that hasn't been seen before.
+    ///
+    /// A new cluster either replaces the one that the run started with, or runs alongside it. In the second case it
+    /// needs its own checker, and this returns its ID.
     pub fn detect_new_cluster(&mut self, id: NodeId, world: &World) -> Option<u64> {
         let member = world.member(id)?;
         let cluster = member.data_dir_owner().cluster;

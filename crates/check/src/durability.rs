@@ -60,8 +60,8 @@ pub(super) fn check_persisted_on_quorum(
     });
 }
 
-/// Checks that `member` has persisted an entry. `observation` is the reason that it should have: either the member
-/// applied the entry, or a leader counts it as replicated there.
+/// Checks that `member` has persisted an entry. `observation` says why the entry must be on its disk: either the member
+/// applied it, or a leader counts it as replicated there.
 ///
 /// A member that applied an entry without persisting it would have its state machine ahead of its log after a crash.
 pub(super) fn check_persisted_on_member(

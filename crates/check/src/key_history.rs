@@ -4,8 +4,11 @@
 //! it.
 //!
 //! The replay doesn't work out whether a request should be rejected (for a missing lease or permission, say). If the
-//! member's revision didn't change, it assumes that the entry changed nothing. Lease revocations are the exception:
-//! unless authentication could have rejected one, it must delete the lease's keys, or the history is marked incomplete.
+//! member's revision didn't change, it assumes that the entry changed nothing.
+//!
+//! Lease revocations are the exception. If one leaves the lease's keys in place, the history is marked incomplete, and
+//! reads and watches can no longer be checked against it. This doesn't apply once authentication has been enabled,
+//! because the revocation may then have been denied.
 
 use super::index_vec::LogIndexVec;
 use super::linear::LogOutcome;
@@ -147,8 +150,9 @@ impl KeyHistory {
     /// Records the effect of the log entry at `index`, after which the store is at `revision`.
     ///
     /// `input` is the entry's key-value request, if any. If the entry is a compaction, `compact_revision` is the
-    /// revision that it compacts to. Returns whether the comparisons held if the entry is a transaction that changed a
-    /// key, and otherwise `None`.
+    /// revision that it compacts to.
+    ///
+    /// For a transaction that changed a key, returns whether its comparisons held. For any other entry, returns `None`.
     fn apply_input(
         &mut self,
         now: StepTime,
@@ -265,8 +269,8 @@ impl KeyHistory {
     pub fn compact(&mut self, before: u64) {
         self.compact_revision = before;
     }
-    /// Builds a history in which each request is one log entry and creates one revision, starting at index 1 and
-    /// revision 2.
+    /// Builds a history in which each request is one log entry and creates one revision. The first has index 1 and
+    /// creates revision 2, because an empty store is at revision 1.
     pub fn from_requests(requests: impl IntoIterator<Item = Request>) -> KeyHistory {
         let mut history = KeyHistory::default();
         for (index, request) in (1..).zip(requests) {

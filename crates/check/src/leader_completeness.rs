@@ -88,8 +88,8 @@ impl CommitChecker {
         });
     }
 
-    /// Checks that the leaders of later terms had logs long enough to contain a newly committed entry. They may have
-    /// been elected before the commit was observed.
+    /// Checks a newly committed entry against the leaders of later terms, which may have been elected before the commit
+    /// was observed. Each one's log must have reached `index` when it was elected.
     fn check_later_leaders(&self, report: &mut Report, index: Index, commit: CommittedEntry) {
         for (&term, leader) in self
             .leaders_by_term

@@ -26,8 +26,8 @@ pub(super) struct QuorumOverlapChecker {
 struct NewestConfig {
     /// The configuration's position in `QuorumOverlapChecker::observed_configs`.
     position: usize,
-    /// The highest applied index that a member had when it was seen to switch to this configuration. A configuration
-    /// seen at a lower index is older.
+    /// The highest applied index at which any member was seen to switch to this configuration. If a member switches to
+    /// another configuration at a lower index, it is catching up, and that configuration is older.
     applied_index: Index,
 }
 

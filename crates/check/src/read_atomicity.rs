@@ -74,8 +74,8 @@ impl ReadAtomicityChecker {
 
     /// Starts tracking a read so that its response can be checked.
     ///
-    /// Skips a linearizable, unfiltered read of the current revision if no key has ever had a lease, because the
-    /// linearizability checker covers that case fully.
+    /// Skips the reads that the linearizability checker covers fully: linearizable, unfiltered reads of the current
+    /// revision. That checker can't see lease expiries, so no read is skipped once any key has had a lease.
     pub fn on_invoke(
         &mut self,
         history: &KeyHistory,

@@ -28,8 +28,10 @@ pub(super) struct ObservedRevision {
 }
 
 impl ObservedRevision {
-    /// Reports a violation of `property` if this revision is lower than `before`, the highest one seen before the
-    /// request was sent. Also updates `newest`, the highest one seen so far.
+    /// Checks that this response isn't stale, and reports a violation of `property` if it is.
+    ///
+    /// `before` is the highest revision seen before the request was sent, and the response's revision must be at least
+    /// that. `newest` is the highest revision seen so far, and is updated if this one is higher.
     pub fn check_not_stale(
         self,
         report: &mut Report,

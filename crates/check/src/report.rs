@@ -72,8 +72,8 @@ impl Report {
 
     /// Records a disaster recovery (`--force-new-cluster` or a snapshot restore).
     ///
-    /// Later violations name `recovery` as their cause. It is `None` if the run's compatibility edition turns that off
-    /// (see `Behaviour::attributes_data_loss_to_restore`).
+    /// Later violations name `recovery` as their cause. `recovery` is `None` if the run reproduces an older version of
+    /// the simulator that names no cause (see `Behaviour::attributes_data_loss_to_restore`).
     pub fn on_disaster_recovery(&mut self, recovery: Option<RecoveryMethod>) {
         self.after_disaster_recovery = true;
         self.recovery_method = recovery;
@@ -113,8 +113,8 @@ impl Report {
         self.counts[property as usize].checked += 1;
     }
 
-    /// Counts a violation, and returns whether to report it too, which is true up to [`MAX_REPORTS_PER_PROPERTY`]
-    /// times.
+    /// Counts a violation, and returns whether to report it too. Only the first [`MAX_REPORTS_PER_PROPERTY`] violations
+    /// of each property are reported.
     ///
     /// After a disaster recovery, which may discard committed entries, only violations that clients can see are counted
     /// or reported.

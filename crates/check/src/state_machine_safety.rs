@@ -17,8 +17,8 @@ use xxhash_rust::xxh3::{xxh3_64, xxh3_64_with_seed};
 pub(super) struct ApplyChecker {
     first_applied: LogIndexVec<Option<AppliedEntry>>,
     snapshots: SmallMap<Index, ObservedSnapshot>,
-    /// For each member, the store in its last snapshot and the hash of that store's key history. To hash the member's
-    /// next snapshot, only the changes since then need to be read.
+    /// For each member, the key-value store in its last snapshot, and a hash of that store's puts and deletes. Hashing
+    /// the member's next snapshot then only needs to read the changes made since.
     last_hashed_stores: SmallMap<NodeId, (Store, u64)>,
 }
 
@@ -138,8 +138,8 @@ impl ApplyChecker {
     }
 }
 
-/// Extends `before`, the hash of the store's earlier puts and deletes, with `version`: the key-value pair that the next
-/// one produced.
+/// Adds one put or delete to `before`, the hash of the store's earlier changes. `version` is the key-value pair that
+/// the put or delete produced.
 fn hash_key_version(before: u64, version: &KeyValue) -> u64 {
     let KeyValue {
         key,

@@ -224,8 +224,8 @@ impl WatchChecker {
         self.active_watches.iter().position(is_on_stream)
     }
 
-    /// Records one Watch Completeness check of what `process` printed, and a violation unless `same` is true (it
-    /// printed exactly the response that it received). The violation shows `events`.
+    /// Records whether an `etcdctl watch` process printed exactly the response that it received. If `same` is false,
+    /// reports a Watch Completeness violation that shows `events`.
     fn report_output_check(
         &self,
         report: &mut Report,

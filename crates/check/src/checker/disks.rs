@@ -10,7 +10,7 @@ use quorum_cluster::{CLUSTER_ID, Counter, Member, World};
 use quorum_raft::{Index, NodeId, PersistentState, Term};
 
 impl Checker {
-    /// Resets the observed state of a member that has just started to the contents of its disk.
+    /// Resets what the checker remembers about a member that has just started, using the contents of its disk.
     #[inline(never)]
     pub(super) fn on_member_started(&mut self, slot: usize, world: &World) {
         let now = self.report.now();
@@ -90,12 +90,11 @@ impl Checker {
     /// Checks that every quorum of the newest configuration includes a member that has persisted the last committed
     /// entry.
     ///
-    /// Older configurations need no check:
+    /// Suppose that C3 is the newest configuration, and C2 the one before it. Only C3 needs a check:
     ///
-    /// - The quorums of the previous configuration overlap those of the newest.
-    /// - A member uses an even older one only if it lacks the log entry that introduced the previous configuration, or
-    ///   doesn't know that this entry is committed. To win an election, it then needs the vote of a member that has the
-    ///   entry.
+    /// - The quorums of C2 overlap those of C3.
+    /// - A member that uses a configuration older than C2 lacks the log entry that introduced C2, or doesn't know that
+    ///   it is committed. To win an election, that member needs a vote from a member that has the C2 entry.
     fn check_commit_not_lost(&mut self, world: &World) {
         let index = self.commits.last_committed_index();
         let evidence = self.commits.commit_evidence(index);

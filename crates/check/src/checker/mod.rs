@@ -73,7 +73,7 @@ struct ObservedMember {
     applied_index: MonotonicCounter,
     persisted_term: MonotonicCounter,
     persisted_snapshot_index: MonotonicCounter,
-    /// The member's most recent vote that was checked for One Vote per Term.
+    /// The term and candidate of the member's last observed vote, kept to avoid checking the same vote again.
     last_checked_vote: Option<Vote>,
     /// The most recent term in which the member sent a message that only a leader sends.
     last_leader_message_term: Option<Term>,
@@ -329,8 +329,8 @@ impl Checker {
         }
     }
 
-    /// Records a sent message for the Message Integrity check. If the run has several clusters, they share one network,
-    /// so only the checker of the cluster that the run started with does this.
+    /// Records a sent message, to check later that it arrives unchanged. All clusters of a run share one network, so
+    /// only the checker of the cluster that the run started with tracks messages.
     fn on_message_sent(&mut self, id: FlightId, from: Address, to: Address, packet: &Arc<Packet>) {
         if self.cluster_filter.is_original_cluster() {
             let packet = packet.clone();

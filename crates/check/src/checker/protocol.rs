@@ -44,8 +44,8 @@ impl Checker {
 
     /// Handles an event from a member's Raft node.
     ///
-    /// If the member became leader, checks Election Safety. If it restored a snapshot, sets its `applied_prefix_hash`
-    /// to the hash recorded for the snapshot's index, because it won't apply those entries itself.
+    /// If the member became leader, checks Election Safety. If it restored a snapshot, it won't apply the entries in
+    /// that snapshot. Its hash of applied entries is then copied from the first member that did apply them.
     pub(super) fn on_raft_event(&mut self, slot: usize, event: &Event) {
         let observed = &mut self.members[slot];
         match event {

@@ -10,8 +10,8 @@ use super::shrink::minimal_counterexample;
 use super::verdict::{BUDGET, Contradiction};
 use quorum_base::SharedSort;
 
-/// The largest length of `KeyGroupHistory::completed_ops` at which every response triggers a check. A longer list is
-/// checked less often, to keep the amortized cost per response constant.
+/// The number of operations in `KeyGroupHistory::completed_ops` up to which linearizability is checked after every
+/// response. A longer list is checked less often, to keep the amortized cost per response constant.
 const EAGER_CHECK_LIMIT: usize = 4;
 
 /// The reason that linearizability checking stopped for a group of keys.
@@ -256,7 +256,8 @@ impl KeyGroupHistory {
         Some(removed)
     }
 
-    /// Renumbers the operations in `prefix_states` after an insertion into `completed_ops` at `index`.
+    /// Updates `prefix_states` after an operation was inserted into `completed_ops` at `index`. The states refer to
+    /// operations by index, and the insertion shifts the later ones.
     fn reindex_after_insert(&mut self, index: usize) {
         let is_last = index + 1 == self.completed_ops.len();
         if is_last
@@ -278,10 +279,10 @@ impl KeyGroupHistory {
         }
     }
 
-    /// Updates the hidden-writes flag of each state in `prefix_states`.
+    /// Tells each state in `prefix_states` whether the store may have executed writes that the state doesn't reflect.
     ///
-    /// The flag is set if there are indeterminate writes and the Raft log isn't used to resolve them. Any of them may
-    /// have incremented a key's version, so the model can't predict versions.
+    /// That is possible if some writes got no response and the Raft log isn't used to find their outcome. Any of them
+    /// may have incremented a key's version, so the model can't predict versions.
     fn update_hidden_writes(&mut self) {
         let hidden_writes = !self.use_log_hints && !self.indeterminate_ops.is_empty();
         for state in &mut self.prefix_states {
@@ -296,7 +297,9 @@ impl KeyGroupHistory {
         self.indeterminate_ops.clear();
     }
 
-    /// Checks and discards the stable prefix, then checks the rest of the history. Any error stops further checking.
+    /// Checks that the history is still linearizable. Any error stops further checking.
+    ///
+    /// First checks and discards the operations that returned before the oldest pending call, then checks the rest.
     fn check(&mut self) -> Result<(), CheckError> {
         let result = self.fold_stable_prefix().and_then(|()| self.check_suffix());
         if result.is_err() {
@@ -305,8 +308,8 @@ impl KeyGroupHistory {
         result
     }
 
-    /// Linearizes the operations that returned before the oldest pending call, and replaces them with their possible
-    /// end states.
+    /// Checks and discards the operations that returned before the oldest pending call. Keeps only the states that the
+    /// store could be in after them, in `prefix_states`.
     fn fold_stable_prefix(&mut self) -> Result<(), CheckError> {
         let oldest = self.pending_ops.first();
         let cutoff_time = oldest.map_or(u64::MAX, |pending| pending.operation.called);
@@ -447,7 +450,8 @@ impl KeyGroupHistory {
         }
     }
 
-    /// Stops using the Raft log as a hint, so that the search tries every outcome of the indeterminate operations.
+    /// Stops using the Raft log to decide which operations without a response took effect. From now on, the search
+    /// tries every possibility.
     fn disable_log_hints(&mut self) {
         self.use_log_hints = false;
         self.update_hidden_writes();

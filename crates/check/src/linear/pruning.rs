@@ -29,12 +29,13 @@ pub(super) enum ReadRequirement {
 pub(super) struct WritePruner {
     /// The value that each completed operation needs to read, indexed like `SearchProblem::completed_ops`.
     pub completed_reads: Vec<ReadRequirement>,
-    /// The read requirements of the completed operations that could be linearized next.
+    /// The values that the next operation may need to read: one element for each completed operation that could be
+    /// linearized next.
     pub candidate_reads: Vec<ReadRequirement>,
-    /// For each indeterminate operation that writes exactly one known value, that value's index as used in
-    /// [`ReadRequirement::ExactValue`].
+    /// The value that each indeterminate operation writes, as an index among the history's distinct values. `None` if
+    /// the operation doesn't write exactly one known value.
     written_values: Vec<Option<u32>>,
-    /// The read requirements of all indeterminate operations, sorted and deduplicated.
+    /// The values that the indeterminate operations need to read, sorted and deduplicated.
     indeterminate_reads: Vec<ReadRequirement>,
 }
 
@@ -87,8 +88,8 @@ impl WritePruner {
         }
     }
 
-    /// Returns whether the pruner could ever skip a write. That takes a single-key history with an indeterminate write
-    /// of a known value.
+    /// Returns whether the pruner could ever skip a write. It can only if the history has a single key, and some
+    /// indeterminate operation writes a known value to it.
     pub fn can_prune(&self) -> bool {
         self.written_values.iter().any(Option::is_some)
     }

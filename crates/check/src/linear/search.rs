@@ -16,7 +16,8 @@ use rustc_hash::FxHashMap;
 /// runs out.
 pub(super) struct Search<'a> {
     problem: SearchProblem<'a>,
-    /// The calls and returns before the cutoff time, sorted by time.
+    /// The calls and returns of the completed operations, sorted by time. Those at or after
+    /// [`SearchProblem::cutoff_time`] are left out.
     entries: Vec<HistoryEntry>,
     /// For each completed operation, the positions of its call and its return in `entries`.
     call_return_positions: Vec<EntryPair>,
@@ -27,14 +28,14 @@ pub(super) struct Search<'a> {
     /// The revision and index of each completed operation whose response has a revision, sorted by revision.
     ops_by_revision: Vec<(u64, u32)>,
     /// Whether every completed operation's response has a revision. If so, the search picks the next operation from
-    /// `ops_by_revision` instead of from the calls in `entries`, so `entries` holds only returns.
+    /// `ops_by_revision`. It then has no use for the calls, and `entries` holds only returns.
     all_have_revisions: bool,
     visited: VisitedStates,
     /// The number of attempts to linearize an operation that the search may still make before it gives up.
     pub remaining_steps: u64,
     longest_linearization: Vec<OpIndex>,
-    /// The time of the furthest return that the search has reached. It can't pass a return until that operation is
-    /// linearized, so if the search fails, the history is linearizable only up to just before this time.
+    /// The time of the latest return that the search has reached. The search gets past a return only by linearizing its
+    /// operation. After a failed search, this is therefore the time at which the history stops being linearizable.
     pub furthest_return_time: u64,
 }
 
@@ -67,8 +68,8 @@ impl OpIndex {
 /// phase, and the phases run in the order listed.
 #[derive(Clone, Copy)]
 enum CandidateCursor {
-    /// The first phase, which looks for a legal read that leaves the model unchanged. Linearizing such a read next is
-    /// always safe, so if there is one, the other phases are skipped.
+    /// The first phase, which looks for a legal read that leaves the model state unchanged. Such a read can't affect
+    /// any other operation, so it is always safe to linearize next. If there is one, the other phases are skipped.
     ReadOnly {
         /// The position in `Search::entries` of the next call or return to examine.
         at: u32,
@@ -105,7 +106,7 @@ struct BacktrackFrame {
     resume_cursor: CandidateCursor,
 }
 
-/// A read-only view of the current partial linearization, used to choose the next candidate.
+/// A read-only view of the search's progress, used to choose the next operation to linearize.
 struct SearchPosition<'s> {
     remaining_entries: &'s EntryList,
     state: &'s SearchState,
@@ -352,7 +353,7 @@ impl<'a> Search<'a> {
             .count()
     }
 
-    /// Returns a cursor at the first candidate for the next operation to linearize.
+    /// Returns a new cursor over the operations that could be linearized next.
     fn initial_cursor(&self, list: &EntryList, min_revision_index: usize) -> CandidateCursor {
         if self.all_have_revisions {
             CandidateCursor::Completed {
@@ -434,10 +435,11 @@ impl<'a> Search<'a> {
         (!entry.is_return).then_some(entry.op_index)
     }
 
-    /// Returns the advanced cursor and the index of the next completed operation to try, scanning from position `at`.
+    /// Finds the next completed operation to try to linearize, scanning from position `at`. Returns:
     ///
-    /// - `Some((cursor, None))` means that all have been tried, and `cursor` points to the indeterminate operations.
-    /// - `None` means that no return remains, so nothing more has to be linearized.
+    /// - `Some((cursor, Some(index)))` with that operation's index, and a cursor that resumes after it.
+    /// - `Some((cursor, None))` if all have been tried. `cursor` then points to the indeterminate operations.
+    /// - `None` if every operation that returned before the cutoff time is already linearized.
     fn next_completed_candidate(
         &mut self,
         position: &SearchPosition<'_>,
@@ -492,11 +494,14 @@ impl<'a> Search<'a> {
         ))
     }
 
-    /// Returns the completed operations that could be linearized next when all responses have revisions.
+    /// Returns the completed operations that could be linearized next, for a history in which every response has a
+    /// revision. Each item is a position in `ops_by_revision` (`from` or later) and the operation's index.
     ///
-    /// Of the operations that aren't linearized yet, these have the lowest revision and were called before `returned`,
-    /// the earliest remaining return time. The scan starts at position `from` of `ops_by_revision`, and yields each
-    /// position with its operation index.
+    /// An operation qualifies if:
+    ///
+    /// - it isn't linearized yet,
+    /// - it has the lowest revision among the remaining operations, and
+    /// - it was called before `returned`, the earliest return time of the remaining operations.
     fn min_revision_candidates<'s>(
         &'s self,
         linearized: &'s BitSet,
@@ -517,8 +522,8 @@ impl<'a> Search<'a> {
         })
     }
 
-    /// Sets the pruner's `candidate_reads` to the values needed by the completed operations that could be linearized
-    /// next.
+    /// Tells the pruner which values the next operation may need to read. Fills `self.pruner.candidate_reads` with one
+    /// element for each completed operation that could be linearized next.
     fn collect_candidate_reads(
         &mut self,
         list: &EntryList,

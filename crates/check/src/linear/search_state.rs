@@ -23,8 +23,8 @@ impl SearchState {
         }
     }
 
-    /// Returns a copy whose model assumes that the store may also execute writes that the search leaves out (see
-    /// [`State::set_hidden_writes`]).
+    /// Returns a copy whose model store doesn't predict key versions or create revisions. They are unpredictable if the
+    /// real store may have executed writes that the search leaves out (see [`State::set_hidden_writes`]).
     pub fn with_hidden_writes(&self) -> SearchState {
         let mut search_state = self.clone();
         search_state.model.set_hidden_writes(true);
@@ -61,7 +61,8 @@ impl SearchState {
         }
     }
 
-    /// Like [`SearchState::reindex_completed`], but for the list of indeterminate operations.
+    /// Renumbers the linearized indeterminate operations after their list has changed. `old_indexes[i]` is the previous
+    /// index of operation `i`, or `None` if it is new.
     pub fn reindex_indeterminate(self, old_indexes: &[Option<usize>]) -> SearchState {
         SearchState {
             linearized_indeterminate: reindex(&self.linearized_indeterminate, old_indexes),

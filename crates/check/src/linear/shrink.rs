@@ -6,8 +6,8 @@ use super::search::Search;
 use super::search_state::SearchState;
 use quorum_base::SharedSort;
 
-/// The divisor that limits one shrinking attempt to a fraction of the remaining search budget, so that a hard attempt
-/// can't use it all up.
+/// The divisor for the budget of one shrinking attempt. Each attempt gets a tenth of the remaining search steps, so
+/// that a hard one can't use them all up.
 const ATTEMPT_BUDGET_DIVISOR: u64 = 10;
 
 /// Shrinks a non-linearizable history, and returns the IDs of the remaining operations, sorted by return time.
@@ -49,7 +49,7 @@ pub(super) fn minimal_counterexample(
     kept.iter().map(|operation| operation.id).collect()
 }
 
-/// Tests whether subsets of a history are still non-linearizable, within a shared step budget.
+/// Tests whether subsets of a history are still non-linearizable. All tests share one budget of search steps.
 struct Shrinker<'a> {
     problem: SearchProblem<'a>,
     start_states: &'a [SearchState],

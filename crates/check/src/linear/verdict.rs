@@ -11,7 +11,7 @@ use super::shrink::minimal_counterexample;
 /// The default budget of a linearizability search, in steps. Each attempt to linearize an operation is one step.
 pub const BUDGET: u64 = 2_000_000;
 
-/// The divisor that limits the shrinking of a counterexample to a fraction of the search budget.
+/// The divisor for the budget of shrinking a counterexample, which gets a quarter as many steps as the search itself.
 const SHRINK_BUDGET_DIVISOR: u64 = 4;
 
 /// The result of a linearizability check.
@@ -22,7 +22,7 @@ pub enum Verdict {
     Linearizable,
     /// The history has no valid linearization, as the counterexample shows.
     NotLinearizable(Contradiction),
-    /// No verdict, because the search reached its limit on attempts to linearize an operation (see [`BUDGET`]).
+    /// No verdict, because the search gave up after too many attempts to order the operations (see [`BUDGET`]).
     Unknown,
 }
 
@@ -88,8 +88,8 @@ fn partition_by_key(operations: &[Operation]) -> Vec<Vec<Operation>> {
     groups
 }
 
-/// Builds a counterexample after `search` has failed. Uses only the history up to the first return that the search
-/// couldn't get past.
+/// Builds a counterexample after `search` has found no linearization. Ignores everything after the response that first
+/// made the history non-linearizable.
 fn find_contradiction(
     problem: SearchProblem<'_>,
     search: &Search<'_>,

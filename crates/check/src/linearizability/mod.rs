@@ -20,12 +20,12 @@ pub(super) use to_spec::{
     is_sorted_by_key, is_unfiltered_range, request_to_input, response_to_reply,
 };
 
-/// The number of recent responses whose arrival step and time are kept, so that a violation can say when the earlier
-/// response arrived.
+/// The number of recent responses whose arrival step and time are kept. A violation uses them to say when the
+/// operations that it lists returned.
 const MAX_RECENT_RESPONSES: usize = 64;
 
-/// The maximum number of operations that a violation lists as context. They are the last ones that the search could put
-/// in a legal order.
+/// The maximum number of operations that a violation lists as context, in addition to the conflicting ones. They come
+/// from the end of the longest legal order that the search found.
 const MAX_REPORTED_OPERATIONS: usize = 6;
 
 /// Checks the linearizability of client operations, keeping one history per independent group of keys.
@@ -55,7 +55,8 @@ struct PendingCall {
 }
 
 impl LinearizabilityChecker {
-    /// Tells the history that contains `operation` whether applying its Raft log entry changed any key.
+    /// Records whether applying the Raft log entry of `operation` changed any key. This helps to check the operation if
+    /// the client gets no response.
     pub fn on_log_outcome(&mut self, operation: OperationId, outcome: LogOutcome) {
         let is_indeterminate = |group: &Arc<KeyGroupHistory>| group.is_indeterminate(operation.0);
         let group = match self.pending_calls.get(&operation) {
@@ -68,8 +69,8 @@ impl LinearizabilityChecker {
         }
     }
 
-    /// Adds a client's call to the history of its key group. Ignores requests that aren't subject to linearizability
-    /// checking.
+    /// Adds a client's call to the history of the keys that it accesses. Ignores serializable reads, reads of past
+    /// revisions and requests that don't access keys.
     pub fn on_invoke(&mut self, report: &mut Report, operation: OperationId, call: &Arc<Call>) {
         let Call::Store(request) = &**call else {
             return;
@@ -170,7 +171,8 @@ impl LinearizabilityChecker {
         group
     }
 
-    /// Records the result of checking a key group as a passed check, a violation or an undecided group.
+    /// Records the result of checking one group of keys for linearizability: it passed, it has a violation, or the
+    /// search exceeded its budget.
     fn report_result(
         &mut self,
         report: &mut Report,

@@ -7,8 +7,8 @@ use quorum_kv::{
     SortOrder, SortTarget,
 };
 
-/// Converts a request to the equivalent transaction operation, or returns `None` if it isn't a range, put, delete or
-/// transaction.
+/// Converts a request to a [`RequestOp`], the form that it would have inside a transaction. Returns `None` if it isn't
+/// a range, put, delete or transaction.
 fn to_request_op(request: &Request) -> Option<RequestOp> {
     Some(match request {
         Request::Range(op) => RequestOp::Range(op.clone()),

@@ -43,7 +43,7 @@ fn satisfies(relation: Relation, ordering: Ordering) -> bool {
     }
 }
 
-/// Returns the three-valued AND of `results`, where `None` means unknown.
+/// Returns whether all `results` are true, where `None` means unknown. A false result outweighs an unknown one.
 pub(super) fn all_hold(results: impl Iterator<Item = Option<bool>>) -> Option<bool> {
     let mut all = Some(true);
     for holds in results {

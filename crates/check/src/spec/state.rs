@@ -69,10 +69,10 @@ impl State {
         }
     }
 
-    /// Sets whether the store may execute writes that this state doesn't reflect, such as puts that timed out.
+    /// Sets whether the real store may execute writes that aren't applied to this model, such as puts that timed out.
     ///
-    /// While this is set, the model can't predict a key's version or create revision after a put, and records them as
-    /// unknown.
+    /// Such a write may create a key or increment its version. While this is set, the model therefore records a key's
+    /// version and create revision as unknown after each put.
     pub fn set_hidden_writes(&mut self, hidden_writes: bool) {
         self.hidden_writes_possible = hidden_writes;
     }
@@ -88,9 +88,10 @@ impl State {
         next.step_in_place(input, reply).then_some(next)
     }
 
-    /// Like [`State::step`], but modifies the state in place.
+    /// Executes `input` on this state, and returns whether `reply` is a legal response to it. Unlike [`State::step`],
+    /// this doesn't copy the state.
     ///
-    /// Returns `false` if `reply` isn't legal. The state may then be partially updated, and must be discarded.
+    /// After a result of `false`, the state may be partially updated, and must be discarded.
     pub fn step_in_place(&mut self, input: &Input, reply: &Reply) -> bool {
         let min_revision = self.min_revision;
         let mut executor = RequestExecutor {
@@ -401,8 +402,10 @@ impl RequestExecutor<'_> {
         Ok(())
     }
 
-    /// Removes leased keys that must have expired: with them, a comparison contradicts the response's `succeeded`, and
-    /// without them it agrees.
+    /// Removes leased keys that must have expired, judging by whether a transaction `succeeded`.
+    ///
+    /// For example, suppose that a transaction requires a leased key to be absent. If it succeeded while the model
+    /// still has the key, the lease must have expired.
     fn infer_lease_expiry(&mut self, compare: &[Compare], succeeded: bool) {
         for compare in compare {
             let indexes = self.state.index_range(&compare.span);
