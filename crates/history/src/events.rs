@@ -135,7 +135,8 @@ impl HistoryBuilder {
         pending.ok_or_else(|| ParseError::new(line, format!("process {process} {message}")))
     }
 
-    /// Records the successful completion (`ok`) of an operation that `take_pending` returned.
+    /// Records the successful completion (`ok`) of an operation. `operation` is the ID that `take_pending` returned,
+    /// and `description` is the result as it appears in reports.
     pub fn record_ok(&mut self, line: usize, operation: usize, reply: Reply, description: String) {
         let returned = Some(self.next_timestamp());
         if let Some(operation) = &mut self.operations[operation] {
@@ -163,7 +164,7 @@ impl HistoryBuilder {
         Ok(())
     }
 
-    /// Returns the finished history. Operations that are still pending count as indeterminate.
+    /// Returns the finished history. An operation that never completed may or may not have taken effect.
     pub fn finish(self) -> History {
         let expand_indeterminate = |operation: Operation| match operation.returned {
             Some(_) => vec![operation],
@@ -205,8 +206,8 @@ impl History {
         self
     }
 
-    /// Returns the number of operations invoked in the file. Their IDs are below this number. Higher IDs, starting at
-    /// this number, belong to the puts that [`History::with_initial_values`] adds.
+    /// Returns the number of operations invoked in the file. These operations have the IDs `0..count`. IDs from `count`
+    /// on belong to the synthetic puts that [`History::with_initial_values`] adds.
     pub(super) fn invocation_count(&self) -> u64 {
         self.sources.len() as u64
     }

@@ -9,11 +9,11 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The values that keys have before a history's first operation. By default, no key exists.
 #[derive(Clone, Default, Debug)]
 pub struct InitialValues {
-    /// The default initial value (`--initial`). It applies to every key that an operation names individually, rather
-    /// than as part of a range. An entry in [`InitialValues::own`] overrides it.
+    /// The initial value of all keys that have no entry in [`InitialValues::own`] (`--initial`). It applies only to
+    /// keys that some operation names directly, not to keys that merely lie in a range.
     #[doc(alias = "default_value")]
     pub all: Option<String>,
-    /// The initial values of individual keys, as a map from key to value (`--initial-of KEY=VALUE`).
+    /// The keys that have their own initial value, mapped to that value (`--initial-of KEY=VALUE`).
     #[doc(alias = "per_key")]
     pub own: BTreeMap<String, String>,
 }
@@ -22,8 +22,8 @@ impl History {
     /// Sets the keys' initial values by adding a synthetic put for each key before the first operation.
     ///
     /// # Errors
-    /// Returns an error message if a key in [`InitialValues::own`] is not used by any operation. Failed operations and
-    /// reads with an unknown outcome don't count, because they are not checked.
+    /// Returns an error message if no operation uses one of the keys in [`InitialValues::own`]. Failed operations and
+    /// reads with an unknown outcome don't count as uses, because the linearizability check ignores them.
     pub fn with_initial_values(mut self, initial: &InitialValues) -> Result<History, String> {
         let spans = self.operations.iter().flat_map(|o| o.input.spans());
         let spans: Vec<Span> = spans.collect();
@@ -82,11 +82,11 @@ fn observed_key_value(operation: &Operation) -> Option<(&Bytes, &Bytes)> {
     }
 }
 
-/// Returns a hint to pass `--initial` or `--initial-of`, if a missing initial value may be the reason why the history
-/// is not linearizable.
+/// Returns a hint to pass `--initial` or `--initial-of`, if a missing initial value may explain why the history is not
+/// linearizable.
 ///
-/// `contradiction` holds the IDs of the operations in the counterexample. The hint applies if that is a single
-/// operation, which saw a value before any client tried to write that value.
+/// `contradiction` holds the IDs of the operations that can't be linearized. There is a hint only if it holds a single
+/// operation, and that operation saw a value that no client had yet tried to write.
 pub(super) fn suggest_initial_values(history: &History, contradiction: &[u64]) -> Option<String> {
     let mut first_written = BTreeMap::new();
     for operation in history.operations.iter().chain(&history.failed_operations) {

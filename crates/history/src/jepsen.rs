@@ -1,5 +1,5 @@
-//! Converts the events of Jepsen and its checker Knossos to operations. The `edn` and `jepsen_text` parsers share this
-//! code.
+//! Converts events in the format of Jepsen (or of Knossos, its linearizability checker) to operations. The `edn` and
+//! `jepsen_text` parsers share this code.
 
 use super::events::{
     History, HistoryBuilder, Invocation, ParseError, PendingOperation, cas_input, get_input,
@@ -26,8 +26,8 @@ pub(super) struct RawEvent<'e> {
 #[derive(Default)]
 pub(super) struct JepsenHistoryBuilder {
     inner: HistoryBuilder,
-    /// The key of each process's pending operation, if that operation uses the `[version value]` form. The completion
-    /// must then have the same form and key.
+    /// The key of each process's pending operation, if the invocation's `:value` had a slot for the key's version
+    /// (`[version value]`). The completion must have the same form and key.
     pending_versioned_keys: BTreeMap<String, Bytes>,
     versioned_keys: BTreeSet<Bytes>,
 }
@@ -89,10 +89,11 @@ fn as_pair<'e>(value: &'e NodeKind<'e>) -> Option<(&'e NodeKind<'e>, &'e NodeKin
     }
 }
 
-/// Extracts the key and the value from an invocation on a register with versions. Returns `None` for other invocations.
+/// Returns the key and value of an invocation whose `:value` has a slot for the key's version (its number of writes).
+/// Returns `None` for other invocations.
 ///
-/// Such an invocation has the form `[key [nil value]]`, or `[nil value]` in a single-key history. The `nil` is a
-/// placeholder for the version, which the completion fills in.
+/// Such a `:value` has the form `[key [nil value]]`, or `[nil value]` in a single-key history. The `nil` is the slot,
+/// which the completion fills in.
 fn parse_versioned_invocation<'e>(
     event: &RawEvent<'e>,
 ) -> Result<Option<(Bytes, &'e NodeKind<'e>)>, ParseError> {
@@ -112,11 +113,11 @@ fn parse_versioned_invocation<'e>(
     }
 }
 
-/// Parses an `:ok` completion of the form `[key [version value]]` or `[version value]`. Returns the reply and its text
-/// for reports.
+/// Parses an `:ok` completion of the form `[key [version value]]` or `[version value]`. Returns the `Reply` and its
+/// text for reports.
 ///
-/// The checker orders replies by store revision, so the version is passed as the revision, as if the store held only
-/// this key.
+/// The version (the number of writes to the key) goes into `Reply::revision`, because the checker orders responses by
+/// etcd's store-wide revision. The key is thus checked as if it were the only one in the store.
 fn parse_versioned_reply(
     event: &RawEvent<'_>,
     input: &Input,

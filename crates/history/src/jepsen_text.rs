@@ -42,7 +42,7 @@ fn find_client_event(line: &str) -> Option<(&str, &str)> {
     }
 }
 
-/// Returns whether any line of `text` is a client event with a valid type.
+/// Returns whether any line of `text` is a Jepsen client's `invoke`, `ok`, `fail` or `info` event.
 pub(super) fn has_client_events(text: &str) -> bool {
     let is_typed = |(_, rest): (&str, &str)| {
         EVENT_TYPES.contains(&split_first_word(rest).0.trim_start_matches(':'))

@@ -25,14 +25,15 @@ pub struct Report {
     pub text: String,
 }
 
-/// The maximum number of operations that a report prints of the longest partial linearization. The last ones are
-/// printed.
+/// The maximum number of operations to print from the longest valid order that the checker found. If that order is
+/// longer, the report shows only its end.
 const MAX_PRINTED_OPERATIONS: usize = 10;
 
-/// Checks whether a history is linearizable.
+/// Checks whether a history is linearizable, and returns the outcome with an explanation.
 ///
-/// `budget` limits the search, in attempts to linearize an operation. Each key is checked separately and gets the full
-/// budget, except that keys used together in a transaction or range read are checked as one group.
+/// `budget` is the maximum number of search steps, where a step is one attempt to linearize an operation. Each key is
+/// checked separately and gets the full budget. Keys that a transaction or range read uses together are checked as one
+/// group.
 pub fn report(history: &History, budget: u64) -> Report {
     let (outcome, details) = match check_linearizable(&history.operations, budget) {
         Verdict::Linearizable => report_version_check(history, budget),
@@ -53,8 +54,8 @@ pub fn report(history: &History, budget: u64) -> Report {
     Report { outcome, text }
 }
 
-/// Runs `check_versions`, the last check on a history that has passed the linearizability search. Returns the final
-/// outcome and any lines to add to the report.
+/// Checks that a write can explain every version number of each key, and returns the final outcome and any lines to add
+/// to the report. The history must already have passed the linearizability search, which lets versions skip numbers.
 fn report_version_check(history: &History, budget: u64) -> (Outcome, String) {
     let name = |key: &Bytes| {
         if key.is_empty() {

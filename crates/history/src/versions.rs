@@ -11,16 +11,17 @@ use quorum_check::linear::Operation;
 use quorum_check::spec::{Input, Output, Target};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The result of checking that a write can have created each of a register's versions (1, 2, 3 and so on).
+/// The result of checking a register's versions for gaps. The version counts the writes to the register, so every
+/// version (1, 2, 3 and so on) needs a write that created it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum VersionCheck {
-    /// Each version of the register was created by an acknowledged write, or can have been by an indeterminate one.
+    /// Every version can be explained by a write: either an acknowledged one, or one whose outcome is unknown.
     Consistent,
-    /// A response implies that a version of the register existed, but no write can have created that version in time.
+    /// A response proves that a version existed, but no write invoked before that response can explain the version.
     Inconsistent(VersionGap),
     /// Some responses omit the register's version, so the check could not run.
     MissingVersions,
-    /// The search for writes that created the versions reached its work limit (`--budget`) without a result.
+    /// The check gave up, because matching writes to versions took more search steps than `--budget` allows.
     BudgetExhausted,
 }
 
@@ -29,7 +30,7 @@ pub(super) enum VersionCheck {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
 pub(super) struct VersionGap {
     pub version: u64,
-    /// The ID of an operation that proves that `version` existed, because it returned that version or a later one.
+    /// The ID of an operation that returned the missing `version` or a later one, which proves that `version` existed.
     pub operation: u64,
 }
 
@@ -53,14 +54,14 @@ struct Completion {
     operation: u64,
 }
 
-/// A state of the search that assigns a write to each version of a register: the version and value reached so far, and
-/// the indeterminate writes used to get there.
+/// A state in the search for the write that created each version of a register. It holds the version and value reached
+/// so far, and records which indeterminate writes (those with an unknown outcome) are used up.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 struct SearchState<'a> {
     version: u64,
     value: RegisterValue<'a>,
-    /// The number of writes already assigned to a version, for each entry of `RegisterHistory::indeterminate_writes`. A
-    /// count is enough, because the writes of an entry are identical and are assigned in invocation order.
+    /// For each group of identical writes in `RegisterHistory::indeterminate_writes`, the number that the search has
+    /// already assigned to a version. A count is enough, because a group's writes are assigned in invocation order.
     used: Vec<u32>,
 }
 
@@ -76,8 +77,10 @@ fn to_register_write(input: &Input) -> Option<RegisterWrite<'_>> {
     Some(RegisterWrite { from, to })
 }
 
-/// Checks that a write can have created each version of each key in `History::versioned_keys`. `budget` limits the
-/// search steps for each key. The history must already have passed the linearizability search.
+/// Checks that every version (1, 2, 3 and so on) of a key can be explained by a write. Returns one result for each key
+/// in `History::versioned_keys`.
+///
+/// `budget` limits the search steps for each key. The history must already have passed the linearizability search.
 pub(super) fn check_versions(history: &History, budget: u64) -> Vec<(&Bytes, VersionCheck)> {
     let keys = history.versioned_keys.iter();
     let mut registers: BTreeMap<&Bytes, Vec<&Operation>> =
@@ -114,10 +117,11 @@ struct RegisterHistory<'a> {
     /// The values that clients saw in the register, keyed by version. A read sees the version that it returns, and a
     /// successful compare-and-swap sees the version that it replaces.
     observed_by_version: BTreeMap<u64, &'a Bytes>,
-    /// The time by which each returned version must have been written: the earliest completion of an operation that
-    /// returned that version or a later one.
+    /// The deadline for writing each version that a response returned. A version must exist by the time that the first
+    /// operation to return it, or any later version, completes.
     deadline_by_version: BTreeMap<u64, Completion>,
-    /// The invocation times of the indeterminate writes, grouped by identical write (same expected and new value).
+    /// The invocation times of the writes whose outcome is unknown. Writes with the same expected value and the same
+    /// new value form one group.
     indeterminate_writes: BTreeMap<RegisterWrite<'a>, Vec<u64>>,
 }
 
@@ -176,9 +180,10 @@ impl<'a> RegisterHistory<'a> {
             .is_none_or(|found| *found == value)
     }
 
-    /// Returns the versions that the register may have had before the first operation. If `initial` is `None`, the
-    /// register did not exist and starts at version 0. If it starts with a value, its version is unknown, so there may
-    /// be several possibilities.
+    /// Returns the versions that the register may have had before the first operation.
+    ///
+    /// `initial` is the register's value at that time. If it is `None`, the register did not exist, so its version was
+    /// 0. Otherwise, an unknown number of writes came before the history, so several versions may be possible.
     fn possible_initial_versions(&self, initial: RegisterValue<'_>) -> Vec<u64> {
         let (Some(value), Some(first)) = (initial, self.deadline_by_version.keys().next()) else {
             return vec![0];
@@ -190,8 +195,10 @@ impl<'a> RegisterHistory<'a> {
             .collect()
     }
 
-    /// Searches depth-first for a way to assign an indeterminate write to each version that no acknowledged write
-    /// created. `initial` is the register's value before the first operation, and `budget` limits the search steps.
+    /// Checks that writes with an unknown outcome can fill the gaps: the versions that no acknowledged write created.
+    ///
+    /// The search is depth-first and takes at most `budget` steps. `initial` is the register's value before the first
+    /// operation.
     fn check_version_gaps(&self, initial: RegisterValue<'a>, mut budget: u64) -> VersionCheck {
         let none_used = vec![0_u32; self.indeterminate_writes.len()];
         let initial_versions = self.possible_initial_versions(initial).into_iter();
