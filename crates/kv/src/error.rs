@@ -99,9 +99,11 @@ pub enum KvError {
     /// The token that the client received when it logged in is unknown or no longer valid.
     #[error("etcdserver: invalid auth token")]
     InvalidAuthToken,
-    /// A change to users or roles is not allowed. It either grants a permission on an invalid key range or, while
-    /// authentication is enabled, would lock out the administrator by deleting the `root` user or role or by revoking
-    /// that role from that user.
+    /// A change to users or roles is not allowed, for one of two reasons:
+    ///
+    /// - It grants a permission on an invalid key range.
+    /// - Authentication is enabled and the change would lock out the administrator: it deletes the user `root`, deletes
+    ///   the role `root`, or revokes that role from that user.
     #[error("etcdserver: invalid auth management")]
     InvalidAuthMgmt,
     /// Users or roles have changed since the caller logged in, so the caller must log in again.

@@ -29,7 +29,7 @@ pub(super) struct Mvcc {
     change_log: SharedVec<KeyVersion>,
     /// The versions in `change_log`, grouped by key, oldest first.
     key_index: RedBlackTreeMapSync<Bytes, SharedVec<KeyVersion>>,
-    /// The total size of all key versions, including `VERSION_OVERHEAD` for each.
+    /// The total size of all key versions in bytes: each one's key and value, plus `VERSION_OVERHEAD` for its metadata.
     pub size_bytes: u64,
 }
 
@@ -120,8 +120,8 @@ impl Mvcc {
         Ok(read_at)
     }
 
-    /// Adds a new version of `key` at `revision`, which becomes the current revision. All writes of one request pass
-    /// the same `revision`: one more than the revision before the request.
+    /// Adds a new version of `key` at `revision`, which becomes the current revision. All writes of one request must
+    /// share the same `revision`: the store's revision before the request, plus one.
     pub fn put(&mut self, revision: u64, key: &Bytes, value: &Bytes, lease: LeaseId) {
         let prev = self.get(key);
         let create_revision = prev.map_or(Revision(revision), |kv| kv.create_revision);
@@ -136,8 +136,8 @@ impl Mvcc {
         }));
     }
 
-    /// Deletes `key`, which must exist, by adding a tombstone at `revision`. All writes of one request pass the same
-    /// `revision`: one more than the revision before the request.
+    /// Deletes `key`, which must exist, by adding a tombstone at `revision`. All writes of one request must share the
+    /// same `revision`: the store's revision before the request, plus one.
     pub fn delete(&mut self, revision: u64, key: &Bytes) {
         self.push_version(Arc::new(KeyValue {
             key: key.clone(),
@@ -208,10 +208,10 @@ impl Mvcc {
         )
     }
 
-    /// Returns the puts and deletes made since `earlier` was cloned, oldest first.
+    /// Returns the puts and deletes made since `earlier`, an older clone of `self`. The oldest change comes first.
     ///
-    /// Returns `None` if the history of `earlier` is not a prefix of this history. That check is cheap for clones,
-    /// because it skips the memory that they share.
+    /// Returns `None` if the history of `earlier` is not a prefix of this history. Comparing the two histories is
+    /// cheap, because the parts that clones share in memory are skipped.
     pub fn changes_since(&self, earlier: &Mvcc) -> Option<impl Iterator<Item = &KeyVersion>> {
         let prefix_len = earlier.change_log.len();
         let mut prefix = self.change_log.clone();
@@ -229,8 +229,10 @@ impl Mvcc {
         };
     }
 
-    /// Returns a hash of all puts and deletes up to and including `revision`. As in etcd, deletes made at exactly
-    /// `compact_revision` are left out, although the compaction keeps them for watches.
+    /// Returns a hash of all uncompacted puts and deletes up to and including `revision`.
+    ///
+    /// A compaction keeps the deletes made at exactly `compact_revision`, so that watches can report them. As in etcd,
+    /// the hash leaves those deletes out.
     pub fn hash(&self, revision: i64) -> u32 {
         let is_included = |version: &&KeyVersion| {
             let mod_revision = version.mod_revision.0 as i64;

@@ -82,8 +82,10 @@ pub struct RangeRequest {
 /// The direction in which the results of a [`RangeRequest`] are sorted.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub enum SortOrder {
-    /// No explicit direction, which sorts like [`SortOrder::Ascend`]. As in etcd, the request's `limit` may then be
-    /// applied before sorting, so the results are not always the lowest in the whole range.
+    /// No explicit direction. The results are in ascending order.
+    ///
+    /// Unlike with [`SortOrder::Ascend`], the request's `limit` may be applied before sorting, as in etcd. For example,
+    /// a limited read sorted by value can miss the smallest value in the range.
     #[default]
     None,
     /// Ascending order of the request's [`SortTarget`].
@@ -225,8 +227,8 @@ pub struct CompactionRequest {
 /// A request to create a lease (`etcdctl lease grant`).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct LeaseGrantRequest {
-    /// The requested time to live, in seconds. If it is below the minimum (1.5 election timeouts, rounded up), the
-    /// member that receives the request raises it to that minimum.
+    /// The requested time to live, in seconds. The member that receives the request extends a shorter TTL to the
+    /// minimum: 1.5 election timeouts, rounded up to whole seconds.
     pub ttl: i64,
     /// The ID for the new lease. If it is 0, the receiving member chooses an ID before it proposes the request to Raft.
     pub id: LeaseId,
@@ -237,8 +239,9 @@ pub struct LeaseGrantRequest {
 pub struct AlarmRequest {
     /// The operation to perform.
     pub action: AlarmAction,
-    /// The ID of the member whose alarm is raised or disarmed, as shown by `etcdctl member list`. [`AlarmAction::Get`]
-    /// ignores the ID (clients send 0) and lists the alarms of all members.
+    /// The ID of the member whose alarm is raised or disarmed, as shown by `etcdctl member list`.
+    ///
+    /// [`AlarmAction::Get`] lists the alarms of all members and ignores this field, so clients set it to 0.
     pub member: u64,
     /// The type of alarm to list, raise or disarm.
     pub alarm: AlarmType,

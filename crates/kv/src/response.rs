@@ -65,8 +65,8 @@ pub enum ResponseBody {
     LeaseGrant(Lease),
     /// Confirmation that the lease and its attached keys were deleted.
     LeaseRevoke,
-    /// The alarms that the request listed, or the single alarm that it raised or disarmed. Empty if there was no such
-    /// alarm.
+    /// The alarms that the request listed, or the single alarm that it raised or disarmed. Empty if, for example, the
+    /// alarm to disarm was not active.
     Alarm(Vec<AlarmMember>),
     /// The result of a request about authentication, users or roles.
     Auth(AuthResponse),

@@ -22,8 +22,8 @@ const PAGE_SIZE: u64 = 4_096;
 
 /// The replicated state of an etcd member: keys with their history, leases, alarms, users and roles, and the v2 store.
 ///
-/// Cloning is cheap because clones share their contents. A simulation checkpoint therefore needs memory only for the
-/// changes since the previous checkpoint.
+/// Cloning is cheap because clones share their contents. The simulation saves clones as checkpoints for rewinding, and
+/// each needs memory only for the changes since the previous one.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Store {
     pub(super) mvcc: Mvcc,
@@ -81,10 +81,11 @@ impl Store {
         store
     }
 
-    /// Returns the puts and deletes applied since `earlier` was cloned from this store, oldest first.
+    /// Returns the puts and deletes that this store has applied since `earlier`, an older clone of it. The oldest
+    /// change comes first.
     ///
-    /// Returns `None` if the history of `earlier` is not a prefix of this store's history, for example after a
-    /// compaction.
+    /// Returns `None` if the history of `earlier` is not a prefix of this store's history, for example because this
+    /// store has since been compacted.
     pub fn changes_since(&self, earlier: &Store) -> Option<impl Iterator<Item = &KeyValue>> {
         let versions = self.mvcc.changes_since(&earlier.mvcc)?;
         Some(versions.map(|version| &**version))
@@ -217,7 +218,8 @@ impl Store {
         self.v2.advance_index(count);
     }
 
-    /// Applies a request as an anonymous caller. See [`Store::apply_as`].
+    /// Applies a request without a logged-in user, and returns the response. This is sufficient while authentication is
+    /// disabled; otherwise, use [`Store::apply_as`].
     ///
     /// # Errors
     /// Returns the reason if the request is rejected. The store is then unchanged.

@@ -202,8 +202,8 @@ impl Store {
 
     /// Checks that the `revision` of a read inside a transaction is neither compacted nor in the future.
     ///
-    /// Only 0 stands for the current revision here. A standalone read treats negative numbers the same way as 0, but
-    /// this check may reject them as compacted.
+    /// A `revision` of 0 means the current revision. Outside a transaction, so does any negative number. Here, a
+    /// negative number is rejected as compacted if it is less than `compact_revision`, which starts at -1.
     fn check_revision(&self, revision: i64) -> Result<(), KvError> {
         match revision {
             0 => Ok(()),

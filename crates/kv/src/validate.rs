@@ -25,14 +25,16 @@ impl Request {
         self.validate_with(false)
     }
 
-    /// Validates the request like [`Request::validate`], with an optional stricter check for duplicate keys.
+    /// Runs the checks that don't need the store ([`Request::validate`]), optionally with a stricter check for
+    /// duplicate keys.
     ///
-    /// etcd rejects a transaction that both puts and deletes a key, unless the deleted range has no upper bound
-    /// (`etcdctl del --from-key`). In that case, the operations execute in order. If `include_open_ranges` is true,
-    /// such a transaction is rejected too, which is needed to replay runs recorded with older versions of Quorum.
+    /// etcd rejects a transaction that both puts and deletes a key. It makes an exception if the deleted range is open,
+    /// that is, has no upper bound (`etcdctl del --from-key`); the put and the delete then execute in order. Setting
+    /// `include_open_ranges` removes this exception, which is needed to replay simulations recorded with older versions
+    /// of Quorum.
     ///
-    /// The stricter check always applies if a put in the transaction sets `ignore_value` or `ignore_lease`, because
-    /// such a put crashes a real etcd member when its key has just been deleted.
+    /// The exception never applies if a put in the transaction sets `ignore_value` or `ignore_lease`. Such a put
+    /// crashes a real etcd member if its key has just been deleted.
     ///
     /// # Errors
     /// Returns the error for the first check that fails.
@@ -55,8 +57,10 @@ impl Request {
         require(self.payload_size() <= MAX_REQUEST_BYTES, KvError::TooLarge)
     }
 
-    /// Returns whether the request must go through the Raft log, because it may change the store or must be ordered
-    /// with the writes. Only range requests and read-only transactions bypass the log.
+    /// Returns whether the request counts as a write, which means that it must go through the Raft log.
+    ///
+    /// This is true of everything except range requests and read-only transactions. Even a request that changes
+    /// nothing, such as listing the users, counts because it must be ordered with the writes.
     pub fn is_write(&self) -> bool {
         match self {
             Request::Range(_) => false,
@@ -196,8 +200,8 @@ struct WriteSet {
 impl WriteSet {
     /// Records a put of `key`. Fails with `DuplicateKey` if the key is in a deleted range or was already put.
     ///
-    /// The keys in `exempt` may be put again. They come from the other branch of the same nested transaction, and only
-    /// one of the two branches executes.
+    /// The keys in `exempt` may be put a second time. For a put in the `failure` branch of a nested transaction, they
+    /// are the keys put by its `success` branch: only one of the two branches executes, so they don't conflict.
     fn add_put(&mut self, key: &Bytes, exempt: &[Bytes]) -> Result<(), KvError> {
         let already_put = self.puts.contains(key);
         let deleted = self.deletes.iter().any(|range| range.contains(key));

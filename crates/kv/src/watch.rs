@@ -7,7 +7,7 @@ use super::store::Store;
 /// The maximum number of revisions in one batch of watch events (etcd's `watchBatchMaxRevs`).
 const MAX_BATCH_REVISIONS: u64 = 1_000;
 
-/// The options of a watch that select its events and their contents.
+/// The options of a watch: the keys to watch, the event types to omit, and whether to include previous values.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct WatchFilter {
     /// The watched key or key range.

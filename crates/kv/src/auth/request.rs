@@ -18,8 +18,10 @@ pub type RoleName = String;
 pub struct Caller {
     /// The user's name, or an empty string for the anonymous caller.
     pub user: UserName,
-    /// The counter of changes to users and roles ([`AuthStatus::revision`]) at the time of the user's login, or 0 for
-    /// the anonymous caller. It is used to detect that a login is out of date.
+    /// The value of [`AuthStatus::revision`] when the user logged in, or 0 for the anonymous caller.
+    ///
+    /// That counter increases whenever users or roles change. If it has increased since the login, the user must log in
+    /// again to read or write keys.
     pub revision: u64,
 }
 

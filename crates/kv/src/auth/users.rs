@@ -8,7 +8,7 @@ use crate::error::{KvError, require};
 use bytes::Bytes;
 use quorum_base::codec::impl_struct_codec;
 
-/// The name of the administrator's user and of the role that allows everything. That user must exist before
+/// The name of both the administrator and the role that allows everything. A user with this name must exist before
 /// authentication can be enabled.
 const ROOT: &str = "root";
 
@@ -164,8 +164,8 @@ impl Auth {
         Ok(AuthResponse::Done)
     }
 
-    /// Fails if `locks_out` is true while authentication is enabled. `locks_out` says whether the requested change
-    /// would lock out the administrator, for example by deleting the user `root`.
+    /// Rejects a change that would lock out the administrator, such as deleting the user `root`. `locks_out` is true
+    /// for such a change. While authentication is disabled, the check always passes.
     fn check_no_lockout(&self, locks_out: bool) -> Result<(), KvError> {
         require(!self.status.enabled || !locks_out, KvError::InvalidAuthMgmt)
     }

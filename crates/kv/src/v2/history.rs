@@ -38,8 +38,9 @@ impl EventHistory {
         }
     }
 
-    /// Returns the first past change at index `since` or later that a newly started watch on `path` reports. Fails if
-    /// `since` is older than the retained history. `current` is the index of the store's latest change.
+    /// Returns the first recorded change that matches a new watch on `path`, starting at the v2 store's index `since`.
+    ///
+    /// `current` is the index of the store's latest change. Fails if the history no longer reaches back to `since`.
     pub fn scan(
         &self,
         path: &str,
@@ -58,8 +59,10 @@ impl EventHistory {
         Ok(self.find_event(since, &|entry| entry.matches_new_watch(path, recursive)))
     }
 
-    /// Returns the first change after `after_index` to deliver to an already waiting watch on `path`. As in etcd, the
-    /// matching rules differ slightly from those of `scan`, which serves a newly started watch.
+    /// Returns the first change after `after_index` that matches a watch already waiting on `path`.
+    ///
+    /// As in etcd, a waiting watch matches slightly different changes than a new one (`scan`). For example, it skips
+    /// hidden descendants, whose names start with `_`.
     pub fn next_event(&self, path: &str, recursive: bool, after_index: u64) -> Option<&V2Event> {
         self.find_event(after_index + 1, &|entry| {
             entry.should_notify_watcher(path, recursive)
@@ -77,10 +80,10 @@ impl EventHistory {
     }
 }
 
-/// Returns the oldest index from which a watch can start when the store's latest change has index `current`.
+/// Returns the oldest index from which a watch can start, given the index of the v2 store's latest change.
 ///
-/// The history covers the last `CAPACITY` indexes, including those that etcd uses for internal writes such as
-/// membership changes.
+/// The history covers the last `CAPACITY` indexes. etcd's internal writes, such as membership changes, also use up
+/// indexes, so the history may hold fewer events than that.
 fn oldest_retained_index(current: u64) -> u64 {
     (current + 1).saturating_sub(CAPACITY).max(1)
 }

@@ -38,14 +38,17 @@ pub struct V2Request {
 /// The operation of a [`V2Request`]. Except for `Sync`, the variants are named after HTTP methods.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub enum V2Method {
-    /// Reads a file or directory. The read goes through the Raft log only if the client passes `--quorum`.
+    /// Reads a file or directory. The member serves the read from its local store, unless the client passes `--quorum`
+    /// to send it through the Raft log.
     #[default]
     Get,
-    /// Writes a file or creates a directory. The request's `prev_exist` can restrict the write to a new or an existing
-    /// path, and `prev_value` or `prev_index` makes it a compare-and-swap.
+    /// Writes a file or creates a directory.
+    ///
+    /// [`V2Request::prev_exist`] can require that the path exists, or that it does not. If `prev_value` or `prev_index`
+    /// is set, the write is a compare-and-swap.
     Put,
-    /// Creates a file with a generated name in the given directory (etcd's "in-order key"). The name is the new
-    /// [`V2Store::index`](super::V2Store::index), so the files sort in creation order.
+    /// Creates a file with a generated name in the given directory (etcd's "in-order key"). The name is the store's
+    /// counter of changes ([`V2Store::index`](super::V2Store::index)), so the files sort in creation order.
     Post,
     /// Deletes a file or directory. If `prev_value` or `prev_index` is set, this is a compare-and-delete.
     Delete,
@@ -70,7 +73,7 @@ pub enum V2Response {
 pub struct V2Event {
     /// The operation that was performed.
     pub action: V2Action,
-    /// The file or directory that was read, or its state after the change.
+    /// The file or directory that the request read or changed. For a change, this is its new state.
     pub node: V2Node,
     /// The file or directory before the change, if it existed.
     pub prev_node: Option<V2Node>,

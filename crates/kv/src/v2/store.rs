@@ -86,11 +86,11 @@ impl V2Store {
         }))
     }
 
-    /// Polls a waiting watch: returns the first change to `path` after `after_index`, if there is one. If `recursive`
-    /// is true, changes to descendants of `path` also match.
+    /// Returns the next change for a watch that is waiting on `path`, or `None` if there is none yet. If `recursive` is
+    /// true, changes to descendants of `path` also match.
     ///
-    /// `after_index` is the last index that the watch has seen. For a watch that starts at a future index, pass the
-    /// index just before that one.
+    /// Only changes whose index ([`V2Store::index`]) is greater than `after_index` count. Pass the last index that the
+    /// watch has seen, or `n - 1` for a watch that starts at the future index `n`.
     pub fn next_event(&self, path: &str, recursive: bool, after_index: u64) -> Option<V2Event> {
         let watched = normalize_path(path);
         self.history
@@ -222,8 +222,8 @@ impl V2Store {
 
     /// Updates an existing file.
     ///
-    /// Fails for a directory: with `NOT_FILE` if the request has a value, and otherwise with `RAFT_INTERNAL` and the
-    /// internal message that etcd 3.5 leaks to clients in that case.
+    /// Fails if `path` is a directory. The error is `NOT_FILE` if the request has a value. Otherwise it is
+    /// `RAFT_INTERNAL`, with the same internal error message that etcd 3.5 returns.
     fn update(&mut self, path: &str, request: &V2Request) -> V2Result {
         let entry = self.find_writable(path)?;
         if entry.dir && !request.value.is_empty() {

@@ -1,7 +1,8 @@
 //! The files and directories of the v2 store, as a flat list sorted by path.
 //!
-//! A flat list allows a lookup by binary search instead of a walk down the tree. The list is copied on write if a clone
-//! shares it, which is fast enough for the few files that this legacy API holds.
+//! A flat list allows a lookup by binary search instead of a walk down the tree. Clones of the store share the list
+//! until one of them writes, which copies the whole list. That is fast enough for the few files that this legacy API
+//! holds.
 
 use super::request::V2Node;
 use quorum_base::codec::impl_struct_codec;
@@ -117,8 +118,10 @@ impl Tree {
         expiring.min_by_key(|entry| entry.expiration)
     }
 
-    /// Lists the children of a directory, with TTLs measured from `time`. Omits hidden nodes, whose names start with
-    /// `_`. Subdirectories appear empty unless `recursive` is true.
+    /// Lists the children of the directory at `path`. Omits hidden nodes, whose names start with `_`. Subdirectories
+    /// appear empty unless `recursive` is true.
+    ///
+    /// `time` is the current time in microseconds since the Unix epoch, from which the remaining TTLs are computed.
     pub fn list(&self, path: &str, recursive: bool, time: u64) -> Vec<V2Node> {
         let children = self
             .descendants(path)
