@@ -30,8 +30,9 @@ pub enum Input {
         span: Span,
         /// The maximum number of records to return, counted from the first key; 0 for no limit.
         limit: u64,
-        /// Whether the request has a filter (such as etcd's `min_mod_revision` or `count_only`), or a sort order other
-        /// than ascending by key. The model implements neither, so it allows the response to omit any record.
+        /// Whether the request uses an option that the model doesn't implement: a filter (such as etcd's
+        /// `min_mod_revision` or `count_only`), a past revision, or a sort order other than ascending by key. If so,
+        /// the model allows the response to omit any record.
         filtered: bool,
     },
     /// A write of one key.
