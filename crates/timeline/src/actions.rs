@@ -16,7 +16,8 @@ pub(super) struct ActionRecord {
     pub action: StoredAction,
 }
 
-/// An [`Action`] in compact form: a client request is only referenced, and any other action is stored in full.
+/// An [`Action`] in compact form. A client request is stored as an index into the run's [`Operations`], and any other
+/// action in full.
 #[derive(Clone, Debug)]
 pub(super) enum StoredAction {
     /// A client request, stored as an index into the run's [`Operations`].

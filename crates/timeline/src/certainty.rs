@@ -1,9 +1,8 @@
 //! Detects when a log entry becomes *certain*: no member failure can undo it, as long as a majority of the disks
 //! survives. The Raft paper calls such an entry committed. No member can know this at the instant it happens.
 //!
-//! The test is Raft's commit rule, applied with a view of all disks. Count the voters that persisted the entry (or a
-//! later one) during the term of the leader that created it. The entry is certain once the remaining voters are too few
-//! to elect a leader.
+//! The tracker applies Raft's commit rule to all disks at once. It counts the voters that received the entry in the
+//! entry's own term and have persisted it. The entry is certain once the other voters are too few to elect a leader.
 
 use quorum_cluster::{Member, TraceEvent, TraceEventKind, World};
 use quorum_raft::quorum::majority;
@@ -13,29 +12,33 @@ use std::ops::RangeInclusive;
 /// A tracker that detects when log entries become *certain*, that is, impossible to lose while a majority of the disks
 /// survives.
 ///
-/// The Raft paper calls such entries committed. The tracker sees every member's disk, so it knows before the leader
-/// does. It remembers only what the disks don't show: the term during which each member received its entries.
+/// The Raft paper calls such entries committed. The tracker sees every member's disk, so it detects this before the
+/// leader does. It also remembers the term in which each member received its entries. Raft's commit rule depends on
+/// that term, and the disks don't show it.
 #[derive(Clone, Debug, Default)]
 pub struct Certainty {
-    /// The ID of the cluster being tracked, in case several clusters run side by side.
+    /// The ID of the tracked cluster (see [`World::main_cluster`]). Several clusters can coexist, for example after a
+    /// snapshot restore.
     main_cluster_id: Option<u64>,
     conf_state: ConfState,
-    /// Whether no configuration change is in progress.
+    /// Whether all members use the same Raft configuration, with no configuration change in progress.
     is_conf_stable: bool,
-    /// The replication progress of each member in each term. Terms older than the term in `last_certain` are dropped.
+    /// Each member's replication progress, with one record per term. Records from before the term of `last_certain` are
+    /// dropped.
     replicas: Vec<ReplicaProgress>,
     /// The term and index of the last entry that can no longer be lost.
     last_certain: (Term, Index),
 }
 
-/// A member's progress in replicating the entries of one term, counting only entries that it received during that term.
+/// One member's progress in replicating the entries of one term. Only entries that the member received during that term
+/// count, as in Raft's commit rule.
 #[derive(Clone, Debug)]
 struct ReplicaProgress {
     term: Term,
     member: NodeId,
-    /// The index of the last entry appended in memory.
+    /// The index of the last entry of `term` in the member's in-memory log.
     appended_index: Index,
-    /// The index of the last entry persisted to disk.
+    /// The index of the last entry of `term` on the member's disk.
     persisted_index: Index,
 }
 
@@ -44,10 +47,10 @@ struct ReplicaProgress {
 pub struct CertainEntry {
     /// The log index of the entry.
     pub index: Index,
-    /// One of the members that have the entry on disk, from which the caller can read it.
+    /// A member that has persisted the entry. The entry's contents can be read from that member's disk.
     pub member: NodeId,
-    /// Whether the entry belongs to a new or restored cluster, so that its log does not continue the entries reported
-    /// earlier.
+    /// Whether this is the first entry reported for a new or restored cluster. Its index is then unrelated to those of
+    /// the entries reported earlier.
     pub is_new_log: bool,
 }
 
@@ -96,7 +99,8 @@ impl Certainty {
         certain
     }
 
-    /// Records the last entry in a member's in-memory log, if that entry is from the member's current term.
+    /// Updates a member's `appended_index` for its current term from its in-memory log. Does nothing unless the log
+    /// ends with an entry of that term.
     fn record_appended(&mut self, id: NodeId, world: &World) {
         let member = world
             .member(id)
@@ -173,8 +177,8 @@ impl Certainty {
         })
     }
 
-    /// Returns the index of the last entry of `term` that can no longer be lost, or 0 if there is none. So many voters
-    /// have persisted that entry that no candidate can be elected without it.
+    /// Returns the index of the last entry of `term` that can no longer be lost, or 0 if there is none. An entry can't
+    /// be lost once the voters that lack it are too few to elect a leader.
     fn certain_index(&self, term: Term) -> Index {
         let configs = [&self.conf_state.voters, &self.conf_state.voters_outgoing];
         let per_config = configs.into_iter().filter(|voters| !voters.is_empty());
@@ -197,8 +201,8 @@ impl Certainty {
         per_config.min().unwrap_or_default()
     }
 
-    /// Reloads the set of voters from `world`, and returns the highest entry that became impossible to lose as a
-    /// result, if any. Fewer copies of an entry may suffice once every member has applied a configuration change.
+    /// Reloads the set of voters from `world`. Returns the highest entry that became impossible to lose as a result, if
+    /// any. This can happen without a disk write, because an entry may need fewer copies after a configuration change.
     fn handle_conf_change(&mut self, world: &World) -> Option<CertainEntry> {
         (self.conf_state, self.is_conf_stable) = (world.conf_state(), world.is_membership_stable());
         let latest = self.replicas.iter().map(|replica| replica.term).max();
@@ -215,9 +219,11 @@ impl Certainty {
         }
     }
 
-    /// Updates the tracker from the disks when a member starts, because an operator may have replaced the member's data
-    /// directory or bootstrapped a new cluster. Returns the highest entry that is newly known to be impossible to lose,
-    /// if any.
+    /// Rereads the members' disks when member `id` starts. Returns the highest entry that this reveals to be impossible
+    /// to lose, if any.
+    ///
+    /// The tracked state may be out of date: while the member was down, an operator may have replaced its data
+    /// directory or bootstrapped a new cluster.
     fn handle_member_start(&mut self, id: NodeId, world: &World) -> Option<CertainEntry> {
         let has_entry = |id: NodeId, (term, index): (Term, Index)| {
             world.member(id).is_some_and(|member| {

@@ -32,12 +32,12 @@ pub(super) struct BranchHistory {
     head_state: RunState,
 }
 
-/// The point at which a replay stops.
+/// The destination of a seek or replay, given as a step number or as a simulated time.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum SeekTarget {
-    /// Just after the given step, at the time of that step.
+    /// The point just after the step with this number, before any more time passes.
     Step(u64),
-    /// The given time, after all events scheduled for it.
+    /// The given simulated time, after all events scheduled for it.
     Time(SimTime),
 }
 
@@ -173,8 +173,8 @@ impl BranchHistory {
         self.evict_cached_events(self.segments.len() - 1);
     }
 
-    /// Frees the cached trace events of old [`Segment`]s; a replay can regenerate them. Spares the latest segments, the
-    /// segment with index `around` (the one in use), and the segment before that.
+    /// Frees the cached trace events of old [`Segment`]s, which a replay can regenerate. `around` is the index of the
+    /// segment in use. That segment, the one before it and the latest segments keep their events.
     pub fn evict_cached_events(&mut self, around: usize) {
         let latest = self.segments.len().saturating_sub(1 + CACHED_SEGMENTS);
         for (index, segment) in self.segments.iter_mut().enumerate() {
@@ -198,8 +198,8 @@ impl BranchHistory {
 
     /// Returns a copy of the run state at the start of a [`Segment`], from which the segment can be replayed.
     ///
-    /// Also returns the segment's trace events that such a replay would not emit. These are the members' startup events
-    /// for the first segment, and none for any other.
+    /// For the first segment, also returns the trace events of member startup. They precede the first checkpoint, so a
+    /// replay would miss them. For any other segment, the returned list is empty.
     pub fn restore_checkpoint(&self, segment: usize) -> (RunState, Vec<TraceEvent>) {
         let start = self.checkpoint(segment);
         let mut events = Vec::new();
@@ -270,7 +270,7 @@ impl BranchHistory {
     }
 
     /// Returns a copy of this history that ends at `head`, one of its past states. `tail` must hold the trace events
-    /// that lead up to `head`, from the start of the [`Segment`] that contains it.
+    /// from the last checkpoint at or before `head` up to `head`.
     pub fn truncated_to(&self, head: RunState, tail: Vec<TraceEvent>) -> BranchHistory {
         let step = head.position().step;
         let mut actions = self.actions.clone();
@@ -299,7 +299,7 @@ impl BranchHistory {
         segment + 1 == self.segments.len() || self.segments[segment].cached_events.get().is_some()
     }
 
-    /// Returns a segment's trace events, replaying the segment first if they are not cached.
+    /// Returns the trace events of a [`Segment`]. If they are not cached, replays the segment and caches them.
     pub fn segment_events(&self, segment: usize) -> &[TraceEvent] {
         if segment + 1 == self.segments.len() {
             return &self.tail_events;
@@ -308,7 +308,8 @@ impl BranchHistory {
         events.get_or_init(|| self.replay_segment(segment).into())
     }
 
-    /// Replays a segment that has ended and returns its trace events.
+    /// Regenerates the trace events of a [`Segment`] by replaying it. It must not be the last segment, which is still
+    /// growing.
     fn replay_segment(&self, segment: usize) -> Vec<TraceEvent> {
         let end = SeekTarget::Step(self.checkpoint(segment + 1).position().step);
         let (mut state, mut events) = self.restore_checkpoint(segment);
@@ -395,7 +396,7 @@ impl BranchHistory {
         })
     }
 
-    /// Returns the numbers of all steps in a segment that match `filter`.
+    /// Returns the step numbers of the steps that match `filter`, within the [`Segment`] with the given index.
     fn matching_steps(
         &self,
         segment: usize,

@@ -44,8 +44,8 @@ impl Recording {
 /// An action and the position in the run at which it was executed.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct RecordedAction {
-    /// The number of the simulation step that executed the action (see [`Position`]). It orders the action among
-    /// simulator events with the same timestamp.
+    /// The number of the simulation step that executed the action (see [`Position`]). The time alone is ambiguous,
+    /// because simulator events can have the same timestamp as the action.
     pub step: u64,
     /// The simulated time at which the action was executed.
     pub time: SimTime,

@@ -19,7 +19,8 @@ pub const MAX_BRANCHES: usize = 200;
 pub const MAX_ACTIONS: usize = 100_000;
 
 /// The maximum number of simulation steps in a [`Saved`] session, summed over all branches. A busy cluster takes more
-/// than an hour of simulated time to reach it. Use [`Replayer`] to let the user cancel a long replay.
+/// than an hour of simulated time to reach it. Restoring so many steps is slow, so use [`Replayer`] to let the user
+/// cancel.
 pub const MAX_STEPS: u64 = 100_000_000;
 
 /// The latest simulated time at which a saved session may end: 100 days.
@@ -35,8 +36,8 @@ localized_enums! {
         /// The action recorded at `step` is invalid in the state that the replay has reached.
         Action { step: u64, error: ActionError } => phrase!("error.replay-action",
             "this recording has an invalid action at step {step}: {why}", step = step, why = error.phrase());
-        /// A position in the saved session is invalid: it is out of order, or the replayed run is never at step `step`
-        /// at time `time`.
+        /// A position in the saved session, given by `step` and `time`, is invalid. Either it is out of order, or the
+        /// replay does not reach that step at that time.
         #[doc(alias = "Position")]
         Place { step: u64, time: SimTime } => phrase!("error.replay-place",
             "this recording cannot be replayed: step {step} does not occur at the recorded time ({time}); the recording was edited, or was made by another version of Quorum",
@@ -221,7 +222,8 @@ impl Replayer {
         self.progress
     }
 
-    /// Continues the replay for approximately `steps` steps.
+    /// Replays approximately `steps` more simulation steps. Returns the restored session if the replay has finished,
+    /// and otherwise this replayer.
     ///
     /// # Errors
     /// Returns an error if an action, a position or a branch name is invalid.

@@ -56,7 +56,8 @@ impl From<Recording> for Saved {
 }
 
 impl Session {
-    /// Saves all branches and the position being viewed. The result suits a file or browser storage.
+    /// Saves all branches and the position being viewed, for a file or browser storage. For a link,
+    /// [`Session::save_branch`] gives a shorter result.
     pub fn save(&self) -> Saved {
         let infos: Vec<_> = self.branches().collect();
         let index_of = |id: BranchId| infos.iter().position(|info| info.id == id);

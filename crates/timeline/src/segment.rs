@@ -19,23 +19,23 @@ use std::sync::{Arc, OnceLock};
 /// The minimum length of a new [`Segment`], and thus the minimum number of simulation steps between two checkpoints.
 const NEW_SEGMENT_STEPS: u64 = 2_500;
 
-/// The maximum number of steps by which a checkpoint is postponed while waiting for all members to apply the same
-/// entries. The members' data can then be shared, so the checkpoint takes the least memory.
+/// The maximum number of steps by which a checkpoint is postponed until all members have the same applied index. Such
+/// members can share one copy of their data, which makes the checkpoint smaller.
 const MAX_CHECKPOINT_DELAY_STEPS: u64 = 300;
 
-/// The number of most recent [`Segment`]s whose trace events stay in memory. They should cover the recent events that
-/// the UI always displays, because reading any other segment means replaying all of it.
+/// The number of recent [`Segment`]s whose trace events stay in memory. It should be large enough to cover the events
+/// that the UI always displays, because reading an uncached segment replays all of it.
 pub(super) const CACHED_SEGMENTS: usize = 4;
 
-/// The length, in steps, that merging two [`Segment`]s may always produce. Only segments far from the end of the run
-/// grow longer (see [`AGE_TO_LENGTH_RATIO`]), so a seek near the end replays at most this many steps.
+/// The maximum length of a merged [`Segment`] near the end of the run, in steps. It bounds the number of steps that a
+/// seek there has to replay. Older segments may be longer (see [`AGE_TO_LENGTH_RATIO`]).
 pub(super) const MERGED_SEGMENT_STEPS: u64 = 4 * (NEW_SEGMENT_STEPS + MAX_CHECKPOINT_DELAY_STEPS);
 
-/// The minimum ratio of a [`Segment`]'s age to its length, for segments longer than [`MERGED_SEGMENT_STEPS`]. The age
-/// is the number of steps from the segment's start to the end of the run.
+/// The divisor that limits the length of old [`Segment`]s: a merged segment may be as long as its age divided by this
+/// number. The age is the number of steps from the segment's start to the end of the run.
 ///
-/// For example, a segment that starts 6,000,000 steps back may be 100,000 steps long. In a busy cluster, this limit
-/// starts to matter after about twenty minutes.
+/// For example, a segment that starts 6,000,000 steps back may be 100,000 steps long. The limit is never lower than
+/// [`MERGED_SEGMENT_STEPS`], and exceeds it after about twenty minutes in a busy cluster.
 pub(super) const AGE_TO_LENGTH_RATIO: u64 = 60;
 
 /// A range of consecutive simulation steps between two *checkpoints*, which are stored copies of the run's state.
@@ -65,8 +65,8 @@ impl Segment {
 
     /// Returns whether the segment is long enough to end at `head`, the latest state of the run.
     ///
-    /// The end is postponed by up to [`MAX_CHECKPOINT_DELAY_STEPS`] until all members have applied the same entries, because the
-    /// next checkpoint then takes less memory.
+    /// After reaching its minimum length, a segment continues until all members have the same applied index, because
+    /// the next checkpoint then takes less memory. It waits at most [`MAX_CHECKPOINT_DELAY_STEPS`] steps for that.
     pub fn is_full(&self, head: &RunState) -> bool {
         let steps = head.position().step - self.start_position().step;
         steps >= NEW_SEGMENT_STEPS
@@ -75,8 +75,9 @@ impl Segment {
     }
 }
 
-/// Merges adjacent segments to save the checkpoints between them, as far as [`MERGED_SEGMENT_STEPS`] and
-/// [`AGE_TO_LENGTH_RATIO`] allow. The last segment and the [`CACHED_SEGMENTS`] segments before it are left unchanged.
+/// Merges adjacent old segments, which frees the checkpoints between them. [`MERGED_SEGMENT_STEPS`] and
+/// [`AGE_TO_LENGTH_RATIO`] limit the merged length. The last segment and the [`CACHED_SEGMENTS`] segments before it are
+/// left unchanged.
 pub(super) fn merge_old_segments(segments: &mut Vec<Segment>) {
     let Some(end) = segments.last().map(|last| last.start_position().step) else {
         return;

@@ -13,12 +13,13 @@ use std::slice::Iter;
 pub struct Trace<'a> {
     history: &'a BranchHistory,
     len: usize,
-    /// The events at the end of this trace, if the session already regenerated them while rewinding. Using them avoids
-    /// replaying the whole [`Segment`](crate::segment::Segment) that they belong to.
+    /// The last events of this trace, if the session regenerated them while rewinding. Without them, reading the end of
+    /// the trace would replay a whole [`Segment`](crate::segment::Segment) again.
     partial_segment: Option<SegmentPrefix<'a>>,
 }
 
-/// The first trace events of one [`Segment`](crate::segment::Segment), with the index of that segment.
+/// The trace events from the start of a [`Segment`](crate::segment::Segment) up to the position to which the session
+/// was rewound.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct SegmentPrefix<'a> {
     pub segment: usize,
@@ -99,8 +100,7 @@ impl<'a> Trace<'a> {
 #[derive(Clone, Debug)]
 pub struct TraceIter<'a> {
     trace: Trace<'a>,
-    /// The indices of the [`Segment`](crate::segment::Segment)s whose events neither `next` nor `next_back` has started
-    /// to read.
+    /// The indices of the [`Segment`](crate::segment::Segment)s that the iterator has not yet entered from either end.
     remaining_segments: Range<usize>,
     start_index: usize,
     end_index: usize,

@@ -63,7 +63,7 @@ pub enum MemberAttribute {
 }
 
 impl MemberAttribute {
-    /// All member attributes, most important first.
+    /// All member attributes, in the order in which to show them: most important first.
     pub const ALL: [MemberAttribute; 8] = [
         MemberAttribute::Running,
         MemberAttribute::Role,
@@ -134,8 +134,8 @@ impl Session {
 
 /// Returns the index of the first trace event that differs between two branches.
 ///
-/// The search skips the common prefix: branches are identical until one of them ends or executes an action that the
-/// other doesn't.
+/// The search starts where one branch ends or executes an action that the other doesn't. Up to there, the traces are
+/// identical because the simulation is deterministic.
 fn first_difference(histories: [&BranchHistory; 2], traces: [Trace<'_>; 2]) -> Option<usize> {
     let [first, second] = histories.map(|history| history.actions_from(0));
     let same = first.zip(second).take_while(|(a, b)| a == b);

@@ -43,8 +43,9 @@ impl Session {
 
     /// Moves the [playhead](Session) to an exact step and time on the current branch.
     ///
-    /// If the branch never was at that position, the playhead goes to the given step and keeps a time that is valid
-    /// there. A position beyond the end of the branch selects the end.
+    /// The position may be one that this branch never had, for example if it comes from another branch. The playhead
+    /// then still moves to the given step, but its time is that of the step or of the next action. A position beyond
+    /// the end of the branch selects the end.
     pub fn seek_position(&mut self, position: Position) {
         if position >= self.end() {
             return self.go_live();
@@ -93,7 +94,8 @@ impl Session {
         self.look_ahead_within(us, u64::MAX, visit);
     }
 
-    /// Visits upcoming steps like [`Session::look_ahead`], but stops after `budget` steps.
+    /// Previews the next `us` microseconds without changing the session, calling `visit` with the world after each
+    /// step. Unlike [`Session::look_ahead`], it stops after at most `budget` steps.
     pub fn look_ahead_within(&self, us: u64, budget: u64, visit: &mut dyn FnMut(&World)) {
         let until = self.now().after(us);
         let mut future = self.playhead_state().clone();
@@ -135,10 +137,10 @@ impl Session {
         None
     }
 
-    /// Moves the [playhead](Session) back to just after the previous step that matches `filter`. Returns `false` and
-    /// leaves the playhead in place if no earlier step matches.
+    /// Rewinds to the previous step that matches `filter`, leaving the [playhead](Session) just after that step.
+    /// Returns `false` and changes nothing if no earlier step matches.
     ///
-    /// [`StepFilter::Step`] can go back as far as step 0, where the members have just started.
+    /// With [`StepFilter::Step`], repeated calls go back as far as step 0, where the members have just started.
     pub fn step_back(&mut self, filter: StepFilter) -> bool {
         let Position { step, time } = self.position();
         // If time has passed since the last step, that step also counts as a previous step.

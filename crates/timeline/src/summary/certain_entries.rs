@@ -14,8 +14,8 @@ pub enum EntryOutcome {
     /// The entry has been impossible to lose since the given position, even if no member knows that yet. The Raft paper
     /// calls this committed.
     Certain(Position),
-    /// The entry has been permanently lost since the given position, because a later leader's log was committed without
-    /// it.
+    /// The entry is permanently lost as of the given position. Conflicting entries from another leader became
+    /// impossible to lose there, so this entry can never be committed.
     #[doc(alias = "Lost")]
     Gone(Position),
 }
@@ -33,8 +33,8 @@ struct CertainBatch {
 #[derive(Clone, PartialEq, Eq, Debug)]
 struct CertainLog {
     start: Position,
-    /// Whether this log belongs to a new or restored cluster, and is unrelated to the previous log in
-    /// `CertainEntries::logs`. Otherwise this log overwrites the last entries of the previous one.
+    /// Whether these entries come from a new or restored cluster. If so, they are unrelated to the previous element of
+    /// `CertainEntries::logs`. If not, they replace the last entries of that element.
     is_new_cluster: bool,
     batches: Vec<CertainBatch>,
 }
@@ -46,8 +46,8 @@ impl CertainLog {
             .partition_point(|batch| batch.certain_at <= now)]
     }
 
-    /// Returns whether the entry with this index and term is impossible to lose or already lost as of `now`. Returns
-    /// `None` if this log shows neither.
+    /// Returns `Certain` if this log contains the entry at position `now`, or `Gone` if it contains a conflicting
+    /// entry. Returns `None` if it contains neither.
     fn entry_outcome(&self, (index, term): (Index, Term), now: Position) -> Option<EntryOutcome> {
         let batches = self.batches_until(now);
         // Terms never decrease within a log, so the entry is also lost if a lower index already has a later term.
@@ -67,8 +67,9 @@ impl CertainLog {
 /// A record of all log entries that have become certain (impossible to lose), and of when they did.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct CertainEntries {
-    /// The sequences of entries that became impossible to lose, oldest first. There is normally only one. Another
-    /// begins if such entries are lost after all: through a restore, lost disk data or a disabled Raft safety rule.
+    /// The sequences of entries that became impossible to lose, oldest first. A run normally has only one. A snapshot
+    /// restore, lost disk data or a disabled Raft safety rule can still destroy such entries, which starts a new
+    /// sequence.
     logs: Vec<CertainLog>,
 }
 
@@ -110,8 +111,8 @@ impl CertainEntries {
         }
     }
 
-    /// Returns the outcome of a log entry as of `now`. See
-    /// [`RunSummary::entry_outcome`](super::RunSummary::entry_outcome).
+    /// Returns whether a log entry is undecided, impossible to lose or lost at position `now`. `appended_at` is the
+    /// position at which a leader appended the entry.
     pub fn entry_outcome(
         &self,
         entry: (Index, Term),

@@ -24,8 +24,8 @@ impl LatencyBucket {
     }
 }
 
-/// Returns the base-2 logarithm of `n` in units of 1/256. It interpolates linearly between powers of two, with an error
-/// below 0.1.
+/// Returns approximately `256 * log2(n)`. The logarithm is interpolated linearly between powers of two, and is off by
+/// less than 0.1 before scaling.
 const fn log2_fixed_point(n: u64) -> u64 {
     let n = if n == 0 { 1 } else { n };
     let exponent = n.ilog2();
@@ -38,7 +38,7 @@ const fn log2_fixed_point(n: u64) -> u64 {
         }
 }
 
-/// The class of a read or write for latency charts, combining its kind and its outcome.
+/// The category under which latency charts show a read or write, such as successful read or failed request.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum RequestClass {
     /// A successful write.
@@ -70,8 +70,8 @@ impl Request {
     }
 }
 
-/// The set of latencies that occur among some requests. For each [`RequestClass`], it records which [`LatencyBucket`]s
-/// contain a request, but not how many.
+/// A coarse latency histogram of a group of requests. For each [`RequestClass`], it records which [`LatencyBucket`]s
+/// contain at least one request. It keeps no counts.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct LatencyDistribution {
     all_attempts: [u64; 4],
@@ -85,7 +85,8 @@ impl LatencyDistribution {
         self.all_attempts.get(class as usize).copied().unwrap_or(0)
     }
 
-    /// Returns a mask like [`LatencyDistribution::bucket_mask`], but excludes attempts that were retried.
+    /// Returns a mask in which bit `n` is set if a request of `class` falls into [`LatencyBucket`] `n`. Unlike
+    /// [`LatencyDistribution::bucket_mask`], it ignores requests that the client later retried.
     pub fn last_attempt_bucket_mask(&self, class: RequestClass) -> u64 {
         self.last_attempts.get(class as usize).copied().unwrap_or(0)
     }
@@ -108,7 +109,7 @@ impl LatencyDistribution {
     }
 }
 
-/// The number of consecutive requests whose latencies are pre-aggregated into one block.
+/// The number of consecutive requests that one block of the [`LatencyIndex`] summarizes.
 const REQUESTS_PER_BLOCK: usize = 16;
 
 /// Pre-aggregated latencies of all requests, in blocks of [`REQUESTS_PER_BLOCK`], for fast range queries.
@@ -142,9 +143,10 @@ impl LatencyIndex {
         self.blocks[index / REQUESTS_PER_BLOCK].add(request);
     }
 
-    /// Recomputes the [`LatencyDistribution`] that covers `requests[index]`, after that request was retried and so
-    /// stopped being a last attempt. Clearing the bit of its latency bucket would be wrong, because other requests may
-    /// fall into the same bucket.
+    /// Recomputes the [`LatencyDistribution`] of the block that contains `requests[index]`.
+    ///
+    /// Call this when that request is retried, to remove it from the block's `last_attempts` mask. Just clearing its
+    /// bit would be wrong, because other requests may fall into the same latency bucket.
     pub fn rebuild_block(&mut self, index: usize, requests: &[Request]) {
         let block = &mut self.blocks[index / REQUESTS_PER_BLOCK];
         *block = LatencyDistribution::default();

@@ -47,7 +47,7 @@ pub struct StatusInterval {
     pub from: Position,
     /// The member's Raft term during the interval. For a crashed member, this is the persisted term.
     pub term: Term,
-    /// The member's status (role or process state) during the interval.
+    /// The member's standing during the interval: its Raft role, or whether it was paused or crashed.
     #[doc(alias = "status")]
     pub standing: MemberStatus,
 }
@@ -97,9 +97,9 @@ pub enum MarkerKind {
 /// of cut links changes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct PartitionInterval {
-    /// The position at which this set of links became cut.
+    /// The start of the interval: the position at which a link was cut or healed.
     pub from: Position,
-    /// The position at which the set of cut links next changed; `None` if the partition is ongoing.
+    /// The end of the interval: the position at which a link was next cut or healed. `None` if the interval is ongoing.
     pub to: Option<Position>,
 }
 
@@ -108,9 +108,10 @@ pub struct PartitionInterval {
 pub struct RemovalInterval {
     /// The removed member.
     pub member: NodeId,
-    /// The position from which the member was both removed and not running.
+    /// The start of the absence: the first position at which the member was both removed from the cluster and stopped.
     pub from: Position,
-    /// The position at which the member was running or part of the cluster again; `None` if it is still absent.
+    /// The end of the absence: the position at which the member was started again or rejoined the cluster. `None` if it
+    /// is still absent.
     pub to: Option<Position>,
 }
 
@@ -120,7 +121,7 @@ pub struct RemovalInterval {
 pub struct RunSummary {
     member_timelines: Vec<MemberTimeline>,
     markers: Vec<Marker>,
-    /// A copy of `markers` without [`MarkerKind::Committed`]. There are about as many of those as writes, so filtering
+    /// A copy of `markers` without [`MarkerKind::Committed`]. Nearly every write adds a commit marker, so filtering
     /// them out on demand would be slow.
     non_commit_markers: Vec<Marker>,
     partitions: Vec<PartitionInterval>,
@@ -136,11 +137,11 @@ pub struct RunSummary {
     /// Whether `finish_step` must update the member statuses, partitions, removals and outages, because the current
     /// step may have changed them.
     needs_interval_update: bool,
-    /// Whether `finish_step` must update the outages even if `needs_interval_update` is not set, because the current step may
-    /// have changed whether the cluster can commit writes.
+    /// Whether the current step may have started or ended an outage. If so, `finish_step` updates the outages even if
+    /// `needs_interval_update` is not set.
     needs_outage_check: bool,
-    /// Whether the cluster can't commit writes, or a member's disk is stalled. While this is set, any disk write or
-    /// applied entry may start or end an outage.
+    /// Whether an outage is in progress or a member's disk is stalled. In that state, any disk write or applied entry
+    /// may start or end an outage, so each one sets `needs_outage_check`.
     is_outage_or_stalled: bool,
     /// The log entries that leaders appended in the current step, as (leader, index range) pairs.
     step_appends: Vec<(NodeId, RangeInclusive<Index>)>,
@@ -148,14 +149,14 @@ pub struct RunSummary {
     step_request_count: usize,
     /// The highest log index committed in the current step.
     step_commit_index: Option<Index>,
-    /// Whether a member received a message from a leader in the current step. A commit in such a step is only a
-    /// follower learning the commit index, so it gets no marker.
+    /// Whether a member received a message from a leader in the current step. If so, a commit in this step is just a
+    /// follower catching up with the leader's commit index, and gets no timeline marker.
     heard_from_leader: bool,
 }
 
 impl RunSummary {
-    /// Builds a summary of something other than a simulated run, such as the logs of a real cluster. Each list must be
-    /// in chronological order.
+    /// Builds a summary from data that was not simulated, such as the logs of a real cluster. Each list must be in
+    /// chronological order.
     pub fn from_parts(
         member_timelines: Vec<MemberTimeline>,
         markers: Vec<Marker>,
@@ -199,7 +200,7 @@ impl RunSummary {
         &self.partitions
     }
 
-    /// Returns all intervals during which a member was removed and not running, oldest first.
+    /// Returns all intervals during which a member was removed from the cluster and not running, oldest first.
     pub fn removals(&self) -> &[RemovalInterval] {
         &self.removals
     }

@@ -76,8 +76,8 @@ impl Request {
         self.previous_attempt
     }
 
-    /// Returns the ID of the request with which the client retried this one, if any. The client reports only the
-    /// outcome of its last attempt to the user.
+    /// Returns the ID of the retry of this request, or `None` if the client has not retried it. The client reports only
+    /// the outcome of its last attempt to the user.
     pub fn next_attempt(&self) -> Option<OperationId> {
         self.next_attempt
     }
@@ -123,7 +123,7 @@ impl RunSummary {
         self.requests.get(request_index(id))
     }
 
-    /// Returns the IDs of all later attempts at the request `id`, in order, up to the end of the branch.
+    /// Returns the IDs of the successive retries of request `id`, oldest first. The list covers the whole branch.
     pub fn retries(&self, id: OperationId) -> impl Iterator<Item = OperationId> {
         let next = |id: &OperationId| self.request(*id)?.next_attempt;
         std::iter::successors(next(&id), next)
@@ -147,8 +147,10 @@ impl RunSummary {
         Some(OperationId(slot as u64 + 1))
     }
 
-    /// Returns the outcome of a log entry as of `now`: undecided, certain (impossible to lose) or lost. `appended_at`
-    /// is the position at which a leader appended the entry.
+    /// Returns whether a log entry is undecided, impossible to lose or lost at position `now`.
+    ///
+    /// `appended_at` is the position at which a leader appended the entry. It identifies the entry's cluster, because a
+    /// cluster restored from a snapshot reuses log indices.
     pub fn entry_outcome(
         &self,
         entry: (Index, Term),
@@ -158,8 +160,8 @@ impl RunSummary {
         self.certain_entries.entry_outcome(entry, appended_at, now)
     }
 
-    /// Returns the outcome of a write's log entry as of `now`, or `None` if no leader had appended the write by then.
-    /// See [`RunSummary::entry_outcome`].
+    /// Returns whether the log entry that contains `write` is undecided, impossible to lose or lost at position `now`.
+    /// Returns `None` if no leader had appended the write by then.
     pub fn write_outcome(&self, write: OperationId, now: Position) -> Option<EntryOutcome> {
         let AppendedEntry {
             index,

@@ -12,8 +12,8 @@ use quorum_kv::{DeleteRangeRequest, PutRequest, RangeRequest, Request};
 use quorum_raft::NodeId;
 use quorum_sim::SimTime;
 
-/// The field number of a put request without options. Puts, gets and deletes have such short encodings; all other
-/// requests use [`GENERIC_REQUEST_TAG`].
+/// The field number of a put request without options. Plain puts, gets and deletes each have their own number and a
+/// compact encoding. All other requests use [`GENERIC_REQUEST_TAG`].
 const PUT_TAG: u32 = 3;
 const GET_TAG: u32 = 4;
 const DELETE_TAG: u32 = 5;
@@ -28,7 +28,9 @@ const MEMBER_LIMIT: ListLimit = ListLimit {
     error: "a list of members is too long",
 };
 
-/// Assigns a tag (field number) to each kind of action, with the placeholder field values that decoding overwrites.
+/// Defines `action_tag` and `empty_action`, which map each kind of action to its tag (field number) and back. Each row
+/// gives a tag, an [`Action`] variant, and placeholder field values for the decoder to overwrite.
+///
 /// Faults get their tags from `define_faults!` in `quorum_cluster` instead.
 macro_rules! action_tags {
     ($($number:literal => $variant:ident { $($field:ident: $empty:expr),* },)*) => {
@@ -73,8 +75,8 @@ action_tags! {
 
 /// Reads or writes an action.
 ///
-/// An action such as [`Action::At`] contains another action. Reading fails only if the nesting is deep enough to risk a
-/// stack overflow; the simulation enforces its own limit when it executes the action.
+/// Actions can nest: [`Action::At`], for example, contains another action. The decoder limits the nesting depth only to
+/// prevent a stack overflow. The simulation enforces its own limit when it executes the action.
 pub(super) fn visit_action(coder: &mut FieldCodec<'_>, action: &mut Action) {
     let number = coder.peek_field_number(action_tag(action));
     if coder.is_reading() {
@@ -156,7 +158,8 @@ fn visit_member_fault<'a>(
     });
 }
 
-/// Reads or writes the fields of an action that is encoded as a nested message.
+/// Reads or writes the fields of `target`, such as the client, member and key of a request. `number` is the action's
+/// tag, the field number that identifies its kind.
 fn visit_action_fields(coder: &mut FieldCodec<'_>, number: u32, target: &mut Action) {
     match target {
         Action::Request {
@@ -237,8 +240,8 @@ fn visit_action_fields(coder: &mut FieldCodec<'_>, number: u32, target: &mut Act
     }
 }
 
-/// Reads or writes `value` as a bytes field with the number 2. The bytes are in the [`Codec`] format instead of
-/// Protocol Buffers.
+/// Reads or writes a complex parameter of an action, such as a client command. The value is serialized with its
+/// [`Codec`] implementation instead of Protocol Buffers, and stored as bytes in field 2.
 fn visit_codec_bytes<T: Codec + Clone + Default>(coder: &mut FieldCodec<'_>, value: &mut T) {
     let mut bytes = if coder.is_reading() {
         Bytes::new()
@@ -254,8 +257,8 @@ fn visit_codec_bytes<T: Codec + Clone + Default>(coder: &mut FieldCodec<'_>, val
     }
 }
 
-/// Returns the field number under which to encode `request`: that of a plain put, get or delete if that short form can
-/// represent it, or else [`GENERIC_REQUEST_TAG`].
+/// Returns the field number under which to encode `request`. A plain put, get or delete has its own number and a
+/// compact encoding. Any other request gets [`GENERIC_REQUEST_TAG`].
 fn request_tag(request: &Request) -> u32 {
     let (number, plain) = match request.clone() {
         Request::Put(PutRequest { key, value, .. }) => (PUT_TAG, Request::put(key, value)),
@@ -272,7 +275,8 @@ fn request_tag(request: &Request) -> u32 {
     }
 }
 
-/// Reads or writes a request in the encoding that `tag` selects.
+/// Reads or writes a key-value request. `tag` selects the compact encoding of a plain put, get or delete, or the
+/// generic encoding.
 fn visit_request(coder: &mut FieldCodec<'_>, tag: u32, request: &mut Request) {
     let mut serializable = false;
     let (mut payload, mut value) = match request {

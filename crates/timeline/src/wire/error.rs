@@ -30,7 +30,7 @@ localized_enums! {
         #[doc(alias = "Unsupported")]
         Unknown => phrase!("error.open-unknown",
             "this recording uses a feature that this version of Quorum does not support; open it in a newer version");
-        /// A value in the recording is invalid or out of range. The string describes the value in English.
+        /// A value in the recording is invalid or out of range. The string says which one, in English.
         Value(what: &'static str) => phrase!("error.open-value",
             "this recording has an invalid value: {what}", what = Phrase::from_english(what));
         /// The encoded session has the given number of characters, which exceeds [`MAX_LINK`].

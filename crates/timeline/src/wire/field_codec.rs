@@ -5,8 +5,8 @@
 //! that has its default value is omitted.
 //!
 //! Decoding accepts only canonical input, which encodes back to the same bytes. It rejects unknown fields, explicitly
-//! written defaults and overlong varints. A later version may give them a meaning, and ignoring that would replay a
-//! different run.
+//! written defaults and overlong varints. A later format version may give these a meaning, so a decoder that ignored
+//! them could replay a different run than the one saved.
 
 use super::error::OpenError;
 use bytes::Bytes;
@@ -23,7 +23,7 @@ const WIRE_TYPE_LEN: u64 = 2;
 #[derive(Clone, Copy)]
 pub(super) struct ListLimit {
     pub max_len: usize,
-    /// The message of the [`OpenError::Value`] that is reported for a longer list.
+    /// The message to report, as an [`OpenError::Value`], if the list is longer than `max_len`.
     pub error: &'static str,
 }
 
@@ -51,12 +51,13 @@ impl<'a> FieldCodec<'a> {
         }
     }
 
-    /// Returns whether the codec is decoding, in which case it overwrites the visited values.
+    /// Returns whether the codec is decoding. If so, the `visit_*` methods overwrite their arguments with decoded
+    /// values.
     pub fn is_reading(&self) -> bool {
         self.is_reading
     }
 
-    /// Returns the encoded output of a writer.
+    /// Returns the bytes written so far.
     pub fn into_bytes(self) -> Vec<u8> {
         self.output
     }
@@ -105,8 +106,8 @@ impl<'a> FieldCodec<'a> {
         read
     }
 
-    /// Reads or writes a field's key and returns whether the field is present. When writing, the field is present only
-    /// if `differs` is set, meaning that its value differs from the default.
+    /// Reads or writes a field's key (its number and wire type), and returns whether the field is present. `differs`
+    /// says whether the value differs from its default. If it doesn't, a writer omits the field.
     fn visit_field_key(&mut self, field: u32, wire_type: u64, differs: bool) -> bool {
         let key = u64::from(field) << 3 | wire_type;
         if !self.is_reading {
@@ -123,7 +124,8 @@ impl<'a> FieldCodec<'a> {
         false
     }
 
-    /// Returns the next field number without consuming it, or 0 at the end of the input. When writing, returns `field`.
+    /// When reading, returns the next field number without consuming it, or 0 at the end of the input. When writing,
+    /// returns `field`, the number that the caller is about to write.
     pub fn peek_field_number(&mut self, field: u32) -> u32 {
         if !self.is_reading {
             return field;
@@ -162,8 +164,8 @@ impl<'a> FieldCodec<'a> {
         self.visit_u64_with_default(0, field, value);
     }
 
-    /// Reads or writes an integer field that must fit in 32 bits, and returns its value. `description` names the field
-    /// in the error for a larger value.
+    /// Reads or writes an integer field that is omitted if it equals `default`, and returns its value. Reading fails if
+    /// the value doesn't fit in 32 bits, with `description` as the name of the field in the error.
     pub fn visit_usize(
         &mut self,
         default: u64,
@@ -233,7 +235,8 @@ impl<'a> FieldCodec<'a> {
         }
     }
 
-    /// Reads or writes a nested message. The field is always written, and a missing field is read as an empty message.
+    /// Reads or writes a nested message, whose fields `visit` handles. A writer emits the message even if it is empty.
+    /// A reader treats a missing message as empty.
     pub fn visit_message(&mut self, field: u32, visit: &mut dyn FnMut(&mut Self)) {
         if self.visit_field_key(field, WIRE_TYPE_LEN, true) {
             self.visit_length_prefixed(visit);
@@ -246,8 +249,8 @@ impl<'a> FieldCodec<'a> {
         }
     }
 
-    /// Reads or writes a repeated message field. Reading starts each item from a copy of `blank`, and fails if the list
-    /// exceeds the given limit.
+    /// Reads or writes a list of nested messages, calling `visit` for each item. A reader decodes each item into a copy
+    /// of `blank`, and fails if the list is longer than `limit`.
     pub fn visit_repeated_message<T: Clone>(
         &mut self,
         field: u32,

@@ -11,8 +11,8 @@ use xxhash_rust::xxh3::xxh3_64;
 /// The maximum size of a decoded body, in bytes after decompression.
 const MAX_BODY_BYTES: usize = 4 * 1024 * 1024;
 
-/// The highest DEFLATE level, which gives the shortest links. It is slow, but encoding doesn't delay anything else that
-/// the user is waiting for.
+/// The DEFLATE compression level. The highest level gives the shortest links. It is also the slowest, which is
+/// acceptable because nothing else waits for the encoding.
 const COMPRESSION_LEVEL: u8 = 10;
 
 /// The number of bytes to which the 64-bit checksum is truncated.

@@ -35,8 +35,8 @@ pub const MAX_LINK: usize = 30_000;
 
 /// The file name suffix of a saved session. It ends in `.txt` so that every system opens the file as text.
 ///
-/// The suffix is only a convention, because files are recognized by their content. A saved session also opens if it is
-/// named `.quorum`, like a test script.
+/// The suffix is only a convention, because files are recognized by their content. A saved session opens even with the
+/// suffix `.quorum`, which test scripts use.
 pub const FILE_ENDING: &str = ".quorum.txt";
 
 /// The text with which every recording file starts.
@@ -45,11 +45,11 @@ const FILE_HEADER: &str = "quorum recording, version";
 /// The key that precedes the encoded session in a URL fragment.
 const URL_FRAGMENT_KEY: &str = "r=";
 
-/// Returns whether `text` is a recording: a saved file, a link or a bare encoded session. Use it to give a specific
-/// error when other input, such as a script, was expected.
+/// Returns whether `text` is a saved session in any form: a file's contents, a link or bare base64url text. A caller
+/// that expects other input, such as a test script, can use this to give a more helpful error.
 ///
-/// A file with the recording header counts even if it is corrupt. Other multi-line text doesn't count, even if it
-/// contains a link.
+/// Text that starts with the header of a saved file counts even if the rest is corrupt. Other multi-line text doesn't
+/// count, even if it contains a link.
 pub fn is_recording(text: &str) -> bool {
     let text = text.trim_start_matches('\u{feff}').trim();
     text.starts_with(FILE_HEADER) || !text.contains('\n') && Saved::from_text(text).is_ok()
@@ -73,8 +73,8 @@ impl Saved {
         Ok(format!("#{URL_FRAGMENT_KEY}{encoded}"))
     }
 
-    /// Encodes the session as the contents of a file: a human-readable header followed by a link, which is not subject
-    /// to [`MAX_LINK`].
+    /// Encodes the session as the contents of a file: a human-readable header followed by a link. The length limit
+    /// [`MAX_LINK`] doesn't apply.
     pub fn to_file(&self) -> String {
         let actions = self.branches.iter().map(|branch| branch.actions.len());
         format!(

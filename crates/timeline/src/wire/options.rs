@@ -9,7 +9,8 @@ use quorum_cluster::WorldOptions;
 use quorum_raft::ReadMode;
 use quorum_raft::rules::{Rule, Rules};
 
-/// Reads or writes the world options. The defaults given here belong to format version 1 and must never change.
+/// Reads or writes the [`WorldOptions`]. The default values in this function must never change, because recordings in
+/// format version 1 omit every option that equals its default.
 pub(super) fn visit_options(coder: &mut FieldCodec<'_>, options: &mut WorldOptions) {
     let WorldOptions {
         members,

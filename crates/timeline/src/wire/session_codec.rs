@@ -28,7 +28,8 @@ impl PositionDelta {
         }
     }
 
-    /// Reads or writes the steps as field number `field`, and the microseconds as `field + 1`.
+    /// Reads or writes the delta as two fields: the step count in `field`, and the duration in microseconds in `field +
+    /// 1`.
     fn visit(&mut self, coder: &mut FieldCodec<'_>, field: u32) {
         coder.visit_u64(field, &mut self.steps);
         coder.visit_u64(field + 1, &mut self.duration_us);
@@ -153,8 +154,8 @@ fn visit_branch(
     Ok(())
 }
 
-/// Reads or writes one action and returns its position. The position is encoded relative to `last`, the position of the
-/// previous action or of the fork.
+/// Reads or writes one action and returns its position. The position is encoded relative to `last`, which is the
+/// position of the previous action. For a branch's first action, `last` is the position where the branch forked.
 fn visit_recorded_action(
     coder: &mut FieldCodec<'_>,
     record: &mut RecordedAction,
