@@ -38,7 +38,7 @@ impl ClientProgram {
         self.connections.extend(connections);
     }
 
-    /// Returns whether the program is connected to `member` or is dialing it.
+    /// Returns whether this client process is connected to `member` or is dialing it.
     pub fn is_connected_to(&self, member: NodeId) -> bool {
         self.connections.iter().any(|c| {
             c.member == Some(member)

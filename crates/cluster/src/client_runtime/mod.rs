@@ -55,7 +55,8 @@ pub(super) struct ClientProgram {
     /// Whether the client process was interrupted (Ctrl-C). It may still be releasing a lock before it exits.
     interrupted: bool,
     pub exited: bool,
-    /// The state of the kubelet or controller manager, if the program runs one of them instead of a subcommand.
+    /// The state of the Kubernetes kubelet or controller manager that this process runs. `None` for an `etcdctl`
+    /// command.
     pub kube_component: Option<Box<KubeComponent>>,
 }
 
@@ -69,7 +70,7 @@ impl ClientProgram {
         }
     }
 
-    /// Returns whether the program is waiting for a response to `operation`.
+    /// Returns whether this client process is waiting for a response to `operation`.
     pub(super) fn is_awaiting(&self, operation: OperationId) -> bool {
         self.pending_rpcs
             .iter()
@@ -88,7 +89,7 @@ impl ClientProgram {
         }
     }
 
-    /// Terminates the program and cancels its pending RPCs.
+    /// Terminates the client process and cancels its pending RPCs.
     fn exit(&mut self, ctx: &mut ProgramContext, mut exit: ProgramExit) {
         if self.exited {
             return;

@@ -16,7 +16,8 @@ use std::sync::Arc;
 #[derive(Clone, Debug, Default)]
 pub(super) struct Rpc {
     pub number: u64,
-    /// The subcommand's state while it waits for this RPC, which selects the handler for the result.
+    /// The state that the `etcdctl` subcommand is in while it waits for this RPC. It determines which handler gets the
+    /// result.
     pub continuation: Step,
     pub call: Call,
     pub target: RpcTarget,
@@ -24,7 +25,7 @@ pub(super) struct Rpc {
     pub in_flight_operation: Option<OperationId>,
     /// The operation ID of the latest attempt, even if that attempt has failed.
     pub latest_attempt: Option<OperationId>,
-    /// The operation ID of the attempt that the latest attempt retries, or `None` if there has been no retry.
+    /// The operation ID of the attempt before the latest one, or `None` if the RPC hasn't been retried.
     pub previous_attempt: Option<OperationId>,
     /// The index of the connection that the latest attempt was sent on.
     pub connection_index: usize,
@@ -91,8 +92,8 @@ impl ClientProgram {
         self.send_queued_rpcs(ctx);
     }
 
-    /// Looks up the pending RPC whose latest attempt is `operation`. The result names the earlier attempt that
-    /// `operation` retries, if any.
+    /// Finds the pending RPC whose latest attempt is `operation`, and returns an [`Attempt`] that holds the ID of the
+    /// attempt before it, if any. Returns `None` if there is no such RPC.
     pub(crate) fn find_attempt(&self, operation: OperationId) -> Option<Attempt> {
         let rpc = self
             .pending_rpcs
@@ -202,7 +203,7 @@ impl ClientProgram {
 
     /// Returns whether the RPC at `index` should be retried after `error`.
     ///
-    /// Like etcd's clientv3, the program retries if the server was unavailable and a retry is safe: the call is
+    /// Like etcd's clientv3, the client retries if the server was unavailable and a retry is safe: the call is
     /// read-only, or it definitely wasn't executed.
     fn can_retry(&self, behaviour: Behaviour, index: usize, error: ClientError) -> bool {
         let rpc = &self.pending_rpcs[index];
@@ -267,8 +268,8 @@ impl ClientProgram {
         self.complete_rpc(ctx, rpc, Err(ClientError::DeadlineExceeded));
     }
 
-    /// Cancels the RPC's in-flight attempt, if any, and records it as failed with `error`. The member drops the request
-    /// unless it has already proposed it.
+    /// Cancels the RPC's in-flight attempt, if any, and records it as failed with `error`. The member drops the
+    /// request, unless it has already proposed the request to Raft.
     pub(super) fn abort_rpc(&self, ctx: &mut ProgramContext, rpc: &Rpc, error: ClientError) {
         if let Some(operation) = rpc.in_flight_operation {
             self.send_stream_request(ctx, rpc, StreamRequest::Cancel);

@@ -10,8 +10,8 @@ use crate::trace::{Packet, StreamRequest};
 /// The idle time after which a client pings the member on a stream, in microseconds (etcdctl's `--keepalive-time`).
 const KEEPALIVE_INTERVAL_US: u64 = 2_000_000;
 
-/// The time that a client waits after its first ping before it considers the connection lost, in microseconds
-/// (etcdctl's `--keepalive-timeout`).
+/// The time that a client waits for a reply to its keepalive pings before it considers the connection lost, in
+/// microseconds (etcdctl's `--keepalive-timeout`). Measured from the first unanswered ping.
 const KEEPALIVE_TIMEOUT_US: u64 = 6_000_000;
 
 impl ClientProgram {
@@ -113,7 +113,8 @@ impl ClientProgram {
         }
     }
 
-    /// Records the progress that `response` makes on the watch at `index`, so that a retry can resume from there.
+    /// Records the revision that the watch at `index` has reached with `response`, so that a retry can resume from
+    /// there.
     ///
     /// Returns `false` if the response should be ignored: it isn't a watch response, or it is the repeated "created"
     /// response of a resumed watch.
@@ -150,8 +151,8 @@ impl ClientProgram {
     }
 }
 
-/// Returns whether `response` is the reply to a [`StreamRequest::Ping`]. Such a reply has no sequence number of its
-/// own, and repeats that of the previous stream message.
+/// Returns whether `response` is the reply to a [`StreamRequest::Ping`]. Such a reply reuses the sequence number of the
+/// previous stream message.
 fn is_pong(response: &CallResponse) -> bool {
     matches!(response.body, CallResponseBody::Done)
 }

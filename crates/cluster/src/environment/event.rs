@@ -26,7 +26,7 @@ pub(crate) enum ScheduledEvent {
     RetryRequest(OperationId),
     /// A workload sends its next request.
     WorkloadRequest { client: ClientId, workload_id: u64 },
-    /// A workload retries a request.
+    /// A client's workload (its generator of random requests) retries a failed request.
     WorkloadRetry {
         client: ClientId,
         workload_id: u64,
@@ -39,8 +39,8 @@ pub(crate) enum ScheduledEvent {
     TimedAction(FaultId),
 }
 
-/// A member's side effect that is deferred until the member has finished handling the current event. See
-/// [`Effects`](super::Effects).
+/// A member's side effect that waits until the member has finished handling the current event. Only a process exit and
+/// the side effects after it have to wait; see [`Effects`](super::Effects).
 #[derive(Clone, Debug)]
 pub(crate) enum Effect {
     /// Appends an event to the trace.
@@ -76,7 +76,8 @@ pub(crate) enum MemberTimer {
     /// The member again proposes the log entry that announces its name and client URLs, in case the last proposal was
     /// lost.
     RetryPublish,
-    /// The grace period after the member's removal from the cluster has elapsed, so its process should exit.
+    /// A removed member's process is due to exit. The timer is set for one election timeout after the member applies
+    /// its own removal.
     ExitAfterRemoval,
     /// A leader that is shutting down gracefully stops waiting for its leadership transfer, and exits.
     ShutdownTimeout,

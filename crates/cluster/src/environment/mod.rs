@@ -30,14 +30,14 @@ pub(super) struct Environment {
     pub(super) seed: u64,
     pub(super) now: SimTime,
     pub(super) steps: u64,
-    /// The scheduled events. The first one is never the timeout or retry of a request that has already completed,
-    /// because `World::drop_stale_events` removes those.
+    /// The scheduled events, earliest first. Timeouts and retries of completed requests may remain in the queue, but
+    /// never at its front, where `World::drop_stale_events` removes them.
     pub(super) queue: EventQueue<ScheduledEvent>,
     pub(super) network: Network<Address, SharedPacket>,
     /// The options for newly created links between clients and members.
     client_network: LinkOptions,
-    /// The requests that were duplicated or resent, each mapped to whether a copy has been delivered. As with TCP, only
-    /// one copy of a request is delivered.
+    /// The requests that were duplicated or resent. The value is `true` once a copy has been delivered. Further copies
+    /// are then dropped, as TCP would drop them.
     pub(super) duplicate_requests: SmallMap<RequestKey, bool>,
     pub(super) trace: Vec<TraceEvent>,
     /// The number of client operations started so far.
@@ -61,8 +61,10 @@ impl Environment {
         self.emit_with(|| kind);
     }
 
-    /// Like [`Environment::emit`], but constructs the event in place in the trace. This is faster: moving a freshly
-    /// built event stalls the CPU (a store-forwarding stall), and every message produces several events.
+    /// Appends the event that `make` returns to the trace.
+    ///
+    /// The closure lets the event be built in place. Moving a freshly built event stalls the CPU (a store-forwarding
+    /// stall), which adds up because every message produces several events.
     #[inline]
     pub(super) fn emit_with(&mut self, make: impl FnOnce() -> TraceEventKind) {
         let (time, step) = (self.now, self.steps);
@@ -96,7 +98,8 @@ impl Environment {
         }
     }
 
-    /// Traces a duplicate that the network has made of a message, and schedules the duplicate's arrival.
+    /// Schedules the arrival of `copy`, the network's duplicate of the message `original`, and records the duplication
+    /// in the trace.
     pub(super) fn schedule_duplicate(&mut self, original: FlightId, copy: FlightId) {
         let Some(flight) = self.network.flight(copy) else {
             return;
@@ -185,7 +188,8 @@ impl<'a> Effects<'a> {
         }
     }
 
-    /// Updates the member's start count after a restart, so that later timers belong to the new process.
+    /// Sets the number of times that the member has been started. New timers are tagged with this number, which
+    /// distinguishes them from the timers of the member's earlier processes.
     pub(super) fn set_incarnation(&mut self, incarnation: u64) {
         self.incarnation = incarnation;
     }
@@ -196,7 +200,8 @@ impl<'a> Effects<'a> {
         self.environment.deferred_effects.push(effect);
     }
 
-    /// Appends an event to the trace. Use [`Effects::defer`] instead for the event that reports a process exit.
+    /// Appends an event to the trace. The event that reports a process exit must use [`Effects::defer`] instead,
+    /// because the exit itself is deferred.
     #[inline]
     pub(super) fn emit(&mut self, make: impl FnOnce() -> TraceEventKind) {
         if self.environment.deferred_effects.is_empty() {

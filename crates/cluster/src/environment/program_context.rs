@@ -40,7 +40,8 @@ impl ProgramContext<'_> {
         });
     }
 
-    /// Reports a response as a [`ProgramEvent::Answered`] that isn't attributed to a particular endpoint.
+    /// Records `response` in the trace as output of this client process: a [`ProgramEvent::Answered`] with an empty
+    /// `endpoint`.
     pub fn emit_response(&mut self, response: CallResponse) {
         let endpoint = String::new();
         self.emit(ProgramEvent::Answered {

@@ -91,8 +91,8 @@ pub struct Worker {
     /// Whether the node is up.
     #[doc(alias = "is_running")]
     pub runs: bool,
-    /// The Pods on this worker node, oldest first. Includes Pods that aren't running, for example after the node
-    /// crashed, if the worker nodes' latest view of etcd still assigns them to it.
+    /// The Pods on this worker node, oldest first. Can include Pods that are assigned to the node but aren't running,
+    /// for example after it crashed. The assignments come from the newest etcd data that any worker node has read.
     pub pods: Vec<Pod>,
 }
 
@@ -108,8 +108,8 @@ pub struct Pod {
     /// Whether the Pod's address is listed in the Kubernetes Service's endpoints, so that traffic is routed to it.
     #[doc(alias = "is_endpoint")]
     pub has_address: bool,
-    /// Whether the Pod was added after the demo's initial Pods, and started less than [`Timings::gives_up_us`] ago (1 s
-    /// by default).
+    /// Whether the Pod started recently: less than 1 s ago with the default options. (The period reuses the value of
+    /// [`Timings::gives_up_us`].) Always `false` for the Pods that the demo starts with.
     pub is_new: bool,
 }
 
@@ -118,15 +118,17 @@ pub struct Pod {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Controllers {
-    /// The controllers are starting up ("opening the shop"), and haven't created the demo's Deployment yet.
+    /// The controllers are starting up, and haven't created the Deployment yet. The name refers to opening the online
+    /// shop that the demo runs.
     #[doc(alias = "Starting")]
     Open,
     /// The controllers are working normally, reconciling the actual state with the desired state.
     #[doc(alias = "Reconciling")]
     Act,
-    /// The controllers are waiting for a crashed worker node to come back, before they mark it `NotReady` or replace
-    /// its Pods. The field is the full timeout in microseconds, not the time remaining: [`Timings::silent_us`] or
-    /// [`Timings::replaced_us`].
+    /// The controllers are waiting for a crashed worker node to come back. They wait [`Timings::silent_us`] before
+    /// marking it `NotReady`, and then [`Timings::replaced_us`] before replacing its Pods.
+    ///
+    /// The field is the full length of the current wait in microseconds, not the time remaining.
     Wait(u64),
     /// The controllers have stopped working, because etcd isn't responding and they couldn't renew their Kubernetes
     /// leader-election Lease. Once etcd responds again, they restart all their timeouts.
@@ -149,13 +151,14 @@ impl KubernetesStatus {
         self.pods().filter(|pod| pod.runs).count()
     }
 
-    /// Returns the number of Pods that receive traffic and are running. The demo shows one served customer for each.
+    /// Returns the number of Pods that receive traffic and are running. The demo, an online shop, shows each such Pod
+    /// as one customer being served.
     pub fn served_customers(&self) -> usize {
         self.pods().filter(|pod| pod.is_serving()).count()
     }
 
-    /// Returns the number of Pods that receive traffic but aren't running. The demo shows one waiting customer for
-    /// each.
+    /// Returns the number of Pods that receive traffic but aren't running. The demo, an online shop, shows each such
+    /// Pod as one waiting customer.
     pub fn waiting_customers(&self) -> usize {
         self.pods().filter(|pod| pod.is_dead_endpoint()).count()
     }

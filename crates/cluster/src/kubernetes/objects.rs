@@ -27,8 +27,8 @@ pub struct Objects {
     pub pods: BTreeMap<u64, PodObject>,
     /// The Node objects, keyed by worker node number.
     pub nodes: BTreeMap<u8, NodeObject>,
-    /// The Pods that the Kubernetes Service routes traffic to (its endpoints), each as the number in its name, such as
-    /// 7 for `shop-7`.
+    /// The Kubernetes Service's endpoints: the Pods that it routes traffic to. A Pod's number stands in for its
+    /// address, such as 7 for `shop-7`.
     #[doc(alias = "endpoints")]
     pub addresses: Vec<u64>,
     /// The latest etcd revision that this view reflects.

@@ -9,14 +9,14 @@ use crate::options::{TICK_US, WorldOptions};
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub struct Timings {
-    /// The interval at which a worker node renews its Lease (10 s in Kubernetes). It is also the longest time that a
-    /// Kubernetes component waits for a response.
+    /// The interval at which a worker node renews its Kubernetes Lease as a heartbeat (10 s in Kubernetes). The
+    /// kubelets and controllers also use it as the timeout of their etcd requests.
     pub worker_renews_us: u64,
     /// The interval at which the Kubernetes controllers renew their leader-election Lease, which entitles them to act
     /// (2 s in Kubernetes).
     pub controllers_renew_us: u64,
-    /// The time for which the Kubernetes controllers may fail to renew their leader-election Lease before they give up
-    /// and stop acting (10 s in Kubernetes).
+    /// The deadline for the Kubernetes controllers to renew their leader-election Lease, measured from the last renewal
+    /// (10 s in Kubernetes). If they miss it, they give up and stop acting.
     #[doc(alias = "renew_deadline")]
     pub gives_up_us: u64,
     /// The time for which a worker node may be silent (not renew its Lease) before it is marked `NotReady` and its Pods

@@ -102,8 +102,8 @@ impl Launch {
         }
     }
 
-    /// Returns the number of the simulated host that the first peer URL points to. Machine *n* has the default URLs of
-    /// member *n*. Returns `None` if the URL belongs to no machine.
+    /// Returns the number of the simulated host that the first of these flags' peer URLs points to, such as 2 for the
+    /// default peer URL of `infra2`. Returns `None` if the URL belongs to no host.
     pub fn machine(&self) -> Option<NodeId> {
         machine_by_peer_url(self.peer_urls.first()?)
     }

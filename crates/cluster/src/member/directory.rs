@@ -150,7 +150,8 @@ impl Member {
         }
     }
 
-    /// Replaces the member's data directory, and clears any earlier removal or process failure.
+    /// Replaces the member's data directory. Also forgets that the member was removed from the cluster or that its
+    /// process failed, so that it can start again.
     pub(crate) fn replace_data_directory(&mut self, now: SimTime, directory: Directory) {
         self.data_dir_owner = directory.owner;
         self.base_state = directory.base_state;

@@ -17,8 +17,8 @@ const REMOVED_MESSAGE: &str = "the member has been permanently removed from the 
 
 /// The size of the commit index record at the end of a real etcd WAL.
 ///
-/// The simulated WAL has no such record. To match etcd, a truncation only reaches simulated records after this many
-/// bytes.
+/// The simulated WAL has no such record. Truncating it therefore removes this many bytes fewer than requested, since in
+/// etcd those bytes would belong to the commit index record.
 const COMMIT_RECORD_BYTES: usize = 32;
 
 /// The exit code of a process that panics.

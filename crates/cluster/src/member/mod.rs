@@ -62,8 +62,8 @@ pub struct Member {
     db_size: u64,
     /// The commit index when the process last exited.
     ///
-    /// etcd writes the commit index to its WAL without waiting for an fsync. The simulation keeps it here instead, so
-    /// that it survives a crash without a WAL record of its own.
+    /// etcd writes the commit index to its WAL without waiting for an fsync. The simulation skips that write, and uses
+    /// this field to carry the index across a crash.
     last_commit_index: Index,
     /// The applied index when the process last exited.
     last_applied_index: Index,
@@ -157,7 +157,8 @@ impl Member {
         self.failure.as_deref()
     }
 
-    /// Returns the exit code of the failed process, or `None` if there is no [`Member::failure`].
+    /// Returns the exit code if the member's last process failed to start or exited on its own, and `None` otherwise.
+    /// [`Member::failure`] returns the error message.
     pub fn exit_code(&self) -> Option<u8> {
         self.failure.as_ref().map(|_| self.exit_code)
     }

@@ -1,4 +1,4 @@
-//! Execution of actions.
+//! Execution of [`Action`]s, the simulation's external inputs: client requests, faults and operator commands.
 
 use super::super::action::{Action, Links};
 use super::super::action_error::ActionError;
@@ -28,8 +28,10 @@ impl World {
         Ok(())
     }
 
-    /// Executes an action that has passed [`World::check`]. For an action inside an [`Action::During`], `fault` is the
-    /// id to tag its changes with, so that they can be undone when the duration ends.
+    /// Executes an action that has passed [`World::check`].
+    ///
+    /// `fault` is set if the action is a temporary fault ([`Action::During`]). The action's changes are then tagged
+    /// with that id, so that they can be undone when the fault ends.
     pub(super) fn execute_action(&mut self, action: Action, fault: Option<FaultId>) {
         match action {
             Action::Request {
@@ -87,8 +89,9 @@ impl World {
         }
     }
 
-    /// Starts a newly added member for the first time, on the simulated host that [`World::machine_for_added_member`]
-    /// finds for its peer URL, if any. The member then uses that host's addresses.
+    /// Starts a newly added member for the first time. It runs on the simulated host that its peer URL points to, and
+    /// uses that host's addresses. If [`World::machine_for_added_member`] finds no such host, the member's id is used
+    /// as the host number.
     fn start_added_member(&mut self, id: NodeId) {
         let machine = self.machine_for_added_member(id).unwrap_or(id);
         let name = self.added_member_name(id);
@@ -119,9 +122,9 @@ impl World {
         free.cloned().unwrap_or_else(default)
     }
 
-    /// Returns the simulated host that a newly added member's peer URL points to, such as machine 4 for the default
-    /// peer URL of `infra4`. Returns `None` if there is no such host, or if a member called `infra4` is already
-    /// running.
+    /// Returns the number of the simulated host that a newly added member's peer URL points to, such as 4 for the
+    /// default peer URL of `infra4`. Returns `None` if there is no such host, or if a running member already has that
+    /// host's default name.
     fn machine_for_added_member(&self, id: NodeId) -> Option<NodeId> {
         let url = self.added_member_peer_url(id)?;
         let is_free = |id: NodeId| !self.is_name_taken(&default_name(id));

@@ -1,4 +1,5 @@
-//! Validation of actions.
+//! Checks that an [`Action`], such as a client request or a fault, is valid in the simulation's current state. An
+//! invalid action is rejected before it changes anything.
 
 use super::super::action::{Action, Links};
 use super::super::action_error::{ActionError, check_delays};

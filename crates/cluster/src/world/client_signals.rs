@@ -14,8 +14,8 @@ use quorum_sim::{FaultId, Flight, FlightId};
 #[derive(Clone, Debug, Default)]
 pub(super) struct PausedClient {
     deferred: Vec<DeferredInput>,
-    /// The id of the [`Action::During`](crate::Action::During) that paused the client and will resume it, or `None` if
-    /// the client won't resume automatically.
+    /// The id of the temporary fault ([`Action::During`](crate::Action::During)) that paused the client. The client
+    /// resumes when that fault ends. `None` if the pause has no time limit.
     pub fault: Option<FaultId>,
 }
 

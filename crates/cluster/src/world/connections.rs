@@ -110,7 +110,7 @@ impl World {
     }
 
     /// Returns whether the client of `operation` gets a connection error when the member is down, rather than waiting
-    /// for its timeout.
+    /// for its timeout. Workload requests always do, and other requests only if the `client_retries` option is set.
     fn sees_connection_errors(&self, client: ClientId, operation: OperationId) -> bool {
         self.options.client_retries || self.is_workload_operation(client, operation)
     }

@@ -16,10 +16,11 @@ use quorum_raft::{
 };
 use std::sync::Arc;
 
-/// The offset for the node id of a new cluster's initial member that can't have its normal id.
+/// The start of the fallback node ids, which a new cluster's members get when they can't use their machine's number.
 ///
 /// A member on machine (simulated host) *n* normally gets node id *n*. If a member on another machine already has that
-/// id, it gets 100 + *n*. If its peer URL matches no machine, it gets 200 plus its position in `--initial-cluster`.
+/// id, the new member gets 100 + *n*. A member whose peer URL matches no machine gets 200 plus its position in
+/// `--initial-cluster`.
 const FALLBACK_NODE_ID_BASE: u64 = 100;
 
 /// The maximum revision after `snapshot restore --bump-revision`. The limit keeps later writes from overflowing the
@@ -211,7 +212,7 @@ impl World {
         Ok(id)
     }
 
-    /// Creates a member in the unstarted state, unless a member with this id already exists.
+    /// Creates a member on `machine` without starting it, unless a member with this id already exists. Returns `id`.
     pub(super) fn ensure_member(&mut self, id: NodeId, machine: NodeId) -> NodeId {
         if self.members.get(id).is_none() {
             let mut ids: Vec<NodeId> = self.members.ids().collect();

@@ -24,13 +24,13 @@ pub(super) struct KubernetesState {
     /// The worker nodes that are down. The value is the id of the temporary fault whose end will restart the node, or
     /// `None` if the node won't restart automatically.
     crashed_workers: SmallMap<ClientId, Option<FaultId>>,
-    /// The worker nodes' newest view of the Kubernetes objects, saved when a worker node last crashed. It is the
-    /// fallback for routing traffic to Pods while no running worker node has read the objects from etcd.
+    /// The newest Kubernetes objects that any worker node had read at the time of the last worker crash. They determine
+    /// which Pods receive traffic until a running worker node has read the objects from etcd.
     last_known_objects: Objects,
 }
 
-/// The health of an etcd member, used to choose the member that serves a Kubernetes client. Members are compared by
-/// these fields, in order.
+/// The health of an etcd member. Kubernetes clients are routed to one of the healthiest members. The fields are
+/// compared in order, so the first one matters most.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct BackendHealth {
     /// Whether the member is running and is a voter.

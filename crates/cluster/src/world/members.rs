@@ -71,9 +71,10 @@ impl Members {
         }
     }
 
-    /// Sets a member's timer to its Raft node's next deadline, or to `now` if that has passed. The timer isn't in the
-    /// event queue, so `reserve` gets it a sort key from the queue. The key orders it among events due at the same
-    /// time.
+    /// Sets a member's timer to its Raft node's next deadline, or to `now` if that has passed.
+    ///
+    /// The timer is stored outside the event queue, but must still be ordered against queued events that are due at the
+    /// same time. `reserve` returns a sort key from the queue for that purpose.
     pub fn set_timer(
         &mut self,
         id: NodeId,

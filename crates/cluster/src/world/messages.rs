@@ -205,8 +205,8 @@ impl World {
         }
     }
 
-    /// Marks a request as delivered, and returns whether a copy had been delivered before. As with TCP, a request must
-    /// be delivered at most once.
+    /// Marks a request as delivered, and returns whether a copy of it had been delivered before. The caller drops such
+    /// duplicates, as TCP would.
     fn check_and_mark_duplicate(&mut self, packet: &Packet) -> bool {
         if self.environment.duplicate_requests.is_empty() {
             return false;
@@ -216,8 +216,8 @@ impl World {
         delivered.is_some_and(|delivered| std::mem::replace(delivered, true))
     }
 
-    /// Makes the messages that an [`Action::HoldLinks`](crate::Action::HoldLinks) buffered arrive now, if their link
-    /// has since been released.
+    /// Schedules the immediate arrival of the messages that [`Action::HoldLinks`](crate::Action::HoldLinks) buffered,
+    /// on each link that is no longer holding messages back.
     pub(super) fn release_held_messages(&mut self) {
         for id in self.environment.network.release_all(self.environment.now) {
             self.environment.schedule_arrival(id, self.environment.now);

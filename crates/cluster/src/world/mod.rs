@@ -73,8 +73,8 @@ pub struct World {
     detached_data_dirs: SmallMap<String, Directory>,
     /// The expiry time for each machine whose TLS certificates have expired.
     certs_expired_at: SmallMap<NodeId, SimTime>,
-    /// For each member that has exited, the id of the first message sent after its latest exit. Messages with lower ids
-    /// were addressed to an earlier process.
+    /// The next unused message id at the time of each member's latest exit. Message ids increase, so a message to that
+    /// member with a lower id was meant for a process that no longer exists.
     first_message_after_exit: SmallMap<NodeId, FlightId>,
     /// The names given to `etcdctl member add`, keyed by the new member's first peer URL.
     added_member_names: SmallMap<String, String>,
@@ -252,8 +252,8 @@ impl World {
         }
     }
 
-    /// Returns whether all running members have the same applied index. [`World::share_memory`] is most effective in
-    /// this state.
+    /// Returns whether all running members have the same applied index. This is the best time to call
+    /// [`World::share_memory`], because the members then have the most data in common.
     pub fn is_converged(&self) -> bool {
         let servers = self.members().filter_map(Member::server);
         let mut applied = servers.map(|server| server.node().applied_index());
@@ -266,8 +266,10 @@ impl World {
         std::mem::take(&mut self.environment.trace)
     }
 
-    /// Like [`World::take_trace`], but replaces the contents of `events` and reuses its allocation. This is faster when
-    /// the trace is read after every step.
+    /// Moves the trace events recorded since the trace was last read into `events`, replacing its contents.
+    ///
+    /// This reuses the allocation of `events`, so it is faster than [`World::take_trace`] when the trace is read after
+    /// every simulation step.
     pub fn swap_trace(&mut self, events: &mut Vec<TraceEvent>) {
         events.clear();
         std::mem::swap(&mut self.environment.trace, events);

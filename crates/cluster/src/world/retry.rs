@@ -21,8 +21,8 @@ pub(super) struct RetryState {
 }
 
 impl World {
-    /// Returns the time at which a failed single request ([`Action::Request`](crate::Action::Request)) will be resent.
-    /// Returns `None` if no retry is scheduled, including while an attempt is in flight.
+    /// Returns the time at which a failed [`Action::Request`](crate::Action::Request) will be resent. Returns `None` if
+    /// no retry is scheduled, including while an attempt is in flight.
     pub fn next_retry_time(&self, operation: OperationId) -> Option<SimTime> {
         self.retries.get(&operation)?.retry_at
     }
@@ -36,8 +36,8 @@ impl World {
         self.find_attempt(operation)?.previous
     }
 
-    /// Returns whether `operation` is a failed attempt of a request that its client is waiting to send again. The next
-    /// attempt will be a new [`Operation`].
+    /// Returns whether `operation` has failed and its client is waiting to retry the request. The retry will be a new
+    /// [`Operation`].
     pub fn awaits_retry(&self, operation: &Operation) -> bool {
         operation.returned.is_some() && self.find_attempt(operation).is_some()
     }

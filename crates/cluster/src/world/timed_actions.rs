@@ -20,8 +20,8 @@ pub(super) enum TimedAction {
     TemporaryFault {
         action: Action,
         until: SimTime,
-        /// If the fault is a crash, the number of times that the member had been started when it crashed. A higher
-        /// number at `until` means that something else has already restarted the member.
+        /// For a crash fault, the number of times that the member had been started when it crashed. If the member's
+        /// count is higher when the fault ends, something else has already restarted the member.
         incarnation: u64,
     },
 }

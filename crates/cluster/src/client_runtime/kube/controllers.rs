@@ -10,7 +10,8 @@ use std::collections::BTreeMap;
 /// The Kubernetes controller manager and scheduler, combined into one component.
 #[derive(Clone, Debug)]
 pub(crate) struct ControllerManager {
-    /// The initial size of the demo, kept until the Deployment object exists in etcd and `None` after that.
+    /// The numbers of workers and pods that the Kubernetes demo starts with. Becomes `None` once the controller manager
+    /// sees the Deployment object in etcd.
     initial_deployment: Option<InitialDeployment>,
     /// The highest number used in a pod name so far.
     ///
@@ -20,9 +21,9 @@ pub(crate) struct ControllerManager {
     /// The state that the controller manager keeps while it holds its leader election Lease, or `None` without the
     /// Lease.
     leader_state: Option<LeaderState>,
-    /// Whether etcd responded to the last renewal of the controller manager's own Kubernetes Lease with a rejection.
+    /// Whether etcd rejected the controller manager's last attempt to renew its leader election Lease.
     lease_rejected: bool,
-    /// Whether the last reconciliation found something to change.
+    /// Whether the controller manager found something to change when it last compared the actual and desired state.
     has_pending_change: bool,
     /// The etcd revision of the controller manager's last write. It makes no further change until its object cache has
     /// reached this revision, so that it never acts on stale objects.

@@ -41,7 +41,7 @@ pub(in crate::client_runtime) enum KubeStep {
     ListObjects,
     /// Watching the Kubernetes objects in etcd for changes. The RPC only completes when the watch ends.
     WatchObjects,
-    /// Writing a change that the controller manager has decided on.
+    /// Writing one of the controller manager's changes to etcd, such as creating or deleting a pod.
     WriteChange,
 }
 
@@ -215,8 +215,8 @@ impl ClientProgram {
         self.reconcile(ctx);
     }
 
-    /// Acts on the cached objects: a kubelet syncs its pods, and the controller manager writes its next change. Does
-    /// nothing without an active watch, because the cache may be stale.
+    /// Acts on the cached Kubernetes objects: a kubelet starts and stops pods, and the controller manager writes its
+    /// next change to etcd. Does nothing without an active watch, because the cache may then be stale.
     fn reconcile(&mut self, ctx: &mut ProgramContext) {
         let (is_current, is_writing) = (
             self.is_awaiting_kube_step(KubeStep::WatchObjects),

@@ -15,8 +15,8 @@ use quorum_kv::{
 use quorum_sim::SimTime;
 
 impl ClientProgram {
-    /// Adds connections to the members listed in `response`, and runs the subcommand against those members
-    /// (`--cluster`).
+    /// Handles the member list fetched for `--cluster`. Adds connections to the listed members, and runs the subcommand
+    /// (such as `endpoint status`) against them.
     pub(super) fn handle_member_list(&mut self, ctx: &mut ProgramContext, response: CallResponse) {
         let first_connection = self.connections.len();
         if let CallResponseBody::Members { members, .. } = response.body {

@@ -66,7 +66,7 @@ impl ClientProgram {
         self.send_keep_alive(ctx);
     }
 
-    /// Sends a keep-alive request for the program's lease, if it has one.
+    /// Sends a keep-alive request for this client's etcd lease, if it has one.
     pub(in crate::client_runtime) fn send_keep_alive(&mut self, ctx: &mut ProgramContext) {
         let Some(lease) = self.lease else {
             return;
@@ -120,7 +120,7 @@ impl ClientProgram {
         self.exit_if_lease_expired(ctx);
     }
 
-    /// Exits the program if its lease has expired and `exit_on_expiry` is set.
+    /// Exits the client process if its lease has expired and the lease's `exit_on_expiry` flag is set.
     fn exit_if_lease_expired(&mut self, ctx: &mut ProgramContext) {
         if let Some(lease) = self.lease
             && lease.exit_on_expiry

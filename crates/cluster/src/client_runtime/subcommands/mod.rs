@@ -45,7 +45,7 @@ pub(super) enum Step {
     LogIn {
         is_reauth: bool,
     },
-    /// Waiting for the subcommand's last response, which the program reports before it exits.
+    /// Waiting for the subcommand's last response. The client then outputs that response and exits.
     #[default]
     FinalResponse,
     /// Listing the members, whose client URLs are then used instead of the given endpoints (`--cluster`).
@@ -57,13 +57,13 @@ pub(super) enum Step {
     /// Running one of the watches of `etcdctl watch`, which are numbered from 0. The RPC only completes when the watch
     /// is canceled.
     Watch(u64),
-    /// Renewing the program's lease.
+    /// Renewing the etcd lease that this client keeps alive, such as the lease of a lock.
     LeaseKeepAlive,
     Campaign(ContenderStep),
     ObserveElection(ObserverStep),
     MoveLeader(MoveLeaderStep),
-    /// Adding a member. When an old recording is replayed (see [`crate::WorldOptions::edition`]), the client then also
-    /// lists the members.
+    /// Adding a member (`etcdctl member add`). In older versions of the simulated behaviour
+    /// ([`crate::WorldOptions::edition`]), the client then also lists the members.
     MemberAdd,
     AlarmDisarm(DisarmStep),
     UserDetail(UserDetailStep),
@@ -73,7 +73,7 @@ pub(super) enum Step {
 }
 
 impl ClientProgram {
-    /// Starts the first RPC of the program's subcommand.
+    /// Starts the first RPC of the `etcdctl` subcommand that this client process runs.
     pub(super) fn start_subcommand(&mut self, ctx: &mut ProgramContext) {
         let program = self.program.clone();
         match &program.job {
@@ -188,13 +188,13 @@ impl ClientProgram {
         }
     }
 
-    /// Reports `response` as the program's output, and exits successfully.
+    /// Outputs `response` and exits the client process successfully.
     fn report_and_exit(&mut self, ctx: &mut ProgramContext, response: CallResponse) {
         ctx.emit_response(response);
         self.exit(ctx, ProgramExit::Done);
     }
 
-    /// Exits the program if it has no pending RPCs other than logins.
+    /// Exits the client process if it has no pending RPCs other than logins.
     fn exit_if_idle(&mut self, ctx: &mut ProgramContext, exit: ProgramExit) {
         let is_login = |rpc: &Rpc| matches!(rpc.continuation, Step::LogIn { .. });
         if self.pending_rpcs.iter().all(is_login) {

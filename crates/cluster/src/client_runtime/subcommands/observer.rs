@@ -14,8 +14,8 @@ use quorum_kv::{EventType, KeyValue, ResponseBody, SortOrder};
 pub(in crate::client_runtime) enum ObserverStep {
     /// Requesting a lease. `elect --listen` never uses the lease, but creates one just as a competing client does.
     GrantLease,
-    /// Reading the key of the client that currently leads the election, if any. After the first such query, the command
-    /// reports that its setup is complete.
+    /// Reading the key of the client that currently leads the `etcdctl elect` election, if any. If `is_first_query` is
+    /// set, the command then emits [`crate::ProgramEvent::Ready`] to show that it is listening.
     GetLeader { is_first_query: bool },
     /// Watching the election's key prefix until some client enters the election by creating a key.
     WaitForCandidate,

@@ -13,8 +13,8 @@ use std::vec::IntoIter;
 const LOGIN_TIMEOUT_US: u64 = 2_000_000;
 
 impl ClientProgram {
-    /// Requests an auth token for the program's `--user`. `is_reauth` is `false` for the initial login, and `true` when
-    /// replacing a token.
+    /// Requests an auth token with the credentials given in `--user`. `is_reauth` is `false` for the initial login, and
+    /// `true` when replacing a token.
     pub(in crate::client_runtime) fn log_in(&mut self, ctx: &mut ProgramContext, is_reauth: bool) {
         let Some(login) = &self.program.user else {
             return;

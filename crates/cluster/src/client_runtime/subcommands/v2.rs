@@ -29,13 +29,15 @@ pub(in crate::client_runtime) struct V2Attempt {
 pub(in crate::client_runtime) enum V2Step {
     /// Listing the members, whose client URLs are then used instead of the given endpoints.
     SyncEndpoints,
-    /// Listing the members again before adding, removing or updating one. `first_connection` is the index of the
-    /// client's first connection to a listed member; earlier connections go to the endpoints that the user gave.
+    /// Listing the members a second time, before adding, removing or updating one.
+    ///
+    /// The first listing added connections to the members' own URLs. Those start at index `first_connection`, after the
+    /// connections to the endpoints that the user gave.
     ListMembersBeforeChange { first_connection: usize },
-    /// Waiting for the response to a v2 key request or watch. Unlike after `FinalResponse`, the subcommand may
-    /// continue: `watch --forever` waits for the next change.
+    /// Waiting for the response to a v2 key request or watch. The client then outputs the response and exits, except
+    /// for `watch --forever`, which waits for the next change.
     Response,
-    /// Waiting for the subcommand's last response, which the program reports before it exits.
+    /// Waiting for the subcommand's last response. The client then outputs that response and exits.
     FinalResponse,
 }
 
@@ -141,7 +143,8 @@ impl ClientProgram {
         Ok(())
     }
 
-    /// Adds connections to the members listed in `response`, and starts the v2 subcommand's main request.
+    /// Handles the member list that a v2 subcommand fetches first (the endpoint *sync*). Adds connections to the listed
+    /// members, and then starts the subcommand's own request.
     fn handle_v2_sync(&mut self, ctx: &mut ProgramContext, response: CallResponse) {
         let first_connection = self.connections.len();
         let urls = response_members(&response)

@@ -51,8 +51,8 @@ impl ClientProgram {
         }
     }
 
-    /// Reports a watch response as output of `etcdctl watch`. "Created" responses are left out; once every watch has
-    /// had one, emits [`crate::ProgramEvent::Ready`] instead.
+    /// Outputs a response that `etcdctl watch` has received, unless it only confirms that a watch was created. Once all
+    /// watches are confirmed, emits [`crate::ProgramEvent::Ready`].
     pub(super) fn handle_watch_response(
         &mut self,
         ctx: &mut ProgramContext,

@@ -42,8 +42,9 @@ impl Codec for ClusterMembership {
 impl ClusterMembership {
     /// Creates the membership of the initial cluster.
     ///
-    /// `named` fills in the members' default names. `published` fills in their client URLs and marks the cluster
-    /// version as set. Anything left out is announced later through the Raft log.
+    /// If `named` is set, the members start with their default names. If `published` is set, they start with their
+    /// client URLs, and the cluster's etcd version counts as recorded. Anything left out is announced later through the
+    /// Raft log.
     pub(super) fn new(
         ids: impl Iterator<Item = NodeId>,
         named: bool,

@@ -43,8 +43,8 @@ pub(super) struct Lessor {
 #[derive(Clone, Copy, Debug)]
 struct LeaseExpiry {
     expires_at: u64,
-    /// The Raft tick at which the leader next proposes to revoke the lease, unless the lease is renewed first. Equal to
-    /// `expires_at` at first, and postponed after each proposal.
+    /// The Raft tick at which the leader next proposes to revoke the lease, unless the lease is renewed first. Starts
+    /// at `expires_at`. Each proposal moves it later, so that a lost proposal is retried.
     revoke_at: u64,
     /// The full TTL that the lease was granted with, in ticks.
     ttl_ticks: u64,
@@ -69,8 +69,8 @@ fn ttl_to_ticks(ttl: i64) -> u64 {
 }
 
 impl Server {
-    /// Returns the Raft tick at which a lease expires, on the scale of [`Server::tick_count`]. Returns `None` if the
-    /// lease doesn't exist or this member isn't tracking expiry times, which only the leader does.
+    /// Returns the value of [`Server::tick_count`] at which a lease expires. Returns `None` if the lease doesn't exist
+    /// or this member isn't tracking expiry times. Only the leader tracks them.
     pub fn lease_expiry_tick(&self, id: LeaseId) -> Option<u64> {
         self.lessor
             .expiries

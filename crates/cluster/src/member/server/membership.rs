@@ -267,11 +267,12 @@ impl Server {
         out.set_timer(exit_at, MemberTimer::ExitAfterRemoval);
     }
 
-    /// Makes a member that has applied its own removal exit, or wait until a peer confirms the removal.
+    /// Handles a member that has applied its own removal from the cluster. The member either exits now or waits for a
+    /// peer to confirm the removal.
     ///
     /// By default the member waits, because its peers may not know of the removal yet and may still need its vote. It
-    /// sends them heartbeat responses at intervals. A peer that knows of the removal replies with a notice, and the
-    /// member exits.
+    /// periodically sends them an unsolicited heartbeat response as a probe. A peer that knows of the removal replies
+    /// with a removal notice, and the member then exits.
     ///
     /// With [`crate::WorldOptions::as_etcd`], the member exits without waiting, as etcd does. If no peer has learned of
     /// the removal by then, the cluster may never elect a leader again.
@@ -303,8 +304,8 @@ impl Server {
     ///
     /// - The notice waits until the removal is durable on this member. Otherwise a crash could leave no running member
     ///   that knows of the removal.
-    /// - Only voters send the notice. Candidates never request a learner's vote, so they wouldn't learn of the removal
-    ///   from a learner.
+    /// - Only voters send the notice. A learner's knowledge of the removal isn't enough: candidates never contact
+    ///   learners, so the voters could remain unaware of it.
     pub(in crate::member) fn notify_removed_member(&mut self, from: Address, out: &mut Effects) {
         let removed_leader_stays = self.options.behaviour().removed_leader_keeps_leading();
         let is_voter = self
@@ -359,9 +360,10 @@ impl Server {
         self.store.advance_v2_index(1);
     }
 
-    /// Shortens the first election timeout of a newly started process, so that a leader is elected sooner. As in etcd,
-    /// this needs a single-member cluster or at least two connected peers. Otherwise checks again later, up to
-    /// `checks_left` more times.
+    /// Shortens the first election timeout of a newly started process, so that a leader is elected sooner.
+    ///
+    /// As in etcd, this only happens if the member is alone in its cluster or is connected to at least two peers.
+    /// Otherwise it checks again later, up to `checks_left` more times.
     pub(in crate::member) fn maybe_advance_election_ticks(
         &mut self,
         checks_left: u8,

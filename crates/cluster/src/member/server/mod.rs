@@ -120,13 +120,13 @@ enum CallStage {
     Proposed,
     /// The call was forwarded unchanged to the leader.
     ///
-    /// The leader also puts a lease call in this stage if it can't serve the call yet, because calls in this stage are
-    /// retried on a timer.
+    /// The leader itself also uses this stage, for a lease call that it can't serve yet. The timer that retries
+    /// forwarded calls then retries that call too.
     Forwarded,
     /// The leader has confirmed the read index, and the read can be served once that index is applied.
     ///
-    /// A login is a read followed by a proposal. It keeps this stage after it is proposed, so that the read retry timer
-    /// doesn't propose it again.
+    /// A login (`Authenticate`) first does such a read to check the password, and is then proposed to Raft. It stays in
+    /// this stage after that, because in the `Proposed` stage the read retry timer would propose it again.
     ReadIndexConfirmed,
     /// The call is waiting for a leadership transfer to the given member.
     TransferringLeadership(NodeId),
@@ -276,10 +276,10 @@ impl Server {
         CallResponse { header, body }
     }
 
-    /// Returns the Raft term to report to clients. This is the term of the last applied entry, so clients never see a
-    /// term in which no leader was elected.
+    /// Returns the Raft term to report to clients: the term of the last applied entry. Only leaders create entries, so
+    /// clients never see a term in which no leader was elected.
     ///
-    /// When an old recording is replayed (see [`WorldOptions::edition`]), it is the node's current term instead.
+    /// Older versions of the simulated behaviour ([`WorldOptions::edition`]) report the node's current term instead.
     fn reported_term(&self) -> u64 {
         let applied = self.node.term_at(self.node.applied_index());
         let applied = applied.filter(|_| self.options.behaviour().responses_report_applied_term());

@@ -294,8 +294,9 @@ impl Server {
         }
     }
 
-    /// Sends a ReadIndex request or a call forwarded to the leader again, because a dropped message or a leader change
-    /// may have lost it. etcd also retries periodically. Writes are never retried.
+    /// Retries a pending call by sending its ReadIndex request again, or by forwarding it to the leader again. A
+    /// dropped message or a leader change may have lost the earlier attempt. etcd also retries periodically. Writes are
+    /// never retried.
     pub(in crate::member) fn retry_call(&mut self, operation: OperationId, out: &mut Effects) {
         if matches!(
             self.call_stage(operation),

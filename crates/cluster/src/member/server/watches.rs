@@ -239,8 +239,8 @@ impl Server {
         }
     }
 
-    /// Cancels the watches that were opened with `require_leader`, if the member has been without a leader continuously
-    /// from the time `since`.
+    /// Cancels the watches that were opened with `require_leader`, if the member lost its leader at `since` and has had
+    /// none since then.
     pub(in crate::member) fn cancel_leaderless_watches(
         &mut self,
         since: SimTime,

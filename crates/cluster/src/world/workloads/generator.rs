@@ -12,8 +12,8 @@ use quorum_sim::rng_stream;
 use rand::RngExt;
 use rand_pcg::Pcg32;
 
-/// The weight of the first key under [`KeyChoice::Zipf`]. It is large so that the integer weights of the later keys
-/// remain distinct.
+/// The weight of the most popular key under [`KeyChoice::Zipf`]. The *n*th key's weight is this value divided by *n*.
+/// The value is large so that integer division still gives each key a different weight.
 const ZIPF_BASE_WEIGHT: u64 = 1 << 32;
 
 /// A generator of a workload's random requests, and of the delays between them.

@@ -24,8 +24,8 @@ pub(super) struct ActiveWorkload {
     pending_requests: Vec<PendingRequest>,
     /// The load balancer, which tracks the members that are unreachable.
     balancer: Balancer,
-    /// The id of the [`Action::During`](crate::Action::During) that started the workload and will stop it, or `None` if
-    /// the workload won't stop automatically.
+    /// The id of the temporary fault ([`Action::During`](crate::Action::During)) that started this workload. The
+    /// workload stops when that fault ends. `None` if the workload has no time limit.
     pub fault: Option<FaultId>,
 }
 
@@ -224,8 +224,8 @@ impl World {
         }
     }
 
-    /// Returns the retry information for `operation` if it is the latest attempt of an unfinished request in the
-    /// client's workload, and `None` otherwise.
+    /// Finds the unfinished workload request whose latest attempt is `operation`, and returns an [`Attempt`] that holds
+    /// the id of the attempt before it, if any. Returns `None` if the client has no such request.
     pub(super) fn find_workload_attempt(
         &self,
         client: ClientId,
