@@ -48,8 +48,8 @@ pub(super) struct Log {
     write_count: u64,
     /// The sequence number of the last write that contained a snapshot from the leader; 0 before the first.
     snapshot_write_number: u64,
-    /// The entries of a recently sent or received AppendEntries request. If they are exactly the unwritten entries, the
-    /// next disk write shares this allocation instead of copying them.
+    /// The entries of a recently sent or received AppendEntries request, kept to avoid a copy. If the next disk write
+    /// needs exactly these entries, it reuses this allocation.
     cached_batch: Option<Arc<[Entry]>>,
 }
 
@@ -59,9 +59,9 @@ struct InFlightWrite {
     number: u64,
     /// The index up to which the log is durable once this write completes.
     ///
-    /// If the log is truncated in the meantime, this index is lowered, because the write does not contain the
-    /// replacement entries. Comparing terms on completion instead would have the ABA problem: an entry can be replaced,
-    /// and then restored by a third leader.
+    /// Truncating the log lowers this index, because the write does not contain the entries that replace the truncated
+    /// ones. It would not be enough to check, on completion, that the last entry still has the same term. One leader
+    /// may have replaced that entry and another restored it in the meantime (the ABA problem).
     last_index: Index,
 }
 
@@ -195,11 +195,12 @@ impl Log {
         self.entries.range(position(from), position(to))
     }
 
-    /// Returns the index and term of the last entry at or before `index` whose term is at most `term`. The search stops
-    /// early, returning term 0, at a compacted entry or at index 0.
+    /// Returns the index and term of the last entry at or before `index` whose term is at most `term`. If the search
+    /// reaches compacted entries or index 0 first, returns that index with term 0.
     ///
-    /// This finds the highest index at which this log may match another log that has `term` at `index`. Terms never
-    /// decrease, so that log has no higher term up to `index`, and entries with a higher term cannot match it.
+    /// The result is the last place where this log can match another log that has `term` at `index`. For example, if
+    /// this log's terms are `1 1 2 2 4 4` and the other has term 3 at index 6, the result is index 4, term 2. Terms
+    /// never decrease, so the other log has no entry of term 4 up to index 6.
     pub fn find_conflict_by_term(&self, index: Index, term: Term) -> (Index, Term) {
         let mut at = index.min(self.last_index());
         loop {
@@ -293,7 +294,8 @@ impl Log {
         self.snapshot = snapshot;
     }
 
-    /// Appends the next entries to apply to `list`, and marks them as being applied.
+    /// Adds the entries that are ready to be applied to the end of `list`, and marks them so that they are returned
+    /// only once.
     pub fn take_committed(&mut self, rules: Rules, list: &mut Vec<Entry>) {
         if let Some(until) = self.max_appliable_index(rules) {
             list.extend(self.range(self.applying.next()..=until).cloned());
@@ -307,8 +309,8 @@ impl Log {
         (until > self.applying).then_some(until)
     }
 
-    /// Records that the application has applied all entries up to `index`. Entries that [`Log::take_committed`] has not
-    /// returned yet do not count.
+    /// Records that the application has applied all entries up to `index`. The index is capped at the last entry that
+    /// [`Log::take_committed`] has returned.
     pub fn applied_to(&mut self, index: Index) {
         self.applied = index.min(self.applying).max(self.applied);
     }

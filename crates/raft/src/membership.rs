@@ -72,8 +72,8 @@ impl ConfChange {
         self.changes.is_empty()
     }
 
-    /// Returns whether the change goes through joint consensus, because it either requests that or has more than one
-    /// [`ConfChangeStep`].
+    /// Returns whether the change goes through joint consensus. It does if its `transition` asks for that, or if it has
+    /// more than one [`ConfChangeStep`].
     fn enters_joint(&self) -> bool {
         self.transition != Transition::Auto || self.changes.len() > 1
     }

@@ -61,11 +61,11 @@ pub enum Message {
     Heartbeat {
         /// The leader's commit index, capped at the follower's match index.
         commit: Index,
-        /// The number of this round of heartbeats, which the follower echoes so that the leader can confirm its pending
-        /// reads; `None` if no read is pending.
+        /// The number of this round of heartbeats; `None` if no linearizable read is pending. The follower echoes it.
+        /// Once a quorum has done so, the leader knows that it is still the leader and confirms the reads.
         round: Option<ReadRound>,
-        /// The heartbeat's send time, in ticks of the leader's clock. The follower only echoes it, so that the leader
-        /// can compute the start of its lease.
+        /// The heartbeat's send time, in ticks of the leader's clock. The follower echoes it unchanged. With
+        /// lease-based reads, the leader's lease starts at this time once a quorum has responded.
         sent_at: u64,
     },
     /// Follower to leader: the acknowledgement of a heartbeat.
@@ -138,8 +138,8 @@ pub enum Message {
     },
     /// Voter to candidate: the voter's commit index, sent in addition to the vote response.
     ///
-    /// A candidate may not know that a member's removal is committed, and so wait forever for that member's vote. This
-    /// message tells it.
+    /// A candidate may not know that a member's removal is committed. It would then still count that member as a voter,
+    /// and could wait forever for its vote. This message lets the candidate learn of the commit without a leader.
     Committed {
         /// The voter's commit index.
         index: Index,
@@ -172,9 +172,10 @@ pub struct ReadContext {
 /// The sequence number of a round of heartbeats with which a leader confirms reads (ReadIndex). Each leader counts from
 /// 1 in its term.
 ///
-/// A read's own ID cannot identify the round, because the network may duplicate a read request. The duplicate could be
-/// queued behind newer reads. Late responses to the original's heartbeats would then confirm those newer reads too,
-/// although the heartbeats were sent before they arrived.
+/// Rounds have their own numbers because a read's ID would be ambiguous if the network duplicated the read request.
+/// Suppose that read A is confirmed, read B arrives, and then a duplicate of A is queued behind B. Confirming a read
+/// also confirms those queued before it, so late responses to A's first heartbeats would confirm B. That is unsafe,
+/// because those heartbeats were sent before B arrived.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize)]
 pub struct ReadRound(pub u64);
 
@@ -220,8 +221,9 @@ pub enum VoteRefusal {
         /// The leader that the voter recently heard from.
         leader: NodeId,
     },
-    /// The voter restarted less than an election timeout ago. Before the restart it may have acknowledged a heartbeat,
-    /// and so promised to elect no other leader during that leader's lease. Occurs only with lease-based reads.
+    /// The voter restarted less than an election timeout ago, and lease-based reads are enabled. It may have
+    /// acknowledged a heartbeat before the restart. That is a promise not to elect another leader until the current
+    /// leader's lease expires.
     #[doc(alias = "RecentlyRestarted")]
     MayHavePromised,
 }

@@ -50,8 +50,8 @@ pub struct Node {
     leader: Option<NodeId>,
     /// Whether the node has run before, as shown by a nonzero term on its disk.
     restarted: bool,
-    /// Whether the node has applied a membership change that the commit index on its disk does not cover yet. This
-    /// forces a disk write, so that a crash cannot make the node forget that the change is committed.
+    /// Whether the node has applied a membership change whose index is above the commit index on its disk. If set, the
+    /// commit index is persisted at once, so that a crash cannot make the node forget that the change is committed.
     has_unpersisted_conf_commit: bool,
     behaviour: Behaviour,
     timers: timer::Timers,
@@ -125,9 +125,10 @@ impl Node {
         Ok(node)
     }
 
-    /// Selects the node's edition: a numbered version of the simulator's behaviour. A new node uses the latest. An
-    /// older edition lets a simulation run that was recorded with it (`WorldOptions::edition`) replay unchanged.
-    /// [`Behaviour`] lists the differences between editions.
+    /// Makes the node behave as in the given edition, so that an old recording of a simulation run replays unchanged.
+    ///
+    /// An edition is a numbered version of the simulator's behaviour; [`Behaviour`] lists the differences. A recording
+    /// stores its edition in `WorldOptions::edition`. A new node uses the latest edition.
     #[must_use]
     pub fn in_edition(mut self, edition: u64) -> Node {
         self.behaviour = Behaviour::of_edition(edition);
@@ -296,9 +297,9 @@ impl Node {
         self.log.term_at(self.log.committed()) == Some(self.term)
     }
 
-    /// Returns whether the node helps to spread the news that a leader has removed itself, so that the remaining
-    /// members can elect a new one (see `conf.rs`). This is off only when replaying old recordings; see
-    /// [`Node::in_edition`].
+    /// Returns whether the node makes sure that the others learn of a leader's removal from the cluster. Without that,
+    /// they might never elect a new leader; `conf.rs` lists the three measures taken. Always `true`, except when
+    /// replaying an old recording with [`Node::in_edition`].
     fn announces_leader_removal(&self) -> bool {
         self.behaviour.removed_leader_keeps_leading()
     }

@@ -13,8 +13,11 @@ pub struct Options {
     /// The minimum election timeout, in ticks: a follower starts an election after hearing from no leader for at least
     /// this long.
     ///
-    /// It is also how long a voter ignores candidates after hearing from a leader, the interval of CheckQuorum, and the
-    /// time limit for a leadership transfer.
+    /// The same duration is also:
+    ///
+    /// - how long a voter ignores candidates after hearing from a leader;
+    /// - how often a leader checks that a quorum still responds (see [`Options::check_quorum`]);
+    /// - the time limit for a leadership transfer.
     pub election_timeout: u64,
     /// The exclusive upper bound of the election timeout, in ticks. Each timeout is chosen at random from
     /// `election_timeout..election_timeout_max`, which makes split votes rare (paper §5.2).
@@ -38,8 +41,9 @@ pub struct Options {
     pub max_inflight_messages: usize,
     /// The limit on unacknowledged payload bytes per follower. One message may always be in flight, whatever its size.
     pub max_inflight_bytes: u64,
-    /// The limit on the payload bytes of uncommitted entries from the leader's term. The leader drops proposals that
-    /// would exceed it. While that total is 0, it accepts a command of any size.
+    /// The limit on the total payload bytes of uncommitted entries from the leader's term. The leader drops proposals
+    /// that would exceed it. If no bytes are uncommitted, it accepts a command of any size, so that a large command can
+    /// still be committed.
     pub max_uncommitted_bytes: u64,
     /// Whether a follower forwards proposals to the leader instead of dropping them.
     pub forward_proposals: bool,
@@ -70,8 +74,9 @@ pub enum ReadMode {
     #[doc(alias = "ReadIndex")]
     #[default]
     Safe,
-    /// Leader lease: the leader relies on voters electing no other leader for an election timeout after a heartbeat.
-    /// This is faster, but safe only if clock drift is bounded.
+    /// Leader lease: once a quorum has acknowledged a heartbeat, the leader serves reads without contacting anyone else
+    /// for almost an election timeout. It relies on voters not electing another leader in that time. This is faster
+    /// than ReadIndex, but safe only if clock drift is bounded.
     LeaseBased,
 }
 
@@ -171,8 +176,8 @@ pub enum OptionsError {
     },
     /// `max_inflight_messages` is 0, so a leader could not replicate entries.
     NothingInFlight,
-    /// Lease-based reads are enabled without [`Options::check_quorum`]. That option makes voters ignore candidates, so
-    /// without it another leader could be elected during a lease.
+    /// Lease-based reads are enabled without [`Options::check_quorum`]. Leases need that option because it makes voters
+    /// ignore candidates while they hear from a leader. Otherwise another leader could be elected during a lease.
     LeaseWithoutCheckQuorum,
     /// The clock drift is 1000 parts per thousand or more, so a leader lease would expire immediately.
     DriftTooLarge {
@@ -181,8 +186,8 @@ pub enum OptionsError {
     },
     /// The node's ID is 0, which is reserved to mean "no node".
     NoId,
-    /// The [`PersistentState`](crate::PersistentState) that the node was to start from is invalid, for the given
-    /// reason.
+    /// The [`PersistentState`](crate::PersistentState) loaded from disk is invalid. The string describes the problem,
+    /// such as "the entries are not contiguous".
     #[doc(alias = "InvalidPersistentState")]
     Stored(&'static str),
 }

@@ -37,12 +37,12 @@ pub struct Progress {
     /// The highest commit index sent to the follower.
     pub sent_commit: Index,
     /// The send time, in ticks of the leader's clock, of the latest heartbeat that the follower acknowledged; `None`
-    /// before the first. The leader lease is computed from these times.
+    /// before the first. The leader's read lease starts at the latest time that a quorum has acknowledged in this way.
     pub confirmed_at: Option<u64>,
     /// The time, in ticks of the leader's clock, when the latest snapshot was sent to the follower.
     pub(super) snapshot_sent_at: u64,
-    /// Whether to send an AppendEntries request even without new entries. If earlier requests were lost, the follower
-    /// rejects this one, which makes the leader resend them.
+    /// Whether to send an AppendEntries request even without new entries, to detect lost requests. A follower that
+    /// missed earlier entries rejects it, and the leader then resends them.
     pub(super) needs_empty_append: bool,
     /// Whether the follower is a new member, which needs a snapshot to learn the initial configuration.
     pub(super) needs_initial_snapshot: bool,
@@ -83,8 +83,8 @@ impl Progress {
         }
     }
 
-    /// Switches to [`ProgressState::Probe`], starting after the match index or after the snapshot in flight, whichever
-    /// is later.
+    /// Switches to [`ProgressState::Probe`]. The next entry to send is the one after the match index, or after the
+    /// snapshot in flight if that is later.
     pub fn become_probe(&mut self) {
         let snapshot = match self.state {
             ProgressState::Snapshot { index } => index,
@@ -95,7 +95,7 @@ impl Progress {
         self.state = ProgressState::Probe { waiting: false };
     }
 
-    /// Switches to [`ProgressState::Replicate`], starting after the match index.
+    /// Switches to [`ProgressState::Replicate`]. The next entry to send is the one after the match index.
     pub fn become_replicate(&mut self) {
         self.next_index = self.match_index.next();
         self.state = ProgressState::Replicate(Inflight::default());
@@ -180,7 +180,8 @@ impl Progress {
         self.needs_empty_append = false;
     }
 
-    /// Records that the follower responded. Returns whether this is its first response since the last CheckQuorum.
+    /// Records that the follower responded. Returns whether this is its first response since the leader last checked
+    /// that a quorum still responds (CheckQuorum).
     pub fn mark_active(&mut self) -> bool {
         !std::mem::replace(&mut self.recent_active, true)
     }

@@ -8,7 +8,8 @@ use super::types::NodeId;
 use smallvec::SmallVec;
 use std::borrow::Cow;
 
-/// Returns the size of a majority of `voters`: the smallest size at which any two groups overlap (paper §5.1).
+/// Returns the number of votes that form a majority of `voters`, such as 3 for 4 or 5 voters. Any two majorities have a
+/// voter in common (paper §5.1).
 pub fn majority(voters: usize) -> usize {
     voters / 2 + 1
 }
@@ -108,8 +109,9 @@ impl<'a> JointConfig<'a> {
             && self.outgoing.iter().all(|voter| *voter == id)
     }
 
-    /// Returns the election outcome among `voters`, which are either the new or the old voters. An empty list counts as
-    /// won, because there are no old voters outside joint consensus.
+    /// Returns the election outcome in one half of a joint configuration: `voters` are either the new or the old
+    /// voters. An empty list counts as won, so that outside joint consensus, where there are no old voters, only the
+    /// new decide.
     fn majority_vote_result(
         &self,
         voters: &[NodeId],

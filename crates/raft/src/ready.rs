@@ -26,8 +26,9 @@ use thiserror::Error;
 /// response could be matched to the wrong read.
 ///
 /// `committed` holds only entries that this node has persisted, so its state machine is never ahead of its log after a
-/// crash. etcd with asynchronous storage writes does the same. Applying an entry as soon as a majority of other members
-/// has persisted it would delay fewer reads on a slow disk, but a crash could then leave a gap in the log.
+/// crash. etcd with asynchronous storage writes does the same. The cost is that a slow local disk delays reads, even if
+/// a majority of other members already has the entry. Applying the entry sooner would avoid that, but a crash could
+/// then leave a gap in the log.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Ready {
     /// The new role and leader; `None` if neither has changed.
@@ -57,7 +58,8 @@ pub struct Write {
     pub snapshot: Option<Arc<Snapshot>>,
     /// Entries to append. They replace any persisted entries from the same starting index onward.
     pub entries: Arc<[Entry]>,
-    /// A snapshot that this member took itself. It replaces the persisted snapshot and a prefix of the log.
+    /// A snapshot that this member took of its own state machine. It replaces the persisted snapshot and a prefix of
+    /// the log.
     pub compaction: Option<Compaction>,
     /// Messages to send only once this write is durable, such as votes and acknowledgements.
     pub after_sync: Vec<Envelope>,
@@ -85,10 +87,10 @@ pub struct WriteDone {
     /// The index and term of the last entry in the write; `None` if it has no entries. A new leader may replace that
     /// entry while the write is in flight, so the index alone would not identify it.
     pub last: Option<(Index, Term)>,
-    /// The index of [`Write::snapshot`], if the write contains a snapshot from the leader.
+    /// The last log index that [`Write::snapshot`] covers; `None` unless the write contains a snapshot from the leader.
     pub snapshot: Option<Index>,
-    /// The node's term when it issued the write. Once the write completes, a candidate in this term knows that its vote
-    /// for itself is durable, and counts it.
+    /// The node's term when it issued the write. If the node is still a candidate in this term when the write
+    /// completes, its vote for itself is now durable and can be counted.
     pub term: Term,
 }
 
@@ -131,11 +133,11 @@ pub struct SoftState {
 pub enum Event {
     /// The role, the term or the known leader changed.
     RoleChanged {
-        /// The node's role after the change.
+        /// The node's new role, which is the same as before if only the term or the leader changed.
         role: Role,
-        /// The node's term after the change.
+        /// The node's term after the change of role, term or leader.
         term: Term,
-        /// The leader that the node knows of after the change, if any.
+        /// The known leader after the change of role, term or leader; `None` if the node knows of no leader.
         leader: Option<NodeId>,
         /// The cause of the change in role, term or known leader.
         reason: RoleReason,
@@ -199,8 +201,8 @@ pub enum Event {
         /// The rejected request's `prevLogIndex`, where the follower has no entry or one with a different term.
         prev_index: Index,
     },
-    /// The node received a message from an earlier term or election. It ignored the message or responded with its
-    /// current term.
+    /// The node received an outdated message: one from an earlier term, or a vote for an election that is over. It
+    /// either ignored the message or responded with its current term.
     StaleMessage {
         /// The sender of the stale message.
         from: NodeId,
@@ -230,13 +232,14 @@ pub enum Event {
         /// The follower's adjusted `nextIndex`, from which the leader retries.
         next_index: Index,
     },
-    /// A leader received a member's first response since the last CheckQuorum, its periodic check that a quorum still
-    /// responds.
+    /// A leader marked a member as active, on its first response since the last CheckQuorum. (CheckQuorum is the
+    /// leader's periodic check that a quorum still responds.)
     HeardFrom {
-        /// The member that responded to the leader.
+        /// The member that responded to the leader, and so counts as active in the next CheckQuorum.
         node: NodeId,
     },
-    /// A leader queued a read that must wait for a round of heartbeats, or for the first commit of its term.
+    /// A leader queued a linearizable read. The read must wait until a quorum acknowledges a heartbeat, or until the
+    /// leader commits an entry from its own term.
     #[doc(alias = "ReadQueued")]
     ReadWaits {
         /// The ID of the queued read.
@@ -247,7 +250,8 @@ pub enum Event {
         /// The new commit index.
         index: Index,
     },
-    /// A leader sent its snapshot to a follower that is new or needs compacted entries.
+    /// A leader sent its snapshot to a follower, because the follower is a new member or needs entries that are already
+    /// compacted.
     SnapshotSent {
         /// The follower that the snapshot was sent to.
         to: NodeId,
@@ -266,8 +270,8 @@ pub enum Event {
         /// The term of the last entry that the restored snapshot covers.
         term: Term,
     },
-    /// The leader confirmed the read index of a linearizable read. The follower that requested the read, if any, also
-    /// emits this event.
+    /// A linearizable read received its read index from the leader. If a follower forwarded the read, both the leader
+    /// and that follower emit this event.
     ReadConfirmed {
         /// The ID of the confirmed read.
         read: ReadContext,
@@ -334,7 +338,8 @@ pub enum RoleReason {
     PreVoteWon,
     /// A majority voted for the node.
     ElectionWon,
-    /// The node can no longer win: too many voters rejected it, or it learned that its configuration is outdated.
+    /// The node can no longer win its election or pre-vote. Either too many voters rejected it, or it learned of a
+    /// committed membership change that it must apply first.
     ElectionLost,
     /// A message with a higher term arrived.
     HigherTerm {
@@ -366,8 +371,8 @@ pub enum DropReason {
 }
 
 impl PersistentState {
-    /// Applies a [`Write`] to this state, in the order of the write's fields. A driver that simulates disks in memory
-    /// needs no other storage code.
+    /// Updates this state as a disk would when it performs `write`: hard state first, then snapshot, entries and
+    /// compaction. A driver (the code that does a node's I/O) needs no other storage code to simulate a disk in memory.
     pub fn apply_write(&mut self, write: &Write) {
         self.apply_write_parts(
             write.hard_state,
@@ -377,8 +382,8 @@ impl PersistentState {
         );
     }
 
-    /// Applies a [`Write`] that is passed as separate fields, like [`PersistentState::apply_write`]. This suits a
-    /// driver that stores writes without their messages and completion token.
+    /// Updates this state with the four persistent fields of a [`Write`], in the order of the parameters. Use it
+    /// instead of [`PersistentState::apply_write`] if you keep writes without their `after_sync` and `done` fields.
     pub fn apply_write_parts(
         &mut self,
         hard_state: Option<HardState>,
@@ -425,7 +430,8 @@ impl PersistentState {
 pub enum ConfChangeRefusal {
     /// The membership change was dropped for a reason that can affect any proposal, such as there being no leader.
     Dropped(DropReason),
-    /// The leader may still have an earlier membership change to apply, and only one change may be pending at a time.
+    /// Only one membership change may be pending at a time, and the leader has not applied the previous one. A new
+    /// leader assumes that any unapplied entry from an earlier term is such a change.
     Pending {
         /// The index up to which the leader must apply its log before it accepts another membership change.
         index: Index,
@@ -512,8 +518,8 @@ pub enum CampaignRefusal {
     NotPromotable,
     /// The node knows of a committed membership change that it has not applied.
     UnappliedChange,
-    /// A leader may still be serving reads under its lease. The lease depends on this node's implicit promise to elect
-    /// no other leader, including itself, for one election timeout.
+    /// The current leader may still be serving lease-based reads, which are safe only while no other leader is elected.
+    /// By acknowledging a heartbeat, this node implicitly promised not to vote or campaign for one election timeout.
     #[doc(alias = "InLeaderLease")]
     Promised,
     /// The term has reached `u64::MAX` and cannot be incremented.

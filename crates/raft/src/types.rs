@@ -92,7 +92,7 @@ pub enum Payload {
 /// A membership change, replicated as a log entry (dissertation chapter 4). etcd calls it `ConfChangeV2`.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
 pub struct ConfChange {
-    /// The choice of whether the change goes through joint consensus, and of how the joint configuration is left.
+    /// The use of joint consensus for this change: only if needed or always, and left automatically or on request.
     pub transition: Transition,
     /// The individual additions and removals. An empty list means "leave the joint configuration".
     pub changes: Vec<ConfChangeStep>,
@@ -103,7 +103,8 @@ pub struct ConfChange {
 /// The way a membership change enters and leaves joint consensus (paper §6). etcd calls it `ConfChangeTransition`.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
 pub enum Transition {
-    /// Changes a single member directly, without joint consensus. A larger change uses [`Transition::JointImplicit`].
+    /// Uses joint consensus only if needed. A change to a single member is made directly; a larger one behaves like
+    /// [`Transition::JointImplicit`].
     #[default]
     Auto,
     /// Always uses joint consensus. The leader proposes leaving it automatically, as soon as another membership change
@@ -226,8 +227,9 @@ impl PersistentState {
         }
     }
 
-    /// Returns the index of the first entry, or `None` if the log is empty. It is derived from the last entry, which is
-    /// faster to reach in a [`SharedVec`]; this matters because every disk write calls it.
+    /// Returns the index of the first entry, or `None` if the log is empty.
+    ///
+    /// Every disk write calls this, so it counts back from the last entry, which is faster to reach in a [`SharedVec`].
     pub(super) fn first_index(&self) -> Option<Index> {
         let end = self.entries.last()?.index.next();
         Some(Index(end.0.saturating_sub(self.entries.len() as u64)))

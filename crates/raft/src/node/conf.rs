@@ -6,11 +6,9 @@
 //! only after applying the previous one ([`Rule::OneChangeAtATime`]), and no member campaigns with a committed change
 //! that it has not applied ([`Rule::CampaignAfterConf`]).
 //!
-//! Members must also learn that a change is committed, and a leader that removed itself may be the only member that
-//! knows. The other members would keep counting it as a voter, so a cluster of two, or of four with another member
-//! down, could never elect a leader again. (The paper avoids this by using a configuration as soon as it is in the log.
-//! In exchange, a server may have to lead, or even campaign, without being part of its own configuration: dissertation
-//! §4.2.2.) Three measures prevent this deadlock:
+//! Members must also learn that a change is committed. If a leader removes itself, it may be the only member that
+//! knows. The others then still count it as a voter, and may need its vote for a majority. A cluster of two, or of four
+//! with another member down, could never elect a leader again. Three measures prevent this deadlock:
 //!
 //! - A leader that is no longer a voter stays leader for one election timeout, without accepting proposals, so that its
 //!   heartbeats spread the commit index. (In etcd it does so until its process exits.)
@@ -20,8 +18,11 @@
 //!   of the commit.
 //!
 //! The remaining members can then elect a leader as long as they reach one member that knows of the commit, even the
-//! removed one. The removed member's driver decides when to shut it down, and should wait until another member has told
-//! it that it was removed.
+//! removed one. The code that runs the removed member decides when to shut it down, and should wait until another
+//! member confirms the removal.
+//!
+//! The paper avoids the deadlock by using a configuration as soon as it is in the log. In exchange, a server may have
+//! to lead, or even campaign, without being part of its own configuration (dissertation §4.2.2).
 
 use super::{Node, RoleState};
 use crate::progress::Progress;

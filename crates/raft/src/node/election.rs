@@ -79,9 +79,9 @@ impl Node {
 
     /// Starts an election in a new term (paper §5.2).
     ///
-    /// The vote requests, and counting the node's own vote, wait until term and vote are durable. Otherwise the node
-    /// could crash, forget both, campaign in the same term with a shorter log, and count votes that were granted for
-    /// the longer one.
+    /// The node sends its vote requests and counts its own vote only once the new term and that vote are durable.
+    /// Otherwise it could crash, forget both, campaign in the same term with a shorter log, and count votes that were
+    /// granted for the longer one.
     pub(super) fn become_candidate(&mut self, reason: RoleReason, transfer: bool) {
         // Test: candidates_increment_term_and_request_votes
         self.reset_for_role_change(self.term.next());
@@ -144,8 +144,8 @@ impl Node {
             && self.reason_to_ignore_vote_requests(false).is_some()
     }
 
-    /// Returns whether the node must not vote yet, because a leader lease that it acknowledged before restarting may
-    /// still be valid.
+    /// Returns whether the node restarted too recently to vote. It may have acknowledged a heartbeat before the
+    /// restart, and the leader's read lease from that heartbeat may still be valid.
     fn must_wait_after_restart(&self) -> bool {
         let (restarted, clock) = (self.restarted, self.timers.clock);
         (self.rules()).must_wait_after_restart(&self.options, restarted, clock)
@@ -250,7 +250,8 @@ impl Node {
         VoteVerdict::Granted
     }
 
-    /// Sends the response to a vote request once term and vote are durable, or to a pre-vote request immediately.
+    /// Responds to a vote request, or to a pre-vote request if `pre` is set. A vote response waits until the node's
+    /// term and vote are durable; a pre-vote response is sent immediately.
     pub(super) fn send_vote_response(
         &mut self,
         candidate: NodeId,

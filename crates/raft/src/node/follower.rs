@@ -153,8 +153,8 @@ impl Node {
         self.send_append_accepted(from, index);
     }
 
-    /// Returns whether this is a new member that has no configuration yet. It accepts no entries until it has received
-    /// a snapshot, because the membership changes in the log are relative to the initial configuration.
+    /// Returns whether this is a new member that has no configuration yet. Such a member accepts no entries until a
+    /// snapshot gives it one. The log alone is not enough: it records membership changes, but not the initial members.
     fn has_empty_conf(&self) -> bool {
         self.conf.voters.is_empty()
     }

@@ -1,5 +1,5 @@
-//! Invariants that hold for a node whenever a `Ready` is requested, whatever messages it has received. They are checked
-//! only with `debug_assertions`: in tests and randomized runs, but not in the web app.
+//! Assertions about a node's internal state, checked each time it builds a `Ready`. They must hold whatever messages
+//! the node has received. They run only with `debug_assertions`: in tests and randomized runs, but not in the web app.
 
 use super::{Node, RoleState};
 

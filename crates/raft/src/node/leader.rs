@@ -14,15 +14,15 @@ use bytes::Bytes;
 pub(super) struct Leader {
     /// The replication progress of each member, including the leader, sorted by ID.
     pub progress: Vec<(NodeId, Progress)>,
-    /// The index up to which the log must be applied before another membership change is allowed. It is the index of
-    /// the latest change, or initially the end of the log.
+    /// The index up to which the log must be applied before another membership change is allowed. Normally it is the
+    /// index of the latest change. A new leader starts with its last log index, since any entry might be a change.
     pub pending_conf_index: Index,
     /// The payload bytes of entries of this term that are not committed yet.
     pub uncommitted_bytes: u64,
     /// The target of the leadership transfer in progress, if any.
     pub transfer_target: Option<NodeId>,
-    /// Whether the leader has sent TimeoutNow, for a leadership transfer, in this term. The recipient may start its
-    /// election at any later time, so the leader can no longer rely on its lease.
+    /// Whether the leader has sent TimeoutNow, for a leadership transfer, in this term. If so, it can no longer rely on
+    /// its read lease: the message may arrive at any later time, and the election that it triggers ignores leases.
     pub sent_timeout_now: bool,
     pub reads: ReadQueue,
     /// Whether there may be something to send to the followers in the next `Ready`.

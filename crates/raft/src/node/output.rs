@@ -158,7 +158,8 @@ impl Node {
         ready
     }
 
-    /// Fills an existing [`Ready`] like [`Node::ready`], reusing its allocations. Its previous contents are dropped.
+    /// Overwrites `ready` with the work that has accumulated since the last `Ready`. Unlike [`Node::ready`], this
+    /// reuses the caller's allocations.
     pub fn ready_into(&mut self, ready: &mut Ready) {
         if cfg!(debug_assertions) {
             self.assert_invariants();
@@ -230,9 +231,9 @@ impl Node {
         behind >= self.options.compaction_distance
     }
 
-    /// Returns whether this node is a leader with a snapshot in flight to any follower. Compaction should wait until
-    /// the snapshot arrives. Otherwise it may discard the entries that follow, and the follower will need another
-    /// snapshot.
+    /// Returns whether this node is a leader with a snapshot in flight to any follower. If so, the caller should
+    /// postpone compaction. Compacting now could discard the entries just after that snapshot, and the follower would
+    /// then need another one.
     pub fn sends_snapshot(&self) -> bool {
         let RoleState::Leader(leader) = &self.role else {
             return false;
@@ -242,7 +243,8 @@ impl Node {
     }
 
     /// Takes a snapshot and compacts the log. `data` must be the state machine as of `index`. The entries up to `index`
-    /// are discarded, except for the last [`Options::compaction_tail`](crate::Options::compaction_tail).
+    /// are discarded, except that the last [`Options::compaction_tail`](crate::Options::compaction_tail) of them are
+    /// kept for lagging followers.
     ///
     /// # Errors
     /// Returns an error if `index` is not yet applied and durable, or the latest snapshot already covers it.
@@ -280,8 +282,8 @@ impl Node {
     /// Returns whether the node has state that must be persisted.
     ///
     /// A new commit index alone does not need a write: the next write includes it, and after a crash the member learns
-    /// it again. The exception is a commit index that covers a membership change: this member may be the only one that
-    /// knows of the commit, so it must not forget it.
+    /// it again. The exception is the commit of a membership change. This member may be the only one that knows of that
+    /// commit, so it persists the commit index as soon as it has applied the change.
     #[inline]
     fn needs_disk_write(&self) -> bool {
         let written = &self.outbox.prev_hard_state;
@@ -326,8 +328,8 @@ impl Node {
         });
     }
 
-    /// Dispatches `messages_after_sync` when there is no new disk write to attach them to. They wait for the newest
-    /// write in flight, or are sent immediately if there is none.
+    /// Sends or defers the queued messages that require durable state, when the node has nothing new to write. If an
+    /// earlier write is still in flight, they wait for it. Otherwise everything is durable, and they are sent at once.
     fn dispatch_messages_after_sync(&mut self) {
         if self.outbox.messages_after_sync.is_empty() {
             return;

@@ -1,10 +1,14 @@
 //! Linearizable reads without a log entry (dissertation §6.4).
 //!
-//! A read must see every entry that was committed before it began. The leader's commit index is high enough for that,
-//! provided that (a) an entry from its own term is committed, so that it knows what its predecessors committed, and (b)
-//! it is still the leader. To confirm (b), it either waits for a quorum to acknowledge a round of heartbeats sent after
-//! the read arrived (ReadIndex), or relies on its lease. The leader then returns its commit index as the read index.
-//! The requesting member may serve the read once it has applied that index.
+//! A read must see every entry that was committed before it began. The leader's commit index covers all those entries,
+//! on two conditions:
+//!
+//! 1. An entry from the leader's own term is committed, so it knows what its predecessors committed.
+//! 2. It is still the leader. To confirm this, it either waits for a quorum to acknowledge a round of heartbeats sent
+//!    after the read arrived (ReadIndex), or relies on its lease.
+//!
+//! The leader then returns its commit index as the read index. The requesting member may serve the read once it has
+//! applied that index.
 
 use super::{Node, RoleState};
 use crate::message::{Message, ReadContext, ReadRound};
@@ -46,8 +50,8 @@ impl ReadQueue {
         self.awaiting_quorum.back().map(|pending| pending.round)
     }
 
-    /// Queues a read and schedules a round of heartbeats. A duplicate request keeps its original position and round,
-    /// and only causes heartbeats to be resent.
+    /// Queues a read with `index` as its read index, and schedules a round of heartbeats to confirm it. If the read is
+    /// already queued, its record stays unchanged and only the heartbeats are sent again.
     fn enqueue(&mut self, read: ReadContext, index: Index) {
         self.needs_heartbeat_round = true;
         if self

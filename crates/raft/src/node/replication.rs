@@ -21,11 +21,10 @@ const SNAPSHOT_RETRY_ELECTION_TIMEOUTS: u64 = 5;
 
 // Responses.
 
-/// Mutable access to one follower's progress and to the leader's `needs_replication` flag, for handling a response from
-/// that follower.
+/// The two parts of the leader's state that a follower's response can change, borrowed together.
 struct FollowerProgressMut<'a> {
     progress: &'a mut Progress,
-    /// The leader's flag that makes the next `Ready` check for entries to send to any follower.
+    /// The leader's flag that tells the next `Ready` to check whether any follower needs to be sent something.
     needs_replication: &'a mut bool,
 }
 
@@ -81,8 +80,8 @@ impl Node {
     /// Handles a rejected AppendEntries request: the follower's log does not match at `prev_index`, but may at
     /// `hint_index`.
     ///
-    /// To compute the hint, the follower skipped its entries with a term above the request's previous term. The leader
-    /// likewise skips its own entries with a term above `hint_term`, which cannot match. Each rejection thus skips a
+    /// The follower's hint already skips its entries whose term is above the request's `prev_term`. The leader likewise
+    /// skips its own entries whose term is above `hint_term`, since they cannot match. Each rejection thus skips a
     /// whole term instead of one entry. For example, with entries shown as their terms:
     ///
     /// ```text
@@ -179,9 +178,9 @@ impl Node {
     /// Reports whether a snapshot was sent to follower `id` successfully. Calling this is optional: the leader resends
     /// a snapshot that stays unacknowledged for five election timeouts.
     ///
-    /// Whether or not `ok` is set, the leader then waits for the follower's next response before sending it more
-    /// entries or another snapshot. Installing a snapshot takes time, and a failed one should not be resent
-    /// immediately.
+    /// After either outcome, the leader sends the follower no entries or snapshot until it responds again. After a
+    /// success, the follower needs time to install the snapshot. After a failure, an immediate retry would probably
+    /// fail too.
     pub fn report_snapshot(&mut self, id: NodeId, ok: bool) {
         if let Some(FollowerProgressMut { progress, .. }) = self.follower_progress_mut(id)
             && matches!(progress.state, ProgressState::Snapshot { .. })
@@ -259,7 +258,7 @@ struct AppendSender<'a> {
     behaviour: Behaviour,
     log: &'a Log,
     outbox: &'a mut Outbox,
-    /// The most recently built batch, which the next follower often needs too.
+    /// The entries most recently collected for a follower, kept because the next follower often needs the same ones.
     cached_batch: Option<EntryBatch>,
 }
 

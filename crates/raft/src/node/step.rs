@@ -40,8 +40,10 @@ impl Node {
     /// Handles a message with a higher term, normally by becoming a follower in that term (paper §5.1). Returns whether
     /// to process the message further.
     ///
-    /// The term stays unchanged in two cases: for a pre-vote request or a granted pre-vote, and for a vote request that
-    /// the node ignores because a leader may still be active.
+    /// The node keeps its term for:
+    ///
+    /// - a pre-vote request or a granted pre-vote, which carry a term that has not started yet;
+    /// - a vote request that it ignores because a leader may still be active.
     fn handle_higher_term(&mut self, from: NodeId, term: Term, message: &Message) -> bool {
         match message {
             Message::VoteRequest { transfer, .. } => {

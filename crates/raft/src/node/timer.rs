@@ -14,8 +14,8 @@ pub(super) struct Timers {
     pub clock: u64,
     /// Ticks since the node last heard from the leader, granted a vote or started an election.
     ///
-    /// A leader reuses this timer to schedule CheckQuorum and to limit a leadership transfer, so there it counts from
-    /// the last check or the start of the transfer.
+    /// On a leader, this instead counts from the last CheckQuorum or the start of a leadership transfer. When it
+    /// reaches the election timeout, the leader checks that a quorum still responds and aborts any unfinished transfer.
     pub election_elapsed: u64,
     /// The current randomized election timeout, in ticks.
     pub election_timeout: u64,
@@ -41,8 +41,8 @@ impl Node {
     /// time. A larger value is treated as a process pause: each timer that expired in the meantime fires once, late,
     /// and restarts. The same happens after a node has been blocked on a disk write.
     ///
-    /// Paused time counts, because a leader that was paused must not rely on an expired lease. In etcd it does not:
-    /// Go's ticker drops missed ticks, so the timers continue where they stopped.
+    /// Timers count paused time, so that a leader does not rely on a lease that expired during the pause. etcd differs:
+    /// Go's ticker drops missed ticks, so its timers continue where they stopped.
     pub fn tick(&mut self, ticks: u64) {
         if ticks == 0 {
             return;
@@ -158,8 +158,8 @@ impl Node {
         }
     }
 
-    /// Steps down unless a quorum has responded during the last election timeout (CheckQuorum, dissertation §6.2).
-    /// Another leader may exist by now, and clients should look for it.
+    /// Steps down unless a quorum has responded during the last election timeout (CheckQuorum, dissertation §6.2). A
+    /// leader without a quorum may already have been replaced, and stepping down makes clients look for the new one.
     fn check_quorum(&mut self) {
         let self_id = self.id;
         let config = self.options.rules.joint_config(&self.conf);

@@ -1,4 +1,5 @@
-//! The Raft rules as functions. Each function is the only place that decides its condition.
+//! The conditions of the Raft rules, such as whether a voter may grant its vote. The protocol code calls these
+//! functions instead of repeating the conditions, so each is decided in one place.
 
 use super::{Rule, Rules};
 use crate::options::{Options, ReadMode};
@@ -97,8 +98,8 @@ impl Rules {
 
     /// Returns whether a restarted voter must not vote yet. `clock` is the time since it started, in ticks.
     ///
-    /// With lease-based reads, the voter may have acknowledged a leader lease before the restart, so it waits one
-    /// election timeout for that lease to expire.
+    /// With lease-based reads, the voter may have acknowledged a heartbeat just before the restart, which gave the
+    /// leader a lease. It therefore waits one election timeout for that lease to expire.
     pub fn must_wait_after_restart(self, options: &Options, restarted: bool, clock: u64) -> bool {
         options.read_mode == ReadMode::LeaseBased
             && self.is_on(Rule::RestartedVoterWaits)
@@ -119,8 +120,9 @@ impl Rules {
 // Replication.
 
 impl Rules {
-    /// Returns whether a leader may commit an entry by counting its replicas, which requires the entry's term (`entry`)
-    /// to be the `current` term. Older entries are only committed indirectly.
+    /// Returns whether a leader may commit an entry because a quorum has it. That is allowed only if the entry's term
+    /// (`entry`) is the leader's `current` term. An older entry is committed only along with a later entry from the
+    /// current term (paper §5.4.2).
     pub fn may_commit_by_counting(self, entry: Option<Term>, current: Term) -> bool {
         entry == Some(current) || !self.is_on(Rule::CommitOwnTerm)
     }
@@ -204,8 +206,9 @@ impl Rules {
 // Membership.
 
 impl Rules {
-    /// Returns whether the leader has applied the previous membership change, and so may propose another. `pending` is
-    /// the index of that change. A new leader passes the end of its log instead, since any entry might be a change.
+    /// Returns whether the leader may propose another membership change, which requires it to have applied the previous
+    /// one. `pending` is the index of that previous change. For a new leader it is the last log index, since any entry
+    /// might be a change.
     pub fn may_change_conf_again(self, pending: Index, applied: Index) -> bool {
         pending <= applied || !self.is_on(Rule::OneChangeAtATime)
     }
