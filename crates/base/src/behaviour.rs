@@ -33,14 +33,17 @@ macro_rules! behaviour_flags {
 
 behaviour_flags! {
     since 1 {
-        /// Returns whether two lease rules apply. A leader rejects the renewal of a lease that it has started to
-        /// revoke, and a new leader expires no leases until it has applied an entry from its own term.
+        /// Returns whether a leader refuses to renew a lease that it has started to revoke. The same flag makes a new
+        /// leader apply an entry from its own term before it expires any lease.
         revoking_lease_is_not_renewed,
-        /// Returns whether clients follow etcd's Go client in three ways: they retry the same RPCs, they authenticate
-        /// again for each stream, and they try another endpoint when a learner rejects a request.
+        /// Returns whether clients retry as etcd's Go client does:
+        ///
+        /// - They also retry writes that are safe to repeat, such as a lease grant.
+        /// - They authenticate again whenever they reopen a stream, such as a watch.
+        /// - They try another endpoint when a learner rejects a request.
         clients_retry_like_etcd,
-        /// Returns whether a transaction may both put a key and delete a range that covers it, if the range has no
-        /// upper bound. etcd's duplicate-key check ignores such ranges.
+        /// Returns whether one transaction may both put a key and delete an open-ended range that contains the key.
+        /// etcd normally rejects a put that overlaps a delete, but its check misses ranges with no upper bound.
         txn_allows_put_with_open_ended_delete,
     }
     since 2 {
@@ -60,54 +63,62 @@ behaviour_flags! {
         port_closed_until_serving,
         /// Returns whether a starting member shortens its first election timeout once it reaches its peers.
         startup_fast_forwards_election,
-        /// Returns whether a member's own restart resets the age of its connections to peers. Otherwise only the peer's
-        /// restart does. Members use this age to judge whether the cluster is healthy.
+        /// Returns whether a restart of either member resets the age of the connection between two members. If `false`,
+        /// a member counts only restarts of its peer, not its own.
+        ///
+        /// The age matters because a member rejects membership changes until it has been connected to its peers for
+        /// long enough.
         peer_restart_resets_connection_age,
         /// Returns whether a member cancels a pending request when the client's deadline expires.
         expired_calls_are_forgotten,
-        /// Returns whether responses report the term of the last applied entry. Otherwise they report the member's
-        /// current term, which may never have had a leader.
+        /// Returns whether the Raft term in a response to a client is that of the member's last applied entry. If
+        /// `false`, it is the member's current term, in which no leader may have been elected.
         responses_report_applied_term,
         /// Returns whether a member without a leader fails lease keep-alive requests with a "no leader" error.
         keep_alive_needs_leader,
-        /// Returns whether a client's first keep-alive request for a lease has a timeout. If so, `etcdctl lease
-        /// keep-alive --once` also accepts a member's first response, even an error, without retrying.
+        /// Returns whether a client's first keep-alive request for a lease can time out.
+        ///
+        /// The same flag stops `etcdctl lease keep-alive --once` from retrying when a member responds with an error.
         first_keep_alive_has_timeout,
         /// Returns whether clients never retry a transaction, even a read-only one.
         txns_are_sent_once,
-        /// Returns whether `etcdctl member add` skips the follow-up request for the member list.
+        /// Returns whether `etcdctl member add` exits as soon as the member is added. If `false`, it first sends a
+        /// second request to fetch the member list.
         member_add_skips_member_list,
-        /// Returns whether client endpoints are parsed as in etcdctl, where `:2379` means localhost, for example. If
-        /// so, a client can also connect to a member's peer port.
+        /// Returns whether clients accept the same endpoint addresses as etcdctl. For example, `:2379` means
+        /// `localhost:2379`, and a member's peer port works as well as its client port.
         parses_endpoints_like_etcdctl,
-        /// Returns whether a test script sees a client's response as pending for as long as the client's command (such
-        /// as `etcdctl put`) is running. Otherwise the script looks only at the latest request that the client has
-        /// sent.
+        /// Returns whether a test script treats a client's response as pending until the client's whole command, such
+        /// as `etcdctl defrag`, has exited. If `false`, the response is pending only while the client's latest request
+        /// is in flight.
         running_commands_are_pending,
-        /// Returns whether the checkers verify, when a member starts, that it still has the entries that it helped to
-        /// commit.
+        /// Returns whether every start of a member triggers a safety check that the last committed entry has not been
+        /// lost. The member's disk may have been wiped or replaced with an older copy while it was down.
         checks_durability_on_start,
     }
     since 3 {
-        /// Returns whether a leader that was removed from the cluster stays in office until another member knows of the
-        /// removal. If it exited earlier, the others might still need its vote and never elect a new leader.
+        /// Returns whether a leader that was removed from the cluster keeps leading until another member learns of the
+        /// removal. Until then, the other members still count it as a voter, and may be unable to elect a new leader
+        /// without it.
         removed_leader_keeps_leading,
-        /// Returns whether a leader assumes that a follower learns the commit index from a snapshot. The leader then
-        /// sends no separate message to announce that index.
+        /// Returns whether a leader that sends a snapshot treats it as telling the follower that the snapshot's last
+        /// index is committed. This saves a separate message to announce that commit index.
         snapshot_counts_as_commit_update,
         /// Returns whether a member that is started under a different name publishes the new name to the cluster.
         new_names_are_announced,
         /// Returns whether peer messages in flight to a process that has exited are dropped, rather than delivered to
         /// the restarted process.
         connections_end_with_process,
-        /// Returns whether, if several members listen on an endpoint's port, a client prefers the member whose machine
-        /// uses that port by default.
+        /// Returns whether a client prefers a port's default owner when several members listen on that port.
+        ///
+        /// Each simulated machine has its own default client port, but a member started without URL flags listens on
+        /// etcd's 2379 on any machine. The client then prefers the member on the machine that 2379 is assigned to.
         endpoint_prefers_default_port,
         /// Returns whether `World::leader` prefers the cluster with the most running members when several clusters have
         /// a leader, as can happen after a snapshot restore.
         prefers_largest_cluster_leader,
-        /// Returns whether `etcdctl endpoint health` reports the latency of its test read alone, excluding the request
-        /// for the alarm list that follows.
+        /// Returns whether the duration that `etcdctl endpoint health` prints covers only its first request, a read. If
+        /// `false`, it also covers the second request, which lists the alarms.
         health_times_first_rpc_only,
         /// Returns whether `etcdctl --cluster` uses the first endpoint's TLS certificates for all members that it
         /// discovers.
@@ -117,16 +128,19 @@ behaviour_flags! {
         /// Returns whether the word `majority` in a test script means a majority of the current voters, rather than of
         /// all members that ever existed.
         majority_excludes_removed_members,
-        /// Returns whether safety violations found after a snapshot restore or `--force-new-cluster` name that
-        /// operation as their cause.
+        /// Returns whether the report of a safety violation blames an earlier snapshot restore or
+        /// `--force-new-cluster`, if there was one. Both operations can discard committed entries.
         attributes_data_loss_to_restore,
         /// Returns whether a second cluster, bootstrapped alongside the original one, gets its own safety checks.
         /// Otherwise the checkers treat both as one cluster.
         checks_clusters_separately,
     }
     since 4 {
-        /// Returns whether a removed member exits after one second, as in etcd, even if no other member knows of the
-        /// removal. Applies only if `WorldOptions::as_etcd` is set.
+        /// Returns whether a removed member exits one election timeout after it applies its own removal, as in etcd. If
+        /// `false`, it waits until another member confirms the removal.
+        ///
+        /// The flag has an effect only with `WorldOptions::as_etcd`, the option that makes members follow etcd in
+        /// details that are otherwise simplified.
         removed_member_exits_like_etcd,
     }
 }

@@ -1,6 +1,7 @@
 //! Dates and times of day in UTC.
 //!
-//! The arithmetic is written by hand because `jiff` adds about 7 kB to the web app's first Wasm chunk.
+//! This module does its own date arithmetic because the `jiff` crate would add about 7 kB to the Wasm code that the web
+//! app loads at startup.
 
 /// A point in time, in microseconds since the Unix epoch.
 pub type Timestamp = i64;
@@ -13,8 +14,8 @@ pub const DAY: i64 = 86_400 * SECOND;
 /// The wall-clock time of simulated machines at the start of a run: 2025-11-21 20:00 UTC.
 pub const SIMULATION_START: Timestamp = 1_763_755_200 * SECOND;
 
-/// Returns the number of days from the Unix epoch to a date. An out-of-range day carries over, so day 0 is the last day of the
-/// previous month.
+/// Returns the number of days from the Unix epoch to a date. `day` may lie outside the month: for example, day 0 is the
+/// last day of the previous month.
 pub fn days_since_epoch(year: i64, month: i64, day: i64) -> i64 {
     // Count years from March, so that a leap day is the last day of its year. An era is the calendar's 400-year cycle.
     let year = if month <= 2 { year - 1 } else { year };
@@ -42,7 +43,8 @@ pub fn year(at: Timestamp) -> i64 {
     date(at).0
 }
 
-/// Returns the same month, day and time in another year. February 29 becomes March 1 unless that is a leap year.
+/// Returns `at` moved to `year`, keeping the month, day and time. February 29 becomes March 1 if `year` is not a leap
+/// year.
 pub fn in_year(at: Timestamp, year: i64) -> Timestamp {
     let (_, month, day) = date(at);
     days_since_epoch(year, month, day) * DAY + at.rem_euclid(DAY)

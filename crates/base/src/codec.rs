@@ -47,9 +47,10 @@ pub fn decode<T: Codec + Default>(bytes: &[u8]) -> Result<T, DecodeError> {
     decode_inner(bytes, None).ok_or(DecodeError)
 }
 
-/// Decodes a value like [`decode`], but without copying keys and values. Returns `None` if the input is invalid.
+/// Decodes a value that was produced by [`encode`], without copying its `Bytes` fields. Returns `None` if the input is
+/// invalid.
 ///
-/// `Bytes` fields in the result are slices of `bytes`, so each of them keeps the whole buffer alive.
+/// Those fields are slices of `bytes`, so each of them keeps the whole buffer alive.
 pub fn decode_shared<T: Codec + Default>(bytes: &Bytes) -> Option<T> {
     decode_inner(bytes, Some(bytes))
 }
@@ -158,7 +159,8 @@ impl Codec for u64 {
     }
 }
 
-/// Uses zigzag encoding, so that small negative numbers are short too.
+/// Encodes the number as a varint after mapping 0, -1, 1, -2, … to 0, 1, 2, 3, … (zigzag encoding). This keeps small
+/// negative numbers short.
 impl Codec for i64 {
     fn code(&mut self, coder: &mut Coder<'_>) {
         *self = varint::zigzag_decode(coder.number(varint::zigzag_encode(*self)));

@@ -4,9 +4,14 @@ use std::borrow::Cow;
 
 /// Parses `text`, and on failure retries with copy-and-paste artifacts removed.
 ///
-/// Cleanup has three stages: first a Markdown code fence, common indentation and ANSI colours; then non-ASCII spaces;
-/// then curly quotes. It stops as soon as `parse` succeeds, so valid text is never altered and other text is altered as
-/// little as possible. Line numbers are preserved.
+/// The cleanup has three stages:
+///
+/// 1. Remove a surrounding Markdown code fence, common indentation and ANSI colours.
+/// 2. Normalize non-ASCII spaces.
+/// 3. Straighten curly quotes.
+///
+/// It stops as soon as `parse` succeeds, so valid text is never altered and other text is altered as little as
+/// possible. Line numbers are preserved.
 ///
 /// Returns the last text passed to `parse`, and the result of that call.
 pub fn parse_with_cleanup<T, E>(
@@ -52,10 +57,10 @@ pub fn is_fence(line: &str) -> bool {
     is_fence_of('`') || is_fence_of('~')
 }
 
-/// Blanks the first and last Markdown code fence lines, or returns `None` if there is no fence.
+/// Returns `text` with its first and last Markdown code fences replaced by empty lines, or `None` if it has no fence.
 ///
-/// Also returns `None` if a `---` line precedes the first fence. The text is then a Markdown document with front matter
-/// (a Quorum lesson), whose fences must stay.
+/// Also returns `None` if a `---` line precedes the first fence. Such text is a whole Markdown document with front
+/// matter, such as a Quorum lesson, and its fences are part of the content.
 fn strip_code_fence(text: &str) -> Option<String> {
     let mut lines: Vec<&str> = text.split('\n').collect();
     let is_opening = |line: &&str| is_fence(line) || line.trim() == "---";

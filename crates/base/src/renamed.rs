@@ -1,10 +1,12 @@
 //! The macro that declares deprecated aliases for renamed items.
 
-/// Keeps the old names of renamed items as deprecated aliases that are hidden from the docs. Each line has the form
-/// `"NewName" => pub type OldName = NewName;`, with any item after the arrow.
+/// Declares deprecated aliases that keep the old names of renamed items working. The aliases are hidden from the docs.
 ///
-/// For enums, tuple structs and traits, write `pub use NewName as OldName;`. A type alias cannot import a variant, call
-/// a constructor or name a trait. The compiler gives no deprecation warning for such a re-export.
+/// Each line has the form `"NewName" => pub type OldName = NewName;`. The string goes into the deprecation warning, and
+/// any kind of item can follow the arrow.
+///
+/// For enums, tuple structs and traits, write `pub use NewName as OldName;` instead, because a type alias cannot import
+/// a variant, call a constructor or name a trait. The compiler gives no deprecation warning for such a re-export.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! renamed {

@@ -34,8 +34,8 @@ pub struct SharedVec<T> {
     blocks: Vec<Arc<Vec<Chunk<T>>>>,
     /// The last chunk, stored separately because most accesses are near the end. Empty only if the vector is empty.
     last: Chunk<T>,
-    /// The number of items at the start of the first block that [`SharedVec::trim_front`] has removed. They stay in
-    /// memory until the whole block is dropped, so this is always less than [`BLOCK_LEN`].
+    /// The number of items that [`SharedVec::trim_front`] has removed but that are still in memory, at the start of the
+    /// first block. A block is freed once all its items are removed, so this is always less than [`BLOCK_LEN`].
     front_offset: usize,
     len: usize,
 }
@@ -221,9 +221,11 @@ pub struct Iter<'a, T> {
     list: &'a SharedVec<T>,
     /// The remaining items of the current chunk.
     chunk: slice::Iter<'a, T>,
-    /// The index of the first item after the current chunk, plus the vector's `front_offset`.
+    /// The position of the first item after the current chunk. Positions also count the items that were trimmed from
+    /// the front but are still in memory.
     next_index: usize,
-    /// The index at which the iteration ends (exclusive), plus the vector's `front_offset`.
+    /// The position at which the iteration ends (exclusive). Positions also count the items that were trimmed from the
+    /// front but are still in memory.
     end: usize,
 }
 

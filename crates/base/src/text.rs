@@ -28,7 +28,9 @@ pub fn decode_text(bytes: Vec<u8>) -> Result<String, NotText> {
     })
 }
 
-/// Decodes UTF-16, using `unit` to read each code unit. `start_offset` is the file offset of `bytes`, for errors.
+/// Decodes UTF-16 text. `unit` converts two bytes to a code unit, and so determines the byte order.
+///
+/// `start_offset` is the position of `bytes` in the file, so that an error can report a file offset.
 fn decode_utf16(
     bytes: &[u8],
     start_offset: usize,
