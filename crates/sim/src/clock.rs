@@ -3,7 +3,7 @@
 use super::time::SimTime;
 use serde::Serialize;
 
-/// The factor for two conversions: a ratio to parts per million, and microseconds to picoseconds.
+/// One million: both the parts per million in a ratio of 1, and the picoseconds in a microsecond.
 const MILLION: i128 = 1_000_000;
 
 /// The drift of a clock, in parts per million: 0 is accurate, −500,000 is half speed, and 1,000,000 is double speed.
@@ -31,8 +31,8 @@ impl ClockRate {
 pub struct Clock {
     /// The virtual time of the last rate change or jump.
     anchor_time: SimTime,
-    /// The reading at `anchor_time`, in picoseconds. After a backward jump it is less than the time that the clock
-    /// shows, because reads never go below `max_reading_us`.
+    /// The clock's internal value at `anchor_time`, in picoseconds. A backward jump lowers this value, but not the
+    /// reading that callers see, which never goes below `max_reading_us`.
     anchor_reading_ps: i128,
     /// The highest reading up to `anchor_time`, in microseconds. Later readings are clamped to at least this value,
     /// which keeps the clock monotonic after a backward jump.
@@ -67,8 +67,10 @@ impl Clock {
         ahead.clamp(i64::MIN.into(), i64::MAX.into()) as i64
     }
 
-    /// Returns the earliest virtual time at which the clock reads at least `reading` microseconds. For a reading in the
-    /// past, the result is extrapolated from the current rate.
+    /// Returns the earliest virtual time at which the clock reads at least `reading` microseconds.
+    ///
+    /// The calculation assumes that the clock has always run at its current rate without jumps, so the result may be
+    /// wrong for a reading from before the last rate change or jump.
     pub fn time_of_reading(&self, reading: u64) -> SimTime {
         if self.rate == ClockRate(0)
             && self.anchor_reading_ps == 0
@@ -88,8 +90,10 @@ impl Clock {
         self.rate = rate;
     }
 
-    /// Moves the clock forward by `by_us` microseconds, or backward if negative. The clock is monotonic, so after a
-    /// backward jump its reading stays constant until the lost time has elapsed.
+    /// Moves the clock forward by `by_us` microseconds, or backward if negative.
+    ///
+    /// Readings never decrease, so a backward jump freezes the clock instead. For example, a jump of −1 s freezes a
+    /// clock that runs at normal speed for one second.
     pub fn jump(&mut self, now: SimTime, by_us: i64) {
         self.reanchor(now);
         self.anchor_reading_ps += i128::from(by_us) * MILLION;

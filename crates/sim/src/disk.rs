@@ -150,10 +150,11 @@ impl<R: Clone, D> Disk<R, D> {
         &self.durable
     }
 
-    /// Saves simulator memory by keeping one copy of the durable records that are also in `other`, another disk's log.
-    /// The contents don't change.
+    /// Reduces the simulator's memory use by sharing equal records with `other`, the log of another disk. Neither log's
+    /// contents change.
     ///
-    /// `key` pairs up the records of the two logs, and should increase along each log, as a Raft index does.
+    /// Two records are compared only if `key` returns the same `Some` value for both. Keys should increase along each
+    /// log, as Raft indexes do.
     pub fn share_with<K: Ord>(&mut self, other: &Wal<R>, key: impl Fn(&R) -> Option<K>)
     where
         R: PartialEq,
@@ -222,7 +223,8 @@ impl<R: Clone + Serialize + DeserializeOwned, D> Disk<R, D> {
         self.durable.repair_torn_tail()
     }
 
-    /// Flips a random bit in the durable record with the given number. Returns `false` if the record doesn't exist.
+    /// Flips a random bit in one durable record. `record` is its number in the log, counted from 1. Returns `false` if
+    /// the record doesn't exist.
     pub fn corrupt_record(&mut self, record: u64) -> bool {
         let bit = self.rng.next_u32();
         self.durable.flip_bit(record, bit.into())

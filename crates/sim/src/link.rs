@@ -78,7 +78,7 @@ impl Change<LinkSettings> for LinkChange {
 /// The outcome for a message that reaches the end of its link.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum LinkVerdict {
-    /// The message is delivered.
+    /// The link is open, so the message is delivered.
     Open,
     /// The message is dropped because the link is cut.
     Cut,
@@ -120,7 +120,8 @@ impl Link {
         &self.default_options
     }
 
-    /// Returns whether the link has its original options, and neither drops nor suspends all messages.
+    /// Returns whether the link is in its initial state: it has the options that it was created with, it is not cut,
+    /// and its deliveries are not suspended.
     pub fn has_default_settings(&self) -> bool {
         let settings = self.settings();
         settings.options == self.default_options && !settings.cut && !settings.held

@@ -19,7 +19,7 @@ pub struct FlightId(pub u64);
 pub enum HeldBy {
     /// The message is waiting at the end of a link that has suspended all deliveries ([`LinkChange::Held`]).
     Link,
-    /// This one message was suspended "by hand", with [`Network::hold`].
+    /// Only this message was suspended, by an explicit call to [`Network::hold`] ("by hand").
     #[doc(alias = "Manual")]
     Hand,
 }
@@ -38,7 +38,7 @@ pub struct Flight<A, M> {
     pub from: A,
     pub to: A,
     pub sent: SimTime,
-    /// The send time, moved later by any time for which delivery was suspended. An animation can interpolate the
+    /// The send time plus the total time that the message has spent suspended. An animation can interpolate the
     /// message's position on the link between this time and `arrives`.
     pub departs: SimTime,
     /// The time at which the message reaches the receiving end of its link. It is recomputed when a suspended message
@@ -159,8 +159,8 @@ impl<A: Copy + Into<u64>, M> Network<A, M> {
         entries.map(|entry| ((entry.from, entry.to), &self.links[entry.index]))
     }
 
-    /// Changes a setting of the link with the `(from, to)` addresses `ends`. The change lasts until `fault` is removed,
-    /// or is permanent if `fault` is `None`.
+    /// Changes a setting of the link from `ends.0` to `ends.1`. The change lasts until [`Network::remove_fault`] is
+    /// called for `fault`, or is permanent if `fault` is `None`.
     pub fn change_link(&mut self, ends: (A, A), change: LinkChange, fault: Option<FaultId>) {
         if let Some(entry) = self.sorted_link_indices.get(&link_key(ends.0, ends.1)) {
             let settings = &mut self.links[entry.index].settings;
@@ -284,8 +284,8 @@ impl<A: Copy + Into<u64>, M: Clone> Network<A, M> {
         Some(flight.arrives)
     }
 
-    /// Releases the messages that are waiting on links whose deliveries have resumed (see [`LinkChange::Held`]). The
-    /// messages arrive at `now`.
+    /// Releases the messages that were waiting at the end of a suspended link ([`LinkChange::Held`]), if that link is
+    /// no longer suspended. The messages arrive at `now`.
     ///
     /// Returns their IDs, in the order in which the messages began to wait.
     pub fn release_all(&mut self, now: SimTime) -> Vec<FlightId> {

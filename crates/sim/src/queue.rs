@@ -24,9 +24,10 @@ impl EventKey {
 /// The number of lanes (sorted lists of events) in an [`EventQueue`].
 const LANE_COUNT: usize = 8;
 
-/// The value that marks an empty lane in `EventQueue::lane_front_times`.
+/// The placeholder for "due time of the first event" in a lane (a sorted list of events) that is empty.
 ///
-/// An event that really is due at this time is not overlooked: it always goes into lane 0, and lane 0 wins ties.
+/// A real event can be due at this time too. The queue still finds it, because such an event always goes into lane 0,
+/// and the queue picks the lowest lane when times are equal.
 const EMPTY_LANE_TIME: SimTime = SimTime(u64::MAX);
 
 /// A priority queue that yields events in order of due time. Simultaneous events are yielded in scheduling order.
@@ -36,11 +37,14 @@ pub struct EventQueue<E> {
     lanes: [VecDeque<(EventKey, E)>; LANE_COUNT],
     /// The due time of the first event in each of `lanes`, or [`EMPTY_LANE_TIME`] for an empty lane.
     ///
-    /// If two lanes tie, the one with the lower index goes first. That yields simultaneous events in scheduling order:
-    /// the values in `lane_back_times` never decrease, so the later-scheduled event can't be in a lower lane.
+    /// If two lanes have the same time, the lower lane goes first. This keeps simultaneous events in scheduling order:
+    /// a lane that was unsuitable for one event stays unsuitable for later events with the same due time, so those
+    /// never go into a lower lane.
     lane_front_times: [SimTime; LANE_COUNT],
-    /// The latest due time ever appended to each of `lanes`. A new event goes into the first lane whose value here is
-    /// not after the event's due time, which keeps this array in descending order.
+    /// The latest due time ever appended to each of `lanes`.
+    ///
+    /// A new event is appended to the first lane whose time here is at or before the event's due time. All lower lanes
+    /// have later times, so this array stays in descending order.
     lane_back_times: [SimTime; LANE_COUNT],
     /// The index in `lanes` of the list that holds the next event.
     earliest_lane: usize,
@@ -81,8 +85,10 @@ impl<E> EventQueue<E> {
         key
     }
 
-    /// Returns the index of the first of `lanes` that stays sorted if an event due at `time` is appended. If there is
-    /// none, returns the last lane, where the caller must insert the event in sorted order.
+    /// Returns the index of the first lane (sorted list of events) to which an event due at `time` can be appended
+    /// without breaking the order.
+    ///
+    /// If there is no such lane, returns the last lane. The caller must then insert the event at its sorted position.
     fn lane_for_time(&self, time: SimTime) -> usize {
         // Back times are in descending order, so this count is the index of the first suitable lane.
         let later = self
@@ -93,8 +99,10 @@ impl<E> EventQueue<E> {
         later.min(LANE_COUNT - 1)
     }
 
-    /// Returns the sort key that an event scheduled now for `time` would get, but schedules nothing. The caller can use
-    /// the key to order an event that it stores elsewhere, such as a timer, among the queued events.
+    /// Allocates a sort key for an event due at `time`, without adding an event to the queue.
+    ///
+    /// This is for events that the caller stores elsewhere, such as timers. Comparing keys tells the caller whether
+    /// such an event comes before or after a queued event.
     pub fn reserve(&mut self, time: SimTime) -> EventKey {
         self.scheduled_count += 1;
         EventKey(u128::from(time.0) << 64 | u128::from(self.scheduled_count))

@@ -175,9 +175,10 @@ impl<R: Clone> Wal<R> {
 impl<R: Clone + PartialEq> Wal<R> {
     /// Saves memory by sharing the allocations of records that `other` also holds. The contents don't change.
     ///
-    /// `key` pairs up the records of the two logs, and should increase along each log, as a Raft index does.
-    /// Out-of-order records may stay unshared. The scan runs backward from the end and stops at the first record that
-    /// is already shared.
+    /// Two records are compared only if `key` returns the same `Some` value for both. Keys should increase along each
+    /// log, as Raft indexes do; records that are out of order may stay unshared.
+    ///
+    /// The scan runs backward from the end and stops at the first record that is already shared.
     pub(super) fn share_with<K: Ord>(&mut self, other: &Wal<R>, key: impl Fn(&R) -> Option<K>) {
         let keyed_record = |slot: Option<&RecordSlot<R>>| match slot? {
             RecordSlot::Intact(record) => Some((key(record)?, record.clone())),
