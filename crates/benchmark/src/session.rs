@@ -61,10 +61,10 @@ impl SessionLoad {
         self.session.steps() - before
     }
 
-    /// Jumps to a point in the recorded run and reads the 100 trace events before it, as the web app does. `thousandth`
-    /// selects the point, from 0 (the start) to 1,000 (the end).
+    /// Jumps to a point in the recorded run and reads the last 100 trace events up to that point, as the web app does.
+    /// `thousandth` is the position in thousandths of the run's duration: 0 is the start and 1,000 is the end.
     ///
-    /// Returns the number of trace events that precede those 100.
+    /// Returns the number of older trace events, which were not read.
     pub fn seek(&mut self, thousandth: u64) -> usize {
         let end = self.session.end().time.0;
         self.session.seek(SimTime(end / 1_000 * thousandth));
