@@ -37,7 +37,8 @@ pub struct Finding {
 pub struct CampaignResults {
     /// The number of seeds that were tested, with one run each.
     pub seeds: u64,
-    /// The number of simulation events executed, summed over all runs. Each event is one step.
+    /// The number of simulation steps executed, summed over all runs. A step is one event, such as a message delivery,
+    /// or one action, such as a crash.
     #[doc(alias = "steps")]
     pub events: u64,
     /// The failed runs, sorted by seed.
@@ -46,7 +47,7 @@ pub struct CampaignResults {
 
 impl Campaign {
     /// Executes a chaos run for each seed, in parallel. After each run, calls `progress` with the number of simulation
-    /// events that the run executed.
+    /// steps that the run executed.
     pub fn run(&self, progress: impl Fn(u64) + Sync) -> CampaignResults {
         let next = AtomicU64::new(self.seeds.start);
         let stop = AtomicBool::new(false);
@@ -80,8 +81,8 @@ impl Campaign {
     }
 }
 
-/// Executes one chaos run, and returns the number of simulation events executed and the failure, if any. A panic counts
-/// as a failure.
+/// Executes one chaos run. Returns the number of simulation steps executed, and a [`Finding`] if the run failed or
+/// panicked.
 fn run_case(case: Case) -> (u64, Option<Finding>) {
     let (steps, failure, schedule) = match catch_panic(|| play(&case, |_| ())) {
         Ok(outcome) => (outcome.steps, outcome.failure, Some(outcome.story)),

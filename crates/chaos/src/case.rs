@@ -15,8 +15,8 @@ pub struct Case {
     pub seed: u64,
     /// The initial cluster size.
     pub members: usize,
-    /// The length of the fault injection phase, as a number of simulation events (steps), such as message deliveries
-    /// and timer expiries.
+    /// The length of the fault injection phase, in simulation steps. A step is one event, such as a message delivery or
+    /// a timer expiry, or one injected action.
     #[doc(alias = "steps")]
     pub events: u64,
     /// The kinds of faults to inject.
@@ -86,8 +86,8 @@ fn randomize_raft_options(options: Options, rng: &mut Pcg32) -> Options {
     }
 }
 
-/// Switches to the read mode in which a disabled Raft rule matters, so that the run can show what breaks without the
-/// rule. For example, the leader lease rules only matter with lease-based reads.
+/// Sets `options.read_mode` so that a disabled Raft rule has an effect, and the run can show what breaks without it.
+/// For example, disabling a leader lease rule changes nothing unless reads are lease-based.
 fn select_read_mode_for_disabled_rules(options: &mut Options) {
     let rules = options.rules;
     let any_disabled = |candidates: &[Rule]| candidates.iter().any(|rule| !rules.is_on(*rule));

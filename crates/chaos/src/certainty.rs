@@ -1,5 +1,7 @@
-//! A cross-check of [`Certainty`], which computes the entries that are *certain*, meaning that they can no longer be
-//! lost. No member may commit an entry before it is certain, and every later leader must have all certain entries.
+//! A test of the [`Certainty`] analysis against what happens in a chaos run.
+//!
+//! The analysis calls a log entry *certain* once it can no longer be lost. If it is right, no member commits an entry
+//! before the entry is certain, and every later leader has all certain entries.
 
 use quorum_cluster::{TraceEvent, TraceEventKind, World};
 use quorum_raft::rules::Rules;

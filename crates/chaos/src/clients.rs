@@ -23,14 +23,15 @@ const WORKLOAD_CLIENTS: u8 = 3;
 /// The number of clients that send single requests and start watches.
 const AD_HOC_CLIENTS: u8 = 3;
 
-/// The limit on concurrent client processes. No new watch is started while this many are running.
+/// The number of running client commands, such as `etcdctl watch`, at which no further watch is started.
 const MAX_RUNNING_PROGRAMS: usize = 4;
 
 /// A generator of random client actions: workloads, watches and single requests.
 #[derive(Clone, Debug)]
 pub(super) struct ClientActionGenerator {
     rng: Pcg32,
-    /// The number of setup actions generated so far. Setup starts a workload on each workload client, then one watch.
+    /// The number of actions generated so far to set up the run. Setup has one action per client that sends continuous
+    /// traffic, then one that starts a watch.
     setup_actions_done: u8,
     value_counter: u64,
 }
@@ -57,7 +58,7 @@ impl ClientActionGenerator {
         })
     }
 
-    /// Generates a random client action. The world may reject the action.
+    /// Generates a random client action, usually a single request. [`World::act`] may reject the action.
     pub fn next_action(&mut self, world: &World) -> Action {
         match self.rng.random_range(0..40) {
             0 => {
@@ -107,8 +108,8 @@ impl ClientActionGenerator {
         Action::SetLoad { client, load }
     }
 
-    /// Generates a watch on a random key range, starting at the current revision or a random one. The client gets all
-    /// members as endpoints.
+    /// Generates an action that starts a watch on a random key range, from the current revision or an explicit one. The
+    /// watching client can connect to any member.
     fn random_watch(&mut self, world: &World) -> Action {
         let mut members: Vec<NodeId> = world.members().map(|member| member.id()).collect();
         let rotation = self.rng.random_range(0..members.len());
@@ -148,7 +149,8 @@ impl ClientActionGenerator {
         }
     }
 
-    /// Generates an action that interrupts a running watch. If no watch is running, the world rejects the action.
+    /// Generates an action that interrupts a running watch, as Ctrl-C would. If no watch is running, the action names a
+    /// client process that doesn't exist, and [`World::act`] rejects it.
     fn interrupt_watch(&mut self, world: &World) -> Action {
         let is_watch =
             |subcommand: &ClientSubcommand| matches!(subcommand, ClientSubcommand::Watch(_));

@@ -26,8 +26,8 @@ struct Backup {
 }
 
 impl BackupActionGenerator {
-    /// Returns an action that restores the previous backup if its member is down and has written nothing since.
-    /// Otherwise, returns an action that backs up a stopped member's data directory.
+    /// Returns an action that restores the last backup, if the backed-up member is down and has written nothing since
+    /// the backup. Otherwise, returns an action that backs up a stopped member's data directory.
     ///
     /// Restoring an outdated backup would make the member forget votes and acknowledged entries, which neither Raft nor
     /// etcd tolerates.
@@ -59,9 +59,9 @@ fn copy_data_dir(from: String, to: String) -> Action {
 
 /// Returns whether `member` is down and can be started safely.
 ///
-/// A member with a wiped disk relies on its peers to tell it that it already belongs to the cluster. Otherwise it would
-/// bootstrap as a new member, as it does in etcd. It may therefore start only while there is a leader and it is
-/// connected to every running member.
+/// A member with a wiped disk needs extra care. As in etcd, it bootstraps as a new member unless a peer tells it that
+/// it already belongs to the cluster. It may therefore start only if the cluster has a leader and the member can reach
+/// every running peer.
 pub(super) fn can_start(world: &World, member: &Member) -> bool {
     let is_known = || {
         let leader = world.leader().map(Member::id);
@@ -75,11 +75,12 @@ pub(super) fn can_start(world: &World, member: &Member) -> bool {
 
 /// Returns whether the disk of `member` can be wiped without risking a safety violation.
 ///
-/// A wiped member must not rejoin without its state, or bootstrap another cluster. As in etcd, that can happen in two
-/// cases:
+/// After a wipe, the member's next start should fail, because its peers tell it that it already belongs to the cluster.
+/// As in etcd, the member could instead rejoin without its state, or bootstrap another cluster, if:
 ///
-/// - A temporary crash fault will restart the member automatically, possibly while its peers are unreachable.
-/// - The member starts with `--initial-cluster-state existing` or with a different cluster token.
+/// - It is down because of a temporary crash, and so will restart automatically, possibly while its peers are
+///   unreachable.
+/// - It starts with `--initial-cluster-state existing` or with a different cluster token.
 pub(super) fn can_wipe(world: &World, member: &Member) -> bool {
     let bootstraps = |launch: &Launch| !launch.existing && launch.token == CLUSTER_TOKEN;
     let restarts_member = |action: &Action| matches!(action, Action::Crash { member: id } | Action::TearWrite { member: id } if *id == member.id());

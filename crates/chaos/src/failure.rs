@@ -5,8 +5,10 @@ use quorum_cluster::Violation;
 use std::fmt;
 use std::mem::discriminant;
 
-/// The time limit for electing a leader after all faults are healed, in election timeouts. Ten is too few: about once
-/// in a few thousand runs, two surviving members out of three split the vote ten times in a row.
+/// The time limit for electing a leader after all faults are healed, in election timeouts.
+///
+/// A limit of 10 would fail a correct cluster about once in a few thousand runs: if only two of three members are
+/// running, they can split the vote ten times in a row.
 pub(super) const MAX_ELECTION_TIMEOUTS: u64 = 20;
 
 /// The reason that a chaos run failed.
@@ -16,8 +18,8 @@ pub(super) const MAX_ELECTION_TIMEOUTS: u64 = 20;
 pub enum Failure {
     /// A checker found a violation of a safety property.
     Violated(Box<Violation>),
-    /// The run showed that [`Certainty`](quorum_timeline::Certainty), the analysis of which log entries can no longer
-    /// be lost, gave a wrong result.
+    /// Quorum's [`Certainty`](quorum_timeline::Certainty) analysis gave a wrong result. The analysis computes which log
+    /// entries can no longer be lost, and a commit or an election in this run contradicted it.
     Uncertain(CertaintyViolation),
     /// The caller's own failure condition was met: the predicate passed to
     /// [`play_with_predicate`](super::play_with_predicate) returned `true`.
@@ -78,17 +80,17 @@ impl fmt::Display for Failure {
 pub enum Stuck {
     /// The members do not agree on a single leader.
     NoLeader {
-        /// A description of each member's role and term.
+        /// The role and term of each running member, as text for the failure message.
         members: String,
     },
     /// Some client requests got no response.
     Unanswered {
-        /// The number of requests that timed out or are still pending.
+        /// The number of client requests that timed out or were still pending after all faults were healed.
         requests: usize,
     },
-    /// The logs do not end with the same entry, or a member has not applied its whole log.
+    /// The members' logs did not converge: they end with different entries, or a member has not applied its whole log.
     LogsDiffer {
-        /// A description of each member's last log index and commit index.
+        /// The last log index and commit index of each running member, as text for the failure message.
         members: String,
     },
     /// Some watches did not receive all events.

@@ -20,11 +20,11 @@ const MAX_FAULT_DURATION_US: u64 = 1_000_000;
 /// A kind of fault or repair that a chaos run can choose at random. The target and parameters are sampled afterwards.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum FaultKind {
-    /// A fault on one member, sampled by the given function.
+    /// A fault on one member. The function generates the fault with random parameters.
     Member(fn(&mut Pcg32) -> MemberFault),
     /// A fault on one member that always ends after a random duration.
     TemporaryMember(MemberFault),
-    /// A fault on a random set of links, sampled by the given function.
+    /// A fault on a random set of network links. The function generates the fault with random parameters.
     Links(fn(&mut Pcg32) -> LinkFault),
     /// A crash of one member, with or without a torn write.
     Crash(MemberFault),
@@ -175,8 +175,8 @@ pub(super) struct FaultGenerator {
 impl FaultGenerator {
     /// Creates the fault generator for `case`.
     ///
-    /// If `restarts_wiped_members` is set, wiped members are restarted with `--initial-cluster-state existing`. Such a
-    /// member has lost its persistent state, which neither Raft nor etcd tolerates.
+    /// If `restarts_wiped_members` is set, members with a wiped disk are restarted with `--initial-cluster-state
+    /// existing`. This is unsafe: neither Raft nor etcd tolerates a member that rejoins without its persistent state.
     pub fn new(case: &Case, restarts_wiped_members: bool) -> FaultGenerator {
         FaultGenerator {
             rng: case.rng_stream("chaos faults"),
@@ -190,7 +190,8 @@ impl FaultGenerator {
         }
     }
 
-    /// Generates a random fault, or `None` if the chosen kind doesn't currently apply. The world may still reject the
+    /// Generates an action that injects or repairs a random fault. Returns `None` if the randomly chosen kind of fault
+    /// is impossible right now, such as a restart while all members are running. [`World::act`] may still reject the
     /// action.
     pub fn next_fault(&mut self, world: &World) -> Option<Action> {
         let kind = self.choose_kind()?;
@@ -285,8 +286,8 @@ impl FaultGenerator {
         fault(&mut self.rng).action(links)
     }
 
-    /// Picks a random message in flight, and generates an action that drops it, duplicates it, delivers it at once,
-    /// holds it in the network, or releases it from such a hold.
+    /// Generates an action on a random message in flight. The action drops, duplicates or immediately delivers the
+    /// message, or suspends or resumes its delivery.
     fn random_message_fault(&mut self, world: &World) -> Option<Action> {
         let flights: Vec<FlightId> = world
             .messages_in_flight()
@@ -318,8 +319,10 @@ impl FaultGenerator {
         self.random_link_fault(world, |_| LinkFault::Mend)
     }
 
-    /// Returns an action that crashes `member`. If the crash would lose quorum, usually returns a restart of a stopped
-    /// member instead, so that the cluster can keep making progress.
+    /// Returns an action that crashes `member`.
+    ///
+    /// If the crash would leave more than half of the members down, then four times out of five the action restarts a
+    /// stopped member instead. This lets the cluster keep making progress.
     fn crash_or_restart(
         &mut self,
         crash_fault: MemberFault,
@@ -337,9 +340,10 @@ impl FaultGenerator {
 
     /// Returns an action that corrupts a random WAL record of `member`, so that its next start fails.
     ///
-    /// Returns `None` if the WAL is empty or the run may not lose another disk. Also returns `None` if followers can't
-    /// forward proposals: the member that replaces this one joins as a follower, and must propose its name before it
-    /// serves clients.
+    /// Returns `None` if the WAL is empty, or if the run has used up its allowance of lost disks (at most one).
+    ///
+    /// Also returns `None` if proposal forwarding is disabled, because the corrupt member could then not be replaced.
+    /// Its replacement joins as a follower, and must publish its name through the Raft log before it serves clients.
     fn corrupt_disk(&mut self, member: NodeId, world: &World) -> Option<Action> {
         let records = world.member(member)?.disk().durable().len();
         if self.disk_loss_budget_spent || records == 0 || !world.options().raft.forward_proposals {
@@ -362,8 +366,10 @@ impl FaultGenerator {
         Some(Action::WipeDisk { member: down.id() })
     }
 
-    /// Generates a random clock drift for `member`. With lease-based reads, the rates of any two clocks differ by less
-    /// than 10%, which leader leases tolerate. Without them, Raft is safe with any drift.
+    /// Generates an action that gives the clock of `member` a random drift.
+    ///
+    /// If the cluster uses lease-based reads, the drift is at most ±4.5%, because leader leases tolerate only a 10%
+    /// difference between clocks. Otherwise Raft is safe with any drift, and the limit is ±50%.
     fn random_clock_rate(&mut self, member: NodeId, world: &World) -> Action {
         let max_ppm = if uses_lease_reads(world) {
             45_000
@@ -374,8 +380,8 @@ impl FaultGenerator {
         Action::SetClockRate { member, rate }
     }
 
-    /// Generates a random clock jump for `member`. Returns `None` with lease-based reads, because clock jumps make
-    /// leader leases unsafe.
+    /// Generates a random clock jump for `member`. Returns `None` if the cluster uses lease-based reads, because clock
+    /// jumps make leader leases unsafe.
     fn random_clock_jump(&mut self, member: NodeId, world: &World) -> Option<Action> {
         let by_us = self.rng.random_range(-300_000..=300_000);
         (!uses_lease_reads(world)).then_some(Action::JumpClock { member, by_us })

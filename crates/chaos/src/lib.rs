@@ -2,8 +2,9 @@
 //!
 //! A chaos run ([`play()`]) has two phases, and the checkers observe every step of both:
 //!
-//! 1. **Fault injection.** A nemesis injects random faults, weighted by a [`Profile`]. Meanwhile, some clients run
-//!    continuous workloads, and others send single requests, read old revisions, compact the history and watch keys.
+//! 1. **Fault injection.** Random faults are injected, of the kinds that a [`Profile`] selects. Meanwhile, some clients
+//!    run continuous workloads, and others send single requests, read old revisions, compact the history and watch
+//!    keys.
 //! 2. **Recovery.** All faults are healed, and the cluster must demonstrate liveness: it must elect a leader within 20
 //!    election timeouts, respond to every request, converge its logs and deliver all watch events.
 //!

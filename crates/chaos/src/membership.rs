@@ -9,15 +9,15 @@ use rand::RngExt;
 use rand::seq::IndexedRandom;
 use rand_pcg::Pcg32;
 
-/// The client that acts as the operator and sends membership changes. It has the second-highest ID, because the
-/// recovery phase uses the highest for its test requests.
+/// The client that acts as the operator and sends membership changes. It has the second-highest client ID. The highest
+/// belongs to the client that tests the cluster after all faults are healed.
 const OPERATOR_CLIENT: ClientId = ClientId(ClientId::COUNT - 2);
 
 /// The cluster size at which the operator stops adding members.
 const MAX_MEMBERS: usize = 7;
 
-/// The smallest number of voters that random removals leave. It is 1 on purpose: removing the leader is most disruptive
-/// when only one other voter remains.
+/// The minimum number of voters, below which the operator removes no more. It is as low as 1 so that runs cover the
+/// most disruptive case: removing the leader of a two-voter cluster.
 const MIN_VOTERS: usize = 1;
 
 /// The `--command-timeout` of the simulated operator's commands, such as `member add`, in microseconds.
@@ -36,7 +36,7 @@ pub(super) enum MembershipChange {
 }
 
 /// Generates an action of the given `kind` with a random target, or `None` if no such action is currently possible. The
-/// world or the cluster may still reject the action.
+/// action may still fail, for example if etcd rejects the membership change.
 pub(super) fn random_membership_change(
     kind: MembershipChange,
     rng: &mut Pcg32,
@@ -119,8 +119,11 @@ pub(super) fn is_operator_busy(world: &World) -> bool {
         .any(|running| running.client == OPERATOR_CLIENT)
 }
 
-/// Returns the cluster membership according to the leader or, without a leader, the member with the highest applied
-/// index. A lagging member is unreliable: it may have been removed and know none of the new members.
+/// Returns the cluster membership as the leader sees it. If there is no leader, uses the running member with the
+/// highest applied index.
+///
+/// An arbitrary member won't do, because a lagging member may have missed its own removal and the addition of every new
+/// member.
 pub(super) fn current_conf_state(world: &World) -> Option<&ConfState> {
     let nodes = world.members().filter_map(|member| member.server());
     let nodes = nodes.map(|server| server.node());

@@ -1,4 +1,5 @@
-//! The nemesis, which generates the faults and client actions of the fault injection phase.
+//! The nemesis (Jepsen's term for a fault injector), which generates the random faults and client actions of a chaos
+//! run.
 
 use super::case::Case;
 use super::clients::ClientActionGenerator;
@@ -39,7 +40,8 @@ impl Nemesis {
         nemesis
     }
 
-    /// Returns the action to execute after simulation step `step`, if one is due. The world may reject the action.
+    /// Returns the next fault or client action, if one is due now that the simulation has executed `step` steps.
+    /// [`World::act`] may reject the action.
     pub fn poll_action(&mut self, step: u64, world: &World) -> Option<Action> {
         if let Some(action) = self.clients.next_setup_action(world) {
             return Some(action);

@@ -15,8 +15,10 @@ pub fn play(case: &Case, on_step: impl FnMut(&[TraceEvent])) -> Outcome {
     play_with_predicate(case, None, on_step)
 }
 
-/// Executes a chaos run like [`play`]. If `fails_when` is given, it replaces the built-in checks: the run fails if and
-/// only if the predicate returns `true` after some step.
+/// Executes a chaos run with an optional custom failure condition: injects random faults, then heals them.
+///
+/// If `fails_when` is given, it replaces the built-in checks: the run fails if and only if the predicate returns `true`
+/// after some simulation step. With `None`, this is the same as [`play`].
 pub fn play_with_predicate(
     case: &Case,
     fails_when: Option<FailurePredicate<'_>>,
@@ -25,8 +27,10 @@ pub fn play_with_predicate(
     run_with_nemesis(case, false, fails_when, on_step)
 }
 
-/// Executes a chaos run like [`play_with_predicate`], but includes an operator error that can lose data: restarting a
-/// member with a wiped disk under its old identity.
+/// Executes a chaos run in which the operator also makes a mistake that can lose data: restarting a member under its
+/// old identity after its disk was wiped.
+///
+/// The arguments are those of [`play_with_predicate`].
 pub fn play_with_operator_errors(
     case: &Case,
     fails_when: Option<FailurePredicate<'_>>,
@@ -65,8 +69,10 @@ pub fn replay(schedule: &FaultSchedule, on_step: impl FnMut(&[TraceEvent])) -> O
     replay_with_predicate(schedule, None, on_step)
 }
 
-/// Replays `schedule` like [`replay`]. If `fails_when` is given, it replaces the built-in checks: the run fails if and
-/// only if the predicate returns `true` after some step.
+/// Replays the actions of `schedule` at their recorded times, with an optional custom failure condition.
+///
+/// If `fails_when` is given, it replaces the built-in checks: the run fails if and only if the predicate returns `true`
+/// after some simulation step. With `None`, this is the same as [`replay`].
 pub fn replay_with_predicate(
     schedule: &FaultSchedule,
     fails_when: Option<FailurePredicate<'_>>,

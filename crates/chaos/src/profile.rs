@@ -18,11 +18,11 @@ pub enum Profile {
     Crashes,
     /// Slow and stalled disks, crashes and torn writes.
     ///
-    /// At most one disk is corrupted. Its member keeps that disk until the recovery phase replaces the member, because
-    /// Raft can't tolerate a member that restarts with an empty disk and so forgets its votes.
+    /// At most one disk is corrupted. Its member then can't start, and is replaced by a new member once fault injection
+    /// ends. Wiping the disk and restarting would be unsafe, because the member would forget its votes.
     Disks,
-    /// Clock drift and jumps. With lease-based reads, clocks never jump, and they drift no more than leader leases
-    /// tolerate.
+    /// Clock drift and jumps. If the cluster uses lease-based reads, clocks never jump, and they drift no more than
+    /// leader leases tolerate.
     Clocks,
     /// Membership changes and leadership transfers, combined with network faults and crashes. The leader is the member
     /// most likely to be removed.

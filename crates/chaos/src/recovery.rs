@@ -10,7 +10,8 @@ use quorum_kv::Request;
 use quorum_raft::{Node, NodeId, Role};
 use quorum_sim::DiskOptions;
 
-/// The maximum number of rounds of starting newly added members and waiting for them to serve clients.
+/// The maximum number of times that the recovery phase starts newly added members and waits for them to serve clients.
+/// Once may not be enough, because a delayed request can add another member in the meantime.
 const MAX_JOIN_ATTEMPTS: usize = 3;
 
 /// The time limit for watches to reconnect and receive all events, in microseconds. It is long because clients back off
@@ -19,8 +20,8 @@ const WATCH_CATCH_UP_TIMEOUT_US: u64 = 20_000_000;
 
 /// The network latency in the recovery phase, in microseconds.
 ///
-/// It is low because elections need a broadcast time far below the election timeout (Raft paper §5.6). With slow links
-/// and disks, four members occasionally split the vote ten times in a row.
+/// It is low because elections are reliable only if messages take far less time than the election timeout (Raft paper
+/// §5.6). With slow links and disks, a cluster of four occasionally splits the vote ten times in a row.
 const HEALED_LATENCY_US: u64 = 2_000;
 /// The disk latencies in the recovery phase, low enough that elections finish quickly.
 const HEALED_DISK: DiskOptions = DiskOptions {

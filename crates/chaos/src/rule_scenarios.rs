@@ -1,7 +1,7 @@
-//! Scripted scenarios for the Raft rules that protect liveness and leader stability.
+//! Scripted scenarios that show the need for pre-vote, leader stickiness and check-quorum.
 //!
-//! Raft remains safe without these rules, so the safety checkers find nothing when the rules are disabled. Each
-//! scenario instead provokes the problem that its rule prevents.
+//! These rules protect liveness and leader stability. Raft remains safe without them, so the safety checkers find
+//! nothing when they are disabled. Each scenario instead provokes the problem that its rule prevents.
 
 use quorum_cluster::{Action, TICK_US, World, WorldOptions};
 use quorum_raft::rules::{Rule, Rules};
@@ -43,8 +43,10 @@ fn check_campaign_keeps_leader(seed: u64, rules: Rules) -> Option<String> {
     })
 }
 
-/// Calls `disturb` on a follower, and returns a failure message if the leader or the term changes as a result.
-/// `disturb` returns a description of what it did, for use in that message.
+/// Creates a cluster, calls `disturb` on one follower, and returns a failure message if the leader or the term then
+/// changes.
+///
+/// `disturb` returns a description of what it did, such as "infra2 rejoined", for use in that message.
 fn check_leader_unchanged(
     seed: u64,
     rules: Rules,

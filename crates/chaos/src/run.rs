@@ -23,8 +23,8 @@ pub(super) struct CheckedRun<'a> {
     pub failure: Option<Failure>,
     checker: Checker,
     certainty_checker: CertaintyChecker,
-    /// The custom failure condition, if one replaces the built-in checks. It is paired with the history of client
-    /// operations, which is kept only so that the condition can inspect it.
+    /// The caller's failure condition, if one replaces the built-in checks, and the history of client operations that
+    /// the condition can inspect. Nothing else needs that history.
     failure_predicate: Option<(FailurePredicate<'a>, Operations)>,
     schedule: FaultSchedule,
     actions: Vec<RecordedAction>,
@@ -96,8 +96,8 @@ impl<'a> CheckedRun<'a> {
         self.advance_to(self.world.now());
     }
 
-    /// Executes `action` and appends it to the fault schedule. Does nothing if the world rejects the action or the run
-    /// has already failed.
+    /// Executes `action` and appends it to the fault schedule. Does nothing if [`World::act`] rejects the action or the
+    /// run has already failed.
     pub fn try_inject_action(&mut self, action: Action) {
         let time = self.world.now();
         if self.failure.is_none() && self.execute_action(action.clone()).is_ok() {
@@ -105,8 +105,8 @@ impl<'a> CheckedRun<'a> {
         }
     }
 
-    /// Executes `action` and runs the checkers. The action is added to the recording of the whole run, but not to the
-    /// fault schedule that is replayed and shrunk.
+    /// Executes `action` and runs the checkers. The action appears in the run's [`Recording`], but is not added to its
+    /// [`FaultSchedule`]. Use [`Self::try_inject_action`] for an action that replaying the schedule must repeat.
     pub fn execute_action(&mut self, action: Action) -> Result<(), ActionError> {
         self.world.act(action.clone())?;
         self.actions.push(RecordedAction {
@@ -189,8 +189,10 @@ impl<'a> CheckedRun<'a> {
         self.timeouts.as_ref().map_or(0, |counter| counter.count)
     }
 
-    /// Runs the simulation until `condition` holds, for at most `timeout_us`. Returns `false` on timeout. Returns
-    /// `true` if the condition holds or the run has failed, so that a failure isn't also reported as a timeout.
+    /// Runs the simulation until `condition` holds, for at most `timeout_us` microseconds. Returns `false` on timeout.
+    ///
+    /// Returns `true` not only if the condition holds, but also if the run fails while waiting. This keeps the caller
+    /// from reporting that failure as a timeout.
     pub fn wait_until(&mut self, timeout_us: u64, condition: impl Fn(&World) -> bool) -> bool {
         let until = self.world.now().after(timeout_us);
         while !condition(&self.world) {

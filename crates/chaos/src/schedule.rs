@@ -34,7 +34,8 @@ pub struct Outcome {
     pub story: FaultSchedule,
     /// A recording of the whole run, including the recovery phase.
     pub recording: Recording,
-    /// The number of simulation events executed, such as message deliveries and timer expiries.
+    /// The number of simulation steps executed. A step is one event, such as a message delivery or a timer expiry, or
+    /// one action, such as a crash.
     pub steps: u64,
     /// The failure that ended the run, or `None` if the run passed.
     pub failure: Option<Failure>,

@@ -9,8 +9,8 @@ use quorum_cluster::Action;
 use quorum_raft::NodeId;
 use quorum_sim::SimTime;
 
-/// The maximum number of simplified schedules to try for one failure. Any further schedule counts as not reproducing
-/// the failure, which ends the search.
+/// The maximum number of simplified schedules to try while shrinking one failure. Beyond this limit, every result is
+/// discarded as if the run had passed, so the search ends.
 const MAX_TRIALS: u32 = 600;
 
 /// Searches for a schedule with fewer members, fewer actions and less time that fails in the same way as `failure`.
@@ -49,8 +49,10 @@ pub fn shrink(
     }
 }
 
-/// Returns a copy of `schedule` for a smaller cluster. The dropped members are removed from partition groups; other
-/// actions that target them are rejected during replay.
+/// Returns a copy of `schedule` for a smaller cluster of `members` members.
+///
+/// Partition actions are edited to leave out the members that no longer exist. Other actions on those members stay in
+/// the schedule, and replay skips them as invalid.
 fn with_member_count(schedule: &FaultSchedule, members: usize) -> FaultSchedule {
     let mut smaller = schedule.clone();
     smaller.options.members = members;
@@ -106,9 +108,10 @@ fn shrink_waits(
     best
 }
 
-/// Returns a copy of `schedule` in which the wait before action `index` is shortened by `1 / divisor` of its length. An
-/// `index` past the last action selects the wait before the end of the schedule. Returns `None` if this would save less
-/// than 1 ms.
+/// Returns a copy of `schedule` with a shorter wait before action `index`. A `divisor` of 1 removes the whole wait, 2
+/// removes half, and so on. Returns `None` if this would save less than 1 ms.
+///
+/// If `index` is past the last action, shortens the wait before the end of the schedule.
 fn shorten_wait(schedule: &FaultSchedule, index: usize, divisor: u64) -> Option<FaultSchedule> {
     let time_of = |timed: &TimedAction| timed.time;
     let before = index
