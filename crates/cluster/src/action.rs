@@ -43,8 +43,8 @@ pub enum Action {
         client: ClientId,
         /// The `etcdctl` command to run, parsed into its subcommand and flags.
         program: Box<Program>,
-        /// The `etcdctl` command line as the user typed it, for display. For `member add NAME`, it also supplies the
-        /// new member's name, which etcd's request doesn't carry.
+        /// The `etcdctl` command line as the user typed it, kept for display. For `member add NAME`, the simulation
+        /// also reads the new member's name from it, because etcd's `MemberAdd` request has no name field.
         #[doc(alias = "command_line")]
         typed: String,
     },
@@ -115,8 +115,8 @@ pub enum Action {
     SetLoss {
         /// The links whose probability of dropping a message is set.
         links: Links,
-        /// The probability of dropping a message, in parts per million. Each message's fate is decided on arrival, so a
-        /// change also affects messages already in flight.
+        /// The probability of dropping a message, in parts per million. A message is dropped when it arrives, not when
+        /// it is sent, so a new probability also applies to messages already in flight.
         loss_ppm: u32,
     },
     /// Makes network links duplicate messages at random. Each copy is delayed independently.
@@ -136,7 +136,7 @@ pub enum Action {
     /// Restores (heals) network links that were cut.
     #[doc(alias = "HealLinks")]
     MendLinks {
-        /// The cut links that carry messages again.
+        /// The cut links to restore.
         links: Links,
     },
     /// Makes network links buffer arriving messages instead of delivering them, until [`Action::ReleaseLinks`].
@@ -227,8 +227,8 @@ pub enum Action {
         /// The member to pause.
         member: NodeId,
     },
-    /// Resumes a paused member. The member first accounts for the time that passed during the pause, and then handles
-    /// its queued messages in order. Its election timer may therefore fire before it reads the queued heartbeats.
+    /// Resumes a paused member. The member first advances its timers by the length of the pause, and only then handles
+    /// its queued messages, in order. Its election timer may therefore fire before it reads the queued heartbeats.
     Resume {
         /// The member to resume.
         member: NodeId,
@@ -308,8 +308,11 @@ pub enum Action {
         /// The signal, which pauses, resumes or kills the process.
         signal: Signal,
     },
-    /// Starts the [Kubernetes demo](crate::kubernetes) (the "shop" in the name), whose worker nodes and controllers are
-    /// clients of the cluster. To crash a worker node, send [`Signal::Kill`] to its client id.
+    /// Starts the [Kubernetes demo](crate::kubernetes): a minimal Kubernetes that keeps its state in the simulated
+    /// etcd, and runs the Pods of an online shop.
+    ///
+    /// The demo's worker nodes and controllers are etcd clients. To crash a worker node, send [`Signal::Kill`] to its
+    /// client id.
     #[doc(alias = "StartKubernetes")]
     OpenShop {
         /// The number of Kubernetes worker nodes, from 1 to [`MAX_WORKERS`](crate::kubernetes::MAX_WORKERS).
@@ -317,7 +320,8 @@ pub enum Action {
         /// The number of Pods for Kubernetes to keep running, at most [`MAX_PODS`](crate::kubernetes::MAX_PODS).
         pods: u8,
     },
-    /// Restarts a crashed worker node of the Kubernetes demo. The node comes back with no record of its Pods.
+    /// Restarts a crashed worker node of the [Kubernetes demo](crate::kubernetes). The node has forgotten which Pods it
+    /// was running.
     RestartWorker {
         /// The Kubernetes worker node to restart. Each worker node is a client of the cluster (see
         /// [`ClientId::worker`]).
@@ -338,7 +342,8 @@ pub enum Signal {
     Kill,
 }
 
-/// The maximum delay that an action can set for a link, a disk or a process, in microseconds: one minute.
+/// The longest delay that an action can set, in microseconds: one minute. It limits link latency, disk latency and the
+/// processing delay of [`Action::SlowDown`].
 pub const MAX_DELAY_US: u64 = 60_000_000;
 
 /// The maximum size of a single clock jump, in microseconds: one day.

@@ -1,7 +1,8 @@
 //! Errors for invalid actions.
 //!
-//! Some of these messages are recorded in the trace, whose hash must not change between releases. Before you reword a
-//! message, add its current text to `traced_reason.rs`.
+//! Some of these messages are recorded in the trace. A run is identified by a hash of its trace, so the recorded text
+//! must not change between releases. Before you reword a message, copy its current text to `traced_reason.rs`, which
+//! supplies the text for the trace.
 
 use super::action::{MAX_DELAY_US, MAX_JUMP_US};
 use super::address::Address;
@@ -25,7 +26,7 @@ localized_enums! {
         /// The member doesn't exist. The second field is the number of members.
         NoSuchMember(member: NodeId, last: usize) => phrase!("error.no-such-member",
             "there is no member {member}; this cluster's members are infra1 to {last}", member, last = format!("infra{last}"));
-        /// The client id is not one of the clients A to Z.
+        /// The client id is out of range: only ids 0 to 25 (clients A to Z) are allowed.
         NoSuchClient(client: ClientId) => phrase!("error.no-such-client",
             "there is no {client}; clients are named A to Z", client);
         /// The member can't be crashed because it is already down.
@@ -55,7 +56,7 @@ localized_enums! {
         #[doc(alias = "NoSuchProcess")]
         NoSuchRun(n: ProcessId) => phrase!("error.no-such-run",
             "command {n} is not running", n);
-        /// Input was sent to a running `etcdctl` command that doesn't read any. Only `etcdctl watch` does.
+        /// Input was sent to a running `etcdctl` command that doesn't accept input. Only `etcdctl watch` accepts it.
         #[doc(alias = "NotAcceptingInput")]
         ReadsNothing(n: ProcessId) => phrase!("error.reads-nothing",
             "command {n} is not accepting input", n);
@@ -72,7 +73,8 @@ localized_enums! {
         /// The member can't join because it hasn't been added with `member add`.
         NotAdded(member: NodeId) => phrase!("error.not-added",
             "{member} has not been added to the cluster; run member add first", member);
-        /// The simulation has no room for another member; removed members still count. The field is the limit.
+        /// Another member can't be started, because the simulation run has reached its limit on members. Members that
+        /// were removed from the cluster still count. The field is the limit.
         TooManyMembers(n: usize) => phrase!("error.too-many-members",
             "at most {n} members can be started in one run", n);
         /// The settings of a [`Workload`](crate::Workload), which generates a client's random requests, are invalid.
@@ -106,22 +108,24 @@ localized_enums! {
         /// None of the given links is cut, so there is nothing to restore.
         NotCut => phrase!("error.not-cut",
             "there is nothing to restore: these links are not cut");
-        /// All of the given links already buffer their messages because of
-        /// [`Action::HoldLinks`](crate::Action::HoldLinks).
+        /// An earlier [`Action::HoldLinks`](crate::Action::HoldLinks) is already holding back messages on all of the
+        /// given links.
         AlreadyHeld => phrase!("error.already-held",
             "messages on these links are already being held");
-        /// There is nothing to release: none of the given links buffers its messages because of
-        /// [`Action::HoldLinks`](crate::Action::HoldLinks).
+        /// There is nothing to release, because [`Action::HoldLinks`](crate::Action::HoldLinks) isn't holding back
+        /// messages on any of the given links.
         NotHeld => phrase!("error.not-held",
             "there is nothing to release: no messages are being held on these links");
         /// The network can't be reset because all links already have their initial settings.
         NothingToReset => phrase!("error.nothing-to-reset",
             "all links are already at their initial settings");
-        /// A loss or duplication probability exceeds 100%, which is [`PPM`] parts per million.
+        /// The probability of dropping or duplicating a message exceeds 100%. The field is the rejected value in parts
+        /// per million, where 100% is [`PPM`].
         #[doc(alias = "ProbabilityTooHigh")]
         TooProbable(n: u32) => phrase!("error.too-probable",
             "a probability cannot exceed {most} parts per million (got {n})", most = PPM, n);
-        /// A delay for a link, a disk or a process exceeds [`MAX_DELAY_US`]. The field is the delay in microseconds.
+        /// A link latency, disk latency or processing delay exceeds [`MAX_DELAY_US`]. The field is the rejected value,
+        /// in microseconds.
         #[doc(alias = "DelayTooLong")]
         TooSlow(us: u64) => phrase!("error.too-slow",
             "a delay cannot exceed {most} s (got {n} ms)", most = MAX_DELAY_US / 1_000_000, n = us / 1_000);
@@ -156,7 +160,7 @@ localized_enums! {
             "{member}'s disk has no write in progress, so a torn write is not possible", member);
         /// The write-ahead log record to corrupt doesn't exist.
         NoSuchRecord {
-            /// The member whose disk was to be corrupted.
+            /// The member whose write-ahead log doesn't have the requested record.
             member: NodeId,
             /// The number of durable records in the member's write-ahead log.
             records: u64,
@@ -186,7 +190,8 @@ localized_enums! {
         /// The clock jump exceeds [`MAX_JUMP_US`] in either direction.
         ClockJump => phrase!("error.clock-jump",
             "a clock cannot jump by more than {n} h at a time", n = MAX_JUMP_US / 3_600_000_000);
-        /// The action inside an [`Action::During`](crate::Action::During) can't be undone, so it can't be temporary.
+        /// An [`Action::During`](crate::Action::During) wraps an action that can't be undone when the duration ends,
+        /// such as wiping a disk.
         #[doc(alias = "NotReversible")]
         CannotEnd => phrase!("error.cannot-end",
             "this action cannot be undone, so it cannot have a duration");
@@ -215,12 +220,14 @@ localized_enums! {
         /// The action requires the [Kubernetes demo](crate::kubernetes) (the "shop"), which isn't running.
         #[doc(alias = "KubernetesNotRunning")]
         NoShop => phrase!("error.no-shop", "the Kubernetes demo is not running; start it first");
-        /// The client id names a worker node that the [Kubernetes demo](crate::kubernetes) doesn't have, such as the
-        /// third of two.
+        /// The [Kubernetes demo](crate::kubernetes) has no worker node with this client id. For example, the action
+        /// targets worker 3, but the demo has only two workers.
         NoSuchWorker(client: ClientId) => phrase!("error.no-such-worker", "{client} does not exist in the Kubernetes demo", client);
-        /// The client can't be crashed or restarted as a worker node of the [Kubernetes demo](crate::kubernetes),
-        /// because it isn't one. The demo's controllers never crash: they stand for replicas on every control plane
-        /// node.
+        /// The action would crash or restart a client that isn't a worker node of the [Kubernetes
+        /// demo](crate::kubernetes).
+        ///
+        /// In particular, the demo's controllers can't crash. Real Kubernetes replicates them on every control plane
+        /// node, so the demo treats them as always available.
         #[doc(alias = "NotAWorker")]
         NoWorker(client: ClientId) => phrase!("error.no-worker",
             "{client} cannot be crashed or restarted; only worker nodes and members can", client);
@@ -235,7 +242,8 @@ localized_enums! {
 }
 
 impl ActionError {
-    /// Returns whether the action is invalid regardless of future events, so that retrying it later can't succeed.
+    /// Returns whether the action would also be rejected at any later time. For example, an out-of-range probability is
+    /// a permanent error, but a member that is down may be restarted.
     pub fn is_permanent(&self) -> bool {
         use ActionError::*;
         match self {

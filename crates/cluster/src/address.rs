@@ -26,7 +26,8 @@ impl From<ClientId> for Address {
     }
 }
 
-/// Maps each address to a unique number, preserving order. Member ids must be below 2⁶³.
+/// Maps each address to a unique number that sorts like the address. The top bit marks a client, so member ids must be
+/// below 2⁶³.
 impl From<Address> for u64 {
     fn from(address: Address) -> u64 {
         match address {

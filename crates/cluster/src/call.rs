@@ -12,8 +12,8 @@ use serde::Serialize;
 /// An API call from a client to a member. Most variants correspond to a method of etcd's gRPC services.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub enum Call {
-    /// A request handled by the key-value store: keys, transactions, lease grants and revocations, users and roles,
-    /// alarms, and v2 keys.
+    /// A request that the key-value store handles. This covers reading and writing keys (including the v2 API's),
+    /// transactions, granting and revoking leases, and managing users, roles and alarms.
     Store(Request),
     /// Opens a watch stream. The member sends [`CallResponseBody::Watch`] messages until the watch is canceled.
     Watch(WatchCall),
@@ -23,7 +23,7 @@ pub enum Call {
     LeaseTimeToLive(TimeToLive),
     /// Lists all leases in order of expiry, soonest first.
     LeaseList,
-    /// Lists the cluster's members. The field is whether the read is linearizable.
+    /// Lists the cluster's members. If the field is `true`, the read is linearizable; otherwise the list may be stale.
     MemberList(bool),
     /// Adds a member to the cluster's membership. The new member's process has to be started separately.
     MemberAdd(NewMember),
@@ -118,8 +118,8 @@ pub struct V2Wait {
     pub key: String,
     /// Whether changes to the key's descendants also end the wait.
     pub recursive: bool,
-    /// The earliest change to report, as a v2 store index (`waitIndex`; the v2 counterpart of a revision). `None` waits
-    /// for the next change.
+    /// The index of the earliest change to report (`waitIndex`), or `None` to wait for the next change. The v2 API
+    /// numbers changes with this index instead of a revision. It is not a Raft log index.
     pub index: Option<u64>,
 }
 
@@ -160,7 +160,8 @@ pub struct Header {
     pub cluster_id: u64,
     /// The [`MemberInfo::id`] of the responding member.
     pub member_id: u64,
-    /// The revision of the responding member's store, or 0 for calls where etcd leaves it unset.
+    /// The revision of the responding member's key-value store, or 0 if etcd doesn't report a revision for this kind of
+    /// call.
     pub revision: u64,
     /// The Raft term of the responding member.
     pub raft_term: u64,
@@ -204,8 +205,8 @@ pub enum CallResponseBody {
     Status(Box<Status>),
     /// The response to [`Call::HashKv`].
     HashKv {
-        /// The hash of the keys and their history. Members with consistent data return the same hash for the same
-        /// revision and compaction.
+        /// The hash of the keys and their history. Two members with consistent data return the same hash if they hash
+        /// up to the same revision and have the same `compact_revision`.
         hash: u32,
         /// The revision of the last compaction, or -1 if the store has never been compacted.
         compact_revision: i64,
@@ -220,8 +221,8 @@ pub enum CallResponseBody {
     Health(bool),
     /// The response to [`Call::V2Wait`] and [`Call::V2Get`].
     V2(V2Response),
-    /// The response to a login: an auth token that the client sends with every later call. Like etcd's signed tokens,
-    /// it identifies the user without any server-side session.
+    /// The response to a login: an auth token that the client sends with every later call. The token itself identifies
+    /// the user, like etcd's JWT tokens, so members keep no login sessions.
     Token(Caller),
 }
 
@@ -232,7 +233,8 @@ pub struct WatchResponse {
     pub created: bool,
     /// etcd's reason for canceling the watch, or `None` while the watch is active.
     pub canceled: Option<String>,
-    /// The store's compaction revision if the watch was canceled because of compaction, and otherwise 0.
+    /// The revision up to which the store has been compacted, if the watch was canceled because it needs compacted
+    /// events. Otherwise 0.
     pub compact_revision: u64,
     /// The key changes, in revision order. The events of a revision are never split across messages.
     pub events: Vec<Event>,
@@ -243,7 +245,8 @@ pub struct WatchResponse {
 pub struct Status {
     /// The size of the member's database, in bytes.
     pub db_size: u64,
-    /// The part of the database that holds live data, in bytes.
+    /// The number of bytes in the database that hold live data. The rest of `db_size` is free space, which
+    /// defragmentation releases.
     pub db_size_in_use: u64,
     /// The [`MemberInfo::id`] of the leader, or 0 if the member doesn't know of a leader.
     pub leader: u64,
@@ -253,7 +256,7 @@ pub struct Status {
     pub raft_term: u64,
     /// The index of the last entry that the member has applied.
     pub raft_applied_index: u64,
-    /// etcd's messages for the member's current problems, such as active alarms or a missing leader.
+    /// The member's current problems, such as active alarms or a missing leader, as etcd's error messages.
     pub errors: Vec<String>,
     /// Whether the member is a learner.
     pub is_learner: bool,

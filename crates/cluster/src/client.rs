@@ -42,7 +42,7 @@ pub struct OperationId(pub u64);
 /// A client request, with its invocation time and, once it has completed, its outcome.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Operation {
-    /// The id of the operation.
+    /// The id that identifies this request in trace events and log entries.
     pub id: OperationId,
     /// The client that sent the request.
     pub client: ClientId,
@@ -66,7 +66,7 @@ impl Operation {
     }
 }
 
-/// The result of an operation.
+/// The result of a client request ([`Operation`]): a response or an error.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub enum Outcome {
     /// The member responded successfully. For a stream, such as a watch, the field is the stream's last response.
@@ -92,7 +92,8 @@ pub enum ClientError {
     /// The leader has too many uncommitted entries, or the member is too far behind in applying committed entries.
     #[error("etcdserver: too many requests")]
     TooManyRequests,
-    /// The member is not the leader, and either proposal forwarding is disabled or the call requires the leader.
+    /// The member is not the leader and can't pass the call on: either proposal forwarding is disabled, or only the
+    /// leader accepts this call (a leadership transfer).
     #[error("etcdserver: not leader")]
     NotLeader,
     /// The key-value store rejected the request.
@@ -117,12 +118,12 @@ pub enum ClientError {
     /// The leadership transfer didn't complete in time.
     #[error("etcdserver: request timed out, leader transfer took too long")]
     TimeoutLeaderTransfer,
-    /// The membership change was rejected because too few voters have a stable connection to the member that received
-    /// it (etcd's `--strict-reconfig-check`).
+    /// The membership change was rejected as unsafe (etcd's `--strict-reconfig-check`). The member that received the
+    /// request has a stable connection to too few voters.
     #[error("etcdserver: unhealthy cluster")]
     UnhealthyCluster,
-    /// The membership change was rejected because the voters that have started would not form a quorum afterward. A
-    /// member that was added but has never run doesn't count as started.
+    /// The membership change was rejected because too few voters in the new configuration have started to form a
+    /// quorum. A voter hasn't started if it was added but has never run.
     #[error("etcdserver: re-configuration failed due to not enough started members")]
     NotEnoughStarted,
     /// The cluster already has a member with this id.

@@ -10,8 +10,8 @@ use std::sync::Arc;
 /// The number of cache slots. A log entry uses the slot at its index modulo this number.
 const CAPACITY: usize = 64;
 
-/// A cache of decoded commands, with one slot per log index modulo [`CAPACITY`]. Each slot also keeps the encoded
-/// bytes, to detect that a different entry now maps to it.
+/// A cache of decoded commands. A log entry uses the slot at its index modulo [`CAPACITY`]. Different entries can share
+/// a slot, so the slot also keeps the encoded bytes, and a lookup hits only if they match.
 #[derive(Default)]
 pub(super) struct CommandCache {
     slots: Vec<Option<(Bytes, Arc<Command>)>>,

@@ -65,8 +65,8 @@ pub struct Restore {
     pub initial_cluster: String,
     /// The token from which the new member and cluster ids are derived (`--initial-cluster-token`).
     pub token: String,
-    /// The amount to add to the store's revision (`--bump-revision`). After a bump, all earlier revisions count as
-    /// compacted.
+    /// The amount to add to the restored store's revision (`--bump-revision`), so that clients don't see the revision
+    /// go backward. If it isn't 0, all earlier revisions count as compacted.
     pub bump_revision: u64,
 }
 

@@ -1,13 +1,16 @@
-//! Decides whether a client's endpoint reaches a URL that a member listens on. The endpoint string also carries the
-//! client's TLS setup: for example, `tls+127.0.0.1:2379` means TLS with trusted certificates.
+//! Client endpoints (the addresses in `--endpoints`), and the check whether an endpoint reaches a given member.
+//!
+//! A prefix on the endpoint records the client's TLS setup. For example, `tls+127.0.0.1:2379` means TLS with trusted
+//! certificates.
 
 use super::identity::parse_local_port;
 use quorum_base::Behaviour;
 
 /// The prefix for an endpoint that the client connects to over TLS with trusted certificates.
 const TRUSTED_TLS_PREFIX: &str = "tls+";
-/// The prefix that marks an endpoint like `127.0.0.1:2379` as using TLS without trusted certificates, so that
-/// connecting always fails. The upper case distinguishes it from an `https://` that the user typed.
+/// The prefix for an endpoint that the client connects to over TLS without trusted certificates. Such a connection
+/// always fails. The prefix is in upper case so that [`strip_tls_prefix`] doesn't remove an `https://` that the user
+/// typed.
 const UNTRUSTED_TLS_PREFIX: &str = "HTTPS://";
 
 /// The transport security of a client's connections.
@@ -33,8 +36,10 @@ pub fn with_tls_prefix(endpoint: &str, security: Security) -> String {
     }
 }
 
-/// Marks `url` as using trusted TLS if it is an `https` URL and `endpoint` has that mark. With `etcdctl --cluster`, the
-/// client learns the members' URLs from `endpoint`, and connects to them with the same certificates.
+/// Returns `url`, with the prefix for trusted TLS added if `endpoint` has that prefix and `url` is an `https` URL.
+///
+/// With `etcdctl --cluster`, the client fetches the members' URLs from `endpoint`, and must connect to them with the
+/// same certificates.
 pub(super) fn inherit_tls_prefix(endpoint: &str, url: String) -> String {
     if endpoint.starts_with(TRUSTED_TLS_PREFIX) && url.starts_with("https://") {
         with_tls_prefix(&url, Security::Trusted)

@@ -63,8 +63,8 @@ pub enum MemberFault {
     /// Starts the member as a single-member cluster with `--force-new-cluster`. In scripts: `start-alone`.
     #[doc(alias = "ForceNewCluster")]
     StartAlone,
-    /// Starts etcd with the flags that kubeadm, the Kubernetes installer, uses for a cluster with one control plane
-    /// node. In scripts: `start-kubeadm`.
+    /// Starts the member as a single-member cluster, with the etcd flags that kubeadm (the Kubernetes installer) would
+    /// use. In scripts: `start-kubeadm`.
     StartKubeadm,
     /// Keeps a backup copy of the member's data directory, under the name given by [`backup_data_dir`]. In scripts:
     /// `keep`.
@@ -130,14 +130,14 @@ pub enum MessageFault {
 /// Generates the conversions between [`Fault`] and [`Action`] from a table. A variant that is missing from the table is
 /// a compile error.
 ///
-/// The `none` block lists the actions that are not faults. Each of them needs its own match arm in `World::check`,
-/// `World::execute_action` and the timeline crate's `wire::action`.
+/// The table starts with a `none` block, which lists the actions that are not faults. Each of these actions needs its
+/// own match arm in `World::check`, `World::execute_action` and the timeline crate's `wire::action`.
 ///
-/// Each fault enum then has two blocks:
+/// Two blocks follow for each of [`MemberFault`], [`LinkFault`] and [`MessageFault`]:
 ///
-/// - The first has rows like `6: Crash => Crash, ends: true;`: a tag, the fault, its `Action` variant, and whether it
-///   can be temporary. The tag identifies the action in saved runs, so it must never change, and must be unique among
-///   all actions.
+/// - The first lists the faults that have their own `Action` variant. The row `26: Tear => TearWrite, ends: true;` says
+///   that the fault `Tear` is `Action::TearWrite`, has the tag 26, and can be temporary. The tag identifies the action
+///   in saved runs, so it must never change, and must be unique among all actions.
 /// - The second lists the faults that are shorthand for another action, such as `Isolate` for cutting a member's links.
 macro_rules! define_faults {
     (none { $($none:ident)+ } $($target_kind:ident($target:ident: $id:ty = $placeholder:expr) $fault_enum:ident {
@@ -146,8 +146,8 @@ macro_rules! define_faults {
         $($shorthand:ident => $expansion:expr;)*
     })+) => {
         impl Action {
-            /// Converts this action to a [`Fault`]. Returns `None` unless the action is a fault of a member, of links
-            /// or of a message.
+            /// Converts this action to a [`Fault`]. Returns `None` if the action has no [`Fault`] equivalent, as for a
+            /// client request or an [`Action::Partition`].
             pub fn fault(&self) -> Option<Fault> {
                 Some(match self {
                     $(Action::$none { .. })|+ => return None,
@@ -158,8 +158,9 @@ macro_rules! define_faults {
                 })
             }
 
-            /// Returns this action's row in the table of faults: the numeric tag that identifies it in a saved run, and
-            /// whether it can be temporary ([`Action::During`]). Returns `None` if this action is not a [`Fault`].
+            /// Returns `(tag, can_be_temporary)` from this action's row in the fault table, or `None` if the action is
+            /// not a [`Fault`]. The tag is the number that identifies this kind of action when a run is saved. A
+            /// temporary action is one wrapped in [`Action::During`].
             pub fn fault_row(&self) -> Option<(u32, bool)> {
                 match self {
                     $(Action::$none { .. })|+ => None,
@@ -169,8 +170,11 @@ macro_rules! define_faults {
         }
 
         impl Fault {
-            /// Returns the kind of fault that the tag `number` stands for in a saved run, or `None` if the tag is not a
-            /// fault's. The fault's target and parameters are placeholders for the decoder to fill in.
+            /// Returns the fault whose tag is `number`, or `None` if no fault has that tag. A tag identifies a kind of
+            /// action when a run is saved.
+            ///
+            /// The returned fault has a placeholder target and placeholder parameters, which the caller fills in as it
+            /// decodes the saved run.
             #[doc(alias = "from_tag")]
             pub fn numbered(number: u32) -> Option<Fault> {
                 Some(match number {
@@ -280,7 +284,8 @@ impl MemberFault {
         .into_iter()
     }
 
-    /// The keywords that name parameterless member faults in `.quorum` scripts, each paired with its fault.
+    /// Pairs of a script keyword and the member fault that it names, such as `pause` and [`MemberFault::Pause`]. Only
+    /// faults without parameters are listed. Scripts are the `.quorum` files that describe a simulation run.
     pub const SCRIPT_KEYWORDS: [(&str, MemberFault); 16] = [
         ("start-existing", MemberFault::StartExisting),
         ("expire", MemberFault::Expire),

@@ -11,8 +11,8 @@ use serde::Serialize;
 /// The id that the simulation's initial cluster reports to clients, in etcd's 64-bit format.
 pub const CLUSTER_ID: u64 = 0xef37_ad9d_c622_a7c4;
 
-/// The identity of the member that owns a data directory. etcd writes it on the first start, and no flag can change it
-/// later.
+/// The ids of the member that owns a data directory. etcd stores them in the directory on its first start, and
+/// command-line flags can't change them later.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct DataDirOwner {
     /// The member's number within the simulation, which Raft uses as its node id.
@@ -105,8 +105,8 @@ pub(super) fn hash_to_id(parts: impl IntoIterator<Item = impl AsRef<str>>) -> u6
     splitmix64(bits)
 }
 
-/// Returns the number of the simulated machine that `peer_url` points to. Machines are told apart by port: machine *n*
-/// has the default peer port of member *n*.
+/// Returns the number of the simulated machine (host) that `peer_url` points to. All machines share localhost, so the
+/// port identifies the machine: machine *n* has the default peer port of member *n*.
 pub(super) fn machine_by_peer_url(peer_url: &str) -> Option<NodeId> {
     let port = u64::from(parse_local_port(peer_url)?);
     find_machine_by_port(|client_port| client_port + 1 == port)

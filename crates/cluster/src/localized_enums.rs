@@ -46,8 +46,10 @@ macro_rules! localized_enums {
     )+};
 }
 
-/// Builds a translatable message like [`quorum_base::phrase!`], but lets a variable fill the placeholder of the same
-/// name: the argument `term` is short for `term = term.to_phrase_value()`.
+/// Builds a translatable message from a translation key, its English text and values for the text's placeholders.
+///
+/// It extends [`quorum_base::phrase!`] with a shorthand: a bare argument such as `term` fills the placeholder `{term}`
+/// with `term.to_phrase_value()`.
 macro_rules! phrase {
     ($key:literal, $english:literal $(, $placeholder:ident $(= $value:expr)?)* $(,)?) => {
         quorum_base::phrase!($key, $english $(, $placeholder = phrase!(@value $placeholder $($value)?))*)

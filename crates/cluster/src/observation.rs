@@ -64,12 +64,11 @@ localized_enums! {
         Lacks {
             /// The leader whose log is missing a required entry.
             member: NodeId,
-            /// The term of the leader whose log is missing an entry.
+            /// The current term of the leader `member`, not the term of the missing entry.
             term: Term,
             /// The log index of the missing entry.
             index: Index,
-            /// The term of the entry that the member's log has in place of the expected one, or `None` if the log has
-            /// no entry at `index`.
+            /// The term of the wrong entry that the leader has at `index`, or `None` if it has no entry there.
             #[doc(alias = "actual_term")]
             instead: Option<Term>,
         } => match instead {
@@ -159,8 +158,7 @@ localized_enums! {
             member: NodeId,
             /// The index of the log entry that is missing from the member's disk.
             index: Index,
-            /// The term of the entry that the member's disk has in place of the expected one, or `None` if the disk has
-            /// no entry at `index`.
+            /// The term of the wrong entry that the member's disk has at `index`, or `None` if it has no entry there.
             #[doc(alias = "actual_term")]
             instead: Option<Term>,
         } => match instead {
@@ -207,12 +205,12 @@ localized_enums! {
             revision: Revision,
         } => phrase!("claim.saw",
             "operation {n} returns revision {revision}", n = operation.0, revision);
-        /// The client operations are linearizable up to some point. This is the counterpart of
+        /// The clients' operations were linearizable up to a point. A linearizability violation pairs this with an
         /// [`Observation::Contradict`], which lists the operations that can't be linearized.
         #[doc(alias = "Linearizable")]
         Ordered {
-            /// The last few operations in the longest valid order that the linearizability checker found. Empty if it
-            /// couldn't place even one operation.
+            /// The last few operations of the longest linearization (valid sequential order) that the checker found.
+            /// Empty if no operation could be linearized.
             operations: Vec<OperationId>,
         } => phrase!("claim.ordered",
             "the earlier responses are consistent with each other");
@@ -224,13 +222,13 @@ localized_enums! {
         } => phrase!("claim.contradict",
             "the response to operation {n} contradicts the earlier responses, no matter how the operations are ordered",
             n = operations.last().map_or(0, |operation| operation.0));
-        /// A key's actual state at a store revision. It contradicts an [`Observation::Read`] that returned something
-        /// else.
+        /// The state in which a key actually stood at a store revision. A violation pairs this with an
+        /// [`Observation::Read`] that returned a different state.
         #[doc(alias = "KeyState")]
         Stood {
-            /// The store revision at which `key` had the state given by `print`.
+            /// The store revision at which the key's actual state was observed.
             revision: u64,
-            /// The key whose actual state at `revision` is given by `print`.
+            /// The key whose actual state at `revision` was observed.
             key: Bytes,
             /// The key's fingerprint: the revision that last modified it and a hash of its value. `None` if the key
             /// didn't exist at `revision`.
@@ -251,8 +249,8 @@ localized_enums! {
             print: Option<(u64, u64)>,
         } => phrase!("claim.told-that",
             "operation {n} reports that {claim}", n = operation.0, claim = describe_key_state(revision, key, *print));
-        /// The watched keys that a store revision actually changed. It contradicts an [`Observation::Told`] in which
-        /// the watch reported other keys.
+        /// The watched keys that actually changed at a store revision. A violation pairs this with an
+        /// [`Observation::Told`], in which the watch reported different keys.
         Changed {
             /// The store revision that changed `keys`.
             revision: u64,
@@ -264,7 +262,7 @@ localized_enums! {
             keys => phrase!("claim.changed",
                 "revision {revision} changes the keys {keys}", revision, keys = format_keys(keys)),
         };
-        /// A client's watch is up to date until a revision: it has received the events of all earlier revisions.
+        /// A client's watch has received all events before a given revision.
         #[doc(alias = "WatchProgress")]
         Knows {
             /// The operation that opened the watch.
@@ -280,8 +278,8 @@ localized_enums! {
         Told {
             /// The operation that opened the watch.
             operation: OperationId,
-            /// The revision at which the watch says `keys` changed or, if `keys` is empty, up to which it says nothing
-            /// changed.
+            /// The revision at which `keys` changed, according to the watch. If `keys` is empty, the watch reported
+            /// that nothing changed up to this revision.
             revision: u64,
             /// The keys that a watch reported as changed at `revision`. Empty if it reported no events up to
             /// `revision`.
@@ -342,8 +340,8 @@ pub enum RecoveryMethod {
     Forced,
 }
 
-/// Describes the state of a key at a revision. `version` is the key's modification revision and value hash, or `None`
-/// if the key doesn't exist.
+/// Describes the state of a key at a revision. `version` holds the revision that last modified the key and a hash of
+/// its value, or is `None` if the key doesn't exist.
 fn describe_key_state(revision: &u64, key: &Bytes, version: Option<(u64, u64)>) -> Phrase {
     let key = key.escape_ascii();
     match version {

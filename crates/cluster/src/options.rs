@@ -36,7 +36,8 @@ pub struct WorldOptions {
     /// Whether a client retries a failed [`Action::Request`](crate::Action::Request), as etcd's client library does. If
     /// `false`, the request is sent only once, and the client isn't notified if the member's process exits.
     pub client_retries: bool,
-    /// Whether members follow etcd in details that the simulation otherwise simplifies. The main effects of `true` are:
+    /// Whether members behave like real etcd in details that the simulation simplifies by default. If `true`, the main
+    /// differences are:
     ///
     /// - A starting member publishes its name through the log, and serves clients only once that entry is applied.
     /// - Pending reads fail when the leader changes, so that the client retries them.
@@ -111,8 +112,8 @@ localized_enums! {
             us: u64,
         } => phrase!("error.too-long",
             "{what} cannot exceed one hour (got {n} microseconds)", what = Phrase::from_english(what), n = us);
-        /// [`WorldOptions::edition`], the version of the simulated behaviour, is newer than the latest supported one,
-        /// [`EDITION`].
+        /// The requested version of the simulated etcd's behaviour ([`WorldOptions::edition`]) is not supported,
+        /// because it is greater than [`EDITION`].
         Edition(n: u64) => phrase!("error.edition",
             "edition {n} of the simulated etcd rules is not supported; this version of Quorum supports 0 to {most}", most = EDITION, n);
         /// The Raft options are invalid.
@@ -157,7 +158,7 @@ impl WorldOptions {
         }
     }
 
-    /// Returns the version-dependent rules that the simulated etcd follows, as selected by [`WorldOptions::edition`].
+    /// Returns the feature flags for the version of the simulated etcd that [`WorldOptions::edition`] selects.
     pub fn behaviour(&self) -> Behaviour {
         Behaviour::of_edition(self.edition)
     }
@@ -180,7 +181,8 @@ impl WorldOptions {
         Ok(self.raft.validate()?)
     }
 
-    /// Returns the display name and the value in microseconds of each option that [`MAX_DURATION_US`] limits.
+    /// Returns every duration option as a pair of its display name and its value in microseconds, for checking against
+    /// [`MAX_DURATION_US`].
     fn durations(&self) -> [(&'static str, u64); 11] {
         let ticks = |ticks: u64| ticks.saturating_mul(TICK_US);
         let (network, clients, raft) = (&self.network, &self.client_network, &self.raft);

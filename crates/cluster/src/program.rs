@@ -17,8 +17,8 @@ use serde::Serialize;
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct ProcessId(pub u64);
 
-/// Prints `RunId(1)` rather than `ProcessId(1)`, because the expected output of tests and the output of
-/// `quorum-headless chaos` depend on that text.
+/// Prints `RunId(1)` rather than `ProcessId(1)`. The text must stay the same, because it appears in the expected output
+/// of tests and in the output of the `quorum-headless chaos` command.
 impl std::fmt::Debug for ProcessId {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.debug_tuple("RunId").field(&self.0).finish()
@@ -69,26 +69,30 @@ pub struct Login {
 pub enum ClientSubcommand {
     /// Sends one call to any endpoint, and reports the response as [`ProgramEvent::Answered`].
     Call(Call),
-    /// Like [`ClientSubcommand::Call`], but waits for the response without a timeout. Used for `txn`, `snapshot save`,
-    /// `lease list`, `lease timetolive`, `lease keep-alive --once`, and all `user` and `role` commands.
+    /// Sends one call to any endpoint, waits for the response without a timeout, and reports it as
+    /// [`ProgramEvent::Answered`]. Used for `txn`, `snapshot save`, `lease list`, `lease timetolive`, `lease keep-alive
+    /// --once`, and all `user` and `role` commands.
     #[doc(alias = "CallWithoutTimeout")]
     Patient(Call),
     /// Sends a call to each endpoint in turn, each time with the command timeout. Used for `endpoint status`, `endpoint
     /// hashkv` and `defrag`. Reports [`ProgramEvent::Answered`] or [`ProgramEvent::Failed`] for each endpoint.
     #[doc(alias = "EachEndpoint")]
     Each(Call),
-    /// Like [`ClientSubcommand::Each`], but fetches the member list and sends the call to every member (`--cluster`).
+    /// Fetches the member list, and sends a call to each member in turn (`--cluster`). Reports
+    /// [`ProgramEvent::Answered`] or [`ProgramEvent::Failed`] for each member.
     EachMember(Call),
     /// Checks concurrently whether each endpoint can get an entry committed (`endpoint health`). Reports a
     /// [`ProgramEvent::Health`] for each endpoint.
     Health,
-    /// Like [`ClientSubcommand::Health`], but fetches the member list and checks every member (`--cluster`).
+    /// Fetches the member list, and checks the health of every member (`endpoint health --cluster`). Reports a
+    /// [`ProgramEvent::Health`] for each member.
     HealthOfMembers,
     /// Watches keys until all watches are canceled or the command is interrupted. As in etcd's client library, a watch
     /// fails over to another member if its member goes down. More watches can be added while the command runs, with
     /// [`Input::Watch`].
     Watch(Vec<WatchRequest>),
-    /// Keeps renewing a lease until the lease expires or is revoked, or the program is interrupted.
+    /// Keeps renewing a lease (`etcdctl lease keep-alive`) until the lease expires or is revoked, or the command is
+    /// interrupted.
     KeepAlive(LeaseId),
     /// Waits to acquire a distributed lock (`etcdctl lock`), and then reports [`ProgramEvent::Locked`].
     Lock(Lock),
@@ -126,11 +130,12 @@ pub struct Lock {
     /// The time to live of the lock's lease, in seconds (`--ttl`).
     pub ttl: i64,
     /// Whether to hold the lock until `etcdctl lock` is interrupted. If `false`, the lock is released as soon as it is
-    /// acquired, as in `etcdctl lock NAME true`.
+    /// acquired, as if `etcdctl lock NAME COMMAND` ran a command that exits at once.
     pub hold: bool,
 }
 
-/// The arguments of `etcdctl elect`, with which clients elect one of themselves. This is unrelated to Raft elections.
+/// The arguments of `etcdctl elect`, which lets clients compete to become the leader of their own application. This is
+/// unrelated to Raft elections.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Elect {
     /// The name of the election. Clients that use the same name compete with each other.
@@ -162,7 +167,8 @@ pub enum V2ClientSubcommand {
     /// Removes the member with this id. Reports the old member list as [`ProgramEvent::Answered`] and then, if the
     /// member was in it, the updated list.
     MemberRemove(u64),
-    /// Changes a member's peer URLs. Reports the same events as [`V2ClientSubcommand::MemberRemove`].
+    /// Changes a member's peer URLs. Reports the old member list as [`ProgramEvent::Answered`] and then, if the member
+    /// was in it, the updated list.
     MemberUpdate(MemberUrls),
 }
 
@@ -250,7 +256,8 @@ pub enum ProgramEvent {
     },
     /// An `etcdctl lock` command acquired its lock.
     Locked {
-        /// The response to the read of `key` with which the client confirmed that it owns the lock.
+        /// The response to the client's final read of the lock's `key`. The client makes that read to confirm that it
+        /// owns the lock.
         #[doc(alias = "response")]
         answer: CallResponse,
         /// The key that `etcdctl lock` created. The client owns the lock for as long as this key exists.
@@ -302,9 +309,9 @@ pub enum ProgramExit {
 pub enum ProgramError {
     /// A call to the cluster failed.
     Call(ClientError),
-    /// The client couldn't log in (`--user`). etcdctl exits with code 2 in this case.
+    /// The client couldn't log in with the credentials from `--user`. etcdctl exits with code 2 in this case.
     Login(ClientError),
-    /// The member list couldn't be fetched from the endpoints (`--cluster`).
+    /// A command with `--cluster` couldn't fetch the member list from its endpoints.
     Members(ClientError),
     /// The server canceled a watch. The preceding [`ProgramEvent::Watched`] contains the reason.
     WatchCanceled,
@@ -323,7 +330,8 @@ pub enum ProgramError {
         /// The address and failure of each endpoint, in the order in which they were tried.
         endpoints: Vec<(String, V2Failure)>,
     },
-    /// An endpoint was unreachable during a v2 API command that queries each endpoint separately.
+    /// One endpoint was unreachable in a command that uses etcd's legacy v2 API to query each endpoint separately, such
+    /// as `cluster-health`.
     V2(V2Failure),
 }
 
@@ -345,7 +353,7 @@ pub enum V2Failure {
 }
 
 localized_enums! {
-    /// The reason why a [`Program`] is invalid, and is rejected before it starts.
+    /// The reason why a simulated `etcdctl` command ([`Program`]) is rejected before it starts.
     #[derive(Clone, Copy, PartialEq, Eq, Debug, thiserror::Error)]
     pub enum ProgramRefusal {
         /// The number of endpoints or watches exceeds [`Program::MAX_ENDPOINTS_OR_WATCHES`].
@@ -355,7 +363,8 @@ localized_enums! {
 }
 
 impl Program {
-    /// The maximum number of endpoints, and the maximum number of initial watches, in a program.
+    /// The maximum number of endpoints in one `etcdctl` command. The same limit applies to the watches that `etcdctl
+    /// watch` starts with.
     pub const MAX_ENDPOINTS_OR_WATCHES: usize = 256;
 
     /// Checks the number of endpoints and watches.
@@ -378,7 +387,8 @@ impl Program {
     /// etcdctl's default `--command-timeout`, in microseconds.
     pub const COMMAND_TIMEOUT_US: u64 = 5_000_000;
 
-    /// Creates a program with the default timeout and without credentials.
+    /// Creates an `etcdctl` command that runs the subcommand `job` against `endpoints`, with the default timeout and
+    /// without credentials.
     pub fn new(endpoints: Vec<String>, job: ClientSubcommand) -> Program {
         Program {
             endpoints,
@@ -388,17 +398,17 @@ impl Program {
         }
     }
 
-    /// Creates a program that sends a single key-value request.
+    /// Creates an `etcdctl` command that sends a single key-value request to one of `endpoints`.
     pub fn request(endpoints: Vec<String>, request: Request) -> Program {
         Program::new(endpoints, ClientSubcommand::Call(Call::Store(request)))
     }
 
-    /// Serializes the program.
+    /// Serializes this `etcdctl` command to bytes that [`Program::decode`] can read.
     pub fn encode(&self) -> Vec<u8> {
         encode(self)
     }
 
-    /// Deserializes a program.
+    /// Deserializes an `etcdctl` command.
     ///
     /// # Errors
     /// Returns an error if the bytes were not produced by [`Program::encode`].
@@ -408,12 +418,12 @@ impl Program {
 }
 
 impl Input {
-    /// Serializes the input.
+    /// Serializes this input for an `etcdctl` command to bytes that [`Input::decode`] can read.
     pub fn encode(&self) -> Vec<u8> {
         encode(self)
     }
 
-    /// Deserializes an input.
+    /// Deserializes input for a running `etcdctl` command.
     ///
     /// # Errors
     /// Returns an error if the bytes were not produced by [`Input::encode`].

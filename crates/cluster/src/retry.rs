@@ -14,8 +14,8 @@ use quorum_sim::SimTime;
 /// The maximum number of attempts for one request (clientv3's `defaultUnaryMaxRetries`).
 const MAX_ATTEMPTS: u32 = 100;
 
-/// The backoff after a client has tried a quorum of members without success, in microseconds (clientv3's
-/// `defaultBackoffWaitBetween`).
+/// The time that a client waits before retrying, in microseconds (clientv3's `defaultBackoffWaitBetween`). It waits
+/// only after it has tried a majority of the members without success.
 const BACKOFF_US: u64 = 25_000;
 
 /// The delay before a client's first reconnection attempt, in microseconds (gRPC's base delay). Each further delay is
@@ -79,8 +79,8 @@ impl DialFailures {
         self.0 += 1;
     }
 
-    /// Returns the time to wait before reconnecting if the current connection attempt fails too, in microseconds. It
-    /// grows exponentially with the number of failures so far.
+    /// Returns the time to wait between the next failed connection attempt and the following attempt, in microseconds.
+    /// It grows exponentially with the number of failures so far.
     pub fn redial_delay_us(self) -> u64 {
         let mut wait = REDIAL_BASE_US;
         for _ in 0..self.0.min(16) {
@@ -105,8 +105,8 @@ struct UnreachableMember {
 pub(super) struct Balancer(Vec<UnreachableMember>);
 
 impl Balancer {
-    /// Picks the member at round-robin position `turn`, or the next reachable member after it. If all members are
-    /// unreachable, picks the member at `turn` anyway.
+    /// Picks `members[turn % members.len()]` or, if that member is unreachable, the next reachable one. If all members
+    /// are unreachable, picks that first member anyway.
     pub fn pick_member(&self, members: &[NodeId], turn: u64, now: SimTime) -> NodeId {
         let is_unreachable = |id: &NodeId| {
             self.0
@@ -149,7 +149,8 @@ impl Balancer {
     }
 }
 
-/// The latest attempt to send a request that is still unfinished: the client is waiting for a response or will retry.
+/// The latest attempt of an unfinished request. The client is either waiting for this attempt's response or about to
+/// retry.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Attempt {
     /// The id of the failed attempt before this one, or `None` if this is the first attempt.

@@ -145,8 +145,9 @@ pub enum TraceEventKind {
         member: NodeId,
         /// The API method and its arguments.
         call: Arc<Call>,
-        /// The id of the RPC that this request is an attempt of, which links the retries of one RPC. `None` if the
-        /// request didn't come from an `etcdctl` command or another [`Program`](crate::Program).
+        /// The id of the logical call (RPC) that this request belongs to. Every retry is a new request, but has the
+        /// same RPC id. `None` if the request didn't come from a [`Program`](crate::Program), such as an `etcdctl`
+        /// command.
         #[doc(alias = "rpc")]
         question: Option<RpcId>,
     },
@@ -168,10 +169,10 @@ pub enum TraceEventKind {
         /// The result that the client got: a response or an error.
         outcome: Outcome,
     },
-    /// A safety property was violated in this step. A [`World`](crate::World) never emits this event itself: the code
-    /// that runs the checkers appends it after the step.
+    /// A safety property was violated by the current simulation step. A [`World`](crate::World) never emits this event
+    /// itself: the code that runs the safety checks appends it to the step's events.
     Violated(Box<Violation>),
-    /// The network duplicated a message. The copy gets this event instead of a [`TraceEventKind::Sent`].
+    /// The network duplicated a message. The trace has no separate [`TraceEventKind::Sent`] event for the copy.
     Duplicated {
         /// The id of the original message.
         original: FlightId,
@@ -232,7 +233,7 @@ pub enum TraceEventKind {
     /// A temporary fault ([`Action::During`]) reached the end of its duration and was undone.
     #[doc(alias = "FaultEnded")]
     Ended {
-        /// The action that had injected the fault that is now undone.
+        /// The action that injected the temporary fault, such as a crash or a partition.
         action: Box<Action>,
     },
     /// A scheduled action ([`Action::At`]) was rejected because it was invalid when it became due.
@@ -240,8 +241,9 @@ pub enum TraceEventKind {
     Refused {
         /// The rejected action.
         action: Box<Action>,
-        /// The message of the [`ActionError`](crate::ActionError) that the action was rejected with. It keeps its
-        /// original wording, because rewording it would change the hash that identifies a run's trace.
+        /// The error message for the rejected action. It may be worded differently from the displayed
+        /// [`ActionError`](crate::ActionError): a run is identified by a hash of its trace, so this text never changes
+        /// between releases.
         reason: String,
     },
 }
@@ -282,7 +284,7 @@ impl TraceEventKind {
 pub enum WaitReason {
     /// The message's link buffers all arriving messages until it is released ([`Action::HoldLinks`]).
     LinkHeld,
-    /// This one message was held back "by hand", with [`Action::HoldMessage`], until it is released.
+    /// [`Action::HoldMessage`] has suspended this particular message ("by hand") until it is released.
     #[doc(alias = "MessageHeld")]
     Hand,
     /// The receiving process is paused.
@@ -301,7 +303,7 @@ pub enum Packet {
     Raft(Envelope),
     /// A call from a client to a member, or from a member that forwards the call to the leader.
     Request {
-        /// The id of the client request, which the response repeats.
+        /// The id of the client request. The response carries the same id.
         operation: OperationId,
         /// The API method and its arguments.
         call: Arc<Call>,
@@ -363,8 +365,8 @@ pub enum Packet {
 pub enum StreamRequest {
     /// Cancels the stream.
     Cancel,
-    /// Checks that the member is still alive. The member responds with an empty message that doesn't advance the
-    /// stream's sequence number.
+    /// Checks that the member is still alive. The member responds with an empty message, which reuses the sequence
+    /// number of the stream's previous message.
     Ping,
     /// Requests a progress notification: a message without events that reports the revision up to which all events have
     /// been sent.
@@ -398,7 +400,7 @@ impl Packet {
 /// Later versions may add variants, so match it with a `_` arm.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 pub enum LossReason {
-    /// A network partition had cut the message's link at the time the message would have arrived.
+    /// The message's link was cut, for example by a network partition, when the message was due to arrive.
     #[doc(alias = "Partitioned")]
     Cut,
     /// The receiver was down when the message arrived, or crashed before it handled the message.

@@ -1,8 +1,8 @@
 //! Stable error messages for [`TraceEventKind::Refused`](super::TraceEventKind::Refused).
 //!
-//! Students submit a hash of their run's trace, and the trace includes these messages. Rewording one would invalidate
-//! those hashes, so the trace keeps the wording of the first release. Before you reword an [`ActionError`], add its
-//! current text here.
+//! Students submit a hash of their simulation run's trace, and the trace includes these messages. Rewording a message
+//! would invalidate the submitted hashes, so the trace keeps the wording of the first release. Before you reword an
+//! [`ActionError`], add its current text here.
 
 use super::action_error::ActionError;
 use quorum_base::{Localize, Phrase};
@@ -14,8 +14,8 @@ impl ActionError {
     }
 }
 
-/// Returns the English text, with placeholders, that an error message had in the first release. Messages that aren't
-/// listed here still have that text.
+/// Returns the English text, with placeholders, that an error message had in the first release. The `match` lists only
+/// the messages that have been reworded; all others use their current text.
 #[rustfmt::skip]
 fn released_template(phrase: &Phrase) -> &'static str {
     match phrase.key {

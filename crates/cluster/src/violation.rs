@@ -13,8 +13,9 @@ use std::fmt;
 /// Defines [`Property`] from a table that gives each property's display name, source and one-sentence definition.
 macro_rules! define_properties {
     ($($(#[$attr:meta])* $property:ident => $name:literal, $origin:literal, $sentence:literal;)+) => {
-        /// A safety property that must hold in every simulation run, unless one of Raft's rules, such as the election
-        /// restriction, has been disabled for an experiment ([`Rule`](quorum_raft::rules::Rule)).
+        /// A safety property that must hold in every simulation run. It may be violated in an experiment that
+        /// deliberately disables one of Raft's rules ([`Rule`](quorum_raft::rules::Rule)), such as the election
+        /// restriction.
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize)]
         pub enum Property {
             $(#[doc = concat!($name, ": ", $sentence, " (", $origin, ")")] $(#[$attr])* $property,)+
@@ -90,7 +91,8 @@ define_properties! {
 }
 
 impl Property {
-    /// Returns the message for a violation of this property, given the texts of the two contradicting observations.
+    /// Returns the translatable message "`property` is violated: `earlier`, but `later`". The arguments are the texts
+    /// of the two observations that contradict each other.
     pub fn violation_message(self, earlier: Value, later: Value) -> Phrase {
         phrase!(
             "claim.violated",

@@ -32,8 +32,8 @@ pub struct Workload {
     /// The percentage of reads that are serializable (possibly stale) rather than linearizable.
     #[doc(alias = "serializable")]
     pub stale: u64,
-    /// The percentage of puts that attach a lease. The client uses each lease for [`Workload::PUTS_PER_LEASE`] puts,
-    /// and then alternately lets it expire or revokes it.
+    /// The percentage of puts that attach a lease. The client switches to a new lease after
+    /// [`Workload::PUTS_PER_LEASE`] such puts. It revokes every second lease, and lets the others expire.
     pub leased: u64,
 }
 
@@ -95,7 +95,8 @@ impl Workload {
     pub const MAX_VALUE_BYTES: u64 = 65_536;
     /// The number of puts that share one lease before the workload moves on to a new lease.
     pub const PUTS_PER_LEASE: u64 = 8;
-    /// The time to live that a workload requests for its leases, in seconds. Members may grant a longer one.
+    /// The time to live that a workload requests for its leases, in seconds. A member raises it to the minimum for
+    /// leases, 1.5 election timeouts, if that is longer.
     pub const LEASE_SECONDS: i64 = 2;
 
     /// Checks that all settings are within their limits.
@@ -122,8 +123,10 @@ impl Workload {
 
 impl_enum_codec! { KeyChoice { 0 => Uniform, 1 => Zipf } }
 
-/// Omits `stale` and `leased` if both are 0. A shared URL encodes a simulation run, and URLs from the first release
-/// lack these fields. Decoding and re-encoding such a URL must give the same bytes.
+/// Encodes a workload, omitting `stale` and `leased` if both are 0.
+///
+/// Users share simulation runs as URLs that contain this encoding. URLs from the first release lack the two fields, and
+/// must give the same bytes when they are decoded and encoded again.
 impl Codec for Workload {
     fn code(&mut self, coder: &mut Coder<'_>) {
         self.per_second.code(coder);
