@@ -66,7 +66,7 @@ pub fn deliveries_per_second() {
 pub fn length_of_a_run() {
     for length in [1, 10] {
         let name = format!("run of {length} simulated minutes, 20 writes per second");
-        measure(&name, ["events/s"], || [minutes(length)]);
+        measure(&name, ["events/s"], || [simulate_minutes(length)]);
     }
 }
 
