@@ -233,8 +233,8 @@ pub struct WatchResponse {
     pub created: bool,
     /// etcd's reason for canceling the watch, or `None` while the watch is active.
     pub canceled: Option<String>,
-    /// The revision up to which the store has been compacted, if the watch was canceled because it needs compacted
-    /// events. Otherwise 0.
+    /// The revision of the store's last compaction, if that compaction canceled the watch; otherwise 0. A compaction
+    /// cancels a watch by discarding events that the watch still needs.
     pub compact_revision: u64,
     /// The key changes, in revision order. The events of a revision are never split across messages.
     pub events: Vec<Event>,

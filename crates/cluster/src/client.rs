@@ -122,8 +122,8 @@ pub enum ClientError {
     /// request has a stable connection to too few voters.
     #[error("etcdserver: unhealthy cluster")]
     UnhealthyCluster,
-    /// The membership change was rejected because too few voters in the new configuration have started to form a
-    /// quorum. A voter hasn't started if it was added but has never run.
+    /// The membership change was rejected because the new configuration wouldn't have a quorum of started voters. A
+    /// voter counts as started once its process has run.
     #[error("etcdserver: re-configuration failed due to not enough started members")]
     NotEnoughStarted,
     /// The cluster already has a member with this id.

@@ -5,8 +5,9 @@
 //! `subcommands` module implements the `etcdctl` subcommands on top of these RPCs, and `kube` implements the components
 //! of the Kubernetes demo.
 //!
-//! An RPC is one logical call, including its retries. Each attempt is a separate operation in the trace. Its
-//! `TraceEventKind::Called` event carries the RPC's ID, so a resumed watch can be matched to the original.
+//! An RPC is one logical call, including its retries. The simulation's trace records each attempt as a separate
+//! operation, with its own `TraceEventKind::Called` event. These events carry the RPC's ID, which links the attempts of
+//! one RPC, such as a watch and its resumption on another member.
 
 mod connections;
 mod kube;

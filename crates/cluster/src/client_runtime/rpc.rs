@@ -53,12 +53,13 @@ pub(super) enum RpcTarget {
 }
 
 impl ClientProgram {
-    /// Starts an RPC to any endpoint, without a deadline. `step` handles the result.
+    /// Starts an RPC to any endpoint, without a deadline. `step` selects the handler for the result.
     pub(super) fn start_rpc(&mut self, ctx: &mut ProgramContext, step: Step, call: Call) {
         self.start_rpc_until(ctx, step, call, RpcTarget::AnyEndpoint, None);
     }
 
-    /// Starts an RPC that fails at the command's deadline (`--command-timeout`). `step` handles the result.
+    /// Starts an RPC that times out if it is still pending at the command's deadline (`--command-timeout`). `step`
+    /// selects the handler for the result.
     pub(super) fn start_rpc_with_timeout(
         &mut self,
         ctx: &mut ProgramContext,
@@ -92,8 +93,8 @@ impl ClientProgram {
         self.send_queued_rpcs(ctx);
     }
 
-    /// Finds the pending RPC whose latest attempt is `operation`, and returns an [`Attempt`] that holds the ID of the
-    /// attempt before it, if any. Returns `None` if there is no such RPC.
+    /// Returns the retry information for `operation`: the ID of the attempt that it retries, if any. Returns `None`
+    /// unless `operation` is the latest attempt of a pending RPC.
     pub(crate) fn find_attempt(&self, operation: OperationId) -> Option<Attempt> {
         let rpc = self
             .pending_rpcs

@@ -103,7 +103,8 @@ impl ClientProgram {
         self.dispatch_stream_message(ctx, index, response);
     }
 
-    /// Updates the start revision of the watch at `index`, so that a retry resumes after the last event received.
+    /// Updates the start revision of the watch at `pending_rpcs[index]`, so that a retry resumes after the last event
+    /// received.
     pub(super) fn set_resume_revision(&mut self, index: usize) {
         let rpc = &mut self.pending_rpcs[index];
         if let Call::Watch(watch) = &mut rpc.call
@@ -113,11 +114,10 @@ impl ClientProgram {
         }
     }
 
-    /// Records the revision that the watch at `index` has reached with `response`, so that a retry can resume from
-    /// there.
+    /// Records how far the watch at `pending_rpcs[index]` has progressed, so that a retry can resume after `response`.
     ///
-    /// Returns `false` if the response should be ignored: it isn't a watch response, or it is the repeated "created"
-    /// response of a resumed watch.
+    /// Returns `false` if the caller should ignore `response`. That is the case if it isn't a watch response, or if it
+    /// only confirms that a retry has created the watch again.
     pub(super) fn track_watch_progress(&mut self, index: usize, response: &CallResponse) -> bool {
         let rpc = &mut self.pending_rpcs[index];
         let CallResponseBody::Watch(watch_response) = &response.body else {
@@ -151,8 +151,10 @@ impl ClientProgram {
     }
 }
 
-/// Returns whether `response` is the reply to a [`StreamRequest::Ping`]. Such a reply reuses the sequence number of the
-/// previous stream message.
+/// Returns whether `response` is the reply to a [`StreamRequest::Ping`].
+///
+/// Such a reply carries the sequence number of the last stream message sent, so the client can tell whether it missed
+/// that message.
 fn is_pong(response: &CallResponse) -> bool {
     matches!(response.body, CallResponseBody::Done)
 }

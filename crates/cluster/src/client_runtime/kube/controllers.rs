@@ -10,16 +10,16 @@ use std::collections::BTreeMap;
 /// The Kubernetes controller manager and scheduler, combined into one component.
 #[derive(Clone, Debug)]
 pub(crate) struct ControllerManager {
-    /// The numbers of workers and pods that the Kubernetes demo starts with. Becomes `None` once the controller manager
-    /// sees the Deployment object in etcd.
+    /// The settings for creating the demo's Deployment object. `None` once the controller manager has seen that object
+    /// in etcd, so that it doesn't create the object again.
     initial_deployment: Option<InitialDeployment>,
     /// The highest number used in a pod name so far.
     ///
     /// Real pod names have a random suffix and so never repeat. To match that, this counter survives the loss of the
     /// leader election Lease.
     last_pod_number: u64,
-    /// The state that the controller manager keeps while it holds its leader election Lease, or `None` without the
-    /// Lease.
+    /// The state of the active controller manager (the "leader" in Kubernetes, unrelated to Raft). `None` while it
+    /// doesn't hold the leader election Lease.
     leader_state: Option<LeaderState>,
     /// Whether etcd rejected the controller manager's last attempt to renew its leader election Lease.
     lease_rejected: bool,
@@ -70,17 +70,18 @@ impl ControllerManager {
     }
 
     /// Discards the controller manager's [`LeaderState`] if it hasn't renewed its Kubernetes leader election Lease in
-    /// time.
+    /// time, for example during an etcd outage.
     ///
     /// The real controller manager exits at this point, and its successor starts all timeouts from zero. Without this
-    /// reset, the pods of a dead worker would be replaced as soon as etcd became available again.
+    /// reset, the timeouts would run out during the outage, and a dead worker's pods would be replaced as soon as etcd
+    /// recovered.
     pub(super) fn check_lease_expiry(&mut self, now: SimTime, timings: Timings) {
         self.leader_state
             .take_if(|leader| now.since(leader.lease_renewed_at) >= timings.gives_up_us);
     }
 
-    /// Handles etcd's response to a renewal of the Kubernetes leader election Lease. The controller manager may only
-    /// act while it holds this Lease, which a successful renewal acquires or extends.
+    /// Handles etcd's response to a renewal of the Kubernetes leader election Lease. A successful renewal acquires or
+    /// extends the Lease. The controller manager may only act while it holds the Lease.
     pub(super) fn handle_lease_renewal(
         &mut self,
         now: SimTime,
@@ -104,8 +105,10 @@ impl ControllerManager {
         self.last_write_revision = revision;
     }
 
-    /// Returns the most urgent etcd write needed to reach the desired state. Returns `None` if nothing needs to change,
-    /// the controller manager doesn't hold its leader election Lease, or `objects` doesn't reflect its last write yet.
+    /// Returns the most urgent etcd write needed to reach the desired state, if any.
+    ///
+    /// Always returns `None` unless the controller manager holds its leader election Lease and `objects` already
+    /// includes its last write.
     pub(super) fn next_change(
         &mut self,
         objects: &Objects,

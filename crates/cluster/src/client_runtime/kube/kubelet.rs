@@ -9,8 +9,8 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug)]
 pub(crate) struct Kubelet {
     worker_number: u8,
-    /// The start time of each running pod, by pod number. The time is `None` for pods that were already assigned to
-    /// this worker when the kubelet first read its pod list.
+    /// The start time of each running pod, by pod number, used to show recently started pods as new. Pods that the
+    /// kubelet finds in its first pod list have the time `None`, and are never shown as new.
     pub running_pods: BTreeMap<u64, Option<SimTime>>,
     has_synced: bool,
 }

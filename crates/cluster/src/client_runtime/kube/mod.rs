@@ -1,8 +1,10 @@
 //! The components of the Kubernetes demo: a kubelet on each worker, and the controller manager.
 //!
-//! Each component periodically renews its Kubernetes Lease, lists all objects once, and then watches them for changes.
-//! If its etcd member fails or stops responding, the component reconnects through the API server and keeps its cached
-//! objects in the meantime. The components use no randomness.
+//! Each component is an etcd client. It lists all Kubernetes objects, caches them, and watches them for changes. It
+//! also renews its Kubernetes Lease periodically. If the etcd member that it is connected to fails or stops responding,
+//! the component reconnects, possibly to another member, and keeps its cache in the meantime.
+//!
+//! The components use no randomness.
 
 mod controllers;
 mod kubelet;

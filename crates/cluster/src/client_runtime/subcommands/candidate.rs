@@ -28,16 +28,18 @@ pub(in crate::client_runtime) struct ContenderKey {
 /// A step of `etcdctl lock` or `etcdctl elect`.
 #[derive(Clone, Debug)]
 pub(in crate::client_runtime) enum ContenderStep {
-    /// Requesting a lease for this client's key, so that the key disappears if the client dies.
+    /// Requesting a lease for the key that this client will create to compete for the lock or election. The lease makes
+    /// the key disappear if the client dies.
     GrantLease,
     /// Creating the given key, which puts this client in the queue for the lock or election.
     CreateKey(Bytes),
     /// Looking up the key just ahead of this client's key in the queue for the lock or election, if there is one.
     FindPredecessor(ContenderKey),
-    /// Watching the key just ahead of this client's key in the queue, until that key is deleted.
+    /// Watching the key just ahead of this client's key in the queue for the lock or election, until that key is
+    /// deleted.
     WaitForPredecessor(ContenderKey),
-    /// Checking that this client's key still exists, now that no key is ahead of it in the queue. The key may have
-    /// expired with its lease during the wait.
+    /// Checking that this client's key still exists, now that it is first in the queue for the lock or election. The
+    /// key's lease may have expired during the wait.
     ConfirmOwnership(ContenderKey),
     /// Deleting this client's key, to release the lock or to resign from `etcdctl elect`.
     DeleteKey,
@@ -201,8 +203,8 @@ impl ClientProgram {
         self.start_rpc(ctx, Step::Campaign(ContenderStep::DeleteKey), call);
     }
 
-    /// Returns the prefix shared by the keys of all clients that compete for the lock or election: its name, followed
-    /// by a slash.
+    /// Returns `NAME/`, where `NAME` is the name of the lock or election. The key of every competing client starts with
+    /// this prefix.
     pub(super) fn candidate_key_prefix(&self) -> Bytes {
         let name = match &self.program.job {
             ClientSubcommand::Lock(lock) => &lock.name,

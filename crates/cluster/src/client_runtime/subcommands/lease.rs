@@ -47,10 +47,10 @@ impl ClientProgram {
         id
     }
 
-    /// Starts sending keep-alives for a lease.
+    /// Starts sending keep-alives for a lease that is due to expire at `expires_at`.
     ///
-    /// `expires_at` is `None` for `etcdctl lease keep-alive`, which doesn't know the lease's TTL yet. That command
-    /// exits when the lease expires.
+    /// `etcdctl lease keep-alive` passes `None`, because it doesn't know the lease's TTL yet. Passing `None` also makes
+    /// the client process exit when the lease expires.
     pub(super) fn start_keep_alive(
         &mut self,
         ctx: &mut ProgramContext,

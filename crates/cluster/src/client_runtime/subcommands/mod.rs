@@ -36,34 +36,37 @@ use v2::{V2Attempt, V2Step};
 /// `concurrency.NewSession`).
 const DEFAULT_SESSION_TTL_S: i64 = 60;
 
-/// The state of an `etcdctl` subcommand while it waits for an RPC. Each RPC carries one, which selects the handler for
-/// the RPC's result. A subcommand that sends several kinds of RPC nests its own enum here.
+/// The state of an `etcdctl` subcommand while it waits for an RPC. Each RPC carries a `Step`, which selects the handler
+/// for its result.
+///
+/// If a subcommand sends several kinds of RPC, its variant holds another enum that tells them apart.
 #[derive(Clone, Debug, Default)]
 pub(super) enum Step {
-    /// Requesting an auth token for `--user`. `is_reauth` is set when replacing a token, because a member rejected it
-    /// or because a watch is being reopened.
+    /// Requesting an auth token for `--user`. `is_reauth` is `true` when replacing a token. Like etcd's client, this
+    /// client replaces its token when a member rejects it, and before reopening a watch.
     LogIn {
         is_reauth: bool,
     },
     /// Waiting for the subcommand's last response. The client then outputs that response and exits.
     #[default]
     FinalResponse,
-    /// Listing the members, whose client URLs are then used instead of the given endpoints (`--cluster`).
+    /// Listing the members for `--cluster`. The subcommand then queries their client URLs instead of the endpoints that
+    /// the user gave.
     ListMembers,
     /// Querying one of several endpoints in turn, as `endpoint status` does. Holds the index of that endpoint's
     /// connection.
     QueryEndpoint(usize),
     EndpointHealth(HealthCheck),
-    /// Running one of the watches of `etcdctl watch`, which are numbered from 0. The RPC only completes when the watch
-    /// is canceled.
+    /// Running one of the watches of `etcdctl watch`. Holds the watch's number, counted from 0. The RPC only completes
+    /// when the watch is canceled.
     Watch(u64),
     /// Renewing the etcd lease that this client keeps alive, such as the lease of a lock.
     LeaseKeepAlive,
     Campaign(ContenderStep),
     ObserveElection(ObserverStep),
     MoveLeader(MoveLeaderStep),
-    /// Adding a member (`etcdctl member add`). In older versions of the simulated behaviour
-    /// ([`crate::WorldOptions::edition`]), the client then also lists the members.
+    /// Adding a member (`etcdctl member add`). If the simulation's behaviour version ([`crate::WorldOptions::edition`])
+    /// is below 2, the client also lists the members afterwards.
     MemberAdd,
     AlarmDisarm(DisarmStep),
     UserDetail(UserDetailStep),
@@ -169,7 +172,8 @@ impl ClientProgram {
         Ok(())
     }
 
-    /// Dispatches a stream message to the subcommand that opened the stream RPC at `index`.
+    /// Passes a stream message to the subcommand that opened the stream. `index` is the stream's position in
+    /// `pending_rpcs`.
     pub(super) fn dispatch_stream_message(
         &mut self,
         ctx: &mut ProgramContext,

@@ -1,5 +1,5 @@
-//! The `elect --listen` subcommand, which reports each leader of a client-level election. These elections are built on
-//! keys and leases, and are unrelated to Raft elections.
+//! The `etcdctl elect --listen` subcommand, which prints each winner of an election among clients. These elections are
+//! built on keys and leases, and are unrelated to Raft elections.
 
 use super::candidate::{first_key_value, single_key_watch};
 use super::{Step, response_body, watch_events};
@@ -12,14 +12,18 @@ use quorum_kv::{EventType, KeyValue, ResponseBody, SortOrder};
 /// A step of `etcdctl elect --listen`, which prints each winner of an election among clients (not a Raft election).
 #[derive(Clone, Copy, Debug)]
 pub(in crate::client_runtime) enum ObserverStep {
-    /// Requesting a lease. `elect --listen` never uses the lease, but creates one just as a competing client does.
+    /// Requesting a lease. `elect --listen` doesn't need one, but the real `etcdctl` creates one anyway.
     GrantLease,
-    /// Reading the key of the client that currently leads the `etcdctl elect` election, if any. If `is_first_query` is
-    /// set, the command then emits [`crate::ProgramEvent::Ready`] to show that it is listening.
+    /// Reading the key of the client that currently leads the `etcdctl elect` election, if any.
+    ///
+    /// `is_first_query` is `true` for the command's first read. After that read, the command emits
+    /// [`crate::ProgramEvent::Ready`] to signal that it has started up.
     GetLeader { is_first_query: bool },
-    /// Watching the election's key prefix until some client enters the election by creating a key.
+    /// Waiting for a client to enter the `etcdctl elect` election, which has no participants. A client enters by
+    /// creating a key under the election's prefix, so this step watches that prefix.
     WaitForCandidate,
-    /// Watching the key of the client that leads the election. Reports each new value until the key is deleted.
+    /// Watching the key of the client that leads the `etcdctl elect` election. The command outputs each new value until
+    /// the key is deleted.
     WatchLeader,
 }
 
@@ -63,8 +67,8 @@ impl ClientProgram {
         }
     }
 
-    /// Handles the watch events of `elect --listen`: a first client enters the election, or the leading client's key is
-    /// updated or deleted.
+    /// Handles the watch events of `etcdctl elect --listen`. Outputs the leading client's key when it is created or
+    /// updated, and looks up the next leader when it is deleted.
     pub(super) fn handle_observer_events(
         &mut self,
         ctx: &mut ProgramContext,
@@ -100,7 +104,7 @@ impl ClientProgram {
         );
     }
 
-    /// Reports `kv` as the key of the client that now leads the `etcdctl elect` election, and watches that key from
+    /// Outputs `kv`, the key of the client that now leads the `etcdctl elect` election. Then watches that key from
     /// `start_revision` on.
     fn watch_election_leader(
         &mut self,

@@ -27,12 +27,14 @@ pub(in crate::client_runtime) struct V2Attempt {
 /// A step of a v2 API subcommand.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(in crate::client_runtime) enum V2Step {
-    /// Listing the members, whose client URLs are then used instead of the given endpoints.
+    /// Listing the members, which etcd's v2 client calls an endpoint *sync*. Later requests go to the members' client
+    /// URLs instead of the endpoints that the user gave.
     SyncEndpoints,
-    /// Listing the members a second time, before adding, removing or updating one.
+    /// Listing the members before adding, removing or updating one. A removal or update is only sent if the member is
+    /// listed.
     ///
-    /// The first listing added connections to the members' own URLs. Those start at index `first_connection`, after the
-    /// connections to the endpoints that the user gave.
+    /// `first_connection` is the index of the first connection to a member's client URL. Lower indexes belong to the
+    /// endpoints that the user gave.
     ListMembersBeforeChange { first_connection: usize },
     /// Waiting for the response to a v2 key request or watch. The client then outputs the response and exits, except
     /// for `watch --forever`, which waits for the next change.
@@ -175,8 +177,9 @@ impl ClientProgram {
         self.start_v2_rpc(ctx, first_connection, step, call);
     }
 
-    /// Sends a v2 request to add, remove or update a member, trying the connections from `first_connection` on. Exits
-    /// instead if the member to remove or update isn't listed in `response`.
+    /// Sends a v2 request to add, remove or update a member, trying the connections from `first_connection` on.
+    ///
+    /// `response` is the current member list. If the member to remove or update isn't in it, the client exits instead.
     fn send_v2_member_change(
         &mut self,
         ctx: &mut ProgramContext,
@@ -210,7 +213,8 @@ impl ClientProgram {
         }
     }
 
-    /// Reports a v2 response and exits. `watch --forever` instead waits for the next change, at the same endpoint.
+    /// Outputs a v2 response and exits. For `watch --forever`, waits for the next change at the same endpoint instead
+    /// of exiting.
     fn handle_v2_response(
         &mut self,
         ctx: &mut ProgramContext,
