@@ -8,8 +8,8 @@ use super::types::NodeId;
 use smallvec::SmallVec;
 use std::borrow::Cow;
 
-/// Returns the number of votes that form a majority of `voters`, such as 3 for 4 or 5 voters. Any two majorities have a
-/// voter in common (paper §5.1).
+/// Returns the size of a majority for the given number of voters. For example, a majority of 4 voters is 3. Any two
+/// majorities have a voter in common (paper §5.1).
 pub fn majority(voters: usize) -> usize {
     voters / 2 + 1
 }
@@ -109,9 +109,9 @@ impl<'a> JointConfig<'a> {
             && self.outgoing.iter().all(|voter| *voter == id)
     }
 
-    /// Returns the election outcome in one half of a joint configuration: `voters` are either the new or the old
-    /// voters. An empty list counts as won, so that outside joint consensus, where there are no old voters, only the
-    /// new decide.
+    /// Returns the election outcome among `voters`, which are either the new or the old voters.
+    ///
+    /// An empty list counts as won. Outside joint consensus there are no old voters, so the new voters decide alone.
     fn majority_vote_result(
         &self,
         voters: &[NodeId],

@@ -21,14 +21,16 @@ use thiserror::Error;
 ///    snapshot for the disk.)
 /// 5. Serve each of the `reads` once all entries up to its index are applied.
 ///
-/// The driver must also call `Node::tick` with the elapsed time before any other method, so that leader leases are
-/// checked against the current time. And it must never reuse a read ID on a member, even after a restart, or a delayed
-/// response could be matched to the wrong read.
+/// The driver has two more duties:
 ///
-/// `committed` holds only entries that this node has persisted, so its state machine is never ahead of its log after a
-/// crash. etcd with asynchronous storage writes does the same. The cost is that a slow local disk delays reads, even if
-/// a majority of other members already has the entry. Applying the entry sooner would avoid that, but a crash could
-/// then leave a gap in the log.
+/// - Report the elapsed time with `Node::tick` before calling any other method. Otherwise the node could check a leader
+///   lease against an outdated clock.
+/// - Never reuse a read ID on a member, even after a restart. Otherwise a delayed response could be matched to the
+///   wrong read.
+///
+/// `committed` holds only entries that this node has persisted, as in etcd with asynchronous storage writes. If the
+/// node applied an entry sooner, a crash could leave the state machine ahead of the log. The cost is that a slow local
+/// disk delays reads, even if a majority of the members already has the entry.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Ready {
     /// The new role and leader; `None` if neither has changed.
@@ -78,8 +80,7 @@ pub struct Compaction {
     pub prev_term: Term,
 }
 
-/// The completion token that identifies a [`Write`]. The driver passes it to `Node::report_persisted` once the write is
-/// durable.
+/// The completion token that identifies a [`Write`]. Pass it to `Node::report_persisted` once the write is durable.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct WriteDone {
     /// The sequence number of the write, counted from 1 since the node started.
@@ -127,17 +128,16 @@ pub struct SoftState {
     pub leader: Option<NodeId>,
 }
 
-/// A state change or decision of a node. Events are recorded in traces, and the UI uses them to explain a simulation
-/// run.
+/// A state change or decision of a node, such as granting a vote. Events are only for tracing and display.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub enum Event {
     /// The role, the term or the known leader changed.
     RoleChanged {
         /// The node's new role, which is the same as before if only the term or the leader changed.
         role: Role,
-        /// The node's term after the change of role, term or leader.
+        /// The node's term, which may be the same as before.
         term: Term,
-        /// The known leader after the change of role, term or leader; `None` if the node knows of no leader.
+        /// The leader that the node now knows of, if any.
         leader: Option<NodeId>,
         /// The cause of the change in role, term or known leader.
         reason: RoleReason,
@@ -181,7 +181,7 @@ pub enum Event {
     },
     /// A follower appended entries from the leader to its log. They are not durable yet.
     Accepted {
-        /// The leader that sent the entries.
+        /// The leader whose entries the follower appended.
         leader: NodeId,
         /// The last index at which the follower's log is now known to match the leader's.
         last: Index,
@@ -198,7 +198,8 @@ pub enum Event {
     AppendRefused {
         /// The leader that sent the rejected AppendEntries request.
         leader: NodeId,
-        /// The rejected request's `prevLogIndex`, where the follower has no entry or one with a different term.
+        /// The `prevLogIndex` of the rejected AppendEntries request. At this index, the follower has no entry or one
+        /// with a different term.
         prev_index: Index,
     },
     /// The node received an outdated message: one from an earlier term, or a vote for an election that is over. It
@@ -219,30 +220,30 @@ pub enum Event {
     Matched {
         /// The member whose match index changed: a follower, or the leader itself.
         node: NodeId,
-        /// The last index up to which the member's log is durable and matches the leader's.
+        /// The new match index: the last index up to which the log of `node` is durable and matches the leader's.
         match_index: Index,
     },
     /// A leader learned that a follower's log differs from its own, and adjusted the follower's next index to retry.
     Mismatched {
-        /// The follower that rejected the entries.
+        /// The follower that rejected the leader's AppendEntries request.
         node: NodeId,
         /// The `prevLogIndex` of the rejected AppendEntries request, at which the follower's log does not match the
         /// leader's.
         prev_index: Index,
-        /// The follower's adjusted `nextIndex`, from which the leader retries.
+        /// The follower's new `nextIndex`: the first entry that the leader sends when it retries.
         next_index: Index,
     },
-    /// A leader marked a member as active, on its first response since the last CheckQuorum. (CheckQuorum is the
-    /// leader's periodic check that a quorum still responds.)
+    /// A leader received its first response from a member since the last CheckQuorum, the periodic check that a quorum
+    /// still responds. The member now counts as active.
     HeardFrom {
-        /// The member that responded to the leader, and so counts as active in the next CheckQuorum.
+        /// The member that responded to the leader.
         node: NodeId,
     },
-    /// A leader queued a linearizable read. The read must wait until a quorum acknowledges a heartbeat, or until the
-    /// leader commits an entry from its own term.
+    /// A leader queued a linearizable read that it can't serve yet. If the leader has not committed an entry from its
+    /// own term, the read waits for that commit. Otherwise it waits for a quorum to acknowledge a heartbeat.
     #[doc(alias = "ReadQueued")]
     ReadWaits {
-        /// The ID of the queued read.
+        /// The ID of the linearizable read that the leader queued.
         read: ReadContext,
     },
     /// The commit index advanced.
@@ -273,7 +274,7 @@ pub enum Event {
     /// A linearizable read received its read index from the leader. If a follower forwarded the read, both the leader
     /// and that follower emit this event.
     ReadConfirmed {
-        /// The ID of the confirmed read.
+        /// The ID of the linearizable read that received its read index.
         read: ReadContext,
         /// The read index: the last entry that must be applied before the read is served.
         index: Index,
@@ -332,7 +333,7 @@ pub enum RoleReason {
     Started,
     /// The election timer expired.
     ElectionTimeout,
-    /// An operator, or the leader during a leadership transfer, told the node to start an election.
+    /// The node was told to start an election, either by an operator or by a leader that is transferring leadership.
     ToldToCampaign,
     /// The node won the pre-vote and starts the real election.
     PreVoteWon,
@@ -371,8 +372,8 @@ pub enum DropReason {
 }
 
 impl PersistentState {
-    /// Updates this state as a disk would when it performs `write`: hard state first, then snapshot, entries and
-    /// compaction. A driver (the code that does a node's I/O) needs no other storage code to simulate a disk in memory.
+    /// Applies `write` to this state: first the hard state, then the snapshot, the entries and the compaction. This
+    /// lets a `PersistentState` serve as a node's in-memory disk.
     pub fn apply_write(&mut self, write: &Write) {
         self.apply_write_parts(
             write.hard_state,
@@ -382,8 +383,9 @@ impl PersistentState {
         );
     }
 
-    /// Updates this state with the four persistent fields of a [`Write`], in the order of the parameters. Use it
-    /// instead of [`PersistentState::apply_write`] if you keep writes without their `after_sync` and `done` fields.
+    /// Applies a disk write to this state: first `hard_state`, then `snapshot`, `entries` and `compaction`. The
+    /// parameters are the fields of a [`Write`] that go to disk. If you have the whole `Write`, use
+    /// [`PersistentState::apply_write`].
     pub fn apply_write_parts(
         &mut self,
         hard_state: Option<HardState>,
@@ -494,7 +496,7 @@ impl_localized_display!(ConfChangeRefusal, DropReason);
 /// The reason why a message is invalid. A correct member never sends such a message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 pub enum InvalidMessage {
-    /// The message is addressed to another node, or comes from the node itself or from `NodeId(0)`.
+    /// The message is addressed to another node, or its sender is impossible: the receiver itself, or the invalid ID 0.
     WrongAddress,
     /// The message has no term, although its type requires one.
     NoTerm,
@@ -518,8 +520,9 @@ pub enum CampaignRefusal {
     NotPromotable,
     /// The node knows of a committed membership change that it has not applied.
     UnappliedChange,
-    /// The current leader may still be serving lease-based reads, which are safe only while no other leader is elected.
-    /// By acknowledging a heartbeat, this node implicitly promised not to vote or campaign for one election timeout.
+    /// A leader may still hold a lease for serving reads, which is safe only while no other leader is elected. This
+    /// node helps grant that lease when it acknowledges a heartbeat: it promises not to vote or campaign for one
+    /// election timeout.
     #[doc(alias = "InLeaderLease")]
     Promised,
     /// The term has reached `u64::MAX` and cannot be incremented.

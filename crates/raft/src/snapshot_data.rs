@@ -38,7 +38,9 @@ impl SnapshotData {
         self.0.bytes()
     }
 
-    /// Returns the wrapped state machine if it has type `T`. Deserialized snapshot data has type [`Bytes`].
+    /// Returns the wrapped state machine if it has type `T`, and `None` otherwise.
+    ///
+    /// A `SnapshotData` that was deserialized holds only raw bytes, so it downcasts only to [`Bytes`].
     pub fn downcast_ref<T: SnapshotSource>(&self) -> Option<&T> {
         (&*self.0 as &dyn Any).downcast_ref()
     }

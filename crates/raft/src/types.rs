@@ -92,7 +92,7 @@ pub enum Payload {
 /// A membership change, replicated as a log entry (dissertation chapter 4). etcd calls it `ConfChangeV2`.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default, Serialize, Deserialize)]
 pub struct ConfChange {
-    /// The use of joint consensus for this change: only if needed or always, and left automatically or on request.
+    /// The way this change enters and leaves joint consensus, if it uses it.
     pub transition: Transition,
     /// The individual additions and removals. An empty list means "leave the joint configuration".
     pub changes: Vec<ConfChangeStep>,
@@ -107,8 +107,8 @@ pub enum Transition {
     /// [`Transition::JointImplicit`].
     #[default]
     Auto,
-    /// Always uses joint consensus. The leader proposes leaving it automatically, as soon as another membership change
-    /// is allowed.
+    /// Always uses joint consensus, and leaves it automatically. The leader proposes leaving once it has applied this
+    /// change and committed an entry from its own term.
     JointImplicit,
     /// Always uses joint consensus, and stays in it until a client proposes [`ConfChange::leave`].
     JointExplicit,
@@ -229,7 +229,8 @@ impl PersistentState {
 
     /// Returns the index of the first entry, or `None` if the log is empty.
     ///
-    /// Every disk write calls this, so it counts back from the last entry, which is faster to reach in a [`SharedVec`].
+    /// The index is computed from the last entry, because a [`SharedVec`] reaches its last item faster than its first.
+    /// Speed matters here, since every disk write calls this.
     pub(super) fn first_index(&self) -> Option<Index> {
         let end = self.entries.last()?.index.next();
         Some(Index(end.0.saturating_sub(self.entries.len() as u64)))
@@ -250,8 +251,8 @@ impl PersistentState {
 impl Payload {
     /// Returns the size in bytes that counts towards message and flow-control limits.
     ///
-    /// A command counts its length, and a no-op counts 0. A membership change counts the length of its `context`, plus
-    /// 9 bytes for each [`ConfChangeStep`].
+    /// For a command, this is its length, and for a no-op it is 0. For a membership change, it is the length of
+    /// `context` plus 9 bytes for each [`ConfChangeStep`] (one for the kind of step and eight for the node ID).
     pub fn byte_len(&self) -> u64 {
         match self {
             Payload::Noop => 0,

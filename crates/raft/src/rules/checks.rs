@@ -21,8 +21,8 @@ pub struct LogPosition {
 // Quorums.
 
 impl Rules {
-    /// Returns the voters that form quorums in `conf`. During joint consensus, a majority of the old voters must agree
-    /// too. Learners do not count.
+    /// Returns the voters of `conf`, for counting quorums. During joint consensus, a quorum needs a majority of the new
+    /// voters and a majority of the old voters. Learners do not count.
     pub fn joint_config(self, conf: &ConfState) -> JointConfig<'_> {
         let outgoing: &[NodeId] = if self.is_on(Rule::JointMajorities) {
             &conf.voters_outgoing
@@ -218,8 +218,8 @@ impl Rules {
         own_term_committed || !self.is_on(Rule::ChangeAfterOwnCommit)
     }
 
-    /// Returns whether a member may start an election, which requires it to have applied every membership change that
-    /// it knows is committed.
+    /// Returns whether a member may start an election. It may not while a membership change in its log is committed but
+    /// not yet applied (`unapplied_change`).
     pub fn may_campaign(self, unapplied_change: bool) -> bool {
         !unapplied_change || !self.is_on(Rule::CampaignAfterConf)
     }
@@ -234,11 +234,11 @@ impl Rules {
         own_term_committed || !self.is_on(Rule::ReadAfterOwnCommit)
     }
 
-    /// Returns whether the leader lease is still valid at `now`, in ticks.
+    /// Returns whether the leader's lease for serving reads is still valid at `now`. Times are in ticks.
     ///
-    /// The lease lasts one election timeout, minus clock drift, from `confirmed_at`: the send time of the latest
-    /// heartbeat that a quorum acknowledged. A leader that has told another member to take over (`transferred`) has no
-    /// lease for the rest of its term.
+    /// The lease starts at `confirmed_at`, the send time of the latest heartbeat that a quorum acknowledged. It lasts
+    /// one election timeout, minus the allowed clock drift. A leader that has told another member to take over
+    /// (`transferred`) has no lease for the rest of its term.
     pub fn lease_holds(
         self,
         options: &Options,

@@ -15,7 +15,7 @@ pub use table::{Rule, RuleInfo};
 
 use std::fmt;
 
-/// The set of enabled Raft rules. All are enabled by default; experiments disable one to show why it is needed.
+/// The set of enabled Raft rules. All are enabled by default. Disable one to see why Raft needs it.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct Rules {
     /// One bit for each disabled rule.

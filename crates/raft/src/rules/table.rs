@@ -1,12 +1,13 @@
-//! The table of Raft rules: each rule's source, the property that it protects, and the failure that it prevents.
+//! The table of Raft rules. For each rule, it gives a citation, the property that the rule protects, and the failure
+//! that it prevents.
 
 /// The name and description of a Raft rule.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct RuleInfo {
     /// The rule that this record describes.
     pub rule: Rule,
-    /// A short, stable name, such as `one-vote-per-term`, that identifies the rule in scripts, lessons and links to a
-    /// simulation run.
+    /// A short name, such as `one-vote-per-term`. It must not change, because saved simulation runs and scripts refer
+    /// to the rule by this name.
     pub name: &'static str,
     /// A one-sentence statement of the rule.
     #[doc(alias = "description")]
