@@ -23,7 +23,7 @@ pub enum KvError {
     /// A transaction has more operations than [`MAX_TXN_OPS`](super::MAX_TXN_OPS).
     #[error("etcdserver: too many operations in txn request")]
     TooManyOps,
-    /// A transaction branch puts the same key twice, or both puts and deletes it.
+    /// A transaction's `success` or `failure` list puts the same key twice, or both puts and deletes it.
     #[error("etcdserver: duplicate key given in txn request")]
     DuplicateKey,
     /// The requested revision has been discarded by a compaction.
@@ -44,8 +44,8 @@ pub enum KvError {
     /// The requested lease TTL exceeds [`MAX_LEASE_TTL`](super::MAX_LEASE_TTL).
     #[error("etcdserver: too large lease TTL")]
     LeaseTtlTooLarge,
-    /// The request is larger than [`MAX_REQUEST_BYTES`](super::MAX_REQUEST_BYTES), or its v2 path has too many
-    /// components.
+    /// The request is larger than [`MAX_REQUEST_BYTES`](super::MAX_REQUEST_BYTES), or it uses etcd's v2 API and its key
+    /// path has too many components.
     #[error("etcdserver: request is too large")]
     TooLarge,
     /// Authentication can't be enabled because there is no user named `root`.

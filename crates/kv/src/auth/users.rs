@@ -164,8 +164,8 @@ impl Auth {
         Ok(AuthResponse::Done)
     }
 
-    /// Rejects a change that would lock out the administrator, such as deleting the user `root`. `locks_out` is true
-    /// for such a change. While authentication is disabled, the check always passes.
+    /// Returns an error if authentication is enabled and `locks_out` is true. The caller sets `locks_out` for a change
+    /// that would lock out the administrator, such as deleting the user `root`.
     fn check_no_lockout(&self, locks_out: bool) -> Result<(), KvError> {
         require(!self.status.enabled || !locks_out, KvError::InvalidAuthMgmt)
     }
