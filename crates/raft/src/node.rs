@@ -125,10 +125,11 @@ impl Node {
         Ok(node)
     }
 
-    /// Makes the node behave as in the given edition, so that an old recording of a simulation run replays unchanged.
+    /// Makes the node behave as in an earlier version of the simulator, so that an old recording of a simulation run
+    /// replays unchanged.
     ///
-    /// An edition is a numbered version of the simulator's behaviour; [`Behaviour`] lists the differences. A recording
-    /// stores its edition in `WorldOptions::edition`. A new node uses the latest edition.
+    /// `edition` is the number of that version, which the recording stores in `WorldOptions::edition`. [`Behaviour`]
+    /// lists the differences between editions. A new node uses the latest edition.
     #[must_use]
     pub fn in_edition(mut self, edition: u64) -> Node {
         self.behaviour = Behaviour::of_edition(edition);
@@ -232,8 +233,8 @@ impl Node {
         self.log.range(range)
     }
 
-    /// Returns the term of the entry at `index`, or `None` if the log does not contain it. The term of the last
-    /// compacted entry is also available.
+    /// Returns the term of the entry at `index`. Returns `None` if `index` is beyond the end of the log or before the
+    /// last compacted entry, whose term the log keeps.
     pub fn term_at(&self, index: Index) -> Option<Term> {
         self.log.term_at(index)
     }
@@ -297,9 +298,10 @@ impl Node {
         self.log.term_at(self.log.committed()) == Some(self.term)
     }
 
-    /// Returns whether the node makes sure that the others learn of a leader's removal from the cluster. Without that,
-    /// they might never elect a new leader; `conf.rs` lists the three measures taken. Always `true`, except when
-    /// replaying an old recording with [`Node::in_edition`].
+    /// Returns whether the node helps to spread the news that a leader was removed from the cluster (see the module
+    /// docs of `conf.rs`). Members that miss the news might never elect a new leader.
+    ///
+    /// Always `true`, except when replaying an old recording with [`Node::in_edition`].
     fn announces_leader_removal(&self) -> bool {
         self.behaviour.removed_leader_keeps_leading()
     }

@@ -6,8 +6,8 @@ use thiserror::Error;
 
 /// The settings of a Raft node. All members of a cluster should have the same options.
 ///
-/// Times are in ticks, whose length the caller chooses. The simulator uses one millisecond of the member's own clock,
-/// which gives etcd's defaults: an election timeout of 1000 ms and a heartbeat every 100 ms.
+/// Times are in ticks. The caller chooses the length of a tick; in the simulator, it is one millisecond on the member's
+/// own clock. With that length, the defaults match etcd's: an election timeout of 1000 ms and a heartbeat every 100 ms.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Options {
     /// The minimum election timeout, in ticks: a follower starts an election after hearing from no leader for at least
@@ -35,15 +35,16 @@ pub struct Options {
     /// The maximum clock drift between members, in parts per thousand. A leader lease is shorter than the election
     /// timeout by this fraction (dissertation §6.4.1). Used only with [`ReadMode::LeaseBased`].
     pub clock_drift_permille: u64,
-    /// The maximum payload bytes of the entries in one message. A single larger entry is still sent.
+    /// The limit on the total payload bytes of the entries in one message. An entry that exceeds the limit by itself is
+    /// sent in a message of its own.
     pub max_bytes_per_message: u64,
     /// The maximum number of unacknowledged AppendEntries requests per follower. Requests without entries do not count.
     pub max_inflight_messages: usize,
     /// The limit on unacknowledged payload bytes per follower. One message may always be in flight, whatever its size.
     pub max_inflight_bytes: u64,
     /// The limit on the total payload bytes of uncommitted entries from the leader's term. The leader drops proposals
-    /// that would exceed it. If no bytes are uncommitted, it accepts a command of any size, so that a large command can
-    /// still be committed.
+    /// that would exceed it. While the total is 0, the leader accepts a command of any size, so that a command larger
+    /// than the limit can still be committed.
     pub max_uncommitted_bytes: u64,
     /// Whether a follower forwards proposals to the leader instead of dropping them.
     pub forward_proposals: bool,
@@ -63,14 +64,16 @@ pub struct Options {
     /// Entries that arrive while it is blocked are batched into one write and one acknowledgement, so a slow disk
     /// causes larger writes rather than a longer queue. A very slow disk on a leader makes its followers time out.
     pub async_storage_writes: bool,
-    /// The enabled Raft rules: all of them, except in experiments that show why a rule is needed.
+    /// The Raft rules that the node follows, such as voting only once per term. All are enabled by default. Disabling
+    /// one shows the failure that it prevents.
     pub rules: Rules,
 }
 
 /// The method by which a leader confirms its leadership before serving a read (dissertation §6.4).
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum ReadMode {
-    /// ReadIndex: the leader waits until a quorum acknowledges a round of heartbeats.
+    /// ReadIndex: before serving a read, the leader sends heartbeats and waits for a quorum to acknowledge them. This
+    /// is safe whatever the clock drift.
     #[doc(alias = "ReadIndex")]
     #[default]
     Safe,

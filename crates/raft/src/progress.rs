@@ -1,18 +1,13 @@
 //! The leader's replication state for one follower, including flow control.
 //!
-//! A follower is in one of three states (etcd's design, after paper §5.3 and dissertation
-//! §10.2.1):
+//! A follower is in one of three states (etcd's design, based on paper §5.3 and dissertation §10.2.1):
 //!
-//! ```text
-//!            rejection or lost message
-//!          ┌────────────────────────────┐
-//!          ▼                            │
-//!   ┌── Probe ─── acknowledgement ──▶ Replicate
-//!   │      ▲
-//!   │      └── snapshot delivered or lost
-//!   └─▶ Snapshot
-//!     the next entry is compacted
-//! ```
+//! - `Probe`: the leader sends one request at a time to find where the logs match. An acknowledgement leads to
+//!   `Replicate`.
+//! - `Replicate`: the leader sends entries without waiting for responses. A rejection or a lost message leads back to
+//!   `Probe`.
+//! - `Snapshot`: the entries that the follower needs are compacted, so the leader has sent a snapshot and waits.
+//!   Delivery or loss of the snapshot leads back to `Probe`.
 //!
 //! This module only tracks state; it sends no messages.
 
@@ -29,15 +24,17 @@ pub struct Progress {
     pub match_index: Index,
     /// The index of the next entry to send (`nextIndex`, paper Figure 2).
     pub next_index: Index,
-    /// The replication state, which limits what the leader may send.
+    /// The way in which the leader sends to this follower: one request at a time, pipelined, or paused for a snapshot.
     pub state: ProgressState,
     /// Whether the follower has responded since the last CheckQuorum, the leader's periodic check that a quorum still
     /// responds.
     pub recent_active: bool,
     /// The highest commit index sent to the follower.
     pub sent_commit: Index,
-    /// The send time, in ticks of the leader's clock, of the latest heartbeat that the follower acknowledged; `None`
-    /// before the first. The leader's read lease starts at the latest time that a quorum has acknowledged in this way.
+    /// The time when the leader sent the latest heartbeat that this follower has acknowledged, in ticks of the leader's
+    /// clock. `None` until the first acknowledgement.
+    ///
+    /// The leader lease starts at the highest value of this field that a quorum has reached.
     pub confirmed_at: Option<u64>,
     /// The time, in ticks of the leader's clock, when the latest snapshot was sent to the follower.
     pub(super) snapshot_sent_at: u64,
@@ -53,8 +50,8 @@ pub struct Progress {
 pub enum ProgressState {
     /// The leader does not know where the follower's log matches its own, and sends one request at a time to find out.
     Probe {
-        /// Whether the leader is waiting for the response to a probe. It sends no further probe until the follower
-        /// responds to that one or to a heartbeat.
+        /// Whether the leader is waiting for the response to its last AppendEntries request. It sends no further
+        /// request until the follower responds to that one or to a heartbeat.
         #[doc(alias = "paused")]
         waiting: bool,
     },
@@ -68,7 +65,8 @@ pub enum ProgressState {
 }
 
 impl Progress {
-    /// Creates the progress of a follower whose log is unknown. The first probe checks the entry before `next_index`.
+    /// Creates the progress of a follower whose log is unknown. It starts in [`ProgressState::Probe`], and the first
+    /// request checks whether the follower has the entry before `next_index`.
     pub fn new(next_index: Index) -> Progress {
         Progress {
             match_index: Index(0),
@@ -108,7 +106,8 @@ impl Progress {
         self.needs_initial_snapshot = false;
     }
 
-    /// Records that the snapshot in flight was lost, and resumes probing after the match index.
+    /// Records that the snapshot in flight was lost, and switches to [`ProgressState::Probe`]. The next entry to send
+    /// is the one after the match index.
     pub fn snapshot_lost(&mut self) {
         self.state = ProgressState::Probe { waiting: false };
         self.become_probe();
@@ -116,7 +115,7 @@ impl Progress {
 
     /// Records that the follower acknowledged all entries up to `index`, and returns whether the match index changed.
     ///
-    /// A late acknowledgement of a lower index is ignored, unless `allow_decrease` is set because
+    /// A late acknowledgement of a lower index is ignored unless `allow_decrease` is set. The leader sets it only when
     /// [`Rule::MonotonicMatch`](crate::rules::Rule::MonotonicMatch) is disabled.
     pub fn update_match_index(&mut self, index: Index, allow_decrease: bool) -> bool {
         let updated = index > self.match_index || (allow_decrease && index < self.match_index);

@@ -6,14 +6,14 @@
 //! only after applying the previous one ([`Rule::OneChangeAtATime`]), and no member campaigns with a committed change
 //! that it has not applied ([`Rule::CampaignAfterConf`]).
 //!
-//! Members must also learn that a change is committed. If a leader removes itself, it may be the only member that
-//! knows. The others then still count it as a voter, and may need its vote for a majority. A cluster of two, or of four
-//! with another member down, could never elect a leader again. Three measures prevent this deadlock:
+//! Members must also learn that a change is committed. If a leader removes itself, it may be the only member that knows
+//! of the commit. The others then still count it as a voter, and may need its vote for a majority. For example, in a
+//! cluster of two, the remaining member could never win an election. Three measures prevent this deadlock:
 //!
-//! - A leader that is no longer a voter stays leader for one election timeout, without accepting proposals, so that its
-//!   heartbeats spread the commit index. (In etcd it does so until its process exits.)
-//! - A voter sends its commit index to a candidate that may have an outdated configuration
-//!   ([`Message::Committed`](crate::Message::Committed), `election.rs`).
+//! - A leader that is no longer a voter stays leader for one election timeout, so that its heartbeats spread the commit
+//!   index. It accepts no proposals in that time. (In etcd, it stays leader until its process exits.)
+//! - A member that receives a vote request sends back its commit index if the candidate may have an outdated
+//!   configuration ([`Message::Committed`](crate::Message::Committed)).
 //! - A member persists its commit index immediately after applying a change, since it may be the only member that knows
 //!   of the commit.
 //!
@@ -83,7 +83,7 @@ impl Node {
         conf
     }
 
-    /// Applies a membership change as soon as it is appended, if an experiment has disabled [`Rule::ConfAtApply`]. The
+    /// Applies the membership change in a newly appended entry, but only if [`Rule::ConfAtApply`] is disabled. The
     /// change then stays in effect even if its entry is truncated.
     pub(super) fn maybe_apply_conf_on_append(&mut self, entry: &Entry) {
         if !self.rules().is_on(Rule::ConfAtApply) {
@@ -152,8 +152,8 @@ impl Node {
         }
     }
 
-    /// Proposes leaving joint consensus if this node is the leader, `auto_leave` is set, and another membership change
-    /// is allowed.
+    /// Proposes leaving joint consensus if this node is the leader and the configuration has [`ConfState::auto_leave`]
+    /// set. Does nothing until the leader has applied the previous change and committed an entry of its own term.
     fn maybe_auto_leave_joint(&mut self) {
         let RoleState::Leader(leader) = &self.role else {
             return;

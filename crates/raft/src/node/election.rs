@@ -11,7 +11,8 @@ use crate::types::{Entry, Index, NodeId, Payload, Term};
 // Campaigns.
 
 impl Node {
-    /// Starts an election now, as if the election timer had expired. Intended for operators.
+    /// Starts an election now, as if the election timer had expired. Use this to trigger an election manually. If the
+    /// node may not campaign, it emits [`Event::CampaignRefused`] instead.
     pub fn campaign(&mut self) {
         if self.is_bound_by_leader_lease() {
             let reason = CampaignRefusal::Promised;
@@ -80,8 +81,8 @@ impl Node {
     /// Starts an election in a new term (paper §5.2).
     ///
     /// The node sends its vote requests and counts its own vote only once the new term and that vote are durable.
-    /// Otherwise it could crash, forget both, campaign in the same term with a shorter log, and count votes that were
-    /// granted for the longer one.
+    /// Otherwise a crash could erase both, along with unsynced log entries. The node could then campaign in the same
+    /// term again, and count votes that were granted for the longer log it had before.
     pub(super) fn become_candidate(&mut self, reason: RoleReason, transfer: bool) {
         // Test: candidates_increment_term_and_request_votes
         self.reset_for_role_change(self.term.next());
@@ -121,8 +122,10 @@ impl Node {
 // Voting.
 
 impl Node {
-    /// Returns the reason to ignore vote requests because a leader may still be active, or `None` if the node may vote.
-    /// A request that is part of a leadership `transfer` is never ignored.
+    /// Returns the reason why the node must ignore vote requests, or `None` if it may vote. It ignores them shortly
+    /// after hearing from a leader, and shortly after a restart if reads are lease-based.
+    ///
+    /// Always `None` if `transfer` is set, which marks an election started by a leadership transfer.
     pub(super) fn reason_to_ignore_vote_requests(&self, transfer: bool) -> Option<VoteRefusal> {
         let elapsed = self.timers.election_elapsed;
         let rules = self.rules();
@@ -144,8 +147,9 @@ impl Node {
             && self.reason_to_ignore_vote_requests(false).is_some()
     }
 
-    /// Returns whether the node restarted too recently to vote. It may have acknowledged a heartbeat before the
-    /// restart, and the leader's read lease from that heartbeat may still be valid.
+    /// Returns whether the node restarted too recently to vote. Before the restart, it may have acknowledged a
+    /// heartbeat and so extended a leader's lease. It must not help to elect another leader until that lease has
+    /// expired.
     fn must_wait_after_restart(&self) -> bool {
         let (restarted, clock) = (self.restarted, self.timers.clock);
         (self.rules()).must_wait_after_restart(&self.options, restarted, clock)
@@ -175,7 +179,8 @@ impl Node {
         self.maybe_send_commit_index(from, last);
     }
 
-    /// Responds whether this node would grant its vote, without changing its term, vote or timer.
+    /// Handles a pre-vote request by telling the sender whether this node would vote for it. This node's term, vote and
+    /// election timer do not change.
     pub(super) fn handle_pre_vote_request(&mut self, from: NodeId, term: Term, last: LogPosition) {
         if term > self.term
             && let Some(reason) = self.reason_to_ignore_vote_requests(false)
@@ -192,11 +197,10 @@ impl Node {
         self.maybe_send_commit_index(from, last);
     }
 
-    /// Sends this voter's commit index to a candidate that may not know that a membership change is committed. Such a
+    /// Sends this node's commit index to a candidate that may not know that a membership change is committed. Such a
     /// candidate could wait forever for votes from removed members (see `conf.rs`).
     ///
-    /// The index is sent only if this node is no longer a voter, or has seen no leader for two maximum election
-    /// timeouts.
+    /// Sends it only if this node is no longer a voter, or has seen no leader for twice `election_timeout_max`.
     fn maybe_send_commit_index(&mut self, candidate: NodeId, last: LogPosition) {
         let index = self.log.committed();
         let Some(term) = self

@@ -43,8 +43,10 @@ impl Node {
         self.send_append_accepted(from, matched);
     }
 
-    /// Truncates the log at the first conflict with `entries`, and appends the missing ones. The entries start after
-    /// the commit index, so no committed entry is truncated. For example, with entries shown as their terms:
+    /// Truncates the log at the first conflict with `entries`, and appends the entries that it lacks. `matched` is the
+    /// index of the last of `entries`. They all lie above the commit index, so no committed entry is truncated.
+    ///
+    /// In this example, each entry is shown as its term, and the request holds entries 3 and 4:
     ///
     /// ```text
     /// index      1 2 3 4 5

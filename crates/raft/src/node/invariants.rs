@@ -1,5 +1,5 @@
 //! Assertions about a node's internal state, checked each time it builds a `Ready`. They must hold whatever messages
-//! the node has received. They run only with `debug_assertions`: in tests and randomized runs, but not in the web app.
+//! the node has received. They run only in builds with `debug_assertions`, such as tests.
 
 use super::{Node, RoleState};
 

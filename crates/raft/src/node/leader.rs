@@ -21,8 +21,8 @@ pub(super) struct Leader {
     pub uncommitted_bytes: u64,
     /// The target of the leadership transfer in progress, if any.
     pub transfer_target: Option<NodeId>,
-    /// Whether the leader has sent TimeoutNow, for a leadership transfer, in this term. If so, it can no longer rely on
-    /// its read lease: the message may arrive at any later time, and the election that it triggers ignores leases.
+    /// Whether the leader has sent TimeoutNow in this term to transfer leadership. If so, it can no longer rely on its
+    /// lease for reads: the message may arrive at any later time, and triggers an election that ignores leases.
     pub sent_timeout_now: bool,
     pub reads: ReadQueue,
     /// Whether there may be something to send to the followers in the next `Ready`.
@@ -268,6 +268,7 @@ impl Node {
     }
 
     /// Subtracts the payload bytes of this term's newly committed entries from the leader's `uncommitted_bytes`.
+    /// `committed_before` is the previous commit index.
     fn reduce_uncommitted_bytes(&mut self, committed_before: Index) {
         let newly_committed = committed_before.next()..=self.log.committed();
         let is_current_term = |entry: &&Entry| entry.term == self.term;

@@ -20,16 +20,16 @@ pub(super) struct Outbox {
     messages_awaiting_write: Vec<DeferredMessage>,
     pub reads: Vec<ReadState>,
     events: Vec<Event>,
-    /// The soft state as of the last `Ready`.
+    /// The node's role and known leader as of the last `Ready`.
     prev_soft_state: SoftState,
-    /// The hard state as of the last disk write.
+    /// The term, vote and commit index as of the last disk write.
     prev_hard_state: HardState,
 }
 
 /// A message that may be sent only once a disk write in flight is durable.
 #[derive(Clone, Debug)]
 struct DeferredMessage {
-    /// The sequence number of the write to wait for.
+    /// The sequence number of the disk write that must be durable before the message is sent.
     write_number: u64,
     envelope: Envelope,
 }
@@ -113,10 +113,10 @@ pub enum CompactError {
     NotApplied {
         /// The requested snapshot index.
         index: Index,
-        /// The highest index that a snapshot may cover: that of the last entry that is applied and durable.
+        /// The index of the last entry that is both applied and durable. A snapshot cannot go beyond it.
         applied: Index,
     },
-    /// The requested snapshot would be no newer than the latest one, which already covers that index.
+    /// The requested snapshot index is too low: the latest snapshot already covers it.
     #[error("there is a snapshot at index {snapshot} already")]
     Older {
         /// The index of the latest snapshot.
@@ -125,8 +125,8 @@ pub enum CompactError {
 }
 
 impl Node {
-    /// Returns whether [`Node::ready`] may have work to return. `false` means that there is none. On a leader, `true`
-    /// may still be followed by an empty [`Ready`].
+    /// Returns whether [`Node::ready`] may have work to return. `false` means that there is none. `true` is not a
+    /// guarantee: a leader decides what to send only while building the [`Ready`], and may find nothing.
     pub fn has_ready(&self) -> bool {
         let outbox = &self.outbox;
         // Check the most common case first.
@@ -223,8 +223,8 @@ impl Node {
         }
     }
 
-    /// Returns whether the application should take a snapshot, because at least `compaction_distance` entries were
-    /// applied since the latest one.
+    /// Returns whether the application should take a snapshot: it has applied at least
+    /// [`Options::compaction_distance`](crate::Options::compaction_distance) entries since the latest snapshot.
     pub fn snapshot_due(&self) -> bool {
         // A snapshot from the leader that is not restored yet is ahead of the applied index.
         let behind = (self.log.applied().0).saturating_sub(self.snapshot_index().0);
@@ -270,7 +270,8 @@ impl Node {
         Ok(())
     }
 
-    /// Sends one round of heartbeats to confirm all reads that arrived since the last `Ready`, if there are any.
+    /// Sends heartbeats if any reads have arrived since the last `Ready`. The responses confirm that this node is still
+    /// the leader, so that those reads may be served.
     fn maybe_start_read_round(&mut self) {
         if let RoleState::Leader(leader) = &self.role
             && leader.reads.needs_heartbeat_round
@@ -328,8 +329,8 @@ impl Node {
         });
     }
 
-    /// Sends or defers the queued messages that require durable state, when the node has nothing new to write. If an
-    /// earlier write is still in flight, they wait for it. Otherwise everything is durable, and they are sent at once.
+    /// Empties `messages_after_sync` when there is no new disk write to attach those messages to. If an earlier write
+    /// is still in flight, the messages wait for it. Otherwise everything is durable, and they go out at once.
     fn dispatch_messages_after_sync(&mut self) {
         if self.outbox.messages_after_sync.is_empty() {
             return;

@@ -19,7 +19,7 @@ use crate::rules::Rule;
 use crate::types::{Index, NodeId};
 use std::collections::VecDeque;
 
-/// The read requests that a leader has not confirmed yet.
+/// The linearizable reads for which the leader cannot return a read index yet.
 #[derive(Clone, Debug, Default)]
 pub(super) struct ReadQueue {
     /// Reads that arrived before an entry of the leader's term was committed.
@@ -28,7 +28,8 @@ pub(super) struct ReadQueue {
     awaiting_quorum: VecDeque<PendingRead>,
     /// Whether the next `Ready` must send a round of heartbeats to confirm reads.
     pub needs_heartbeat_round: bool,
-    /// The sequence number of the latest heartbeat round assigned to a read.
+    /// The number given to the most recently queued read. Heartbeats carry this number and their responses echo it,
+    /// which proves that the heartbeat was sent after the read arrived.
     last_round_number: u64,
 }
 
@@ -40,18 +41,21 @@ struct PendingRead {
     index: Index,
     /// The first heartbeat round that began after the read arrived.
     round: ReadRound,
-    /// The followers that have acknowledged `round`.
+    /// The followers that have acknowledged a heartbeat of this read's `round`.
     acks: Vec<NodeId>,
 }
 
 impl ReadQueue {
-    /// Returns the heartbeat round of the newest pending read. Confirming that round also confirms all earlier reads.
+    /// Returns the round number to put in the next heartbeats: that of the newest read waiting for a quorum, if any.
+    /// Once a quorum acknowledges those heartbeats, that read and all earlier ones may be served.
     pub fn latest_round(&self) -> Option<ReadRound> {
         self.awaiting_quorum.back().map(|pending| pending.round)
     }
 
-    /// Queues a read with `index` as its read index, and schedules a round of heartbeats to confirm it. If the read is
-    /// already queued, its record stays unchanged and only the heartbeats are sent again.
+    /// Queues a read until a quorum confirms that this node is still the leader, and schedules the heartbeats that ask
+    /// for this confirmation. `index` is the read index to return afterwards.
+    ///
+    /// A read that is already queued keeps its place and its read index, but the heartbeats are sent again.
     fn enqueue(&mut self, read: ReadContext, index: Index) {
         self.needs_heartbeat_round = true;
         if self
@@ -71,11 +75,11 @@ impl ReadQueue {
 }
 
 impl Node {
-    /// Requests the read index for a linearizable read. The result is a [`ReadState`] with the same `id` in a later
-    /// `Ready`.
+    /// Requests the read index for a linearizable read. A later `Ready` returns it in a [`ReadState`] with the same
+    /// `id`. The caller may serve the read once it has applied the log up to that index.
     ///
     /// The request or its response may be lost, so retry after a timeout. Never use one `id` for two different reads,
-    /// even across restarts.
+    /// even across restarts: a late response to the first read could make the second return stale data.
     ///
     /// # Errors
     /// Returns [`DropReason::NoLeader`] if no leader is known.
@@ -90,7 +94,9 @@ impl Node {
         Ok(())
     }
 
-    /// Handles a local or forwarded read request: confirms it immediately if possible, and otherwise queues it.
+    /// Handles a local or forwarded request for a read index. Responds at once if possible, for example under a valid
+    /// leader lease. Otherwise, queues the read until the leader has committed an entry of its term and confirmed its
+    /// leadership.
     pub(super) fn handle_read_request(&mut self, read: ReadContext) {
         let own_term_committed = self.has_committed_in_term();
         let rules = self.options.rules;

@@ -1,7 +1,7 @@
 //! The leader's side of log replication: sending entries and snapshots, and handling responses (paper §5.3).
 //!
-//! The response handlers only update [`Progress`]. [`Node::replicate`] decides what to send when the next `Ready` is
-//! requested, so the proposals and commits since the last `Ready` are batched into shared messages.
+//! The response handlers send no entries; they only update [`Progress`]. [`Node::replicate`] does the sending when the
+//! next `Ready` is built, so one message can carry several proposals and the latest commit index.
 
 use super::output::Outbox;
 use super::{Node, RoleState};
@@ -16,15 +16,16 @@ use quorum_base::Behaviour;
 use std::sync::Arc;
 
 /// The number of election timeouts after which a leader resends an unacknowledged snapshot to a follower that still
-/// responds to heartbeats. (etcd's transport waits 5 s for a response, with an election timeout of 1 s.)
+/// responds to heartbeats. The value matches etcd, which waits 5 s with an election timeout of 1 s.
 const SNAPSHOT_RETRY_ELECTION_TIMEOUTS: u64 = 5;
 
 // Responses.
 
-/// The two parts of the leader's state that a follower's response can change, borrowed together.
+/// One follower's progress and the leader's `needs_replication` flag, borrowed together so that a response handler can
+/// update both.
 struct FollowerProgressMut<'a> {
     progress: &'a mut Progress,
-    /// The leader's flag that tells the next `Ready` to check whether any follower needs to be sent something.
+    /// The leader's flag for whether there may be something to send to the followers in the next `Ready`.
     needs_replication: &'a mut bool,
 }
 
@@ -77,12 +78,11 @@ impl Node {
         self.maybe_send_timeout_now(from);
     }
 
-    /// Handles a rejected AppendEntries request: the follower's log does not match at `prev_index`, but may at
-    /// `hint_index`.
+    /// Handles a rejected AppendEntries request by moving the follower's next index back. The follower's log does not
+    /// match at `prev_index`. Its last entry that might match is at `hint_index` and has term `hint_term`.
     ///
-    /// The follower's hint already skips its entries whose term is above the request's `prev_term`. The leader likewise
-    /// skips its own entries whose term is above `hint_term`, since they cannot match. Each rejection thus skips a
-    /// whole term instead of one entry. For example, with entries shown as their terms:
+    /// The leader also skips its own entries with a term above `hint_term`, since they cannot match. A rejection can
+    /// thus skip a whole term instead of one entry. For example, with entries shown as their terms:
     ///
     /// ```text
     /// index      1 2 3 4 5 6
@@ -90,9 +90,8 @@ impl Node {
     /// follower   1 1 2 2 2 2
     /// ```
     ///
-    /// The leader probes entry 6 of term 5, and the follower hints at its own entry 6 of term 2. The leader's last
-    /// entry of term 2 or lower is 3, so it probes that. The follower hints at 2, where the logs match. This takes two
-    /// rejections instead of four.
+    /// The leader tries index 6, and the follower's hint is index 6, term 2. The leader skips its entries of term 5 and
+    /// tries index 3. The next hint is index 2, where the logs match. This takes two rejections instead of four.
     pub(super) fn handle_append_rejected(
         &mut self,
         from: NodeId,
@@ -162,7 +161,7 @@ impl Node {
     }
 
     /// Reports that a message to follower `id` could not be delivered. Pipelined entries may have been lost, so the
-    /// leader goes back to probing that follower.
+    /// leader goes back to sending that follower one request at a time ([`ProgressState::Probe`]).
     pub fn report_unreachable(&mut self, id: NodeId) {
         if let Some(FollowerProgressMut {
             progress,
@@ -178,9 +177,8 @@ impl Node {
     /// Reports whether a snapshot was sent to follower `id` successfully. Calling this is optional: the leader resends
     /// a snapshot that stays unacknowledged for five election timeouts.
     ///
-    /// After either outcome, the leader sends the follower no entries or snapshot until it responds again. After a
-    /// success, the follower needs time to install the snapshot. After a failure, an immediate retry would probably
-    /// fail too.
+    /// In either case, the leader then sends no entries or snapshot until the follower responds again. If the snapshot
+    /// arrived, the follower needs time to install it. If not, an immediate retry would probably fail too.
     pub fn report_snapshot(&mut self, id: NodeId, ok: bool) {
         if let Some(FollowerProgressMut { progress, .. }) = self.follower_progress_mut(id)
             && matches!(progress.state, ProgressState::Snapshot { .. })
@@ -198,8 +196,8 @@ impl Node {
         }
     }
 
-    /// Returns a follower's progress and the leader's `needs_replication` flag, or `None` unless this node is the
-    /// leader and `id` is another member.
+    /// Borrows the progress of follower `id`, together with the leader's `needs_replication` flag. Returns `None` if
+    /// this node is not the leader or `id` is not one of its followers.
     #[inline]
     fn follower_progress_mut(&mut self, id: NodeId) -> Option<FollowerProgressMut<'_>> {
         if id == self.id {

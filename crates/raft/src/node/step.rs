@@ -116,7 +116,8 @@ impl Node {
         self.send_vote_response(candidate, term, VoteVerdict::Refused(reason), pre);
     }
 
-    /// Handles a message that is valid in any term: a forwarded request, or a voter's commit index.
+    /// Handles a message that carries no term because it is valid in any term: a request that a follower forwarded, or
+    /// [`Message::Committed`].
     fn handle_termless_message(&mut self, from: NodeId, message: &Message) {
         match *message {
             Message::Propose { ref entries } => self.handle_propose(from, entries),

@@ -14,8 +14,9 @@ pub(super) struct Timers {
     pub clock: u64,
     /// Ticks since the node last heard from the leader, granted a vote or started an election.
     ///
-    /// On a leader, this instead counts from the last CheckQuorum or the start of a leadership transfer. When it
-    /// reaches the election timeout, the leader checks that a quorum still responds and aborts any unfinished transfer.
+    /// A leader uses this counter differently. Each time it reaches the election timeout, the leader checks that a
+    /// quorum still responds, aborts any unfinished leadership transfer, and resets the counter. Starting a transfer
+    /// also resets it.
     pub election_elapsed: u64,
     /// The current randomized election timeout, in ticks.
     pub election_timeout: u64,
@@ -25,7 +26,7 @@ pub(super) struct Timers {
     pub leader_seen_at: u64,
 }
 
-/// The state of a timer, for display.
+/// The progress of a node's election timer, as returned by [`Node::election_timer`].
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Timer {
     /// Ticks since the timer started.
@@ -38,11 +39,12 @@ impl Node {
     /// Advances the node's clock by `ticks` and fires any expired timers.
     ///
     /// If `ticks` is at most [`ticks_until_timer`](Node::ticks_until_timer), the effect is the same as ticking one at a
-    /// time. A larger value is treated as a process pause: each timer that expired in the meantime fires once, late,
-    /// and restarts. The same happens after a node has been blocked on a disk write.
+    /// time. A larger value simulates a process pause: each timer that expired during the pause fires once and
+    /// restarts. Likewise, a timer that expires while the node is blocked on a disk write fires once the write is
+    /// durable.
     ///
-    /// Timers count paused time, so that a leader does not rely on a lease that expired during the pause. etcd differs:
-    /// Go's ticker drops missed ticks, so its timers continue where they stopped.
+    /// The length of a pause counts as elapsed time, so that a leader does not rely on a lease that expired during it.
+    /// In etcd, timers instead continue where they stopped, because Go's ticker drops missed ticks.
     pub fn tick(&mut self, ticks: u64) {
         if ticks == 0 {
             return;
@@ -59,7 +61,8 @@ impl Node {
     /// Fast-forwards the election timer by `ticks`, without advancing the node's clock. A member that starts and finds
     /// its peers running can use this to shorten its first timeout (etcd's `--initial-election-tick-advance`).
     ///
-    /// Does nothing on a leader, or while an early election could violate a leader's lease.
+    /// Does nothing on a leader. With lease-based reads, also does nothing while a leader may still hold a lease,
+    /// because electing another leader then could cause stale reads.
     pub fn advance_election_timer(&mut self, ticks: u64) {
         if !matches!(self.role, RoleState::Leader(_)) && !self.is_bound_by_leader_lease() {
             let elapsed = self.timers.election_elapsed.saturating_add(ticks);
@@ -180,8 +183,8 @@ impl Node {
         }
     }
 
-    /// Sends a heartbeat to every follower. It carries the round number of the newest pending read, so that the
-    /// responses confirm the pending reads.
+    /// Sends a heartbeat to every follower. If reads are waiting, the heartbeats carry a round number, which the
+    /// followers echo. Once a quorum has echoed it, those reads may be served.
     pub(super) fn send_heartbeats(&mut self) {
         let RoleState::Leader(leader) = &mut self.role else {
             return;
