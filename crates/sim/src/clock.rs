@@ -3,7 +3,7 @@
 use super::time::SimTime;
 use serde::Serialize;
 
-/// One million: both the parts per million in a ratio of 1, and the picoseconds in a microsecond.
+/// The scale factor for parts per million, and also the number of picoseconds in a microsecond.
 const MILLION: i128 = 1_000_000;
 
 /// The drift of a clock, in parts per million: 0 is accurate, −500,000 is half speed, and 1,000,000 is double speed.
@@ -16,14 +16,15 @@ impl ClockRate {
     /// The fastest supported rate: ten times normal speed.
     pub const FASTEST: ClockRate = ClockRate(9_000_000);
 
-    /// Returns the clock's speed in parts per million, where 1,000,000 is normal speed. The rate is clamped to the
-    /// supported range.
+    /// Converts this drift to a speed in parts per million, where 1,000,000 is normal speed. The drift is first clamped
+    /// to the range from [`Self::SLOWEST`] to [`Self::FASTEST`].
     fn speed_ppm(self) -> i128 {
         MILLION + i128::from(self.clamp(Self::SLOWEST, Self::FASTEST).0)
     }
 }
 
-/// A machine's monotonic clock, which can drift and jump.
+/// A machine's clock, which can drift and jump. Its readings never decrease: a backward jump freezes it for a while
+/// instead.
 ///
 /// The clock uses exact integer arithmetic and rounds down to microseconds only when it is read, so rate changes don't
 /// accumulate rounding errors. The default clock is accurate and reads the time since the start of the run.
@@ -31,11 +32,11 @@ impl ClockRate {
 pub struct Clock {
     /// The virtual time of the last rate change or jump.
     anchor_time: SimTime,
-    /// The clock's internal value at `anchor_time`, in picoseconds. A backward jump lowers this value, but not the
-    /// reading that callers see, which never goes below `max_reading_us`.
+    /// The base for computing readings: the clock's value just after the last rate change or jump, in picoseconds.
+    /// Unlike a reading, this value decreases on a backward jump.
     anchor_reading_ps: i128,
-    /// The highest reading up to `anchor_time`, in microseconds. Later readings are clamped to at least this value,
-    /// which keeps the clock monotonic after a backward jump.
+    /// The highest reading before the last rate change or jump, in microseconds. The clock never reads less than this,
+    /// which keeps it monotonic after a backward jump.
     max_reading_us: u64,
     rate: ClockRate,
 }
@@ -69,8 +70,8 @@ impl Clock {
 
     /// Returns the earliest virtual time at which the clock reads at least `reading` microseconds.
     ///
-    /// The calculation assumes that the clock has always run at its current rate without jumps, so the result may be
-    /// wrong for a reading from before the last rate change or jump.
+    /// The result is extrapolated from the last rate change or jump. It may be wrong if the clock had already reached
+    /// `reading` by then.
     pub fn time_of_reading(&self, reading: u64) -> SimTime {
         if self.rate == ClockRate(0)
             && self.anchor_reading_ps == 0

@@ -24,7 +24,8 @@ pub struct DiskOptions {
 #[derive(Clone, Debug)]
 struct UnsyncedWrite<R, D> {
     record: R,
-    /// The token to return to the writer once the record is durable.
+    /// The value that the writer passed to [`Disk::write`] to identify this write. [`Disk::sync`] returns it once the
+    /// record is durable.
     completion: D,
     times: WriteTimes,
 }
@@ -32,7 +33,8 @@ struct UnsyncedWrite<R, D> {
 /// The completion times of a disk write, assuming that the disk doesn't stall.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct WriteTimes {
-    /// The time at which the record is written but not yet synced, so that a power failure would still lose it.
+    /// The time at which the write finishes and its fsync begins. A power failure before the fsync completes still
+    /// loses the record.
     pub written: SimTime,
     /// The time at which the fsync completes and the record is durable.
     pub synced: SimTime,
@@ -150,11 +152,11 @@ impl<R: Clone, D> Disk<R, D> {
         &self.durable
     }
 
-    /// Reduces the simulator's memory use by sharing equal records with `other`, the log of another disk. Neither log's
-    /// contents change.
+    /// Saves memory by making this disk share one copy of each record that is also in `other`, the log of another disk.
+    /// Neither log's contents change.
     ///
-    /// Two records are compared only if `key` returns the same `Some` value for both. Keys should increase along each
-    /// log, as Raft indexes do.
+    /// `key` pairs up the records to compare, for example by Raft index. Keys should increase along each log. A record
+    /// whose key is `None` is skipped.
     pub fn share_with<K: Ord>(&mut self, other: &Wal<R>, key: impl Fn(&R) -> Option<K>)
     where
         R: PartialEq,
@@ -180,8 +182,8 @@ impl<R: Clone, D> Disk<R, D> {
         self.durable = durable;
     }
 
-    /// Appends a record that is durable immediately. Intended for offline tools, which run while no process is using
-    /// the disk.
+    /// Appends a record and makes it durable immediately, without simulating any latency. Use it only while no process
+    /// is using the disk.
     pub fn append(&mut self, record: R) {
         self.durable.push(record);
     }
@@ -194,8 +196,9 @@ impl<R: Clone, D> Disk<R, D> {
 }
 
 impl<R: Clone + Serialize + DeserializeOwned, D> Disk<R, D> {
-    /// Simulates a power failure like [`Disk::crash`], but leaves the first half of the oldest pending record on disk.
-    /// Without a pending write, this is an ordinary crash.
+    /// Simulates a power failure in the middle of a write. The first half of the oldest unsynced record reaches the
+    /// disk as a torn record, and all other unsynced records are discarded. If there is no unsynced record, nothing is
+    /// torn.
     ///
     /// Returns the number of records lost, including the torn record.
     pub fn crash_with_torn_write(&mut self, now: SimTime) -> usize {

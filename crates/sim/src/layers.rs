@@ -19,8 +19,10 @@ pub trait Change<S>: Copy {
 /// Settings of type `S` that injected faults can override temporarily. Each override is a [`Change`] of type `C`,
 /// layered on top of the base settings.
 ///
-/// Removing an override restores the value given by the remaining overrides and the base, so overlapping faults can end
-/// in any order. A permanent change updates the base and discards all overrides of that setting.
+/// If several overrides change the same setting, the newest one wins. When it is removed, the setting falls back to the
+/// next newest, or to the base value. Overlapping faults can therefore end in any order.
+///
+/// A permanent change updates the base value and discards all overrides of that setting.
 #[derive(Clone, Debug)]
 pub struct Layered<S, C> {
     base: S,

@@ -23,7 +23,8 @@ pub struct LinkOptions {
     pub duplicate_ppm: u32,
 }
 
-/// The complete configuration of a link: its [`LinkOptions`], and whether it drops or suspends all messages.
+/// The complete configuration of a link: its [`LinkOptions`], whether it is cut, and whether it holds back arriving
+/// messages.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct LinkSettings {
     pub options: LinkOptions,
@@ -97,7 +98,7 @@ pub struct Link {
 }
 
 impl Link {
-    /// Creates a working link with the given options.
+    /// Creates a link with the given options. It is not cut and doesn't hold back messages.
     pub(super) fn new(default_options: LinkOptions, rng: Pcg32) -> Link {
         let settings = LinkSettings {
             options: default_options,
@@ -140,8 +141,8 @@ impl Link {
         ppm > 0 && self.sample_probability(ppm)
     }
 
-    /// Decides whether an arriving message is delivered, dropped or kept waiting. Consumes a random number only if the
-    /// outcome depends on random packet loss.
+    /// Decides whether an arriving message is delivered, dropped or kept waiting. Random packet loss applies only if
+    /// the link would otherwise deliver the message.
     pub(super) fn decide_delivery(&mut self) -> LinkVerdict {
         let settings = self.settings.current();
         let loss = settings.options.loss_ppm;

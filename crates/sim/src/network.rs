@@ -38,8 +38,8 @@ pub struct Flight<A, M> {
     pub from: A,
     pub to: A,
     pub sent: SimTime,
-    /// The send time plus the total time that the message has spent suspended. An animation can interpolate the
-    /// message's position on the link between this time and `arrives`.
+    /// The send time, moved later by the total time that the message has spent suspended. The UI draws the message
+    /// moving along its link from this time until `arrives`.
     pub departs: SimTime,
     /// The time at which the message reaches the receiving end of its link. It is recomputed when a suspended message
     /// is released.
@@ -96,8 +96,10 @@ struct LinkEntry<A> {
 /// addresses to `u64` must preserve their order.
 ///
 /// The network has no event queue, so the caller schedules an arrival event for each message that it sends. When the
-/// event fires, the caller calls [`Network::handle_arrival`] and then [`Network::take`]. The caller must cancel the
-/// event if it suspends ([`Network::hold`]) or takes the message before then.
+/// event fires, the caller calls [`Network::handle_arrival`] to learn whether the message is delivered.
+///
+/// If the caller suspends ([`Network::hold`]) or removes ([`Network::take`]) a message before it arrives, the caller
+/// must also cancel the arrival event.
 #[derive(Clone, Debug)]
 pub struct Network<A, M> {
     /// The links in creation order. Messages refer to their link by its index.
@@ -110,8 +112,8 @@ pub struct Network<A, M> {
     /// a `None` until all earlier messages are removed too.
     in_flight: VecDeque<Option<Flight<A, M>>>,
     first_flight_id: u64,
-    /// The messages in flight whose delivery is or was suspended. They are stored separately because a long-lived
-    /// message would prevent `in_flight` from shrinking.
+    /// The messages in flight whose delivery is or was suspended. They are kept out of `in_flight` because that queue
+    /// shrinks only from the front, so one long-lived message would make it grow without bound.
     held_flights: SmallMap<FlightId, Flight<A, M>>,
 }
 
@@ -284,8 +286,8 @@ impl<A: Copy + Into<u64>, M: Clone> Network<A, M> {
         Some(flight.arrives)
     }
 
-    /// Releases the messages that were waiting at the end of a suspended link ([`LinkChange::Held`]), if that link is
-    /// no longer suspended. The messages arrive at `now`.
+    /// Releases the messages waiting at the end of every link whose [`LinkChange::Held`] setting has been turned off.
+    /// The messages arrive at `now`.
     ///
     /// Returns their IDs, in the order in which the messages began to wait.
     pub fn release_all(&mut self, now: SimTime) -> Vec<FlightId> {

@@ -24,10 +24,11 @@ impl EventKey {
 /// The number of lanes (sorted lists of events) in an [`EventQueue`].
 const LANE_COUNT: usize = 8;
 
-/// The placeholder for "due time of the first event" in a lane (a sorted list of events) that is empty.
+/// The time that stands in for the earliest due time of an empty lane. A lane is one of the queue's sorted lists of
+/// events.
 ///
-/// A real event can be due at this time too. The queue still finds it, because such an event always goes into lane 0,
-/// and the queue picks the lowest lane when times are equal.
+/// A real event can be due at this time too, and then ties with the empty lanes. It is still found: an event this late
+/// is always appended to lane 0, and lane 0 wins all ties.
 const EMPTY_LANE_TIME: SimTime = SimTime(u64::MAX);
 
 /// A priority queue that yields events in order of due time. Simultaneous events are yielded in scheduling order.
@@ -37,14 +38,13 @@ pub struct EventQueue<E> {
     lanes: [VecDeque<(EventKey, E)>; LANE_COUNT],
     /// The due time of the first event in each of `lanes`, or [`EMPTY_LANE_TIME`] for an empty lane.
     ///
-    /// If two lanes have the same time, the lower lane goes first. This keeps simultaneous events in scheduling order:
-    /// a lane that was unsuitable for one event stays unsuitable for later events with the same due time, so those
-    /// never go into a lower lane.
+    /// On a tie, the queue pops from the lane with the lower index. This keeps simultaneous events in scheduling order,
+    /// because the one scheduled second never goes into a lower lane than the first.
     lane_front_times: [SimTime; LANE_COUNT],
     /// The latest due time ever appended to each of `lanes`.
     ///
-    /// A new event is appended to the first lane whose time here is at or before the event's due time. All lower lanes
-    /// have later times, so this array stays in descending order.
+    /// A new event is appended to the first lane whose entry here is not after the event's due time. The lanes that it
+    /// skips all have later entries, so the array stays in descending order.
     lane_back_times: [SimTime; LANE_COUNT],
     /// The index in `lanes` of the list that holds the next event.
     earliest_lane: usize,
@@ -136,7 +136,8 @@ impl<E> EventQueue<E> {
         Some((key.time(), event))
     }
 
-    /// Updates `lane_front_times` and `earliest_lane` after an event was removed from `lanes[changed]`.
+    /// Finds the lane that now holds the next event, after an event was removed from `lanes[changed]`. Also updates
+    /// that lane's entry in `lane_front_times`.
     fn update_earliest_lane(&mut self, changed: usize) {
         let front = self.lanes[changed].front();
         self.lane_front_times[changed] = front.map_or(EMPTY_LANE_TIME, |(key, _)| key.time());

@@ -2,8 +2,8 @@
 
 use std::ops::Index;
 
-/// An ordered map backed by a sorted vector. For few entries, or keys inserted in ascending order (such as pending
-/// requests), it is faster than a `BTreeMap` and compiles to less code.
+/// An ordered map backed by a sorted vector. It compiles to less code than a `BTreeMap`, and is faster if there are few
+/// entries or the keys are inserted in ascending order.
 #[derive(Clone, Debug)]
 pub struct SmallMap<K, V> {
     items: Vec<(K, V)>,

@@ -1,4 +1,4 @@
-//! Virtual time.
+//! Virtual time: the simulation's own timeline, which is independent of the wall clock.
 
 use serde::Serialize;
 use std::fmt;

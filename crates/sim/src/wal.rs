@@ -8,10 +8,10 @@
 //! - *Corruption*: a checksum doesn't match its payload. Neither that record nor any later record can be trusted, so
 //!   reading fails.
 //!
-//! Encoding every record would more than double the cost of a write. A record is therefore stored as a value, shared by
-//! all clones of the simulation, until a fault affects it. The record is then encoded, the fault modifies the bytes,
-//! and reads check their length and checksum for real. This shortcut is unobservable as long as records round-trip
-//! through the encoding.
+//! Serializing every record would more than double the cost of a write. The log therefore keeps each record as a Rust
+//! value, which clones of the log share. It serializes a record only when a fault tears or corrupts it. The fault then
+//! modifies the bytes, and later reads verify their length and checksum. Callers can't observe this optimization,
+//! provided that deserializing a record yields the original value.
 
 use crc::{CRC_32_ISCSI, Crc, NoTable};
 use quorum_base::SharedVec;
@@ -44,7 +44,7 @@ pub struct Wal<R> {
 /// The in-memory representation of a WAL record.
 #[derive(Clone, Debug)]
 enum RecordSlot<R> {
-    /// A record that no fault has affected. Logs with an equal record can share the allocation.
+    /// A record that no fault has affected. It is in an `Arc` so that several logs can share one copy.
     Intact(Arc<R>),
     /// A record that a fault has torn or corrupted, stored as bytes.
     Encoded(Box<EncodedRecord>),
@@ -61,7 +61,7 @@ struct EncodedRecord {
 }
 
 impl<R: Serialize> RecordSlot<R> {
-    /// Returns a copy of the record in encoded form.
+    /// Returns a copy of the record as it would be on disk: serialized bytes with a length and a checksum.
     fn to_encoded(&self) -> Box<EncodedRecord> {
         match self {
             RecordSlot::Intact(record) => EncodedRecord::from_record(&**record),
@@ -152,10 +152,11 @@ impl<R: Clone> Wal<R> {
         self.len() == 0
     }
 
-    /// Drops the oldest records, stopping before the first record that is `needed`, torn or corrupt. The newest record
-    /// is always kept.
+    /// Drops records from the start of the log for as long as `needed` returns `false`. Never drops a torn or corrupt
+    /// record, or the newest record.
     ///
-    /// Records are dropped only in groups of 32, because etcd deletes only whole WAL segment files.
+    /// The number of dropped records is rounded down to a multiple of 32. This mimics etcd, which deletes only whole
+    /// WAL segment files.
     pub fn purge(&mut self, mut needed: impl FnMut(&R) -> bool) {
         let unneeded = self.slots.iter().take_while(|slot| match slot {
             RecordSlot::Intact(record) => !needed(record),
@@ -173,10 +174,11 @@ impl<R: Clone> Wal<R> {
 }
 
 impl<R: Clone + PartialEq> Wal<R> {
-    /// Saves memory by sharing the allocations of records that `other` also holds. The contents don't change.
+    /// Saves memory by making this log share one copy of each record that is also in `other`. Neither log's contents
+    /// change.
     ///
-    /// Two records are compared only if `key` returns the same `Some` value for both. Keys should increase along each
-    /// log, as Raft indexes do; records that are out of order may stay unshared.
+    /// `key` pairs up the records to compare, for example by Raft index. Keys should increase along each log, or some
+    /// records may stay unshared. A record whose key is `None` is skipped.
     ///
     /// The scan runs backward from the end and stops at the first record that is already shared.
     pub(super) fn share_with<K: Ord>(&mut self, other: &Wal<R>, key: impl Fn(&R) -> Option<K>) {
