@@ -1,18 +1,20 @@
-//! Request validation and classification, which don't need the store. The checks follow etcd's `v3rpc/key.go`.
+//! Request validation, and classification of requests as reads or writes. Neither needs access to the store. The
+//! validation follows etcd's `v3rpc/key.go`.
 
 use super::error::{KvError, require};
 use super::range::KeyRange;
 use super::request::{MAX_REQUEST_BYTES, MAX_TXN_OPS, PutRequest, Request, RequestOp, TxnRequest};
 use bytes::Bytes;
 
-/// The bytes that etcd adds to the size of a put's key and value when it checks the database's space quota
-/// (`kvOverhead`).
+/// The overhead of one put, in bytes (etcd's `kvOverhead`). The space quota check counts it in addition to the key and
+/// value.
 const KV_OVERHEAD: u64 = 256;
 
 /// The size in bytes that etcd assumes for a new lease when it checks the database's space quota (`leaseOverhead`).
 const LEASE_OVERHEAD: u64 = 64;
 
-/// The maximum number of components in a v2 path. This limit is Quorum's own; etcd has none.
+/// The maximum nesting depth of a key in etcd's v2 API, where keys are paths such as `/a/b/c`. Only Quorum has this
+/// limit; etcd has none.
 const MAX_V2_DEPTH: usize = 256;
 
 impl Request {
@@ -28,12 +30,14 @@ impl Request {
     /// Runs the checks that don't need the store ([`Request::validate`]), optionally with a stricter check for
     /// duplicate keys.
     ///
-    /// etcd rejects a transaction that both puts and deletes a key. It makes an exception if the deleted range is open,
-    /// that is, has no upper bound (`etcdctl del --from-key`); the put and the delete then execute in order. Setting
-    /// `include_open_ranges` removes this exception, which is needed to replay simulations recorded with older versions
-    /// of Quorum.
+    /// A transaction must not both put and delete a key. `include_open_ranges` decides whether this also applies to the
+    /// deletion of an open range, which has no upper bound (`etcdctl del --from-key`):
     ///
-    /// The exception never applies if a put in the transaction sets `ignore_value` or `ignore_lease`. Such a put
+    /// - If `false`, the transaction is allowed, as in etcd. The put and the delete execute in order.
+    /// - If `true`, the transaction is rejected. Simulations recorded with older versions of Quorum need this to replay
+    ///   correctly.
+    ///
+    /// The stricter check is always used if a put in the transaction sets `ignore_value` or `ignore_lease`. Such a put
     /// crashes a real etcd member if its key has just been deleted.
     ///
     /// # Errors
@@ -59,8 +63,8 @@ impl Request {
 
     /// Returns whether the request counts as a write, which means that it must go through the Raft log.
     ///
-    /// This is true of everything except range requests and read-only transactions. Even a request that changes
-    /// nothing, such as listing the users, counts because it must be ordered with the writes.
+    /// Only range requests and read-only transactions count as reads. Other requests that change nothing, such as
+    /// listing the users, still go through the log so that they are ordered with the writes.
     pub fn is_write(&self) -> bool {
         match self {
             Request::Range(_) => false,
