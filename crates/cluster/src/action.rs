@@ -18,10 +18,10 @@ use serde::Serialize;
 /// An external input to the simulation, such as a client request or a fault. Apply it with
 /// [`World::act`](crate::World::act).
 ///
-/// Actions that target a member, links or a message can also be expressed as a [`Fault`](super::Fault).
+/// Scripts and the UI describe faults with the [`Fault`](super::Fault) type, which converts to and from an action.
 ///
-/// New variants go at the end: a run is identified by a hash of its trace, and reordering the variants would change
-/// that hash.
+/// New variants go at the end. A run is identified by a hash of its [trace events](crate::TraceEvent), and reordering
+/// the variants would change that hash.
 ///
 /// Later versions may add variants, so match it with a `_` arm.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -113,7 +113,7 @@ pub enum Action {
     },
     /// Makes network links drop messages at random.
     SetLoss {
-        /// The links whose probability of dropping a message is set.
+        /// The links that get the new loss probability.
         links: Links,
         /// The probability of dropping a message, in parts per million. A message is dropped when it arrives, not when
         /// it is sent, so a new probability also applies to messages already in flight.
@@ -121,7 +121,7 @@ pub enum Action {
     },
     /// Makes network links duplicate messages at random. Each copy is delayed independently.
     SetDuplication {
-        /// The links whose probability of duplicating a message is set.
+        /// The links that get the new duplication probability.
         links: Links,
         /// The probability of duplicating a message, in parts per million. Copies are made at send time, so a change
         /// doesn't affect messages already in flight.
@@ -271,8 +271,8 @@ pub enum Action {
         #[doc(alias = "duration_us")]
         for_us: u64,
     },
-    /// Schedules an action for a later time. If the action is invalid at that time, the trace records the rejection as
-    /// [`TraceEventKind::Refused`](crate::TraceEventKind::Refused).
+    /// Schedules an action for a later time. If the action is invalid at that time, the simulation skips it and emits a
+    /// [`TraceEventKind::Refused`](crate::TraceEventKind::Refused) event.
     #[doc(alias = "Schedule")]
     At {
         /// The action to schedule. It must not be another [`Action::At`].
@@ -290,8 +290,8 @@ pub enum Action {
     /// Starts an `etcd` process with the given command-line flags, as an operator would. The data directory named in
     /// the flags determines which member the process becomes.
     Launch {
-        /// The simulated machine to start the process on. Machines are numbered like members: machine *n* has the ports
-        /// that member *n* uses by default.
+        /// The number of the simulated machine to start the process on. It determines the default name and URLs: for
+        /// example, machine 2 has those of member `infra2`.
         machine: NodeId,
         /// The command-line flags of the `etcd` process.
         launch: Box<Launch>,
@@ -329,7 +329,7 @@ pub enum Action {
     },
 }
 
-/// A Unix signal sent to a client's process. The cluster is not notified.
+/// A Unix signal that pauses, resumes or kills a client's process. The etcd members aren't told that this has happened.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize)]
 pub enum Signal {
     /// SIGSTOP: pauses the process, like a long garbage collection pause. The process neither sends nor receives

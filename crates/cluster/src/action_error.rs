@@ -1,8 +1,8 @@
 //! Errors for invalid actions.
 //!
-//! Some of these messages are recorded in the trace. A run is identified by a hash of its trace, so the recorded text
-//! must not change between releases. Before you reword a message, copy its current text to `traced_reason.rs`, which
-//! supplies the text for the trace.
+//! The simulation records some error messages in its trace, the list of events in a run. A run is identified by a hash
+//! of its trace, so the recorded text must not change between releases. Before you reword an error message, copy its
+//! current text to `traced_reason.rs`. The trace then keeps using that copy.
 
 use super::action::{MAX_DELAY_US, MAX_JUMP_US};
 use super::address::Address;
@@ -242,8 +242,8 @@ localized_enums! {
 }
 
 impl ActionError {
-    /// Returns whether the action would also be rejected at any later time. For example, an out-of-range probability is
-    /// a permanent error, but a member that is down may be restarted.
+    /// Returns whether the action would also be rejected at any later time. For example, [`ActionError::TooProbable`]
+    /// is permanent. [`ActionError::NotRunning`] is not, because the member may be restarted.
     pub fn is_permanent(&self) -> bool {
         use ActionError::*;
         match self {
