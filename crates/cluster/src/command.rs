@@ -42,11 +42,11 @@ pub enum CommandKind {
 pub struct Publish {
     /// The [`MemberInfo::id`](crate::MemberInfo::id) of the member that announces its name and URLs.
     pub member: u64,
-    /// The number of times that the member's process has started. When the member applies this announcement, the number
-    /// tells it whether the announcement is from its current process or from before a restart.
+    /// The number of times that the announcing member has been started. The member uses it to tell its current
+    /// announcement from one that it proposed before a restart.
     #[doc(alias = "incarnation")]
     pub start: u64,
-    /// The name of the member.
+    /// The name that the member announces (its `--name` flag).
     pub name: String,
     /// The URLs at which clients reach the member.
     pub client_urls: Vec<String>,
@@ -78,8 +78,8 @@ impl_struct_codec! {
 }
 
 impl Command {
-    /// Encodes the command as a log entry payload. The buffer has no spare capacity, which would waste memory for as
-    /// long as the entry stays in the log.
+    /// Encodes the command as a log entry payload. The buffer is shrunk to fit, because spare capacity would waste
+    /// memory for as long as the entry stays in the log.
     pub fn encode(self) -> Bytes {
         encode_owned(self).into_boxed_slice().into()
     }

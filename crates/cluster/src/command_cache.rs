@@ -1,5 +1,5 @@
-//! A cache of decoded commands. All members apply the same log entries at about the same time, so each entry usually
-//! has to be decoded only once.
+//! A cache of decoded commands, shared by all members. The members apply the same log entries at about the same time,
+//! so each entry usually has to be decoded only once.
 
 use super::command::Command;
 use bytes::Bytes;

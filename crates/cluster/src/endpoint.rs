@@ -9,8 +9,8 @@ use quorum_base::Behaviour;
 /// The prefix for an endpoint that the client connects to over TLS with trusted certificates.
 const TRUSTED_TLS_PREFIX: &str = "tls+";
 /// The prefix for an endpoint that the client connects to over TLS without trusted certificates. Such a connection
-/// always fails. The prefix is in upper case so that [`strip_tls_prefix`] doesn't remove an `https://` that the user
-/// typed.
+/// always fails. The upper case distinguishes this prefix from an `https://` that the user typed, which
+/// [`strip_tls_prefix`] must keep.
 const UNTRUSTED_TLS_PREFIX: &str = "HTTPS://";
 
 /// The transport security of a client's connections.
@@ -36,7 +36,8 @@ pub fn with_tls_prefix(endpoint: &str, security: Security) -> String {
     }
 }
 
-/// Returns `url`, with the prefix for trusted TLS added if `endpoint` has that prefix and `url` is an `https` URL.
+/// Copies the prefix for trusted TLS (`tls+`) from `endpoint` to `url`. Returns `url` unchanged if `endpoint` lacks
+/// that prefix or `url` isn't an `https` URL.
 ///
 /// With `etcdctl --cluster`, the client fetches the members' URLs from `endpoint`, and must connect to them with the
 /// same certificates.

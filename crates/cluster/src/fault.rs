@@ -1,7 +1,7 @@
 //! Faults that can be injected into a member, into network links or into a single message.
 //!
-//! Scripts, the UI and randomized tests describe faults with these types, while the simulation executes and records
-//! [`Action`]s. The `define_faults!` table below converts between the two in both directions.
+//! The UI, randomized tests and `.quorum` scripts describe faults as [`Fault`]s, but the simulation executes and
+//! records [`Action`]s. The `define_faults!` table below generates the conversions in both directions.
 
 use super::action::{Action, Links};
 use super::data_change::{Certificates, DataChange, DataCopy};
@@ -135,9 +135,10 @@ pub enum MessageFault {
 ///
 /// Two blocks follow for each of [`MemberFault`], [`LinkFault`] and [`MessageFault`]:
 ///
-/// - The first lists the faults that have their own `Action` variant. The row `26: Tear => TearWrite, ends: true;` says
-///   that the fault `Tear` is `Action::TearWrite`, has the tag 26, and can be temporary. The tag identifies the action
-///   in saved runs, so it must never change, and must be unique among all actions.
+/// - The first lists the faults that have their own `Action` variant. For example, the row
+///   `26: Tear => TearWrite, ends: true;` maps the fault `Tear` to `Action::TearWrite`. The number 26 is a tag that
+///   identifies the action in saved runs, so it must be unique among all actions and must never change. `ends: true`
+///   means that the fault can be made temporary with [`Action::During`].
 /// - The second lists the faults that are shorthand for another action, such as `Isolate` for cutting a member's links.
 macro_rules! define_faults {
     (none { $($none:ident)+ } $($target_kind:ident($target:ident: $id:ty = $placeholder:expr) $fault_enum:ident {
@@ -158,9 +159,10 @@ macro_rules! define_faults {
                 })
             }
 
-            /// Returns `(tag, can_be_temporary)` from this action's row in the fault table, or `None` if the action is
-            /// not a [`Fault`]. The tag is the number that identifies this kind of action when a run is saved. A
-            /// temporary action is one wrapped in [`Action::During`].
+            /// Returns `(tag, can_be_temporary)` for this action, or `None` if the action is not a [`Fault`].
+            ///
+            /// - `tag` is the number that identifies this kind of action in a saved simulation run.
+            /// - `can_be_temporary` is whether [`Action::During`] can undo the action after a given time.
             pub fn fault_row(&self) -> Option<(u32, bool)> {
                 match self {
                     $(Action::$none { .. })|+ => None,
@@ -170,11 +172,11 @@ macro_rules! define_faults {
         }
 
         impl Fault {
-            /// Returns the fault whose tag is `number`, or `None` if no fault has that tag. A tag identifies a kind of
-            /// action when a run is saved.
+            /// Returns the kind of fault that the tag `number` stands for in a saved simulation run, or `None` if no
+            /// fault has that tag.
             ///
-            /// The returned fault has a placeholder target and placeholder parameters, which the caller fills in as it
-            /// decodes the saved run.
+            /// The fault's target and parameters are placeholders. The caller fills them in as it decodes the saved
+            /// run.
             #[doc(alias = "from_tag")]
             pub fn numbered(number: u32) -> Option<Fault> {
                 Some(match number {

@@ -50,8 +50,8 @@ pub fn member_flags(world: &World, member: NodeId) -> Vec<(&'static str, String)
     [specific, shared].concat()
 }
 
-/// Formats `membership` as an `--initial-cluster` value (`NAME=URL,NAME=URL`). The newly added member `new` has no name
-/// in `membership` until it starts, so `new_name` is used for it.
+/// Formats `membership` as an `--initial-cluster` value (`NAME=URL,NAME=URL`). Lists the newly added member `new` as
+/// `new_name`, because a member has no name in `membership` until it starts.
 fn format_initial_cluster(
     membership: &[(NodeId, MemberInfo)],
     new: NodeId,

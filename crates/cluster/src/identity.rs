@@ -45,7 +45,7 @@ pub struct MemberInfo {
     pub peer_urls: Vec<String>,
     /// The URLs at which clients reach this member. Empty until the member has started.
     pub client_urls: Vec<String>,
-    /// Whether the member is a learner.
+    /// Whether the member is a learner, which receives the log but doesn't vote.
     pub is_learner: bool,
 }
 

@@ -7,7 +7,7 @@ use crate::trace::{SharedPacket, TraceEventKind};
 use quorum_raft::NodeId;
 use quorum_sim::{FaultId, FlightId, SimTime};
 
-/// An event in the simulation's event queue.
+/// Something that is due to happen at a simulated time, such as the arrival of a message or a timeout.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum ScheduledEvent {
     /// A message has finished crossing the network, and is due to be delivered unless a fault prevents that.
@@ -24,7 +24,7 @@ pub(crate) enum ScheduledEvent {
     ClientTimeout(OperationId),
     /// A client resends a failed [`Action::Request`](crate::Action::Request).
     RetryRequest(OperationId),
-    /// A workload sends its next request.
+    /// A client's workload (its generator of random requests) sends its next request.
     WorkloadRequest { client: ClientId, workload_id: u64 },
     /// A client's workload (its generator of random requests) retries a failed request.
     WorkloadRetry {
@@ -45,7 +45,7 @@ pub(crate) enum ScheduledEvent {
 pub(crate) enum Effect {
     /// Appends an event to the trace.
     Emit(TraceEventKind),
-    /// Sends a message.
+    /// Sends a message from the member to the given address.
     Send(Address, SharedPacket),
     /// Adds an event to the event queue.
     Schedule(SimTime, ScheduledEvent),
@@ -62,16 +62,19 @@ pub(crate) enum Effect {
 pub(crate) enum MemberTimer {
     /// The oldest pending disk write has become durable.
     DiskSynced,
-    /// The process is ready to handle the next message or timer that was queued while it was paused or slowed down.
+    /// The process handles the next item in its inbox. Messages and timers wait there while the process is paused or
+    /// slowed down.
     HandleNextInboxItem,
     /// The member stops waiting for this client request to complete, and responds with a timeout error.
     RequestTimedOut(OperationId),
     /// A ReadIndex request is due to be retried, if it still has no response.
     RetryReadIndex(OperationId),
-    /// The member cancels the watches that require a leader, if it has had no leader ever since the given time.
+    /// The member cancels the watches that were opened with `require_leader`. The field is the time at which the member
+    /// lost its leader. The timer has no effect if the member has had a leader since then.
     NoLeaderTimeout(SimTime),
-    /// A newly started process checks whether its peers are up, and if so shortens its first election timeout. The
-    /// field is the number of checks remaining.
+    /// A newly started process checks whether enough peers are connected. If so, it shortens its first election
+    /// timeout, so that a leader is elected sooner. If not, it checks again later. The field is the number of retries
+    /// left.
     AdvanceElectionTicks(u8),
     /// The member again proposes the log entry that announces its name and client URLs, in case the last proposal was
     /// lost.
@@ -83,7 +86,7 @@ pub(crate) enum MemberTimer {
     ShutdownTimeout,
 }
 
-/// A timer of a client process.
+/// A timer of a client process, such as a running `etcdctl` command or a kubelet.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum ProcessTimer {
     /// The RPC with this sequence number reaches its deadline.

@@ -30,8 +30,8 @@ pub(super) struct Environment {
     pub(super) seed: u64,
     pub(super) now: SimTime,
     pub(super) steps: u64,
-    /// The scheduled events, earliest first. Timeouts and retries of completed requests may remain in the queue, but
-    /// never at its front, where `World::drop_stale_events` removes them.
+    /// The scheduled events, earliest first. The timeouts and retries of a completed request stay in the queue until
+    /// they reach the front. `World::drop_stale_events` then removes them, so the first event is never one of them.
     pub(super) queue: EventQueue<ScheduledEvent>,
     pub(super) network: Network<Address, SharedPacket>,
     /// The options for newly created links between clients and members.
@@ -43,8 +43,8 @@ pub(super) struct Environment {
     /// The number of client operations started so far.
     operation_count: u64,
     command_cache: CommandCache,
-    /// The side effects waiting for the current member to finish handling its event; see [`Effects`]. Empty between
-    /// steps.
+    /// The side effects that a member has deferred until it finishes handling the current event; see [`Effects`]. Empty
+    /// between events.
     deferred_effects: Vec<Effect>,
 }
 
@@ -98,8 +98,7 @@ impl Environment {
         }
     }
 
-    /// Schedules the arrival of `copy`, the network's duplicate of the message `original`, and records the duplication
-    /// in the trace.
+    /// Records in the trace that the network duplicated the message `original`, and schedules the arrival of `copy`.
     pub(super) fn schedule_duplicate(&mut self, original: FlightId, copy: FlightId) {
         let Some(flight) = self.network.flight(copy) else {
             return;
@@ -194,14 +193,14 @@ impl<'a> Effects<'a> {
         self.incarnation = incarnation;
     }
 
-    /// Defers a process exit, or the trace event that reports it, until the member has finished handling the current
-    /// event. All later side effects are deferred too.
+    /// Defers `effect` until the member has finished handling the current event. All later side effects are deferred
+    /// too, to keep them in order. Use this for a process exit and for the trace event that reports it.
     pub(super) fn defer(&mut self, effect: Effect) {
         self.environment.deferred_effects.push(effect);
     }
 
-    /// Appends an event to the trace. The event that reports a process exit must use [`Effects::defer`] instead,
-    /// because the exit itself is deferred.
+    /// Appends an event to the trace. To report a process exit, use [`Effects::defer`] instead, because the exit itself
+    /// is deferred.
     #[inline]
     pub(super) fn emit(&mut self, make: impl FnOnce() -> TraceEventKind) {
         if self.environment.deferred_effects.is_empty() {

@@ -1,4 +1,5 @@
-//! A client process's interface to the simulation.
+//! The handle through which a client process, such as a running `etcdctl` command, sends messages, sets timers and
+//! emits trace events.
 
 use super::{Environment, ProcessTimer, ScheduledEvent};
 use crate::call::CallResponse;
@@ -40,8 +41,8 @@ impl ProgramContext<'_> {
         });
     }
 
-    /// Records `response` in the trace as output of this client process: a [`ProgramEvent::Answered`] with an empty
-    /// `endpoint`.
+    /// Records `response` in the trace as output of this client process. The event is a [`ProgramEvent::Answered`] that
+    /// doesn't say which endpoint responded.
     pub fn emit_response(&mut self, response: CallResponse) {
         let endpoint = String::new();
         self.emit(ProgramEvent::Answered {
@@ -56,8 +57,8 @@ impl ProgramContext<'_> {
         self.environment.send(from, to, packet.into());
     }
 
-    /// Sets a timer that fires at `at`, or immediately if that time has passed, which can happen after the client was
-    /// paused.
+    /// Sets a timer that fires at `at`, or immediately if `at` is in the past. A client that was paused may pass such a
+    /// time.
     pub fn set_timer(&mut self, at: SimTime, timer: ProcessTimer) {
         let event = ScheduledEvent::ProcessTimer(self.process_id, timer);
         self.environment.queue.schedule(at.max(self.now), event);

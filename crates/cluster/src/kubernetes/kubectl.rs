@@ -37,9 +37,11 @@ impl Kubectl {
         program.endpoints == [API_SERVER_ENDPOINT]
     }
 
-    /// Returns the client program that executes this command, to be run by
-    /// [`ClientId::KUBECTL`](crate::ClientId::KUBECTL). The program waits longer than the member's request timeout, so
-    /// that a stuck request fails with etcd's timeout error rather than a client-side one.
+    /// Converts this command to a [`Program`] that sends its etcd request. Run it as the client
+    /// [`ClientId::KUBECTL`](crate::ClientId::KUBECTL).
+    ///
+    /// The program's timeout is longer than the member's request timeout, so a stuck request fails with etcd's timeout
+    /// error rather than a client-side one.
     pub fn program(&self, options: &WorldOptions) -> Program {
         Program {
             command_timeout_us: options.request_timeout_us + options.client_timeout_us,

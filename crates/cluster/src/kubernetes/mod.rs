@@ -1,11 +1,11 @@
 //! The Kubernetes demo: a minimal Kubernetes on top of the simulated etcd cluster, running the Pods of an online shop.
 //!
 //! [`Action::OpenShop`](crate::Action::OpenShop) starts the controllers, and a kubelet on each worker node. These
-//! components and [`Kubectl`] are ordinary etcd clients. The API server is not simulated as a process; it is only the
-//! policy that routes these clients to a member.
+//! components and [`Kubectl`] are ordinary etcd clients. There is no API server process: the simulation connects these
+//! clients directly to an etcd member.
 //!
-//! The shop's customers aren't simulated either. The demo counts one customer for each Pod that the worker nodes route
-//! traffic to, that is, for each endpoint of the shop's Service.
+//! The shop's customers aren't simulated either. The demo simply counts one customer for each Pod that receives
+//! traffic.
 //!
 //! [`World::kubernetes_status`](crate::World::kubernetes_status) returns the demo's current state. `docs/shop.md` lists
 //! what the demo leaves out.
@@ -28,12 +28,11 @@ pub const MAX_WORKERS: u8 = 5;
 /// The maximum number of Pods in the Kubernetes demo.
 pub const MAX_PODS: u8 = 12;
 
-/// The name that the Kubernetes demo's clients connect to, instead of a member's address. The simulation picks a member
-/// for them, as a load-balanced API server would.
+/// The placeholder endpoint that the Kubernetes demo's clients use instead of a member's address. The simulation
+/// resolves it to one of the healthiest etcd members.
 pub(crate) const API_SERVER_ENDPOINT: &str = "api-server";
 
-/// The client ids reserved for the Kubernetes demo. They are higher than the ids of the ordinary clients, which are
-/// named A to Z.
+/// The client ids reserved for the Kubernetes demo. They start at 32, above the ordinary clients' ids (0 to 25).
 impl ClientId {
     /// The client that runs [`Kubectl`] commands.
     pub const KUBECTL: ClientId = ClientId(32);
@@ -91,8 +90,10 @@ pub struct Worker {
     /// Whether the node is up.
     #[doc(alias = "is_running")]
     pub runs: bool,
-    /// The Pods on this worker node, oldest first. Can include Pods that are assigned to the node but aren't running,
-    /// for example after it crashed. The assignments come from the newest etcd data that any worker node has read.
+    /// The Pods on this worker node, oldest first.
+    ///
+    /// The list can include Pods that are assigned to the node but aren't running, for example because the node has
+    /// crashed. These Pods are looked up in the newest etcd data that any worker node has read.
     pub pods: Vec<Pod>,
 }
 
@@ -108,8 +109,8 @@ pub struct Pod {
     /// Whether the Pod's address is listed in the Kubernetes Service's endpoints, so that traffic is routed to it.
     #[doc(alias = "is_endpoint")]
     pub has_address: bool,
-    /// Whether the Pod started recently: less than 1 s ago with the default options. (The period reuses the value of
-    /// [`Timings::gives_up_us`].) Always `false` for the Pods that the demo starts with.
+    /// Whether the Pod started less than [`Timings::gives_up_us`] ago (1 s with the default options). Always `false`
+    /// for the Pods that the demo starts with.
     pub is_new: bool,
 }
 
@@ -118,8 +119,7 @@ pub struct Pod {
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum Controllers {
-    /// The controllers are starting up, and haven't created the Deployment yet. The name refers to opening the online
-    /// shop that the demo runs.
+    /// The demo's online shop is opening: the controllers are starting up, and haven't created the Deployment yet.
     #[doc(alias = "Starting")]
     Open,
     /// The controllers are working normally, reconciling the actual state with the desired state.
@@ -130,12 +130,12 @@ pub enum Controllers {
     ///
     /// The field is the full length of the current wait in microseconds, not the time remaining.
     Wait(u64),
-    /// The controllers have stopped working, because etcd isn't responding and they couldn't renew their Kubernetes
-    /// leader-election Lease. Once etcd responds again, they restart all their timeouts.
+    /// The controllers have stopped working because etcd isn't responding, so they can't renew their leader-election
+    /// Lease. When they regain the Lease, their timeouts for failed worker nodes restart from zero.
     #[doc(alias = "EtcdUnavailable")]
     HearNothing,
-    /// The controllers have stopped working, because etcd rejects their writes and they couldn't renew their Kubernetes
-    /// leader-election Lease.
+    /// The controllers have stopped working because etcd rejects the writes that would renew their leader-election
+    /// Lease.
     #[doc(alias = "WritesRejected")]
     AreRefused,
 }

@@ -12,8 +12,8 @@ pub struct Timings {
     /// The interval at which a worker node renews its Kubernetes Lease as a heartbeat (10 s in Kubernetes). The
     /// kubelets and controllers also use it as the timeout of their etcd requests.
     pub worker_renews_us: u64,
-    /// The interval at which the Kubernetes controllers renew their leader-election Lease, which entitles them to act
-    /// (2 s in Kubernetes).
+    /// The interval at which the Kubernetes controllers renew their leader-election Lease (2 s in Kubernetes). They may
+    /// only act while they hold this Lease.
     pub controllers_renew_us: u64,
     /// The deadline for the Kubernetes controllers to renew their leader-election Lease, measured from the last renewal
     /// (10 s in Kubernetes). If they miss it, they give up and stop acting.

@@ -70,8 +70,8 @@ pub fn default_data_dir(name: &str) -> String {
 }
 
 impl Launch {
-    /// Returns the flags of one of the simulation's initial members. `machine` is the number of its simulated host,
-    /// which determines its name and URLs: machine 2 runs `infra2`.
+    /// Returns the flags for one of the simulation's initial members. The number of the simulated `machine` determines
+    /// the member's name and URLs: machine 2 runs `infra2`.
     pub fn for_machine(machine: NodeId, options: &WorldOptions) -> Launch {
         let initial_members = options.member_ids();
         let initial_members =
@@ -102,8 +102,8 @@ impl Launch {
         }
     }
 
-    /// Returns the number of the simulated host that the first of these flags' peer URLs points to, such as 2 for the
-    /// default peer URL of `infra2`. Returns `None` if the URL belongs to no host.
+    /// Returns the number of the simulated machine that this process runs on, based on its first peer URL. For example,
+    /// the default peer URL of `infra2` gives 2. Returns `None` if the URL belongs to no machine.
     pub fn machine(&self) -> Option<NodeId> {
         machine_by_peer_url(self.peer_urls.first()?)
     }
@@ -113,8 +113,8 @@ impl Launch {
         Launch::control_plane(NodeId(1), 1)
     }
 
-    /// Returns kubeadm-style flags for the etcd member on host number `machine`, in a Kubernetes control plane of
-    /// `members` nodes.
+    /// Returns kubeadm-style flags for the etcd member on `machine`, in a Kubernetes control plane that has `members`
+    /// machines.
     ///
     /// The setup differs from kubeadm's in three ways:
     ///

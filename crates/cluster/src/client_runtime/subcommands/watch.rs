@@ -28,10 +28,10 @@ impl ClientProgram {
         self.start_watch_rpc(ctx, Step::Watch(self.watch_count - 1), request);
     }
 
-    /// Starts a watch RPC.
+    /// Starts a watch RPC. `step` selects the handler for its responses.
     ///
-    /// A member that loses its Raft leader cancels the watches of `etcdctl watch`. The watches that `lock` and `elect`
-    /// use internally stay open.
+    /// For `etcdctl watch`, the RPC sets `require_leader`, so a member that loses its Raft leader cancels the watch.
+    /// Other watches, such as those of `lock` and `elect`, stay open without a leader.
     pub(super) fn start_watch_rpc(
         &mut self,
         ctx: &mut ProgramContext,
@@ -51,8 +51,10 @@ impl ClientProgram {
         }
     }
 
-    /// Outputs a response that `etcdctl watch` has received, unless it only confirms that a watch was created. Once all
-    /// watches are confirmed, emits [`crate::ProgramEvent::Ready`].
+    /// Outputs a response that `etcdctl watch` has received.
+    ///
+    /// A response that only confirms the creation of a watch is not output. After the last such confirmation, the
+    /// process emits [`ProgramEvent::Ready`] to report that all its watches exist.
     pub(super) fn handle_watch_response(
         &mut self,
         ctx: &mut ProgramContext,
