@@ -1,4 +1,4 @@
-//! Multi-version key storage (etcd's `mvcc` package), built on persistent data structures so that clones are cheap.
+//! Multi-version key storage (etcd's `mvcc` package). Clones are cheap because they share memory.
 
 use super::error::{KvError, require};
 use super::lease::LeaseId;
@@ -18,12 +18,11 @@ pub(super) type KeyVersion = Arc<KeyValue>;
 /// size, together with the key and value.
 const VERSION_OVERHEAD: u64 = 40;
 
-/// All uncompacted versions of all keys, ordered by revision and indexed by key.
+/// All key versions that compaction has not discarded, ordered by revision and indexed by key.
 #[derive(Clone, Debug)]
 pub(super) struct Mvcc {
-    /// The store's current revision.
     pub revision: u64,
-    /// The revision of the latest compaction, which is the oldest readable revision, or -1 if there has been none.
+    /// The revision of the latest compaction, or -1 if there has been none. Older revisions can't be read.
     pub compact_revision: i64,
     /// All uncompacted puts and deletes, oldest first. The changes of one transaction share a revision.
     change_log: SharedVec<KeyVersion>,
@@ -77,7 +76,8 @@ impl Mvcc {
         all.filter_map(|(_, versions)| unless_tombstone(versions.last()))
     }
 
-    /// Calls `visit`, in key order, with each key in `range` as of `revision`. Skips keys that did not exist then.
+    /// Calls `visit` with each key that existed in `range` at `revision`, passing the version that the key had then.
+    /// Visits the keys in ascending order.
     pub fn for_each_in_range<'a>(
         &'a self,
         range: &KeyRange,
@@ -229,10 +229,10 @@ impl Mvcc {
         };
     }
 
-    /// Returns a hash of all uncompacted puts and deletes up to and including `revision`.
+    /// Returns a hash of the uncompacted puts and deletes up to and including `revision`.
     ///
-    /// A compaction keeps the deletes made at exactly `compact_revision`, so that watches can report them. As in etcd,
-    /// the hash leaves those deletes out.
+    /// As in etcd, the hash leaves out deletes made at exactly `compact_revision`. They are still in the history only
+    /// so that watches can report them.
     pub fn hash(&self, revision: i64) -> u32 {
         let is_included = |version: &&KeyVersion| {
             let mod_revision = version.mod_revision.0 as i64;
@@ -254,7 +254,8 @@ fn unless_tombstone(version: Option<&KeyVersion>) -> Option<&KeyVersion> {
     version.filter(|version| version.version > 0)
 }
 
-/// Returns the latest of a key's `versions` at or before `revision`, which may be a tombstone.
+/// Returns the latest of a key's `versions` at or before `revision`. The result may be a tombstone (the record of a
+/// delete).
 fn last_version_at(versions: &SharedVec<KeyVersion>, revision: u64) -> Option<&KeyVersion> {
     let last = versions.last()?;
     if last.mod_revision.0 <= revision {

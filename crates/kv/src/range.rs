@@ -17,7 +17,8 @@ pub struct KeyRange {
 }
 
 impl KeyRange {
-    /// Creates the range `[key, range_end)`. See [`KeyRange::range_end`] for the two special values.
+    /// Creates the range `[key, range_end)`. An empty `range_end` selects only `key`, and a single zero byte means no
+    /// upper bound.
     pub fn new(key: &Bytes, range_end: &Bytes) -> KeyRange {
         KeyRange {
             key: key.clone(),
@@ -69,10 +70,10 @@ impl KeyRange {
     }
 }
 
-/// Returns the `range_end` that selects all keys starting with `prefix`.
+/// Returns the `range_end` that selects all keys starting with `prefix`. For example, `foo` yields `fop`.
 ///
-/// The result is the prefix without its trailing `0xff` bytes and with the last remaining byte incremented. If no byte
-/// remains, the result is a single zero byte, which means no upper bound.
+/// Drops any trailing `0xff` bytes, then increments the last byte. If no byte remains, returns a single zero byte,
+/// which means no upper bound.
 pub fn prefix_end(prefix: &[u8]) -> Bytes {
     match prefix.iter().rposition(|byte| *byte < 0xff) {
         Some(last) => {

@@ -84,8 +84,9 @@ pub struct RangeRequest {
 pub enum SortOrder {
     /// No explicit direction. The results are in ascending order.
     ///
-    /// Unlike with [`SortOrder::Ascend`], the request's `limit` may be applied before sorting, as in etcd. For example,
-    /// a limited read sorted by value can miss the smallest value in the range.
+    /// As in etcd, only the first `limit + 1` keys of the range are then sorted, unless the request has a revision
+    /// filter such as `min_mod_revision`. A limited read sorted by value can therefore miss the smallest value. Use
+    /// [`SortOrder::Ascend`] to sort the whole range.
     #[default]
     None,
     /// Ascending order of the request's [`SortTarget`].
@@ -132,7 +133,8 @@ pub struct PutRequest {
 pub struct DeleteRangeRequest {
     /// The key to delete, or the first key of the range. Must not be empty.
     pub key: Bytes,
-    /// The exclusive end of the range, with the same special values as [`RangeRequest::range_end`].
+    /// The exclusive end of the range. If empty, only `key` is deleted. If it is a single zero byte, the range has no
+    /// upper bound.
     pub range_end: Bytes,
     /// Whether to return the deleted key-value pairs.
     pub prev_kv: bool,
@@ -168,7 +170,8 @@ pub enum RequestOp {
 pub struct Compare {
     /// The key to compare, or the first key of the range. Must not be empty.
     pub key: Bytes,
-    /// The exclusive end of the range, with the same special values as [`RangeRequest::range_end`].
+    /// The exclusive end of the range. If empty, only `key` is compared. If it is a single zero byte, the range has no
+    /// upper bound.
     pub range_end: Bytes,
     /// The comparison operator. The key's field is on its left, and the operand in `target` is on its right.
     #[doc(alias = "operator")]
@@ -227,8 +230,8 @@ pub struct CompactionRequest {
 /// A request to create a lease (`etcdctl lease grant`).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct LeaseGrantRequest {
-    /// The requested time to live, in seconds. The member that receives the request extends a shorter TTL to the
-    /// minimum: 1.5 election timeouts, rounded up to whole seconds.
+    /// The requested time to live, in seconds. The minimum is 1.5 election timeouts, rounded up to whole seconds. The
+    /// member that receives the request raises a smaller value to that minimum.
     pub ttl: i64,
     /// The ID for the new lease. If it is 0, the receiving member chooses an ID before it proposes the request to Raft.
     pub id: LeaseId,

@@ -65,8 +65,8 @@ pub enum ResponseBody {
     LeaseGrant(Lease),
     /// Confirmation that the lease and its attached keys were deleted.
     LeaseRevoke,
-    /// The alarms that the request listed, or the single alarm that it raised or disarmed. Empty if, for example, the
-    /// alarm to disarm was not active.
+    /// The alarms that the request listed, or the single alarm that it raised or disarmed. Disarming an alarm that is
+    /// not active returns an empty list.
     Alarm(Vec<AlarmMember>),
     /// The result of a request about authentication, users or roles.
     Auth(AuthResponse),
@@ -101,14 +101,14 @@ pub struct DeleteRangeResponse {
 pub struct TxnResponse {
     /// Whether all comparisons were true, so that the `success` branch was executed instead of the `failure` branch.
     pub succeeded: bool,
-    /// One response for each operation of the executed branch, in order.
+    /// One response for each operation that the transaction executed, in the order of its `success` or `failure` list.
     pub responses: Vec<Response>,
 }
 
 /// An alarm together with the member that it was raised for.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 pub struct AlarmMember {
-    /// The member's ID in the client API, as shown by `etcdctl member list`.
+    /// The ID of the member that the alarm was raised for, as shown by `etcdctl member list`.
     pub member: u64,
     /// The type of the alarm.
     pub alarm: AlarmType,

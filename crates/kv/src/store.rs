@@ -22,8 +22,8 @@ const PAGE_SIZE: u64 = 4_096;
 
 /// The replicated state of an etcd member: keys with their history, leases, alarms, users and roles, and the v2 store.
 ///
-/// Cloning is cheap because clones share their contents. The simulation saves clones as checkpoints for rewinding, and
-/// each needs memory only for the changes since the previous one.
+/// Cloning is cheap because clones share their contents. The simulation keeps past states as clones so that it can
+/// rewind. Each clone needs memory only for the changes since the previous one.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Store {
     pub(super) mvcc: Mvcc,
@@ -63,7 +63,7 @@ impl Store {
         decode(data)
     }
 
-    /// Returns the store that a new cluster starts with after `snapshot restore` is run on a snapshot of this store.
+    /// Converts this store to the initial store of a cluster restored from a backup (`etcdutl snapshot restore`).
     ///
     /// As in etcd, the data of the legacy v2 API is dropped, and the revision increases by `revision_bump`
     /// (`--bump-revision`). If `revision_bump` is not 0, the history before the new revision is also compacted.
@@ -96,8 +96,8 @@ impl Store {
         Revision(self.mvcc.revision)
     }
 
-    /// Returns the revision of the latest compaction, which is the oldest readable revision, or -1 if the store has
-    /// never been compacted.
+    /// Returns the revision of the latest compaction, or -1 if the store has never been compacted. Older revisions
+    /// can't be read.
     pub fn compact_revision(&self) -> i64 {
         self.mvcc.compact_revision
     }
@@ -208,12 +208,11 @@ impl Store {
         &self.v2
     }
 
-    /// Advances [`V2Store::index`], the v2 store's counter of changes, by `count` to account for etcd's internal
-    /// writes.
+    /// Adds `count` to the v2 store's counter of changes ([`V2Store::index`]), to account for etcd's internal writes.
     ///
-    /// etcd keeps the cluster's membership and version in the v2 store, so changes to them are counted too. A new
-    /// cluster makes two such writes for each member (to add it and to publish its name), and one to set the cluster
-    /// version.
+    /// etcd keeps the cluster's membership and version in the v2 store, so changing them advances the counter. For
+    /// example, a new cluster makes one write to add each member, one to record each member's name, and one to set the
+    /// cluster version.
     pub fn advance_v2_index(&mut self, count: u64) {
         self.v2.advance_index(count);
     }
@@ -340,8 +339,9 @@ impl Store {
         vec![target]
     }
 
-    /// Rejects a request that an active alarm forbids. `NOSPACE` forbids requests that need space. `CORRUPT` forbids
-    /// compactions and changes to keys or leases, but not requests of the legacy v2 API.
+    /// Rejects a request that an active alarm forbids. `NOSPACE` forbids requests that grow the database, such as puts
+    /// and lease grants. `CORRUPT` forbids compactions and changes to keys or leases, but not requests of the legacy v2
+    /// API.
     fn check_alarms(&self, request: &Request) -> Result<(), KvError> {
         let raised = |alarm| self.alarms.iter().any(|active| active.alarm == alarm);
         let touches_keys = !matches!(

@@ -18,14 +18,14 @@ use std::cmp::Ordering;
 /// Planning comes first because all comparisons, even in nested transactions, must see the state before any write.
 struct TxnPlan<'a> {
     succeeded: bool,
-    /// The operations of the branch that the comparisons selected.
+    /// The transaction's `success` operations if all comparisons were true, or else its `failure` operations.
     ops: Vec<PlannedOp<'a>>,
 }
 
 /// An operation that a transaction is going to execute.
 struct PlannedOp<'a> {
     op: &'a RequestOp,
-    /// The operation's own plan, if the operation is a nested transaction.
+    /// If `op` is a nested transaction, the operations that its comparisons selected. Otherwise `None`.
     nested: Option<TxnPlan<'a>>,
 }
 
@@ -202,8 +202,9 @@ impl Store {
 
     /// Checks that the `revision` of a read inside a transaction is neither compacted nor in the future.
     ///
-    /// A `revision` of 0 means the current revision. Outside a transaction, so does any negative number. Here, a
-    /// negative number is rejected as compacted if it is less than `compact_revision`, which starts at -1.
+    /// A `revision` of 0 means the current revision and always passes. Any other value below `compact_revision`
+    /// (initially -1) is rejected as compacted, even if it is negative. This differs from a read outside a transaction,
+    /// where every negative number means the current revision.
     fn check_revision(&self, revision: i64) -> Result<(), KvError> {
         match revision {
             0 => Ok(()),

@@ -38,9 +38,10 @@ impl EventHistory {
         }
     }
 
-    /// Returns the first recorded change that matches a new watch on `path`, starting at the v2 store's index `since`.
+    /// Searches the history for the first change that a new watch on `path` should report.
     ///
-    /// `current` is the index of the store's latest change. Fails if the history no longer reaches back to `since`.
+    /// `since` is the first index to search and `current` is the latest, both values of the v2 store's counter of
+    /// changes. Fails if the history no longer reaches back to `since`.
     pub fn scan(
         &self,
         path: &str,
@@ -59,10 +60,11 @@ impl EventHistory {
         Ok(self.find_event(since, &|entry| entry.matches_new_watch(path, recursive)))
     }
 
-    /// Returns the first change after `after_index` that matches a watch already waiting on `path`.
+    /// Returns the first change after `after_index` that matches an open watch on `path`.
     ///
-    /// As in etcd, a waiting watch matches slightly different changes than a new one (`scan`). For example, it skips
-    /// hidden descendants, whose names start with `_`.
+    /// As in etcd, changes made while a watch is open follow slightly different rules than the past changes that `scan`
+    /// searches when a watch starts. For example, only this method skips hidden descendants, whose names start with
+    /// `_`.
     pub fn next_event(&self, path: &str, recursive: bool, after_index: u64) -> Option<&V2Event> {
         self.find_event(after_index + 1, &|entry| {
             entry.should_notify_watcher(path, recursive)
@@ -80,10 +82,10 @@ impl EventHistory {
     }
 }
 
-/// Returns the oldest index from which a watch can start, given the index of the v2 store's latest change.
+/// Returns the oldest index from which a watch can start. `current` is the v2 store's index (its counter of changes).
 ///
-/// The history covers the last `CAPACITY` indexes. etcd's internal writes, such as membership changes, also use up
-/// indexes, so the history may hold fewer events than that.
+/// The history covers the last `CAPACITY` indexes. It may hold fewer than `CAPACITY` events, because etcd's internal
+/// writes, such as membership changes, advance the index without adding an event.
 fn oldest_retained_index(current: u64) -> u64 {
     (current + 1).saturating_sub(CAPACITY).max(1)
 }
@@ -95,8 +97,8 @@ impl HistoryEntry {
 
     /// Returns whether a newly started watch on `path` reports this past event.
     ///
-    /// As in etcd, the removal of a directory matches every `path` that starts with the same characters. For example,
-    /// removing `/a` matches both `/a/b` and `/ab`.
+    /// As in etcd, the removal of a directory matches if the directory's path is a string prefix of `path`. For
+    /// example, removing `/a` matches watches on both `/a/b` and `/ab`.
     fn matches_new_watch(&self, path: &str, recursive: bool) -> bool {
         let event = &self.event;
         let key = &event.node.key;
@@ -106,9 +108,11 @@ impl HistoryEntry {
         !event.refresh && (key == path || recursive && is_descendant(key, path) || is_below)
     }
 
-    /// Returns whether etcd would notify a waiting watch on `path` of the event. A recursive watch skips hidden
-    /// descendants (names starting with `_`). A watch is also notified if `path` is removed along with a parent
-    /// directory.
+    /// Returns whether this event notifies a watch on `path` that was already open when the event happened.
+    ///
+    /// The event matches if it changes `path` or removes a directory that contains `path`. If `recursive` is true,
+    /// changes to descendants also match, except for hidden ones (names starting with `_`). A TTL refresh never
+    /// matches.
     fn should_notify_watcher(&self, path: &str, recursive: bool) -> bool {
         let key = &self.event.node.key;
         let below = recursive && is_descendant(key, path) && !key[path.len()..].contains("/_");

@@ -8,7 +8,8 @@ use thiserror::Error;
 pub struct V2Request {
     /// The operation to perform.
     pub method: V2Method,
-    /// The path of the file or directory, as the client wrote it, relative to the root `/`.
+    /// The path of the file or directory, such as `/dir/file`. The leading slash is optional, because the store
+    /// normalizes the path.
     pub path: String,
     /// The value to write to the file.
     pub value: String,
@@ -23,12 +24,13 @@ pub struct V2Request {
     pub prev_exist: Option<bool>,
     /// Whether a get or delete includes all descendants of a directory.
     pub recursive: bool,
-    /// Whether the client asked for directory listings sorted by name. The store always sorts them.
+    /// Whether the client asked for directory listings sorted by name. This has no effect, because the store always
+    /// sorts them.
     pub sorted: bool,
     /// Whether to update only the TTL, keeping the value and not notifying watches.
     pub refresh: bool,
     /// The expiration time of the file or directory in microseconds since the Unix epoch, or 0 if it never expires. The
-    /// receiving member computes this time by adding the client's TTL to `time`.
+    /// member that receives the request computes it by adding the client's TTL to the current time.
     pub expiration: u64,
     /// The current time on the member that received the request, in microseconds since the Unix epoch. TTLs are
     /// measured from this time, and [`V2Method::Sync`] deletes the files and directories that have expired by then.
@@ -63,7 +65,7 @@ pub enum V2Response {
     Event(Box<V2Event>),
     /// The reason why the request failed.
     Error(V2Error),
-    /// The response to [`V2Method::Sync`].
+    /// Confirmation that a [`V2Method::Sync`] request deleted all expired files and directories.
     #[default]
     Synced,
 }
@@ -77,7 +79,8 @@ pub struct V2Event {
     pub node: V2Node,
     /// The file or directory before the change, if it existed.
     pub prev_node: Option<V2Node>,
-    /// The v2 store's index (a counter of changes), as reported in etcd's `X-Etcd-Index` response header.
+    /// The v2 store's counter of changes after the request (etcd's `X-Etcd-Index` response header). In the response to
+    /// a watch, this is the counter's value when the watch started.
     pub etcd_index: u64,
     /// Whether the change only refreshed the TTL.
     pub refresh: bool,
@@ -91,7 +94,7 @@ pub enum V2Action {
     Get,
     /// A file or directory was created by a [`V2Method::Post`], or by a put that required the path not to exist.
     Create,
-    /// A put without conditions created a file or directory, or replaced a file.
+    /// A file or directory was created, or a file was replaced, by an unconditional put.
     Set,
     /// The value or TTL of an existing file was changed.
     Update,

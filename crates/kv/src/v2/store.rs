@@ -61,8 +61,8 @@ impl V2Store {
         })
     }
 
-    /// Starts a watch: returns the first past change to `path` at index `since` or later. If `recursive` is true,
-    /// changes to descendants of `path` also match.
+    /// Starts a watch by returning the first past change to `path` at or after `since`, a value of the store's counter
+    /// of changes ([`V2Store::index`]). If `recursive` is true, changes to descendants of `path` also match.
     ///
     /// Returns `None` if there is no such change yet, or if `since` is 0, which asks for future changes only. The watch
     /// must then wait and poll [`V2Store::next_event`].
@@ -86,11 +86,12 @@ impl V2Store {
         }))
     }
 
-    /// Returns the next change for a watch that is waiting on `path`, or `None` if there is none yet. If `recursive` is
-    /// true, changes to descendants of `path` also match.
+    /// Returns the next change for an open watch on `path`, or `None` if there is none yet. If `recursive` is true,
+    /// changes to descendants of `path` also match.
     ///
-    /// Only changes whose index ([`V2Store::index`]) is greater than `after_index` count. Pass the last index that the
-    /// watch has seen, or `n - 1` for a watch that starts at the future index `n`.
+    /// Skips changes up to and including `after_index`, a value of the store's counter of changes ([`V2Store::index`]).
+    /// Pass the last value that the watch has seen. For a watch that should start at a future change, such as number
+    /// 10, pass the number before it: 9.
     pub fn next_event(&self, path: &str, recursive: bool, after_index: u64) -> Option<V2Event> {
         let watched = normalize_path(path);
         self.history
@@ -222,8 +223,8 @@ impl V2Store {
 
     /// Updates an existing file.
     ///
-    /// Fails if `path` is a directory. The error is `NOT_FILE` if the request has a value. Otherwise it is
-    /// `RAFT_INTERNAL`, with the same internal error message that etcd 3.5 returns.
+    /// Fails if `path` is a directory, with the same errors as etcd 3.5: `NOT_FILE` if the request has a value, and
+    /// `RAFT_INTERNAL` if it has none.
     fn update(&mut self, path: &str, request: &V2Request) -> V2Result {
         let entry = self.find_writable(path)?;
         if entry.dir && !request.value.is_empty() {
@@ -326,7 +327,10 @@ impl V2Store {
         self.record_event(action, node, Some(entry.to_v2_node(time)), false, removed)
     }
 
-    /// Increments the store's index, adds an event for the change to the history, and returns the event.
+    /// Records a change: increments the store's counter of changes, adds an event to the history, and returns the
+    /// event.
+    ///
+    /// `refresh` is true if the change only refreshed a TTL. `removed` lists the paths that the change deleted.
     fn record_event(
         &mut self,
         action: V2Action,
@@ -348,8 +352,8 @@ impl V2Store {
     }
 }
 
-/// Normalizes a path to one slash before each component and none at the end, resolving `.` and `..`. The root becomes
-/// the empty string.
+/// Returns `path` with a leading slash, without repeated or trailing slashes, and with `.` and `..` resolved. For
+/// example, `a//b/../c/` becomes `/a/c`. The root becomes the empty string.
 fn normalize_path(path: &str) -> String {
     let mut names = Vec::new();
     for name in path.split('/') {
