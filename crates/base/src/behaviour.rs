@@ -1,7 +1,8 @@
 //! Feature flags for changes in simulated behaviour.
 //!
-//! Each change that brings the simulation closer to etcd belongs to a numbered edition. A recording must replay under
-//! the edition that it was made with, so the affected code checks a flag on [`Behaviour`].
+//! Each change that brings the simulation closer to etcd belongs to a numbered *edition*. A saved run must replay
+//! exactly as it was recorded, so the simulator keeps both the old and the new behaviour. It chooses between them by
+//! checking a flag on [`Behaviour`].
 
 /// The feature flags of an *edition*: a numbered version of how simulated members and clients behave.
 ///
@@ -10,7 +11,8 @@
 pub struct Behaviour(u64);
 
 impl Behaviour {
-    /// Returns the flags of `edition`. An edition newer than the latest behaves like the latest.
+    /// Returns the flags of the numbered behaviour version `edition`. A number above the latest edition enables all
+    /// flags.
     pub fn of_edition(edition: u64) -> Behaviour {
         Behaviour(edition)
     }
@@ -33,12 +35,14 @@ macro_rules! behaviour_flags {
 
 behaviour_flags! {
     since 1 {
-        /// Returns whether a leader refuses to renew a lease that it has started to revoke. The same flag makes a new
-        /// leader apply an entry from its own term before it expires any lease.
+        /// Returns whether a leader follows two rules for lease expiry:
+        ///
+        /// - It does not renew a lease that it has started to revoke.
+        /// - After its election, it expires no leases until it has applied an entry from its own term.
         revoking_lease_is_not_renewed,
         /// Returns whether clients retry as etcd's Go client does:
         ///
-        /// - They also retry writes that are safe to repeat, such as a lease grant.
+        /// - They retry not only reads, but also writes that are safe to repeat, such as a lease grant.
         /// - They authenticate again whenever they reopen a stream, such as a watch.
         /// - They try another endpoint when a learner rejects a request.
         clients_retry_like_etcd,
@@ -61,18 +65,18 @@ behaviour_flags! {
         first_members_are_named,
         /// Returns whether a starting member refuses client connections until it is ready to serve.
         port_closed_until_serving,
-        /// Returns whether a starting member shortens its first election timeout once it reaches its peers.
+        /// Returns whether a member that has just started shortens its first election timeout after connecting to its
+        /// peers.
         startup_fast_forwards_election,
-        /// Returns whether a restart of either member resets the age of the connection between two members. If `false`,
-        /// a member counts only restarts of its peer, not its own.
+        /// Returns whether a member's own restart resets the age of its peer connections. If `false`, only the peer's
+        /// restart does.
         ///
-        /// The age matters because a member rejects membership changes until it has been connected to its peers for
-        /// long enough.
+        /// The age matters because a member rejects membership changes while its peer connections are too new.
         peer_restart_resets_connection_age,
         /// Returns whether a member cancels a pending request when the client's deadline expires.
         expired_calls_are_forgotten,
-        /// Returns whether the Raft term in a response to a client is that of the member's last applied entry. If
-        /// `false`, it is the member's current term, in which no leader may have been elected.
+        /// Returns whether responses to clients report the term of the member's last applied entry. If `false`, they
+        /// report the member's current term, so clients can see the terms of failed elections.
         responses_report_applied_term,
         /// Returns whether a member without a leader fails lease keep-alive requests with a "no leader" error.
         keep_alive_needs_leader,
@@ -88,37 +92,41 @@ behaviour_flags! {
         /// Returns whether clients accept the same endpoint addresses as etcdctl. For example, `:2379` means
         /// `localhost:2379`, and a member's peer port works as well as its client port.
         parses_endpoints_like_etcdctl,
-        /// Returns whether a test script treats a client's response as pending until the client's whole command, such
-        /// as `etcdctl defrag`, has exited. If `false`, the response is pending only while the client's latest request
-        /// is in flight.
+        /// Returns whether the test script condition `answer is pending` holds for as long as a client is running a
+        /// command, such as `etcdctl defrag`. If `false`, it holds only while the client's latest request is in flight.
         running_commands_are_pending,
-        /// Returns whether every start of a member triggers a safety check that the last committed entry has not been
-        /// lost. The member's disk may have been wiped or replaced with an older copy while it was down.
+        /// Returns whether the safety checker verifies, each time a member starts, that the last committed entry has
+        /// not been lost. This detects data loss from a disk that was wiped or replaced with an older copy while the
+        /// member was down.
         checks_durability_on_start,
     }
     since 3 {
-        /// Returns whether a leader that was removed from the cluster keeps leading until another member learns of the
-        /// removal. Until then, the other members still count it as a voter, and may be unable to elect a new leader
-        /// without it.
+        /// Returns whether a leader that was removed from the cluster keeps leading for one election timeout, so that
+        /// the other members learn of the removal. Until they do, they still count it as a voter, and may be unable to
+        /// elect a new leader without it.
+        ///
+        /// The same flag keeps a removed member running until another member confirms the removal.
         removed_leader_keeps_leading,
-        /// Returns whether a leader that sends a snapshot treats it as telling the follower that the snapshot's last
-        /// index is committed. This saves a separate message to announce that commit index.
+        /// Returns whether a leader skips announcing a commit index that a snapshot already implies. A follower that
+        /// restores a snapshot knows that all entries in it are committed.
         snapshot_counts_as_commit_update,
         /// Returns whether a member that is started under a different name publishes the new name to the cluster.
         new_names_are_announced,
         /// Returns whether peer messages in flight to a process that has exited are dropped, rather than delivered to
         /// the restarted process.
         connections_end_with_process,
-        /// Returns whether a client prefers a port's default owner when several members listen on that port.
+        /// Returns whether a client that finds several members on one port prefers the member whose default port it is.
         ///
-        /// Each simulated machine has its own default client port, but a member started without URL flags listens on
-        /// etcd's 2379 on any machine. The client then prefers the member on the machine that 2379 is assigned to.
+        /// Each simulated machine has its own default client port: 2379 for the first, 22379 for the second, and so on.
+        /// However, a member started without URL flags listens on 2379 on any machine. With this flag, a client that
+        /// connects to 2379 prefers the member on the first machine.
         endpoint_prefers_default_port,
-        /// Returns whether `World::leader` prefers the cluster with the most running members when several clusters have
-        /// a leader, as can happen after a snapshot restore.
+        /// Returns whether the simulation reports the leader of the largest cluster when several clusters have a
+        /// leader, as can happen after a snapshot restore. Only running members count towards a cluster's size. If
+        /// `false`, it reports the leader with the highest term.
         prefers_largest_cluster_leader,
-        /// Returns whether the duration that `etcdctl endpoint health` prints covers only its first request, a read. If
-        /// `false`, it also covers the second request, which lists the alarms.
+        /// Returns whether `etcdctl endpoint health` times only its initial read. If `false`, the printed duration also
+        /// includes a second request, which lists the alarms.
         health_times_first_rpc_only,
         /// Returns whether `etcdctl --cluster` uses the first endpoint's TLS certificates for all members that it
         /// discovers.
@@ -128,8 +136,8 @@ behaviour_flags! {
         /// Returns whether the word `majority` in a test script means a majority of the current voters, rather than of
         /// all members that ever existed.
         majority_excludes_removed_members,
-        /// Returns whether the report of a safety violation blames an earlier snapshot restore or
-        /// `--force-new-cluster`, if there was one. Both operations can discard committed entries.
+        /// Returns whether the safety checker names an earlier snapshot restore or `--force-new-cluster` as the cause
+        /// of a violation. Both operations can discard committed entries.
         attributes_data_loss_to_restore,
         /// Returns whether a second cluster, bootstrapped alongside the original one, gets its own safety checks.
         /// Otherwise the checkers treat both as one cluster.

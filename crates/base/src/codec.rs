@@ -1,8 +1,8 @@
 //! A compact binary encoding for requests, responses, store snapshots and other values that are sent or persisted.
 //!
 //! Each type implements a single function that passes its fields to a [`Coder`], which either encodes them or
-//! overwrites them with decoded values. Encoding and decoding therefore agree by construction, and the Wasm module
-//! needs only one small function per type. Integers are varints; lists and strings are length-prefixed.
+//! overwrites them with decoded values. Encoding and decoding therefore agree by construction, and the compiled code
+//! stays small. Integers are varints; lists and strings are length-prefixed.
 
 use super::varint;
 use bytes::Bytes;
@@ -28,7 +28,8 @@ pub fn encode<T: Codec + Clone>(value: &T) -> Vec<u8> {
     encode_owned(value.clone())
 }
 
-/// Encodes `value` like [`encode`], but consumes it to avoid a clone.
+/// Consumes `value` and encodes it as bytes. This is cheaper than [`encode`], which must clone the value because
+/// [`Codec::code`] takes `&mut self`.
 pub fn encode_owned<T: Codec>(mut value: T) -> Vec<u8> {
     let mut coder = Coder {
         // Large enough to encode a small request without reallocating.

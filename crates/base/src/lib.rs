@@ -1,10 +1,10 @@
 //! Utilities shared by Quorum's crates.
 //!
-//! - Collections: [`SharedVec`] is cheap to clone. [`SharedSort`] and [`CollectByInsert`] keep the Wasm module small.
+//! - Collections: [`SharedVec`] is cheap to clone. [`SharedSort`] and [`CollectByInsert`] reduce code size.
 //! - Binary encoding: [`codec`] and [`varint`].
 //! - Text: [`decode_text`], [`pasted`], [`escape_markup`], [`quote()`] and [`calendar`].
 //! - Localization: [`Phrase`] and [`Localize`].
-//! - Compatibility with recordings from older versions: [`Behaviour`].
+//! - Replaying simulation runs that older versions saved: [`Behaviour`].
 //!
 //! This crate is internal: new items may change at any time. See the `quorum` crate for the stability policy.
 

@@ -60,7 +60,7 @@ pub fn is_fence(line: &str) -> bool {
 /// Returns `text` with its first and last Markdown code fences replaced by empty lines, or `None` if it has no fence.
 ///
 /// Also returns `None` if a `---` line precedes the first fence. Such text is a whole Markdown document with front
-/// matter, such as a Quorum lesson, and its fences are part of the content.
+/// matter, so its fences are part of the content.
 fn strip_code_fence(text: &str) -> Option<String> {
     let mut lines: Vec<&str> = text.split('\n').collect();
     let is_opening = |line: &&str| is_fence(line) || line.trim() == "---";

@@ -1,4 +1,4 @@
-//! Localizable messages. The engine contains only the English text; the web app looks up translations by key.
+//! Localizable messages. Each message has an English text and a key, which the web app uses to look up translations.
 
 use std::fmt::Display;
 
@@ -76,7 +76,7 @@ impl Phrase {
     }
 }
 
-/// A value that can describe itself in the user's language, such as an error.
+/// An error or other value that can describe itself in the user's language.
 ///
 /// Use [`impl_localized_display!`](crate::impl_localized_display) to implement `Display` with the English text.
 pub trait Localize {

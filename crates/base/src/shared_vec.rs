@@ -13,14 +13,16 @@ use std::ops::Range;
 use std::slice;
 use std::sync::Arc;
 
-/// The number of items in a full chunk, the unit that clones share and that a write copies.
+/// The number of items in a full chunk. Clones of a vector share a chunk until one of them modifies it.
 const CHUNK_LEN: usize = 32;
 
 /// The number of items (not chunks) in a full block, which is a reference-counted group of chunks.
 const BLOCK_LEN: usize = 32 * CHUNK_LEN;
 
-/// The initial capacity of a chunk, which then doubles as needed. Clones often retain partly filled chunks, so
-/// allocating the full capacity up front would waste memory.
+/// The initial capacity of a chunk, which then doubles as needed.
+///
+/// A clone of the vector keeps the last chunk alive, however few items that chunk holds. Allocating the full capacity
+/// up front would therefore waste memory.
 const MIN_CHUNK_CAPACITY: usize = 8;
 
 type Chunk<T> = Arc<Vec<T>>;
@@ -221,11 +223,9 @@ pub struct Iter<'a, T> {
     list: &'a SharedVec<T>,
     /// The remaining items of the current chunk.
     chunk: slice::Iter<'a, T>,
-    /// The position of the first item after the current chunk. Positions also count the items that were trimmed from
-    /// the front but are still in memory.
+    /// The index of the first item after the current chunk, plus `list.front_offset`.
     next_index: usize,
-    /// The position at which the iteration ends (exclusive). Positions also count the items that were trimmed from the
-    /// front but are still in memory.
+    /// The index at which the iteration ends (exclusive), plus `list.front_offset`.
     end: usize,
 }
 

@@ -1,8 +1,9 @@
 //! Sorting with minimal code size.
 //!
 //! The standard library's sort is monomorphized for each element type and comparator, and every copy adds about 4 kB to
-//! the Wasm module. The sort in this module is compiled only once, because it sorts indices and compares through
-//! dynamic dispatch. It is slower, so use the standard sort on hot paths and for whole logs or histories.
+//! Quorum's WebAssembly build. The sort in this module is compiled only once, because it sorts indices and compares
+//! through dynamic dispatch. It is slower, so use the standard sort on hot paths and for large inputs, such as a whole
+//! Raft log.
 
 use std::cmp::Ordering;
 
@@ -54,7 +55,7 @@ fn compute_sort_swaps(len: usize, compare: &mut dyn FnMut(usize, usize) -> Order
     order
 }
 
-/// An iterator extension that builds a `BTreeMap` or `BTreeSet` without instantiating a sort, to reduce code size.
+/// An iterator extension that builds a `BTreeMap` or `BTreeSet` with less compiled code than [`Iterator::collect`].
 pub trait CollectByInsert: Iterator + Sized {
     /// Collects into a `BTreeMap` or `BTreeSet` by inserting the items one by one.
     ///

@@ -46,7 +46,7 @@ pub fn zigzag_encode(value: i64) -> u64 {
     ((value << 1) ^ (value >> 63)) as u64
 }
 
-/// Reverses [`zigzag_encode`].
+/// Maps 0, 1, 2, 3, … back to 0, -1, 1, -2, …, reversing [`zigzag_encode`].
 pub fn zigzag_decode(encoded: u64) -> i64 {
     (encoded >> 1) as i64 ^ -((encoded & 1) as i64)
 }
