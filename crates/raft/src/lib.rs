@@ -63,8 +63,9 @@
 //!
 //! # Differences from the paper and from etcd
 //!
-//! - **A configuration takes effect when its entry is applied**, as in etcd, not when it is appended, as in the paper.
-//!   It never has to be rolled back; `node/conf.rs` explains the trade-off.
+//! - **A configuration takes effect when its entry is applied**, as in etcd. In the paper, it takes effect when the
+//!   entry is appended. Only committed entries are applied, so a configuration never has to be rolled back;
+//!   `node/conf.rs` explains the trade-off.
 //! - **Votes are requested only after the candidate's own vote is durable**, as in the paper and in etcd's server.
 //!   (etcd's library with asynchronous storage writes sends the requests immediately. A candidate that then crashes may
 //!   campaign again in the same term with a shorter log, and count votes that were granted for the longer one.)
@@ -79,8 +80,9 @@
 //! - **Membership changes wait until an entry from the leader's term is committed.** etcd only requires that the leader
 //!   has applied every entry that may be an earlier change.
 //! - **A leader lease starts at the send time of a heartbeat that a quorum acknowledged**, and is shortened to allow
-//!   for clock drift; etcd relies on CheckQuorum alone. A restarted voter waits before it votes, and a leadership
-//!   transfer ends the lease for the rest of the term.
+//!   for clock drift; etcd relies on CheckQuorum alone. With lease-based reads, a restarted voter waits one election
+//!   timeout before it votes, so that any lease has expired. A leadership transfer ends the lease for the rest of the
+//!   term.
 //! - **Timers keep running while a process is paused**, and fire when it resumes. etcd's timers continue where they
 //!   stopped: see `node/timer.rs`.
 //! - **A candidate with a stale term gets a response**, as in the paper, so that it learns the current term.

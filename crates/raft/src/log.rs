@@ -22,8 +22,10 @@ use std::sync::Arc;
 /// Invariants, asserted where they could break:
 /// - indexes are contiguous, and terms never decrease;
 /// - `first_index ≤ snapshot.index + 1`, so there is no gap after the snapshot;
-/// - `applied ≤ applying ≤ committed ≤ last_index()` (`applying ≤ committed` only with all rules enabled);
+/// - `applied ≤ applying ≤ committed ≤ last_index()`;
 /// - `persisted ≤ persisting ≤ last_index()`.
+///
+/// `applying ≤ committed` may not hold if one of Raft's safety [`Rules`] is disabled.
 #[derive(Clone, Debug)]
 pub(super) struct Log {
     entries: SharedVec<Entry>,
@@ -33,7 +35,7 @@ pub(super) struct Log {
     prev_term: Term,
     snapshot: Arc<Snapshot>,
     committed: Index,
-    /// The index of the last entry returned in a `Ready` to be applied.
+    /// The index of the last committed entry that was passed to the application, which may not have applied it yet.
     applying: Index,
     applied: Index,
     /// The index of the last entry that is durable.
@@ -42,7 +44,7 @@ pub(super) struct Log {
     persisting: Index,
     /// Whether `snapshot` came from the leader and is not part of a disk write yet.
     unwritten_snapshot: bool,
-    /// A snapshot that this member took itself and that is not part of a disk write yet.
+    /// The compaction that the next disk write must persist, if any. It holds a snapshot that this member created.
     unwritten_compaction: Option<Compaction>,
     in_flight_writes: VecDeque<InFlightWrite>,
     write_count: u64,
@@ -60,8 +62,10 @@ struct InFlightWrite {
     /// The index up to which the log is durable once this write completes.
     ///
     /// Truncating the log lowers this index, because the write does not contain the entries that replace the truncated
-    /// ones. It would not be enough to check, on completion, that the last entry still has the same term. One leader
-    /// may have replaced that entry and another restored it in the meantime (the ABA problem).
+    /// ones.
+    ///
+    /// Comparing the last entry's term when the write completes would miss some truncations: one leader may replace
+    /// that entry, and another may restore it while the write is in flight (the ABA problem).
     last_index: Index,
 }
 
@@ -245,7 +249,8 @@ impl Log {
         self.rewind_persisted_to(from.prev());
     }
 
-    /// Sets the commit index if [`Rules::may_move_commit`] allows it, and returns whether it did.
+    /// Advances the commit index to `index`, and returns whether the update was accepted. A lower index is ignored
+    /// unless `rules` allows the commit index to decrease.
     pub fn commit_to(&mut self, index: Index, rules: Rules) -> bool {
         if !rules.may_move_commit(self.committed, index) {
             return false;
@@ -294,8 +299,8 @@ impl Log {
         self.snapshot = snapshot;
     }
 
-    /// Adds the entries that are ready to be applied to the end of `list`, and marks them so that they are returned
-    /// only once.
+    /// Appends to `list` the committed entries that can be applied now. Later calls do not return the same entries
+    /// again.
     pub fn take_committed(&mut self, rules: Rules, list: &mut Vec<Entry>) {
         if let Some(until) = self.max_appliable_index(rules) {
             list.extend(self.range(self.applying.next()..=until).cloned());
@@ -363,17 +368,18 @@ impl Log {
         self.in_flight_writes.back().map(|write| write.number)
     }
 
-    /// Returns whether a snapshot from the leader is not durable yet.
+    /// Returns whether the log holds a snapshot from the leader that is not durable yet.
     pub fn has_pending_snapshot(&self) -> bool {
         let oldest = self.in_flight_writes.front();
         self.unwritten_snapshot
             || oldest.is_some_and(|write| write.number <= self.snapshot_write_number)
     }
 
-    /// Takes the snapshot from the leader that is waiting to be persisted and restored, if any.
+    /// Removes the leader's snapshot from the data that is waiting for a disk write, and returns it. Returns `None` if
+    /// no such snapshot is waiting.
     ///
-    /// The applied index advances here rather than when the snapshot arrives, because the application may not get the
-    /// snapshot until an earlier disk write has finished.
+    /// Also advances the applied index to the snapshot's index, because the application receives the snapshot now. That
+    /// can be later than the snapshot's arrival, if an earlier disk write had to finish first.
     pub fn take_unwritten_snapshot(&mut self) -> Option<Arc<Snapshot>> {
         if !std::mem::take(&mut self.unwritten_snapshot) {
             return None;
@@ -382,7 +388,7 @@ impl Log {
         Some(self.snapshot.clone())
     }
 
-    /// Takes the pending compaction (this member's own snapshot), to be persisted.
+    /// Removes and returns the compaction that is waiting for a disk write, if any.
     pub fn take_compaction(&mut self) -> Option<Compaction> {
         self.unwritten_compaction.take()
     }

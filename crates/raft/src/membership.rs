@@ -16,14 +16,14 @@ use quorum_base::{Localize, Phrase, impl_localized_display, phrase};
 use serde::Serialize;
 use thiserror::Error;
 
-/// The reason why a membership change is invalid in a configuration.
+/// The reason why a membership change cannot be applied to a configuration.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Error, Serialize)]
 pub enum ConfError {
     /// The configuration is joint, so the only valid change is to leave joint consensus.
     StillJoint,
     /// The change leaves joint consensus, but the configuration is not joint.
     NotJoint,
-    /// The change would leave no voters, or enters joint consensus from a configuration without voters.
+    /// The resulting configuration would have no voters, or would be a joint configuration with no old voters.
     NoVoters,
     /// The change names `NodeId(0)`, which is reserved to mean "no node".
     NoId,
@@ -80,8 +80,8 @@ impl ConfChange {
 }
 
 impl ConfState {
-    /// Returns whether this is a joint configuration, in which decisions need both the old and the new voters (paper
-    /// §6).
+    /// Returns whether this is a joint configuration, in which decisions need a majority of the old voters and a
+    /// majority of the new voters (paper §6).
     pub fn is_joint(&self) -> bool {
         !self.voters_outgoing.is_empty()
     }

@@ -1,4 +1,5 @@
-//! The messages that members exchange: the requests and responses of the paper's RPCs, and of their extensions.
+//! The messages that members exchange: the RPCs of the Raft paper, and extensions such as pre-vote, ReadIndex and
+//! leadership transfer.
 
 use super::types::{Entry, Index, NodeId, Snapshot, Term};
 use serde::Serialize;
@@ -92,8 +93,8 @@ pub enum Message {
         /// The voter's decision: granted, or rejected with a reason.
         verdict: VoteVerdict,
     },
-    /// Pre-candidate to voter: asks whether the voter would grant its vote in the pre-candidate's next term, which
-    /// [`Envelope::term`] carries. The request does not change the voter's state (dissertation §9.6).
+    /// Pre-candidate to voter: asks whether the voter would grant its vote in the next election (dissertation §9.6).
+    /// [`Envelope::term`] is the term of that election. The request does not change the voter's state.
     PreVoteRequest {
         /// The index of the candidate's last log entry.
         last_index: Index,
@@ -169,13 +170,16 @@ pub struct ReadContext {
     pub id: u64,
 }
 
-/// The sequence number of a round of heartbeats with which a leader confirms reads (ReadIndex). Each leader counts from
-/// 1 in its term.
+/// The sequence number of a round of heartbeats. A leader sends such a round to confirm that it is still the leader
+/// before it serves pending reads (ReadIndex). Numbering restarts at 1 in each term.
 ///
-/// Rounds have their own numbers because a read's ID would be ambiguous if the network duplicated the read request.
-/// Suppose that read A is confirmed, read B arrives, and then a duplicate of A is queued behind B. Confirming a read
-/// also confirms those queued before it, so late responses to A's first heartbeats would confirm B. That is unsafe,
-/// because those heartbeats were sent before B arrived.
+/// Tagging heartbeats with a read's ID instead would be unsafe, because the network can duplicate a read request:
+///
+/// 1. The leader sends heartbeats tagged with read A, and confirms A.
+/// 2. Read B arrives, and then a duplicate of A is queued behind it.
+/// 3. Late responses to the heartbeats from step 1 confirm the duplicate, and with it all reads queued before it.
+///
+/// B would then be confirmed by heartbeats that were sent before it arrived.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize)]
 pub struct ReadRound(pub u64);
 
@@ -200,7 +204,7 @@ pub enum VoteRefusal {
     },
     /// The voter has already voted for another candidate in this term.
     AlreadyVoted {
-        /// The other candidate, for which the voter has already voted in this term.
+        /// The candidate that already has the voter's vote in this term.
         vote: NodeId,
     },
     /// The voter already knows the leader of this term, so the election is over.
@@ -221,9 +225,10 @@ pub enum VoteRefusal {
         /// The leader that the voter recently heard from.
         leader: NodeId,
     },
-    /// The voter restarted less than an election timeout ago, and lease-based reads are enabled. It may have
-    /// acknowledged a heartbeat before the restart. That is a promise not to elect another leader until the current
-    /// leader's lease expires.
+    /// The voter restarted less than an election timeout ago, and lease-based reads are enabled.
+    ///
+    /// By acknowledging a heartbeat, a voter promises not to elect another leader until the current leader's lease
+    /// expires. A restarted voter doesn't remember whether it made that promise, so it waits before voting.
     #[doc(alias = "RecentlyRestarted")]
     MayHavePromised,
 }
