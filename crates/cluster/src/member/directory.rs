@@ -87,8 +87,9 @@ impl Member {
 
     /// Returns the number of the simulated machine that the member runs on.
     ///
-    /// The machine determines the default name and URLs: machine 2 has those of `infra2`. The number can differ from
-    /// the member's ID, for example if the member was started from a data directory copied from another machine.
+    /// The machine determines the member's default name and URLs. For example, the default name on machine 2 is
+    /// `infra2`. The number can differ from the member's ID, as when the member starts from a data directory that was
+    /// copied from another machine.
     pub fn machine(&self) -> NodeId {
         self.machine
     }

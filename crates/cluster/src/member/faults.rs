@@ -160,8 +160,10 @@ impl Member {
         self.settings.contains(fault)
     }
 
-    /// Applies the current settings to the disk, the clock and the process. `was_paused` is the previous pause setting,
-    /// so that a process that has just resumed can catch up.
+    /// Applies the current settings to the disk, the clock and the process.
+    ///
+    /// If the process `was_paused` and is now resumed, it fires its overdue timers and starts handling its queued
+    /// events.
     fn apply_settings(&mut self, was_paused: bool, out: &mut Effects) {
         let settings = *self.settings();
         self.disk.set_options(settings.disk);

@@ -15,10 +15,10 @@ use std::sync::Arc;
 /// The error that etcd prints when its member has been removed from the cluster.
 const REMOVED_MESSAGE: &str = "the member has been permanently removed from the cluster";
 
-/// The size of the commit index record at the end of a real etcd WAL.
+/// The size of the commit index record that ends a real etcd WAL.
 ///
-/// The simulated WAL has no such record. Truncating it therefore removes this many bytes fewer than requested, since in
-/// etcd those bytes would belong to the commit index record.
+/// The simulated WAL has no such record, so [`Member::truncate_wal`] subtracts this size from the number of bytes to
+/// remove.
 const COMMIT_RECORD_BYTES: usize = 32;
 
 /// The exit code of a process that panics.

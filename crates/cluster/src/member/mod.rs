@@ -34,8 +34,8 @@ use std::sync::Arc;
 #[derive(Clone, Debug)]
 pub struct Member {
     id: NodeId,
-    /// The number of the simulated machine that the member runs on. It determines the default name and URLs: machine 2
-    /// has those of `infra2`.
+    /// The number of the simulated machine that the member runs on. It determines the member's default name and URLs.
+    /// For example, the default name on machine 2 is `infra2`.
     machine: NodeId,
     data_dir_owner: DataDirOwner,
     launch_config: Option<Arc<Launch>>,
@@ -60,16 +60,17 @@ pub struct Member {
     server: Option<Server>,
     /// The database size in bytes, including free space, when the process last exited.
     db_size: u64,
-    /// The commit index when the process last exited.
+    /// The highest commit index that the member knew of when its process last exited.
     ///
-    /// etcd writes the commit index to its WAL without waiting for an fsync. The simulation skips that write, and uses
-    /// this field to carry the index across a crash.
+    /// Real etcd writes the commit index to its WAL without an fsync, so the index usually survives a process crash.
+    /// The simulation skips that write and keeps the index here instead.
     last_commit_index: Index,
     /// The applied index when the process last exited.
     last_applied_index: Index,
     /// The number of times that the process has been started.
     starts: u64,
-    /// A buffer for the Raft node's output, reused to avoid allocations. Empty between simulation steps.
+    /// A buffer for the Raft node's output, reused to avoid allocations. It is empty except while
+    /// [`Member::process_ready`] runs.
     ready: Ready,
 }
 

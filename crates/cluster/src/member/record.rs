@@ -31,8 +31,10 @@ pub struct SyncCompletion {
 }
 
 impl WalRecord {
-    /// Splits a Raft write into the record to persist and the work to do after the fsync. `hard_state` is the node's
-    /// current hard state.
+    /// Splits a Raft write into the record to persist and the work to do after the fsync.
+    ///
+    /// `hard_state` is the node's current hard state. A record with a snapshot always stores the hard state, because
+    /// the older records that contain it may then be purged.
     pub(super) fn from_write(write: Write, hard_state: HardState) -> (WalRecord, SyncCompletion) {
         // A snapshot lets older records be purged, so its record must repeat their hard state.
         let has_snapshot = write.compaction.is_some() || write.snapshot.is_some();
@@ -59,8 +61,10 @@ impl WalRecord {
         );
     }
 
-    /// Returns the log index up to which this record's snapshot or compaction discards the log, or `None` if it has
-    /// neither. Older records with no entries beyond that index can be purged.
+    /// Returns the last log index that this record discards. Older records can be purged if they have no entries after
+    /// that index.
+    ///
+    /// Returns `None` if the record contains neither a snapshot nor a log compaction.
     pub(super) fn superseded_index(&self) -> Option<Index> {
         match (&self.snapshot, &self.compaction) {
             (_, Some(compaction)) => Some(compaction.prev_index),

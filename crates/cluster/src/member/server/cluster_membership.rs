@@ -42,9 +42,9 @@ impl Codec for ClusterMembership {
 impl ClusterMembership {
     /// Creates the membership of the initial cluster.
     ///
-    /// If `named` is set, the members start with their default names. If `published` is set, they start with their
-    /// client URLs, and the cluster's etcd version counts as recorded. Anything left out is announced later through the
-    /// Raft log.
+    /// If `named` is set, the members already have their default names. If `published` is set, they already have their
+    /// client URLs, and the cluster's etcd version is already set. Otherwise the members announce these values later,
+    /// through the Raft log.
     pub(super) fn new(
         ids: impl Iterator<Item = NodeId>,
         named: bool,

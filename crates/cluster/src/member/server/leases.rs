@@ -24,7 +24,8 @@ const EXPIRY_CHECK_TICKS: u64 = 500;
 /// The delay before the leader retries revoking an expired lease, in ticks (3 s, as in etcd).
 const REVOKE_RETRY_TICKS: u64 = 3_000;
 
-/// The maximum number of leases revoked in one expiry check (etcd's `leaseRevokeRate`, per half second).
+/// The maximum number of leases that the leader revokes in one check for expired leases. The limit is based on etcd's
+/// `leaseRevokeRate`, with one check every half second.
 const MAX_REVOKES_PER_CHECK: usize = 500;
 
 const TICKS_PER_SECOND: u64 = 1_000_000 / TICK_US;
@@ -43,8 +44,10 @@ pub(super) struct Lessor {
 #[derive(Clone, Copy, Debug)]
 struct LeaseExpiry {
     expires_at: u64,
-    /// The Raft tick at which the leader next proposes to revoke the lease, unless the lease is renewed first. Starts
-    /// at `expires_at`. Each proposal moves it later, so that a lost proposal is retried.
+    /// The tick at which the leader next proposes to revoke the lease, unless the lease is renewed first.
+    ///
+    /// It initially equals `expires_at`. After each proposal it is set [`REVOKE_RETRY_TICKS`] into the future, so that
+    /// the leader tries again if the proposal is lost.
     revoke_at: u64,
     /// The full TTL that the lease was granted with, in ticks.
     ttl_ticks: u64,

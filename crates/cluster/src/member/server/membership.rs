@@ -16,8 +16,8 @@ use quorum_raft::{ConfChange, ConfChangeStep, Entry, Envelope, Message, NodeId, 
 use quorum_sim::SimTime;
 use std::sync::Arc;
 
-/// The number of election timeouts for which a peer must have been connected to count as healthy in a membership change
-/// (etcd's `HealthInterval` is 5 s, with an election timeout of 1 s).
+/// The time that a peer must stay connected before it counts as healthy, in election timeouts. Membership changes check
+/// the health of peers. The value matches etcd's `HealthInterval` of 5 s when the election timeout is 1 s.
 const HEALTH_INTERVAL_ELECTION_TIMEOUTS: u64 = 5;
 
 /// The percentage of the leader's log that a learner must have replicated before it can be promoted (etcd's
@@ -27,11 +27,11 @@ const LEARNER_READY_PERCENT: u64 = 90;
 /// The interval between checks for connected peers after a process starts, in microseconds. Once enough peers are
 /// connected, the process shortens its first election timeout.
 pub(in crate::member) const PEER_CHECK_INTERVAL_US: u64 = 50_000;
-/// The maximum number of times that a newly started process rechecks for connected peers. After that, it gives up on
-/// shortening its first election timeout.
+/// The maximum number of times that a newly started process rechecks for connected peers. The process shortens its
+/// first election timeout once enough peers are connected, and gives up after this many checks.
 pub(in crate::member) const MAX_PEER_CHECKS: u8 = 100;
 
-/// The number of voters in the cluster, and how many of them are healthy.
+/// The number of voters in the cluster, and how many of them have a stable connection to this member.
 struct VoterHealth {
     total: usize,
     /// The number of healthy voters: this member, and the peers that have been connected to it for at least
@@ -90,8 +90,10 @@ impl Server {
         }
     }
 
-    /// Validates and proposes the membership change that `call` requests. Returns `Ok(false)` if Raft can't accept the
-    /// proposal right now.
+    /// Validates and proposes the membership change that `call` requests.
+    ///
+    /// Returns `Ok(true)` if the change was proposed, and `Ok(false)` if Raft can't accept it now, for example because
+    /// there is no leader. Returns an error if the change is invalid or unsafe.
     fn propose_membership_change(
         &mut self,
         now: SimTime,
@@ -150,12 +152,14 @@ impl Server {
         Ok(self.node.propose_conf_change(change).is_ok())
     }
 
-    /// Validates the membership changes in a proposal that a follower forwarded to the leader, and drops those that the
-    /// leader would reject from a client.
+    /// Removes invalid membership changes from a proposal that a follower forwarded to this leader, and returns the
+    /// remaining message.
     ///
-    /// Also reassigns the ID of a new member, because a lagging follower may have chosen one that is taken. The leader
-    /// knows which IDs are free, since it only accepts a change after applying all earlier ones. (etcd instead derives
-    /// IDs by hashing, and validates a change when applying it.)
+    /// If a change adds a member, the leader also chooses that member's ID again, because a lagging follower may have
+    /// chosen an ID that is taken. The leader knows which IDs are free, since it only accepts a change after applying
+    /// all earlier ones.
+    ///
+    /// Real etcd needs no such filter: it derives IDs by hashing, and validates a change when applying it.
     pub(in crate::member) fn filter_forwarded_proposals(&self, mut envelope: Envelope) -> Envelope {
         let Message::Propose { entries } = &mut envelope.message else {
             return envelope;
@@ -190,9 +194,10 @@ impl Server {
 
     /// Checks that a member can be added safely (etcd's `--strict-reconfig-check`).
     ///
-    /// All voters must be healthy, meaning connected to this member for long enough. If the new member is a voter, the
-    /// voters that have already started must form a quorum of the enlarged cluster, except when a single-member cluster
-    /// grows to two.
+    /// - Every other voter must have been connected to this member for at least [`HEALTH_INTERVAL_ELECTION_TIMEOUTS`]
+    ///   election timeouts.
+    /// - To add a voter, enough voters must have started to form a quorum of the enlarged cluster. A cluster with a
+    ///   single voter is exempt, because it could otherwise never grow.
     fn check_add_member(&self, now: SimTime, learner: bool) -> Result<(), ClientError> {
         let VoterCount { total, started } = self.membership.count_voters_except(None);
         let alone = total == 1 && started == 1;
@@ -267,12 +272,11 @@ impl Server {
         out.set_timer(exit_at, MemberTimer::ExitAfterRemoval);
     }
 
-    /// Handles a member that has applied its own removal from the cluster. The member either exits now or waits for a
-    /// peer to confirm the removal.
+    /// Decides when the process exits, after this member has applied its own removal from the cluster.
     ///
-    /// By default the member waits, because its peers may not know of the removal yet and may still need its vote. It
-    /// periodically sends them an unsolicited heartbeat response as a probe. A peer that knows of the removal replies
-    /// with a removal notice, and the member then exits.
+    /// By default the member waits for a peer to confirm the removal, because its peers may not know of it yet and may
+    /// still need its vote. It probes them periodically with an unsolicited heartbeat response. A peer that knows of
+    /// the removal replies with [`Packet::Removed`], and the member then exits.
     ///
     /// With [`crate::WorldOptions::as_etcd`], the member exits without waiting, as etcd does. If no peer has learned of
     /// the removal by then, the cluster may never elect a leader again.
@@ -297,15 +301,16 @@ impl Server {
         self.schedule_removal_exit(out);
     }
 
-    /// Responds to a message from a removed member with a removal notice, which makes that member exit.
+    /// Tells the removed member `from` that it is no longer in the cluster, which makes it exit. Called when a message
+    /// from that member arrives.
     ///
-    /// The removed member must not exit while the remaining voters may still need its vote, so there are two
-    /// conditions:
+    /// The removed member must keep running until the voters know of the removal, because until then they may need its
+    /// vote. Two rules ensure this:
     ///
-    /// - The notice waits until the removal is durable on this member. Otherwise a crash could leave no running member
-    ///   that knows of the removal.
-    /// - Only voters send the notice. A learner's knowledge of the removal isn't enough: candidates never contact
-    ///   learners, so the voters could remain unaware of it.
+    /// - This member delays the notice until the removal is durable on its own disk. Otherwise it could crash and
+    ///   forget the removal after the removed member has exited.
+    /// - A learner never sends the notice. Candidates don't contact learners, so the voters might never hear of a
+    ///   removal that only a learner knows of.
     pub(in crate::member) fn notify_removed_member(&mut self, from: Address, out: &mut Effects) {
         let removed_leader_stays = self.options.behaviour().removed_leader_keeps_leading();
         let is_voter = self
@@ -322,7 +327,7 @@ impl Server {
         }
     }
 
-    /// Sends the removal notices that were waiting for a disk write to become durable.
+    /// Tells removed members of their removal, now that it is durable on this member's disk.
     pub(in crate::member) fn flush_removal_notices(&mut self, out: &mut Effects) {
         for from in std::mem::take(&mut self.pending_removal_notices) {
             out.send(from, Packet::Removed);

@@ -120,13 +120,14 @@ enum CallStage {
     Proposed,
     /// The call was forwarded unchanged to the leader.
     ///
-    /// The leader itself also uses this stage, for a lease call that it can't serve yet. The timer that retries
-    /// forwarded calls then retries that call too.
+    /// A leader also puts a lease call in this stage if it can't serve the call yet, so that the call is retried on the
+    /// same timer as forwarded calls.
     Forwarded,
     /// The leader has confirmed the read index, and the read can be served once that index is applied.
     ///
-    /// A login (`Authenticate`) first does such a read to check the password, and is then proposed to Raft. It stays in
-    /// this stage after that, because in the `Proposed` stage the read retry timer would propose it again.
+    /// A login (`Authenticate`) also reaches this stage, because it reads the password before it is proposed to Raft.
+    /// The login then stays in this stage. If it moved to `Proposed`, the timer that retries reads would submit it a
+    /// second time.
     ReadIndexConfirmed,
     /// The call is waiting for a leadership transfer to the given member.
     TransferringLeadership(NodeId),
@@ -207,8 +208,11 @@ impl Server {
         &self.membership
     }
 
-    /// Returns whether the server accepts client requests. As in etcd, a newly started server may first have to
-    /// announce its name and client URLs in a log entry, and wait until that entry is applied.
+    /// Returns whether the server accepts client requests.
+    ///
+    /// As in etcd, a newly started server first announces its name and client URLs in a log entry, and accepts requests
+    /// once it has applied that entry. Unless [`WorldOptions::as_etcd`] is set, the cluster's initial members normally
+    /// skip this wait.
     pub fn is_serving(&self) -> bool {
         self.serving
     }
@@ -279,7 +283,8 @@ impl Server {
     /// Returns the Raft term to report to clients: the term of the last applied entry. Only leaders create entries, so
     /// clients never see a term in which no leader was elected.
     ///
-    /// Older versions of the simulated behaviour ([`WorldOptions::edition`]) report the node's current term instead.
+    /// If [`WorldOptions::edition`] selects an older version of the simulation, returns the node's current term
+    /// instead.
     fn reported_term(&self) -> u64 {
         let applied = self.node.term_at(self.node.applied_index());
         let applied = applied.filter(|_| self.options.behaviour().responses_report_applied_term());

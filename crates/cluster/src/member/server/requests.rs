@@ -80,8 +80,8 @@ impl Server {
         }
     }
 
-    /// Rejects the call if this member is a learner and learners don't support the call. A learner only serves local
-    /// reads, status requests and snapshot downloads.
+    /// Rejects the call if this member is a learner and learners don't support the call. A learner only serves
+    /// serializable (non-linearizable) reads, v2 reads, status requests and snapshot downloads.
     fn check_learner_support(&self, call: &Call) -> Result<(), ClientError> {
         let local_member = self.membership.get(self.id);
         if !local_member.is_some_and(|info| info.is_learner) {
@@ -294,9 +294,10 @@ impl Server {
         }
     }
 
-    /// Retries a pending call by sending its ReadIndex request again, or by forwarding it to the leader again. A
-    /// dropped message or a leader change may have lost the earlier attempt. etcd also retries periodically. Writes are
-    /// never retried.
+    /// Sends a pending call's ReadIndex request again, or forwards the call to the leader again. Writes are never
+    /// retried.
+    ///
+    /// Like etcd, the server retries periodically, because a dropped message or a leader change can lose an attempt.
     pub(in crate::member) fn retry_call(&mut self, operation: OperationId, out: &mut Effects) {
         if matches!(
             self.call_stage(operation),

@@ -39,8 +39,8 @@ impl StateSnapshot {
         &self.store
     }
 
-    /// Returns a copy of the snapshot without the store's v3 keys and their history. Code that compares the members'
-    /// states can then hash the keys and the remaining state separately.
+    /// Returns a copy of the snapshot without the store's v3 keys and their history. Use it to hash or compare the rest
+    /// of the state separately from the keys.
     pub fn without_keys(&self) -> StateSnapshot {
         StateSnapshot::new(self.store.without_keys(), self.membership.clone())
     }
