@@ -62,13 +62,14 @@ localized_enums! {
         /// earlier.
         #[doc(alias = "MissingEntry")]
         Lacks {
-            /// The leader whose log is missing a required entry.
+            /// The leader whose log is missing an entry that is committed, or that the leader had earlier.
             member: NodeId,
-            /// The current term of the leader `member`, not the term of the missing entry.
+            /// The leader's current term. It can differ from the term of the entry that the leader's log is missing.
             term: Term,
-            /// The log index of the missing entry.
+            /// The index of the entry that is missing from the leader's log.
             index: Index,
-            /// The term of the wrong entry that the leader has at `index`, or `None` if it has no entry there.
+            /// The term of the entry that the leader has at `index` instead of the expected entry. `None` if it has no
+            /// entry there.
             #[doc(alias = "actual_term")]
             instead: Option<Term>,
         } => match instead {
@@ -123,11 +124,13 @@ localized_enums! {
             index: Index,
             /// The members that have persisted the entry at `index`. They are not a quorum.
             members: Vec<NodeId>,
-            /// The cluster configuration in which `members` fall short of a quorum.
+            /// The cluster configuration that defines the quorum. The members that have persisted the entry are not a
+            /// quorum of it.
             conf: ConfState,
         } => phrase!("claim.durable-on",
             "entry {index} is persisted on {members}, which is not a quorum of {conf}", index, members, conf);
-        /// One of a member's monotonic counters, such as its term or commit index, has the given value.
+        /// One of a member's monotonic counters stands at a given value. For example, its term is 2 or its commit index
+        /// is 7.
         #[doc(alias = "CounterValue")]
         Stands {
             /// The member whose term, commit index or other [`Counter`] was observed.
@@ -145,20 +148,22 @@ localized_enums! {
             leader: NodeId,
             /// The term in which `leader` recorded the follower's match index.
             term: Term,
-            /// The follower that the leader believes has persisted all entries up to `index`.
+            /// The follower. According to the leader, this follower has persisted all entries up to `index`.
             member: NodeId,
             /// The leader's match index for the follower.
             index: Index,
         } => phrase!("claim.matches",
             "{leader}, leader of term {term}, believes {member} has persisted entries up to {index}",
             leader, term, member, index);
-        /// A member's disk is missing a log entry that the member should have persisted.
+        /// A member's disk is missing a log entry, although the member has applied the entry or a leader counts it as
+        /// replicated there.
         NotDurable {
             /// The member whose disk is missing a log entry that it should have persisted.
             member: NodeId,
             /// The index of the log entry that is missing from the member's disk.
             index: Index,
-            /// The term of the wrong entry that the member's disk has at `index`, or `None` if it has no entry there.
+            /// The term of the entry that the member's disk has at `index` instead of the expected entry. `None` if it
+            /// has no entry there.
             #[doc(alias = "actual_term")]
             instead: Option<Term>,
         } => match instead {
@@ -222,13 +227,13 @@ localized_enums! {
         } => phrase!("claim.contradict",
             "the response to operation {n} contradicts the earlier responses, no matter how the operations are ordered",
             n = operations.last().map_or(0, |operation| operation.0));
-        /// The state in which a key actually stood at a store revision. A violation pairs this with an
-        /// [`Observation::Read`] that returned a different state.
+        /// The true state of a key at a store revision. A violation pairs this with an [`Observation::Read`] that
+        /// returned a different state.
         #[doc(alias = "KeyState")]
         Stood {
-            /// The store revision at which the key's actual state was observed.
+            /// The store revision at which the key was in this state.
             revision: u64,
-            /// The key whose actual state at `revision` was observed.
+            /// The key for which a client's read returned the wrong state.
             key: Bytes,
             /// The key's fingerprint: the revision that last modified it and a hash of its value. `None` if the key
             /// didn't exist at `revision`.

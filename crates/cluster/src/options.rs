@@ -45,9 +45,11 @@ pub struct WorldOptions {
     pub as_etcd: bool,
     /// The maximum size of a member's database, in bytes (`--quota-backend-bytes`), or 0 for no limit.
     pub quota_bytes: u64,
-    /// The version of the simulated etcd's behaviour, from 0 to [`EDITION`]. As with Rust editions, changes in
-    /// behaviour go into a new edition, so a saved run keeps its edition and always replays identically. Later editions
-    /// are closer to real etcd.
+    /// The version ("edition") of the simulated etcd's behaviour, from 0 to [`EDITION`]. Later editions are closer to
+    /// real etcd.
+    ///
+    /// As with Rust editions, a change in behaviour goes into a new edition. A saved run records its edition, so it
+    /// always replays identically.
     pub edition: u64,
 }
 
@@ -158,7 +160,7 @@ impl WorldOptions {
         }
     }
 
-    /// Returns the feature flags for the version of the simulated etcd that [`WorldOptions::edition`] selects.
+    /// Returns the feature flags of the simulated etcd. They depend on its version, [`WorldOptions::edition`].
     pub fn behaviour(&self) -> Behaviour {
         Behaviour::of_edition(self.edition)
     }

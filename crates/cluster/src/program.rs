@@ -96,9 +96,9 @@ pub enum ClientSubcommand {
     KeepAlive(LeaseId),
     /// Waits to acquire a distributed lock (`etcdctl lock`), and then reports [`ProgramEvent::Locked`].
     Lock(Lock),
-    /// Competes with other clients in a named election (`etcdctl elect`), which is unrelated to Raft elections. After
-    /// winning, reports its own election key as [`ProgramEvent::Answered`], and remains the winner until the command is
-    /// interrupted.
+    /// Competes with other clients in a named election (`etcdctl elect`), which is unrelated to Raft elections. The
+    /// client enters by creating a key. When it wins, it reports that key as [`ProgramEvent::Answered`]. It remains the
+    /// winner until the command is interrupted.
     Elect(Elect),
     /// Follows the named election among clients, without competing in it (`etcdctl elect --listen`). Reports each
     /// winner's key as [`ProgramEvent::Answered`], until the command is interrupted.
@@ -138,11 +138,14 @@ pub struct Lock {
 /// unrelated to Raft elections.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Elect {
-    /// The name of the election. Clients that use the same name compete with each other.
+    /// The name of the election among clients (`etcdctl elect NAME`). Clients that use the same name compete with each
+    /// other.
     pub name: Bytes,
-    /// The value that the client publishes if it wins, as in `etcdctl elect NAME PROPOSAL`. It is not a Raft proposal.
+    /// The value that the client publishes if it wins the election among clients (`etcdctl elect NAME PROPOSAL`). It is
+    /// not a Raft proposal.
     pub proposal: Bytes,
-    /// The time to live, in seconds, of the lease that keeps the client in the election.
+    /// The time to live of the client's lease, in seconds. The client drops out of the `etcdctl elect` election if this
+    /// lease expires.
     pub ttl: i64,
 }
 
@@ -164,11 +167,11 @@ pub enum V2ClientSubcommand {
     /// Adds a member with this peer URL. Reports two [`ProgramEvent::Answered`] events: the old member list, and then
     /// the new member with the updated list.
     MemberAdd(String),
-    /// Removes the member with this id. Reports the old member list as [`ProgramEvent::Answered`] and then, if the
-    /// member was in it, the updated list.
+    /// Removes the member with this id. Reports the old member list as [`ProgramEvent::Answered`]. If the member was in
+    /// that list, also reports the updated list.
     MemberRemove(u64),
-    /// Changes a member's peer URLs. Reports the old member list as [`ProgramEvent::Answered`] and then, if the member
-    /// was in it, the updated list.
+    /// Changes a member's peer URLs. Reports the old member list as [`ProgramEvent::Answered`]. If the member was in
+    /// that list, also reports the updated list.
     MemberUpdate(MemberUrls),
 }
 
@@ -324,14 +327,14 @@ pub enum ProgramError {
     ManyEndpoints(Vec<String>),
     /// No endpoint responded to a v2 API command.
     Unavailable {
-        /// Whether the v2 command failed while it was syncing (fetching) the member list, before it sent its actual
-        /// request.
+        /// Whether the command failed while syncing the member list. A command for etcd's v2 API fetches that list
+        /// before it sends its own request.
         at_sync: bool,
         /// The address and failure of each endpoint, in the order in which they were tried.
         endpoints: Vec<(String, V2Failure)>,
     },
-    /// One endpoint was unreachable in a command that uses etcd's legacy v2 API to query each endpoint separately, such
-    /// as `cluster-health`.
+    /// One endpoint was unreachable during a command for etcd's legacy v2 API. Only commands that query each endpoint
+    /// separately, such as `cluster-health`, report this error.
     V2(V2Failure),
 }
 
@@ -418,7 +421,7 @@ impl Program {
 }
 
 impl Input {
-    /// Serializes this input for an `etcdctl` command to bytes that [`Input::decode`] can read.
+    /// Serializes this input to bytes that [`Input::decode`] can read.
     pub fn encode(&self) -> Vec<u8> {
         encode(self)
     }

@@ -1,10 +1,11 @@
 //! The client retry and load balancing policy, modeled on etcd's client library (clientv3's `retry_interceptor.go`) and
 //! gRPC.
 //!
-//! All clients share this policy, but their retries look different in the trace:
+//! All clients share this policy, but they differ in how their attempts appear in the trace:
 //!
-//! - An `etcdctl` command ([`Program`](crate::Program)) opens a connection before it sends a request.
-//! - A [`Workload`](crate::Workload) starts a new [`Operation`](crate::Operation), with a new id, for each attempt.
+//! - An `etcdctl` command ([`Program`](crate::Program)) starts a new [`Operation`](crate::Operation), with a new id,
+//!   for each attempt. It also opens a connection before it sends a request.
+//! - A [`Workload`](crate::Workload) also starts a new operation for each attempt.
 //! - A single request ([`Action::Request`](super::Action::Request)) keeps the same operation for all attempts.
 
 use super::client::{ClientError, OperationId};
@@ -79,8 +80,8 @@ impl DialFailures {
         self.0 += 1;
     }
 
-    /// Returns the time to wait between the next failed connection attempt and the following attempt, in microseconds.
-    /// It grows exponentially with the number of failures so far.
+    /// Returns the delay before reconnecting, in microseconds. It grows exponentially with the number of earlier
+    /// failures, so call this before counting the latest failure.
     pub fn redial_delay_us(self) -> u64 {
         let mut wait = REDIAL_BASE_US;
         for _ in 0..self.0.min(16) {
@@ -105,8 +106,8 @@ struct UnreachableMember {
 pub(super) struct Balancer(Vec<UnreachableMember>);
 
 impl Balancer {
-    /// Picks `members[turn % members.len()]` or, if that member is unreachable, the next reachable one. If all members
-    /// are unreachable, picks that first member anyway.
+    /// Picks the first reachable member in round-robin order, starting at `members[turn % members.len()]`. If no member
+    /// is reachable, picks the one at that starting position.
     pub fn pick_member(&self, members: &[NodeId], turn: u64, now: SimTime) -> NodeId {
         let is_unreachable = |id: &NodeId| {
             self.0

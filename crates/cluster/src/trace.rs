@@ -1,7 +1,7 @@
 //! The trace: the sequence of events that happen in a simulation run.
 //!
-//! The trace is the simulation's only output. Everything that is drawn, printed or checked comes from the trace, or
-//! from the state that the traced events led to.
+//! The trace is the simulation's only output. The code that draws, prints or checks a run reads the trace's events, or
+//! inspects the state that they led to.
 
 use super::action::Action;
 use super::address::Address;
@@ -89,7 +89,7 @@ pub enum TraceEventKind {
         sent: SimTime,
         /// The message's payload.
         packet: Arc<Packet>,
-        /// The cause of the loss.
+        /// The reason why the message was lost.
         reason: LossReason,
     },
     /// A member's Raft node reported a protocol event, such as a role change, a vote or a commit.
@@ -97,13 +97,13 @@ pub enum TraceEventKind {
     Learned {
         /// The member whose Raft node reported the event.
         member: NodeId,
-        /// The Raft protocol event.
+        /// The event that the member's Raft node reported, such as a role change or a vote.
         event: Event,
     },
     /// A member submitted a write to its disk. The write is not durable until [`TraceEventKind::Synced`].
     #[doc(alias = "WriteSubmitted")]
     Wrote {
-        /// The member that submitted the write.
+        /// The member that submitted a write to its disk.
         member: NodeId,
         /// The indexes of the first and last log entry in the submitted disk write, or `None` if it contains no
         /// entries.
@@ -125,7 +125,7 @@ pub enum TraceEventKind {
     Applied {
         /// The member that applied the entry.
         member: NodeId,
-        /// The log index of the entry.
+        /// The index of the log entry that the member applied.
         index: Index,
         /// The id of the client request that produced the applied entry, or `None` for an internal entry such as a
         /// no-op.
@@ -145,16 +145,16 @@ pub enum TraceEventKind {
         member: NodeId,
         /// The API method and its arguments.
         call: Arc<Call>,
-        /// The id of the logical call (RPC) that this request belongs to. Every retry is a new request, but has the
-        /// same RPC id. `None` if the request didn't come from a [`Program`](crate::Program), such as an `etcdctl`
-        /// command.
+        /// The id of the logical call (RPC) that this request is an attempt at. Retries are new requests that ask the
+        /// same question, so they share this id. `None` unless an `etcdctl` command ([`Program`](crate::Program)) sent
+        /// the request.
         #[doc(alias = "rpc")]
         question: Option<RpcId>,
     },
     /// A member is holding a client request in a queue, because it doesn't know of a leader.
     #[doc(alias = "RequestQueued")]
     Held {
-        /// The member that queued the request.
+        /// The member that queued a client's request because it doesn't know of a leader.
         member: NodeId,
         /// The id of the queued client request.
         operation: OperationId,
@@ -169,12 +169,13 @@ pub enum TraceEventKind {
         /// The result that the client got: a response or an error.
         outcome: Outcome,
     },
-    /// A safety property was violated by the current simulation step. A [`World`](crate::World) never emits this event
-    /// itself: the code that runs the safety checks appends it to the step's events.
+    /// The safety checks found a violation in this [step](TraceEvent::step) of the simulation. A
+    /// [`World`](crate::World) never emits this event itself. The code that runs the checks appends it to the step's
+    /// events.
     Violated(Box<Violation>),
     /// The network duplicated a message. The trace has no separate [`TraceEventKind::Sent`] event for the copy.
     Duplicated {
-        /// The id of the original message.
+        /// The id of the message that the network duplicated.
         original: FlightId,
         /// The id of the duplicate message.
         flight: FlightId,
@@ -241,9 +242,10 @@ pub enum TraceEventKind {
     Refused {
         /// The rejected action.
         action: Box<Action>,
-        /// The error message for the rejected action. It may be worded differently from the displayed
-        /// [`ActionError`](crate::ActionError): a run is identified by a hash of its trace, so this text never changes
-        /// between releases.
+        /// The error message for the rejected action.
+        ///
+        /// This text never changes between releases, because it is part of the trace, whose hash identifies a run. The
+        /// displayed [`ActionError`](crate::ActionError) may be worded differently.
         reason: String,
     },
 }
@@ -284,7 +286,7 @@ impl TraceEventKind {
 pub enum WaitReason {
     /// The message's link buffers all arriving messages until it is released ([`Action::HoldLinks`]).
     LinkHeld,
-    /// [`Action::HoldMessage`] has suspended this particular message ("by hand") until it is released.
+    /// This particular message was suspended by hand, with [`Action::HoldMessage`]. It waits until it is released.
     #[doc(alias = "MessageHeld")]
     Hand,
     /// The receiving process is paused.
@@ -325,7 +327,7 @@ pub enum Packet {
         /// The message's sequence number in the stream, starting at 1. The client uses it to detect lost messages.
         #[doc(alias = "sequence_number")]
         number: u64,
-        /// The streamed response.
+        /// The content of the stream message, such as a watch's latest events.
         #[doc(alias = "response")]
         answer: Arc<CallResponse>,
     },
@@ -365,8 +367,8 @@ pub enum Packet {
 pub enum StreamRequest {
     /// Cancels the stream.
     Cancel,
-    /// Checks that the member is still alive. The member responds with an empty message, which reuses the sequence
-    /// number of the stream's previous message.
+    /// Checks that the member is still alive. The member responds with an empty message that repeats the sequence
+    /// number of the stream's previous message. This lets the client detect whether it missed that message.
     Ping,
     /// Requests a progress notification: a message without events that reports the revision up to which all events have
     /// been sent.
@@ -400,7 +402,7 @@ impl Packet {
 /// Later versions may add variants, so match it with a `_` arm.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 pub enum LossReason {
-    /// The message's link was cut, for example by a network partition, when the message was due to arrive.
+    /// The message's link was down when the message was due to arrive. For example, a network partition had cut it.
     #[doc(alias = "Partitioned")]
     Cut,
     /// The receiver was down when the message arrived, or crashed before it handled the message.

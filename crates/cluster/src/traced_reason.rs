@@ -1,14 +1,16 @@
-//! Stable error messages for [`TraceEventKind::Refused`](super::TraceEventKind::Refused).
+//! Stable error messages for the trace events that record a rejected action
+//! ([`TraceEventKind::Refused`](super::TraceEventKind::Refused)).
 //!
-//! Students submit a hash of their simulation run's trace, and the trace includes these messages. Rewording a message
-//! would invalidate the submitted hashes, so the trace keeps the wording of the first release. Before you reword an
-//! [`ActionError`], add its current text here.
+//! Quorum is used in teaching, where students submit a hash of their simulation run's trace. The trace includes these
+//! messages, so rewording one would invalidate the submitted hashes. The trace therefore keeps the wording of the first
+//! release. Before you reword an [`ActionError`], add its current text here.
 
 use super::action_error::ActionError;
 use quorum_base::{Localize, Phrase};
 
 impl ActionError {
-    /// Returns the error message to record in the trace. Unlike the displayed message, its wording never changes.
+    /// Returns the error message to record in the trace. Unlike the displayed message, it is never reworded, because
+    /// that would change the hashes of existing traces.
     pub(super) fn traced_reason(&self) -> String {
         self.phrase().render(&released_template)
     }

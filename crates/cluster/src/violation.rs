@@ -13,9 +13,8 @@ use std::fmt;
 /// Defines [`Property`] from a table that gives each property's display name, source and one-sentence definition.
 macro_rules! define_properties {
     ($($(#[$attr:meta])* $property:ident => $name:literal, $origin:literal, $sentence:literal;)+) => {
-        /// A safety property that must hold in every simulation run. It may be violated in an experiment that
-        /// deliberately disables one of Raft's rules ([`Rule`](quorum_raft::rules::Rule)), such as the election
-        /// restriction.
+        /// A safety property that must hold in every simulation run of correct Raft. An experiment can break it by
+        /// deliberately disabling a Raft [`Rule`](quorum_raft::rules::Rule), such as the election restriction.
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize)]
         pub enum Property {
             $(#[doc = concat!($name, ": ", $sentence, " (", $origin, ")")] $(#[$attr])* $property,)+
@@ -91,8 +90,8 @@ define_properties! {
 }
 
 impl Property {
-    /// Returns the translatable message "`property` is violated: `earlier`, but `later`". The arguments are the texts
-    /// of the two observations that contradict each other.
+    /// Returns the translatable message for a violation of this property, such as "Election Safety is violated:
+    /// `earlier`, but `later`". The arguments are the texts of the two observations that contradict each other.
     pub fn violation_message(self, earlier: Value, later: Value) -> Phrase {
         phrase!(
             "claim.violated",
@@ -148,7 +147,7 @@ impl fmt::Display for Violation {
 /// made.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 pub struct Evidence {
-    /// The simulation step in which the observation was made, starting at 1.
+    /// The number of the [simulation step](crate::TraceEvent::step) in which the observation was made, starting at 1.
     pub step: u64,
     /// The simulated time at which the observation was made.
     pub time: SimTime,

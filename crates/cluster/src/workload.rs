@@ -95,8 +95,8 @@ impl Workload {
     pub const MAX_VALUE_BYTES: u64 = 65_536;
     /// The number of puts that share one lease before the workload moves on to a new lease.
     pub const PUTS_PER_LEASE: u64 = 8;
-    /// The time to live that a workload requests for its leases, in seconds. A member raises it to the minimum for
-    /// leases, 1.5 election timeouts, if that is longer.
+    /// The time to live that a workload requests for its leases, in seconds. The granted time can be longer, because a
+    /// member never grants less than 1.5 election timeouts.
     pub const LEASE_SECONDS: i64 = 2;
 
     /// Checks that all settings are within their limits.
