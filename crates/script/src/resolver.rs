@@ -10,7 +10,8 @@ use std::collections::BTreeMap;
 /// A map from the names defined by `let` statements to the members that they are bound to.
 pub type NameBindings = BTreeMap<String, NodeId>;
 
-/// A resolver of member expressions, such as `leader`, based on the current simulation state and the `let` bindings.
+/// The context for resolving member expressions, such as `leader`, to member IDs: the current simulation state and the
+/// `let` bindings.
 pub(super) struct MemberResolver<'a> {
     pub(super) world: &'a World,
     pub(super) names: &'a NameBindings,
@@ -38,7 +39,8 @@ impl Members {
 /// the word "because".
 pub(super) type ResolveError = String;
 
-/// The cluster's members and voters, as needed to resolve `majority` and `minority` (the sides of a network partition).
+/// The cluster's members and voters. They determine which side of a network partition is the `majority` and which is
+/// the `minority`.
 struct Membership {
     /// The cluster's members, including learners. A network partition divides them into the `majority` and `minority`
     /// groups of a script.
@@ -50,16 +52,17 @@ struct Membership {
 impl MemberResolver<'_> {
     /// Returns the size of a majority of all members that have ever existed, including removed members and learners.
     ///
-    /// This is not Raft's quorum. The `leader` predicate uses it only when simulating
-    /// [edition](quorum_cluster::EDITION) 2 or older, so that old scripts keep their results.
+    /// This is not Raft's quorum. The `leader` predicate uses it only in editions 2 and older, so that scripts written
+    /// for them keep their results. An [edition](quorum_cluster::EDITION) is a version of the simulated etcd's
+    /// behaviour.
     pub(super) fn legacy_majority_size(&self) -> usize {
         majority(self.world.members().count())
     }
 
     /// Returns the current members and the current voters.
     ///
-    /// If the run simulates [edition](quorum_cluster::EDITION) 2 or older, both lists instead hold every member that
-    /// has ever existed, so that old scripts keep their results.
+    /// In [editions](quorum_cluster::EDITION) 2 and older of the simulated etcd's behaviour, both lists hold every
+    /// member that has ever existed. This preserves the results of scripts written for those editions.
     fn membership(&self) -> Membership {
         let mut ids: Vec<NodeId> = self.world.members().map(Member::id).collect();
         if !self
@@ -150,8 +153,8 @@ impl MemberResolver<'_> {
         })
     }
 
-    /// Returns the members, running or not, on the side of the current partition that has a majority of the voters.
-    /// Fails if there is no partition or no such side.
+    /// Returns the members on the side of the current partition that has a majority of the voters. Crashed members are
+    /// included. Fails if there is no partition or no such side.
     fn majority_side(&self) -> Result<Vec<NodeId>, ResolveError> {
         let Membership { members, voters } = self.membership();
         let voter_count = |side: &Vec<NodeId>| side.iter().filter(|id| voters.contains(id)).count();
@@ -198,8 +201,8 @@ impl MemberResolver<'_> {
 
     /// Returns the members to evaluate a predicate on.
     ///
-    /// Fails if the selection is empty or can't be resolved. With the quantifier `none`, both cases give an empty list
-    /// instead, so `none of candidates` is valid when there are no candidates.
+    /// Fails if the selection is empty or can't be resolved, unless its quantifier is `none`. A `none` selection
+    /// returns an empty list instead of failing, so `none of candidates` is valid when there are no candidates.
     pub(super) fn resolve_selection(
         &self,
         selection: &MemberSelection,

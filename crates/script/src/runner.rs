@@ -19,9 +19,11 @@ use std::fmt;
 
 /// An interpreter that executes a script step by step.
 ///
-/// The caller owns the simulation, a [`Session`], and passes it to each call of [`Runner::next`] with a limit in
-/// virtual time. A call runs at most one statement or simulation event, and stays within that limit. Between calls, the
-/// caller may inspect, render or even modify the session. [`Runner::run`] executes the whole script at once.
+/// The caller owns the [`Session`] that holds the simulation. Each call to [`Runner::next`] takes the session and a
+/// deadline in virtual time. The call runs at most one statement or simulation event, and never advances the clock past
+/// the deadline. Between calls, the caller may inspect, render or even modify the session.
+///
+/// To execute the whole script at once, use [`Runner::run`].
 #[derive(Clone, Debug)]
 pub struct Runner {
     script: Script,
@@ -38,7 +40,7 @@ pub struct Runner {
 enum StatementState {
     /// The statement takes no virtual time, and hasn't been executed yet.
     Immediate,
-    /// A `wait` or `wait until` statement that ends at this time at the latest.
+    /// A `wait` or `wait until` statement. Holds the virtual time at which the wait ends or times out.
     WaitingUntil(SimTime),
     /// A `step` statement that still has this many simulation events to run.
     EventsRemaining(u64),
@@ -50,19 +52,18 @@ enum StepOutcome {
     Advanced,
     /// The clock reached the caller's time limit before the statement finished.
     TimeLimitReached,
-    /// The statement has finished.
     StatementDone,
 }
 
 /// The reason why a statement failed.
 struct StatementError {
     kind: FailureKind,
-    /// The explanation for the failure report: the actual state if a check failed, or else the reason why the statement
-    /// couldn't be executed.
+    /// The explanation for the failure report. If the statement checked a condition, this describes the state that it
+    /// found. If it couldn't be executed, this gives the reason.
     found: String,
 }
 
-/// An etcdctl command that a script statement makes a client run.
+/// An etcdctl command for a simulated client to run.
 struct ClientCommand {
     subcommand: ClientSubcommand,
     /// The command line to display for the command, such as `etcdctl defrag`.
@@ -101,14 +102,15 @@ pub enum Verdict {
 /// A report on a failed script: the failing statement, the cause, and the cluster's state at that time.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Failure {
-    /// The line number of the failing statement, starting at 1; 0 if the script has no statements besides `start`.
+    /// The line number of the failing statement, starting at 1. It is 0 if a safety violation fails a script that has
+    /// no statements besides `start`.
     pub line: usize,
     /// The source text of the failing statement.
     pub statement: String,
     /// The category of the failure, such as a false `expect` or a timeout.
     pub kind: FailureKind,
-    /// The explanation of the failure: the actual state if a check failed, or else the reason why the statement
-    /// couldn't be executed, such as "there is no leader".
+    /// The explanation of the failure. For a false condition or a safety violation, it describes the state that the
+    /// runner found. For a statement that couldn't be executed, it gives the reason, such as "there is no leader".
     #[doc(alias = "actual")]
     pub found: String,
     /// The virtual time of the failure.
@@ -136,7 +138,7 @@ pub enum FailureKind {
     Violation,
 }
 
-/// Formats the failure as a multi-line report, without the script's file name.
+/// Formats the failure as a multi-line report. The report gives the line number but not the script's file name.
 impl fmt::Display for Failure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (headline, label) = match self.kind {
@@ -601,7 +603,8 @@ fn restore_actions(
     Ok(actions.collect())
 }
 
-/// Returns the action that partitions the network into `groups`. A `None` group (`others`) gets all unlisted members.
+/// Returns the action that partitions the network into `groups`. A `None` group stands for the keyword `others`, and
+/// gets all members that no other group lists.
 fn partition_action(
     resolver: &MemberResolver<'_>,
     groups: &[Option<Members>],
@@ -624,8 +627,10 @@ fn partition_action(
     Ok(Action::Partition { groups: sides })
 }
 
-/// Runs the next simulation event if it is due by `end`, and otherwise advances the clock to `end`. The clock never
-/// advances past `limit`.
+/// Runs the next simulation event of a waiting statement, or advances the clock if no event is due.
+///
+/// `end` is the time at which the statement's wait ends, and `limit` is the deadline passed to [`Runner::next`]. The
+/// clock never advances past either.
 fn step_simulation(session: &mut Session, end: SimTime, limit: SimTime) -> StepOutcome {
     let bound = end.min(limit);
     let next = session.world().next_time();

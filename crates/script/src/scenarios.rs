@@ -49,7 +49,8 @@ pub struct Scenario {
     /// The translation [`Key`] of the scenario's one-paragraph description.
     #[doc(alias = "description")]
     pub text: Key,
-    /// The translation [`Key`] of the keywords that a search for this scenario matches. They aren't displayed.
+    /// The translation [`Key`] of the scenario's search keywords. The web app matches searches against the keywords,
+    /// but doesn't display them.
     #[doc(alias = "keywords")]
     pub words: Key,
     /// The source text of the scenario's script.
@@ -57,9 +58,9 @@ pub struct Scenario {
     /// A recording of the script's run, which the web app replays instead of executing the script. It has two lines:
     ///
     /// 1. The saved [`Session`](quorum_timeline::Session), encoded as text.
-    /// 2. The position in the run at which each statement begins, and finally the position at which the run ends. Each
-    ///    position is two numbers: the steps (simulation events and actions) and the microseconds since the previous
-    ///    position.
+    /// 2. A pair of numbers for the start of each statement, and a last pair for the end of the run. A pair gives the
+    ///    number of steps and the number of microseconds since the previous pair. A step is one simulation event or
+    ///    action, such as a crash.
     ///
     /// `view::scenarios` reads this format, and its tests regenerate the `.played` files.
     #[doc(alias = "recording")]

@@ -68,7 +68,7 @@ pub enum StatementKind {
     Request {
         /// The key-value request to send.
         request: Request,
-        /// The member that the client sends the request to, from the `via` clause.
+        /// The member that receives the request, such as `infra2` in `via infra2`.
         via: Target,
         /// The client that sends the request; client A unless the statement has an `as` clause.
         client: ClientId,
@@ -77,7 +77,7 @@ pub enum StatementKind {
     Membership {
         /// The membership change to request.
         change: MembershipChange,
-        /// The member that the client sends the request to, from the `via` clause.
+        /// The member that receives the request, such as `infra2` in `via infra2`.
         via: Target,
         /// The client that sends the request; client A unless the statement has an `as` clause.
         client: ClientId,
@@ -87,8 +87,8 @@ pub enum StatementKind {
         /// The maintenance operation to request.
         #[doc(alias = "operation")]
         work: Maintenance,
-        /// The member that the client sends the request to, from the `via` clause. `move-leader` has no such clause,
-        /// and always goes to the current leader.
+        /// The member that receives the request, such as `infra2` in `via infra2`. A `move-leader` statement has no
+        /// `via` clause; its request always goes to the current leader.
         via: Target,
         /// The client that sends the request; client A unless the statement has an `as` clause.
         client: ClientId,
@@ -96,8 +96,10 @@ pub enum StatementKind {
     /// `pause client A`, `resume client A` or `kill client A`: sends a signal to a client's process.
     #[doc(alias = "SignalClient")]
     Client(Signal, ClientId),
-    /// `restore infra1 at all`: gives the [`Members`] (here `all`) new data directories, restored from a backup of the
-    /// [`Target`] (here `infra1`). An earlier `keep` statement must have made that backup.
+    /// `restore infra1 at all`: gives members new data directories, restored from one member's backup. In this example,
+    /// all members are restored from the backup of `infra1`.
+    ///
+    /// An earlier statement, here `keep infra1`, must have made the backup.
     Restore(Members, Target),
     /// `join infra6`: starts members for the first time, after `add` statements have added them to the cluster.
     Join(Members),
@@ -114,8 +116,8 @@ pub enum StatementKind {
     /// `time-out`: makes the member's election timer expire immediately.
     #[doc(alias = "ElectionTimeout")]
     TimeOut(Target),
-    /// Any other statement that injects or ends a fault, such as `pause leader` or `network reset`. Crashes and
-    /// partitions have their own variants.
+    /// A statement that injects or ends a fault, such as `pause leader` or `network reset`. Crashes and partitions have
+    /// their own variants.
     Fault(Fault),
     /// A statement that is scheduled for later (`at`, `after`), undone after a duration (`for`), or both.
     Timed(Box<StatementKind>, Timing),
@@ -154,8 +156,8 @@ pub enum StatementKind {
         /// The number of Pods to deploy on the worker nodes.
         pods: u8,
     },
-    /// `crash worker3`: crashes worker nodes of the Kubernetes demo. Each node's kubelet is simulated as an etcd
-    /// client, whose ID identifies the node.
+    /// `crash worker3`: crashes worker nodes of the Kubernetes demo. Each ID is that of the etcd client that simulates
+    /// a node's kubelet.
     CrashWorkers(Vec<ClientId>),
     /// `restart worker3`: restarts crashed worker nodes of the Kubernetes demo.
     RestartWorkers(Vec<ClientId>),
@@ -212,8 +214,8 @@ pub struct Condition {
 /// Later versions may add variants, so match it with a `_` arm.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Predicate {
-    /// `leader`: the cluster has an established leader. A majority of the voters, counting the leader itself, must
-    /// recognize it in its current term and be connected to it in both directions.
+    /// `leader`: the cluster has an established leader. A majority of the voters must know this leader, be in its term
+    /// and be connected to it in both directions. The leader counts towards that majority.
     LeaderKnown,
     /// `leader is infra2`: the expressions on the two sides of `is` select the same member.
     Same(Target, Target),
@@ -237,13 +239,13 @@ pub enum Predicate {
     /// `answer of client A was stale`: the client's latest request was a stale read. It missed a write to the same key
     /// that had been acknowledged before the read was sent.
     ///
-    /// `None` stands for `answer of any was stale`, which holds if this is true of at least one client.
+    /// `None` means any client (`answer of any was stale`).
     #[doc(alias = "StaleRead")]
     Stale(Option<ClientId>),
     /// `answer of client A lacks own write`: the client's latest request was a read that violated read-your-writes. It
     /// missed one of the client's own acknowledged writes.
     ///
-    /// `None` stands for `answer of any lacks own write`, which holds if this is true of at least one client.
+    /// `None` means any client (`answer of any lacks own write`).
     LacksOwnWrite(Option<ClientId>),
     /// `answer to put name joe is pending`: a client has sent the given write and is still waiting for the response.
     #[doc(alias = "RequestPending")]
@@ -258,29 +260,31 @@ pub enum Predicate {
     Shop(KubernetesPredicate),
 }
 
-/// A predicate on the Kubernetes demo: a simulated Kubernetes cluster whose Pods run an example shop.
+/// A predicate on the Kubernetes demo, a simulated Kubernetes cluster whose Pods run an example shop.
 ///
-/// The demo models the shop's traffic as customers: one for each Pod that the shop's Kubernetes Service routes to. A
-/// customer is served if that Pod is running, and waits otherwise. Counts must match exactly, so `6 pods run` is false
-/// if 7 are running.
+/// The shop's Kubernetes Service routes traffic to Pods, and the demo counts one customer for each of those Pods. The
+/// customer is served if the Pod is running, and waits otherwise.
+///
+/// Counts must match exactly: `6 pods run` is false if 7 Pods are running.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum KubernetesPredicate {
     /// `6 pods run`: exactly this many Pods are actually running, regardless of their status in etcd.
     #[doc(alias = "PodsRunning")]
     PodsRun(usize),
-    /// `6 customers are served`: exactly this many customers of the demo's example shop get a response. The demo counts
-    /// one served customer for each running Pod that the shop's Kubernetes Service routes to.
+    /// `6 customers are served`: exactly this many Pods are running and receive traffic. The Kubernetes demo, an
+    /// example shop, shows each such Pod as one served customer.
     CustomersAreServed(usize),
-    /// `2 customers wait`: exactly this many customers of the demo's example shop get no response. The demo counts one
-    /// waiting customer for each Pod that isn't running but still receives traffic from the shop's Kubernetes Service.
+    /// `2 customers wait`: exactly this many Pods aren't running but are still endpoints of the Kubernetes Service, so
+    /// their traffic gets no response. The Kubernetes demo, an example shop, shows each such Pod as one waiting
+    /// customer.
     CustomersWait(usize),
     /// `worker3 is running`: the given Kubernetes worker node is up. The ID is that of the etcd client that simulates
     /// the node's kubelet.
     #[doc(alias = "WorkerRunning")]
     WorkerRuns(ClientId),
-    /// `controllers have given up`: the Kubernetes controllers have lost their leader election Lease, because etcd
-    /// doesn't respond or rejects their writes.
+    /// `controllers have given up`: the Kubernetes controllers have stopped working. They need a Kubernetes Lease to
+    /// run, and can't renew it because etcd doesn't respond or rejects their writes.
     ControllersHaveGivenUp,
 }
 
@@ -291,19 +295,19 @@ pub enum KubernetesPredicate {
 pub enum MemberPredicate {
     /// `leads`, `is follower`, `is crashed` and so on: the member has the given Raft role or process state.
     Role(ExpectedRole),
-    /// `follows`: the member is a follower that knows a leader. With a member after the keyword, as in `follows
-    /// infra2`, that member must be the leader it knows.
+    /// `follows infra2`: the member is a follower and recognizes the given member as its leader. `None` (a bare
+    /// `follows`) accepts any leader, but the follower must know one.
     Follows(Option<Target>),
-    /// `reaches infra2`: the member can send to all the given members, because none of its network links to them is
-    /// cut.
+    /// `reaches infra2`: none of the network links from this member to the given members is cut.
     Reaches(Members),
     /// `commit >= 3`: a metric of the member, such as its term or commit index, satisfies a comparison.
     Number(NumericPredicate),
     /// `value name = joe`: the member's key-value store maps the key to the value. `None` means that the key is absent
     /// (`no value name`). Both forms are false for a crashed member, which has no store.
     Value(Bytes, Option<Bytes>),
-    /// `entry 4 of term 2 is committed`: the member's log entry at the given index is in the given [`EntryState`]. `of
-    /// term` is optional; with it, an entry from a different term counts as missing.
+    /// `entry 4 of term 2 is committed`: the member's log entry at the given index is in the given [`EntryState`].
+    ///
+    /// The term is optional. If it is given and the entry has a different term, the entry counts as missing.
     Entry(Index, Option<Term>, EntryState),
     /// `log has put name joe`: the member's Raft log contains an entry for the given write.
     LogHas(Request),

@@ -305,9 +305,13 @@ fn is_at_predicate_end(cursor: &Cursor<'_>) -> bool {
 /// Parses a predicate that begins with a member expression. The forms are:
 ///
 /// - `leader`
-/// - `TARGET is TARGET`, where a target is one member, as in `leader is infra2`
-/// - `SELECTION leads`, `SELECTION follows [TARGET]`, `SELECTION is ROLE` and `SELECTION reaches MEMBERS`, where a
-///   selection is a set of members with an optional quantifier, as in `any of minority leads`
+/// - `TARGET is TARGET`, as in `leader is infra2`
+/// - `SELECTION leads`, as in `any of minority leads`
+/// - `SELECTION follows [TARGET]`
+/// - `SELECTION is ROLE`
+/// - `SELECTION reaches MEMBERS`
+///
+/// `TARGET` is one member. `SELECTION` is a set of members with an optional quantifier, such as `any of`.
 fn parse_member_predicate(
     cursor: &mut Cursor<'_>,
     context: &ParseContext,

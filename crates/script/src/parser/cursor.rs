@@ -81,7 +81,8 @@ impl<'a> Cursor<'a> {
         self.peek().map_or(end, |token| token.span)
     }
 
-    /// Returns the span of the token at `index`, or [`Cursor::peek_span`] if there is no such token.
+    /// Returns the span of the token at `index`. If `index` is out of range, returns the span of the cursor's current
+    /// position.
     pub(super) fn span_at(&self, index: usize) -> SourcePosition {
         self.tokens
             .get(index)

@@ -92,13 +92,13 @@ pub(super) fn parse_fault(
     Ok(StatementKind::Fault(Fault::Links(fault, endpoints)))
 }
 
-/// Parses a set of links: `SIDE -> SIDE` or `SIDE <-> SIDE`.
+/// Parses a set of network links, such as `infra1 -> infra2` (one direction) or `client A <-> all` (both directions).
 fn parse_links(cursor: &mut Cursor<'_>, context: &ParseContext) -> ParseResult<LinkEndpoints> {
     let from = parse_link_side(cursor, context)?;
     parse_link_destination(cursor, context, from)
 }
 
-/// Parses the senders or receivers of a link expression: `MEMBERS` or `client LETTER`.
+/// Parses one side of the arrow in network links such as `client A -> infra2`: either `MEMBERS` or `client LETTER`.
 pub(super) fn parse_link_side(
     cursor: &mut Cursor<'_>,
     context: &ParseContext,
@@ -110,7 +110,8 @@ pub(super) fn parse_link_side(
     }
 }
 
-/// Parses the second half of a link expression, `-> SIDE` or `<-> SIDE`. `from` is the already parsed first side.
+/// Parses the arrow and the right side of network links such as `infra1 -> infra2` or `infra1 <-> infra2`. `from` is
+/// the left side, which the caller has already parsed.
 pub(super) fn parse_link_destination(
     cursor: &mut Cursor<'_>,
     context: &ParseContext,
@@ -132,8 +133,8 @@ pub(super) fn parse_link_destination(
     })
 }
 
-/// Consumes the next token if it is an arrow. Returns `Some(true)` for `<->`, `Some(false)` for `->`, and otherwise
-/// `None`.
+/// Consumes an arrow and returns whether it is bidirectional (`<->`) rather than one-way (`->`). Returns `None` if the
+/// next token isn't an arrow.
 pub(super) fn eat_arrow(cursor: &mut Cursor<'_>) -> Option<bool> {
     let bidirectional = match cursor.peek()?.kind {
         TokenKind::Arrow => false,
@@ -235,7 +236,8 @@ pub(super) fn parse_timing_suffix(
     Ok(StatementKind::Timed(Box::new(kind), timing))
 }
 
-/// Returns whether the statement's effect can be undone automatically, so that it accepts a `for DURATION` suffix.
+/// Returns whether the statement accepts a `for DURATION` suffix. It does if its effect can be undone automatically
+/// when the duration ends.
 fn can_have_duration(kind: &StatementKind) -> bool {
     match kind {
         StatementKind::Crash(_) | StatementKind::CrashWorkers(_) | StatementKind::Cut(_) => true,

@@ -15,7 +15,6 @@ struct GroupKeywords {
     group: Group,
 }
 
-/// The keywords for each group of members.
 const GROUP_KEYWORDS: [GroupKeywords; 7] = [
     GroupKeywords {
         plural: "all",
@@ -225,7 +224,8 @@ fn group_from_keyword(word: &str) -> Option<Group> {
     Some(found.group)
 }
 
-/// Returns whether `word` can be the first token of a member selection (see [`parse_selection`]).
+/// Returns whether `word` can begin the subject of a predicate: `any`, `none`, a single member such as `leader`, or a
+/// group such as `followers`.
 pub(super) fn can_start_selection(word: &str) -> bool {
     matches!(word, "any" | "none") || can_be_target(word) || group_from_keyword(word).is_some()
 }

@@ -73,7 +73,6 @@ const STATEMENT_KEYWORDS: [&str; 21] = [
     "kubectl",
 ];
 
-/// The keywords that begin a maintenance statement.
 const MAINTENANCE_KEYWORDS: [&str; 5] = ["compact", "defrag", "disarm", "move-leader", "restore"];
 
 /// Returns all keywords that begin a statement, except for `start`.
@@ -87,20 +86,22 @@ fn statement_keywords() -> impl Iterator<Item = &'static str> {
 struct ParseContext {
     /// The edition (version of the simulated etcd behaviour) to use if `start` doesn't specify one.
     edition: u64,
-    /// The number of members, including added ones, for checking names such as `infra4`. If `start` was invalid, this
-    /// is the maximum cluster size, so that member names don't cause further errors.
+    /// The number of members created by `start` and `add` statements so far. The parser checks names such as `infra4`
+    /// against it.
+    ///
+    /// If `start` was invalid, this is the maximum cluster size, so that member names don't cause further errors.
     member_count: u64,
     /// The names that `let` statements have defined so far.
     defined_names: BTreeSet<String>,
-    /// Whether the first statement, which must be `start`, has been seen, even if it was invalid.
+    /// Whether the parser has seen the first statement, which must be `start`. An invalid first statement also counts.
     has_start_statement: bool,
     /// The number of worker nodes in the Kubernetes demo; `None` until the statement that starts the demo (`shop`) has
     /// been parsed.
     worker_count: Option<u8>,
-    /// The client to check in an `answer` predicate that names none, such as `answer is OK`.
+    /// The client that an `answer` predicate checks if it has no `of` clause, as in `answer is OK`.
     ///
-    /// It starts as client A. A `kubectl` statement changes it to kubectl, and a request from client A changes it back.
-    /// Requests from other clients don't affect it.
+    /// This is client A at first. A `kubectl` statement switches it to the client that runs kubectl, and a request from
+    /// client A switches it back. Requests from other clients don't affect it.
     default_client: ClientId,
 }
 
@@ -139,8 +140,10 @@ impl Condition {
     }
 }
 
-/// Makes the errors' source lines and columns refer to the original `text`. [`Script::parse`] retries a failed parse
-/// with the indentation removed, so the errors may refer to that modified copy.
+/// Corrects the column and the quoted source line of each error to match the original `text`.
+///
+/// [`Script::parse`] retries a failed parse on a copy of `text` without indentation. Errors from that attempt refer to
+/// the copy.
 fn remap_errors_to_source(mut errors: ScriptErrors, text: &str) -> ScriptErrors {
     let lines: Vec<&str> = text.lines().collect();
     for error in errors
@@ -392,8 +395,10 @@ fn parse_client(cursor: &mut Cursor<'_>) -> ParseResult<ClientId> {
     }
 }
 
-/// Parses the rest of a `partition` or `cut` statement: `MEMBERS | MEMBERS { | MEMBERS }`, where one group may be
-/// `others`. `cut` also accepts links, as in `cut infra1 -> infra2`.
+/// Parses the rest of a `partition` or `cut` statement: two or more member lists separated by `|`, as in `partition
+/// infra1 infra2 | others`. One list may be the keyword `others`, which stands for all unlisted members.
+///
+/// `cut` also accepts network links, as in `cut infra1 -> infra2`.
 fn parse_partition(
     cursor: &mut Cursor<'_>,
     context: &ParseContext,
