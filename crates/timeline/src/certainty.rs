@@ -1,8 +1,9 @@
 //! Detects when a log entry becomes *certain*: no member failure can undo it, as long as a majority of the disks
-//! survives. The Raft paper calls such an entry committed. No member can know this at the instant it happens.
+//! survives. The Raft paper calls such an entry committed.
 //!
-//! The tracker applies Raft's commit rule to all disks at once. It counts the voters that received the entry in the
-//! entry's own term and have persisted it. The entry is certain once the other voters are too few to elect a leader.
+//! A member sees only its own disk, so it cannot know the instant at which this happens. [`Certainty`] sees all disks
+//! at once and applies Raft's commit rule to them. It counts the voters that received the entry in the entry's own term
+//! and have persisted it. The entry is certain once the other voters are too few to elect a leader.
 
 use quorum_cluster::{Member, TraceEvent, TraceEventKind, World};
 use quorum_raft::quorum::majority;
@@ -30,8 +31,8 @@ pub struct Certainty {
     last_certain: (Term, Index),
 }
 
-/// One member's progress in replicating the entries of one term. Only entries that the member received during that term
-/// count, as in Raft's commit rule.
+/// One member's progress in replicating the entries of one term. It leaves out entries that reached the member in a
+/// later term, because Raft's commit rule doesn't count those copies.
 #[derive(Clone, Debug)]
 struct ReplicaProgress {
     term: Term,
@@ -49,8 +50,8 @@ pub struct CertainEntry {
     pub index: Index,
     /// A member that has persisted the entry. The entry's contents can be read from that member's disk.
     pub member: NodeId,
-    /// Whether this is the first entry reported for a new or restored cluster. Its index is then unrelated to those of
-    /// the entries reported earlier.
+    /// Whether this is the first entry that [`Certainty::observe`] returns for a new or restored cluster. If so,
+    /// `index` refers to a new log and can't be compared with the indices returned earlier.
     pub is_new_log: bool,
 }
 
@@ -64,7 +65,7 @@ impl Certainty {
     /// Processes the trace events of one simulation step. Returns the highest log entry that became impossible to lose
     /// in that step, if any.
     ///
-    /// Call this once with the events that creating the [`World`] emits, and then after every step. `world` is the
+    /// Call this once after creating the [`World`], with its startup events, and then after every step. `world` is the
     /// state after the events.
     pub fn observe(&mut self, events: &[TraceEvent], world: &World) -> Option<CertainEntry> {
         let mut certain = None;
@@ -99,8 +100,8 @@ impl Certainty {
         certain
     }
 
-    /// Updates a member's `appended_index` for its current term from its in-memory log. Does nothing unless the log
-    /// ends with an entry of that term.
+    /// Records the last index of a member's in-memory log as its `appended_index`. Does nothing unless the last entry
+    /// is from the member's current term.
     fn record_appended(&mut self, id: NodeId, world: &World) {
         let member = world
             .member(id)
@@ -219,8 +220,8 @@ impl Certainty {
         }
     }
 
-    /// Rereads the members' disks when member `id` starts. Returns the highest entry that this reveals to be impossible
-    /// to lose, if any.
+    /// Rereads the members' disks when member `id` starts. If they show that more entries have become impossible to
+    /// lose, returns the highest of those entries.
     ///
     /// The tracked state may be out of date: while the member was down, an operator may have replaced its data
     /// directory or bootstrapped a new cluster.
@@ -269,7 +270,8 @@ impl Certainty {
         self.handle_conf_change(world).or(last_committed)
     }
 
-    /// Returns whether `member` belongs to the cluster being tracked.
+    /// Returns whether `member` belongs to the main cluster (see [`World::main_cluster`]). Several clusters can coexist
+    /// after a snapshot restore, but only the main one is tracked.
     fn is_in_main_cluster(&self, member: &Member) -> bool {
         Some(member.data_dir_owner().cluster) == self.main_cluster_id
     }

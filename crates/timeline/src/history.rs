@@ -25,7 +25,7 @@ pub(super) struct BranchHistory {
     actions: SharedVec<ActionRecord>,
     /// The ranges of steps between checkpoints, oldest first. New steps are added to the last segment.
     segments: Vec<Segment>,
-    /// The trace events of the last of `segments`, which is still growing.
+    /// The trace events of the last [`Segment`], which is still growing.
     tail_events: Vec<TraceEvent>,
     summary: RunSummary,
     /// The run state at the end of the branch.
@@ -173,8 +173,10 @@ impl BranchHistory {
         self.evict_cached_events(self.segments.len() - 1);
     }
 
-    /// Frees the cached trace events of old [`Segment`]s, which a replay can regenerate. `around` is the index of the
-    /// segment in use. That segment, the one before it and the latest segments keep their events.
+    /// Frees the cached trace events of old [`Segment`]s. A replay can regenerate them.
+    ///
+    /// `around` is the index of the segment being viewed. That segment, the one before it and the latest segments keep
+    /// their events.
     pub fn evict_cached_events(&mut self, around: usize) {
         let latest = self.segments.len().saturating_sub(1 + CACHED_SEGMENTS);
         for (index, segment) in self.segments.iter_mut().enumerate() {
@@ -269,8 +271,8 @@ impl BranchHistory {
         budget
     }
 
-    /// Returns a copy of this history that ends at `head`, one of its past states. `tail` must hold the trace events
-    /// from the last checkpoint at or before `head` up to `head`.
+    /// Returns a copy of this history that ends at the past state `head`. `tail` must hold the trace events of the
+    /// [`Segment`] that contains `head`, from the segment's start up to `head`.
     pub fn truncated_to(&self, head: RunState, tail: Vec<TraceEvent>) -> BranchHistory {
         let step = head.position().step;
         let mut actions = self.actions.clone();
@@ -318,7 +320,7 @@ impl BranchHistory {
         events
     }
 
-    /// Returns the index, within the branch's whole trace, of the first event of a [`Segment`].
+    /// Returns the index at which a [`Segment`]'s events start in the branch's trace.
     pub fn first_event_index(&self, segment: usize) -> usize {
         match segment {
             0 => 0,
@@ -396,7 +398,7 @@ impl BranchHistory {
         })
     }
 
-    /// Returns the step numbers of the steps that match `filter`, within the [`Segment`] with the given index.
+    /// Finds the steps of a [`Segment`] that match `filter`, and returns their step numbers.
     fn matching_steps(
         &self,
         segment: usize,

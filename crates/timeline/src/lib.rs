@@ -1,9 +1,11 @@
 //! Record, rewind, branch and replay runs of a simulated etcd cluster.
 //!
 //! The simulation is deterministic: a *run* is a pure function of its options, its seed and its *actions* (inputs such
-//! as client requests and injected faults). A run consists of *steps*, each of which is one simulator event or one
-//! action, and may emit trace events. This crate records the actions, takes periodic checkpoints, and
-//! reconstructs any earlier state by replaying from a checkpoint. It also runs the safety checkers after every step.
+//! as client requests and injected faults). A run consists of *steps*. Each step executes one simulator event or one
+//! action, and may emit trace events.
+//!
+//! This crate records the actions and takes periodic *checkpoints* (copies of the state). It reconstructs any earlier
+//! state by replaying from a checkpoint. It also runs the safety checkers after every step.
 //!
 //! # Main types
 //!
@@ -11,10 +13,10 @@
 //!
 //! 1. [`Session`] is the entry point. It owns one or more *branches* (alternative histories of a run) and a *playhead*,
 //!    the [`Position`] that is currently being viewed. An action taken after a rewind forks a new branch.
-//! 2. [`Trace`] gives access to the trace events of a branch, and [`trace_hash`] digests them.
+//! 2. [`Trace`] gives access to the trace events of a branch, and [`trace_hash`] hashes them.
 //! 3. [`RunSummary`] is a compact overview of a branch: roles, elections, partitions, outages and request latencies.
 //! 4. [`Recording`] holds the inputs of one branch, and [`Saved`] those of a whole session. A `Saved` converts to and
-//!    from a link or a file, and [`Replayer`] turns it back into a `Session`.
+//!    from a shareable link (a URL fragment) or a file, and [`Replayer`] turns it back into a `Session`.
 //! 5. [`Certainty`] tracks which log entries can no longer be lost.
 //!
 //! # Example

@@ -1,4 +1,4 @@
-//! Positions in a run.
+//! Positions, which identify a point in a simulation run by its step count and simulated time.
 
 use quorum_cluster::{TraceEvent, World};
 use quorum_sim::SimTime;

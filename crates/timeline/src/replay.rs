@@ -1,7 +1,10 @@
 //! Restores a saved session by replaying its actions.
 //!
-//! A saved session is untrusted input. Its positions are validated before the replay starts, limits bound the time and
-//! memory that the replay can use, and an action that is invalid at its position ends the replay with an error.
+//! A saved session is untrusted input:
+//!
+//! - Its step numbers and times are validated before the replay starts.
+//! - Limits such as [`MAX_STEPS`] bound the time and memory that the replay can use.
+//! - An action that is invalid at its recorded step ends the replay with an error.
 
 use super::position::Position;
 use super::recording::{RecordedAction, Recording};
@@ -19,8 +22,9 @@ pub const MAX_BRANCHES: usize = 200;
 pub const MAX_ACTIONS: usize = 100_000;
 
 /// The maximum number of simulation steps in a [`Saved`] session, summed over all branches. A busy cluster takes more
-/// than an hour of simulated time to reach it. Restoring so many steps is slow, so use [`Replayer`] to let the user
-/// cancel.
+/// than an hour of simulated time to reach it.
+///
+/// Restoring a session of this size is slow. [`Replayer`] does the work in small batches, which lets the user cancel.
 pub const MAX_STEPS: u64 = 100_000_000;
 
 /// The latest simulated time at which a saved session may end: 100 days.
@@ -36,8 +40,8 @@ localized_enums! {
         /// The action recorded at `step` is invalid in the state that the replay has reached.
         Action { step: u64, error: ActionError } => phrase!("error.replay-action",
             "this recording has an invalid action at step {step}: {why}", step = step, why = error.phrase());
-        /// A position in the saved session, given by `step` and `time`, is invalid. Either it is out of order, or the
-        /// replay does not reach that step at that time.
+        /// The saved session contains an invalid [`Position`] (a place in the run). Either its positions are out of
+        /// order, or the replay does not reach `step` at `time`.
         #[doc(alias = "Position")]
         Place { step: u64, time: SimTime } => phrase!("error.replay-place",
             "this recording cannot be replayed: step {step} does not occur at the recorded time ({time}); the recording was edited, or was made by another version of Quorum",
@@ -90,7 +94,7 @@ pub struct Replayer {
     progress: Progress,
 }
 
-/// The result of [`Replayer::advance`].
+/// The state of a replay after a call to [`Replayer::advance`]: still running, or done.
 #[derive(Debug)]
 pub enum Replay {
     /// The replay is unfinished. Call [`Replayer::advance`] again to continue.
@@ -114,11 +118,12 @@ impl Saved {
         }
     }
 
-    /// Validates the limits, the branch structure and the order of positions, without replaying the session.
+    /// Validates the session's size and structure without replaying it. Unlike [`Replayer::new`], this does not
+    /// validate the cluster options.
     ///
     /// # Errors
-    /// Returns an error if a limit is exceeded, a parent is invalid or positions are out of order. Unlike
-    /// [`Replayer::new`], this does not validate the options.
+    /// Returns an error if the session exceeds a limit such as [`MAX_STEPS`], if a branch has an invalid parent, or if
+    /// a branch's fork, actions and end are not in chronological order.
     pub fn check(&self) -> Result<(), ReplayError> {
         let branches = self.branches.len();
         if !(1..=MAX_BRANCHES).contains(&branches) || self.current >= branches {
@@ -161,7 +166,8 @@ impl SavedBranch {
         self.end.step.saturating_sub(self.fork.step)
     }
 
-    /// Checks that the branch's positions are in order and that it ends no later than [`MAX_TIME`].
+    /// Checks that the branch's fork, actions and end are in chronological order, and that it ends no later than
+    /// [`MAX_TIME`].
     fn check(&self) -> Result<(), ReplayError> {
         let mut last = self.fork;
         for action in &self.actions {

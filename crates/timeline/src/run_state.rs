@@ -10,7 +10,8 @@ use quorum_cluster::{
 use rpds::VectorSync;
 use std::sync::Arc;
 
-/// The client requests of a run with their outcomes, oldest first. Clones share memory.
+/// The client requests of a run with their outcomes, oldest first. The list is cheap to clone, because clones share
+/// memory.
 pub type Operations = VectorSync<Operation>;
 
 /// The state of a run at one position. Cloning is cheap, because clones share unchanged data.
@@ -72,8 +73,8 @@ impl RunState {
         Ok(())
     }
 
-    /// Runs the safety checkers on the trace events of the last step, and passes those events to `on_event`. Then
-    /// passes it one `Violated` event for each violation that the checkers found.
+    /// Runs the safety checkers on the trace events of the last step. Calls `on_event` with each of those events, and
+    /// then with a `Violated` event for each violation found.
     fn process_step_events(&mut self, on_event: &mut dyn FnMut(TraceEvent)) {
         let mut events = std::mem::take(&mut self.event_buffer);
         self.world.swap_trace(&mut events);

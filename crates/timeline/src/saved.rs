@@ -1,4 +1,4 @@
-//! The saved form of a session, as stored in links, files and browser storage.
+//! The saved form of a session, which can be encoded in a URL, written to a file or kept in browser storage.
 
 use super::position::Position;
 use super::recording::{RecordedAction, Recording};
@@ -37,7 +37,8 @@ pub struct SavedBranch {
 }
 
 impl From<Recording> for Saved {
-    /// Creates a saved session that has the recording as its only branch, and opens at the end of the recording.
+    /// Creates a saved session with the recording as its only branch. The restored session is positioned at the end of
+    /// the recording.
     fn from(recording: Recording) -> Saved {
         Saved {
             options: recording.options,
@@ -56,8 +57,8 @@ impl From<Recording> for Saved {
 }
 
 impl Session {
-    /// Saves all branches and the position being viewed, for a file or browser storage. For a link,
-    /// [`Session::save_branch`] gives a shorter result.
+    /// Saves all branches and the position being viewed, for a file or browser storage. To share the run as a URL,
+    /// prefer [`Session::save_branch`], whose result is smaller.
     pub fn save(&self) -> Saved {
         let infos: Vec<_> = self.branches().collect();
         let index_of = |id: BranchId| infos.iter().position(|info| info.id == id);
@@ -81,7 +82,8 @@ impl Session {
         }
     }
 
-    /// Saves only the current branch and the position being viewed, which keeps a link ([`Saved::to_link`]) short.
+    /// Saves only the current branch and the position being viewed. Leaving out the other branches keeps the result
+    /// small for sharing as a URL (see [`Saved::to_link`]).
     pub fn save_branch(&self) -> Saved {
         Saved {
             playhead: self.position(),

@@ -2,13 +2,13 @@
 //!
 //! A run is a pure function of its options, seed and actions, so its trace can be replayed instead of stored. Only
 //! checkpoints (copies of the run state) are stored. Seeking clones the nearest earlier checkpoint and replays the
-//! steps after it. The trace events of a segment are recovered by replaying the segment from the checkpoint at its
-//! start.
+//! steps after it. Replaying a segment from its checkpoint also regenerates its trace events.
 //!
-//! Checkpoints share memory, so each costs roughly as much as the changes since the previous one. The latest segments
-//! are short and their trace events are cached, because the UI displays them constantly. Older segments are merged, and
-//! grow with their distance from the end of the run. The number of checkpoints is therefore logarithmic in the length
-//! of the run.
+//! The UI constantly displays the latest trace events, so the latest segments are short and keep their events in
+//! memory. Older segments are merged: the older a segment is, the longer it may be. This keeps the number of
+//! checkpoints logarithmic in the length of the run.
+//!
+//! Checkpoints share unchanged data, so each takes roughly as much memory as the changes since the previous one.
 
 use super::position::Position;
 use super::run_state::RunState;
@@ -19,23 +19,26 @@ use std::sync::{Arc, OnceLock};
 /// The minimum length of a new [`Segment`], and thus the minimum number of simulation steps between two checkpoints.
 const NEW_SEGMENT_STEPS: u64 = 2_500;
 
-/// The maximum number of steps by which a checkpoint is postponed until all members have the same applied index. Such
-/// members can share one copy of their data, which makes the checkpoint smaller.
+/// The maximum number of steps that a due checkpoint waits for all members to reach the same applied index. Members
+/// with the same applied index can share one copy of their data, which makes the checkpoint smaller.
 const MAX_CHECKPOINT_DELAY_STEPS: u64 = 300;
 
-/// The number of recent [`Segment`]s whose trace events stay in memory. It should be large enough to cover the events
-/// that the UI always displays, because reading an uncached segment replays all of it.
+/// The number of recent [`Segment`]s whose trace events stay in memory.
+///
+/// Reading an uncached segment's events replays that whole segment. The UI constantly reads the latest events, so this
+/// number should be large enough to cover them.
 pub(super) const CACHED_SEGMENTS: usize = 4;
 
-/// The maximum length of a merged [`Segment`] near the end of the run, in steps. It bounds the number of steps that a
-/// seek there has to replay. Older segments may be longer (see [`AGE_TO_LENGTH_RATIO`]).
+/// The maximum length of a recent [`Segment`] after merging, in steps. A seek into such a segment replays at most this
+/// many steps. Older segments may be longer (see [`AGE_TO_LENGTH_RATIO`]).
 pub(super) const MERGED_SEGMENT_STEPS: u64 = 4 * (NEW_SEGMENT_STEPS + MAX_CHECKPOINT_DELAY_STEPS);
 
-/// The divisor that limits the length of old [`Segment`]s: a merged segment may be as long as its age divided by this
-/// number. The age is the number of steps from the segment's start to the end of the run.
+/// The minimum ratio of an old [`Segment`]'s age to its length after merging. The age is the number of steps from the
+/// segment's start to the end of the run. For example, a segment that starts 6,000,000 steps back may be up to 100,000
+/// steps long.
 ///
-/// For example, a segment that starts 6,000,000 steps back may be 100,000 steps long. The limit is never lower than
-/// [`MERGED_SEGMENT_STEPS`], and exceeds it after about twenty minutes in a busy cluster.
+/// A length of [`MERGED_SEGMENT_STEPS`] is allowed at any age. In a busy cluster, the ratio allows more than that once
+/// a segment is about twenty minutes old.
 pub(super) const AGE_TO_LENGTH_RATIO: u64 = 60;
 
 /// A range of consecutive simulation steps between two *checkpoints*, which are stored copies of the run's state.
@@ -43,8 +46,8 @@ pub(super) const AGE_TO_LENGTH_RATIO: u64 = 60;
 pub(super) struct Segment {
     /// The run state at the start of the segment.
     pub checkpoint: Arc<RunState>,
-    /// The kinds of step (such as commit or election) that occur in the segment, so that a search can skip the segment
-    /// without replaying it. Empty until the segment has ended.
+    /// The step filters (such as commit or election) that match at least one step of the segment. A search for any
+    /// other kind of step skips the segment without replaying it. The set is empty until the segment has ended.
     pub matched_filters: StepFilterSet,
     /// The segment's trace events, if the segment has ended and they are cached.
     pub cached_events: OnceLock<Arc<[TraceEvent]>>,

@@ -174,8 +174,8 @@ impl Session {
         self.branches.current
     }
 
-    /// Makes another branch the current one, and shows it at the same simulated time. If that branch ends earlier,
-    /// shows its end.
+    /// Makes another branch the current one. The [playhead](Session) keeps its simulated time, or moves to the end of
+    /// that branch if it ends earlier.
     ///
     /// # Errors
     /// Returns an error if the branch does not exist.

@@ -1,4 +1,5 @@
-//! Comparison of two branches of a session.
+//! Compares two branches (alternative histories) of a session: finds where their traces diverge and how their members'
+//! states differ.
 
 use super::{BranchError, BranchId, Session};
 use crate::history::{BranchHistory, SeekTarget};

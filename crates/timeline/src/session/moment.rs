@@ -16,7 +16,7 @@ pub struct Moment<'a> {
     pub operations: &'a Operations,
     /// The state of the safety checkers.
     pub checker: &'a Checker,
-    /// The safety violations so far, oldest first. Only the first 20 of each safety property are listed.
+    /// The safety violations so far, oldest first. For each safety property, only the first 20 violations are listed.
     pub violations: &'a [Violation],
 }
 
@@ -50,7 +50,8 @@ impl<'a> Moment<'a> {
         self.checker
     }
 
-    /// Returns the safety violations so far, oldest first. Only the first 20 of each safety property are listed.
+    /// Returns the safety violations so far, oldest first. For each safety property, only the first 20 violations are
+    /// listed.
     pub fn violations(self) -> &'a [Violation] {
         self.violations
     }

@@ -10,18 +10,19 @@ use crate::step_filter::StepFilter;
 use quorum_cluster::World;
 use quorum_sim::SimTime;
 
-/// The maximum number of new steps that [`Session::step_forward`] simulates in search of a match. An idle cluster
-/// executes this many in about a minute of simulated time.
+/// The maximum number of new steps that [`Session::step_forward`] simulates to find a step that matches its filter. An
+/// idle cluster executes this many in about a minute of simulated time.
 const MAX_LOOKAHEAD_STEPS: u64 = 20_000;
 
 impl Session {
-    /// Moves the [playhead](Session) to `time` on the current branch, after all events at that time. Stops at the end
-    /// of the branch if the branch ends earlier.
+    /// Moves the [playhead](Session) to `time` on the current branch, or to the end of the branch if it ends earlier.
+    /// The resulting state includes all events at exactly `time`.
     pub fn seek(&mut self, time: SimTime) {
         self.seek_within(time, u64::MAX);
     }
 
-    /// Moves the playhead towards `time` like [`Session::seek`], but replays at most `budget` steps.
+    /// Moves the [playhead](Session) to `time`, or to the end of the current branch if it ends earlier. Stops short if
+    /// getting there would replay more than `budget` steps.
     pub(super) fn seek_within(&mut self, time: SimTime, budget: u64) {
         if time >= self.end().time {
             self.go_live();
@@ -41,11 +42,12 @@ impl Session {
         }
     }
 
-    /// Moves the [playhead](Session) to an exact step and time on the current branch.
+    /// Moves the [playhead](Session) to an exact step and time on the current branch, or to the end of the branch if it
+    /// ends earlier.
     ///
-    /// The position may be one that this branch never had, for example if it comes from another branch. The playhead
-    /// then still moves to the given step, but its time is that of the step or of the next action. A position beyond
-    /// the end of the branch selects the end.
+    /// A position taken from another branch may pair a step with a time that doesn't fit this branch. The playhead then
+    /// still moves to `position.step`, and the clock stops at the next action if that comes before `position.time`. If
+    /// the clock would have to go back or skip a simulator event, it stays at the time of the step.
     pub fn seek_position(&mut self, position: Position) {
         if position >= self.end() {
             return self.go_live();
@@ -121,8 +123,8 @@ impl Session {
         history.replay(&mut state, end, u64::MAX, &mut |_| (), on_step);
     }
 
-    /// Returns the number of steps from the end of the branch to the next step that matches `filter`, or `None` if no
-    /// step matches within [`MAX_LOOKAHEAD_STEPS`].
+    /// Simulates past the end of the branch until a step matches `filter`, without changing the session. Returns the
+    /// number of steps simulated, or `None` if no step matches within [`MAX_LOOKAHEAD_STEPS`].
     fn steps_to_next_match(&self, filter: StepFilter) -> Option<u64> {
         let mut future = self.history().head_state().clone();
         for steps in 1..=MAX_LOOKAHEAD_STEPS {
