@@ -6,13 +6,13 @@ use super::runner::{Runner, Verdict};
 use super::syntax::Script;
 use quorum_cluster::EDITION;
 
-/// The oldest [edition](EDITION) to try for a script that doesn't specify one. Even the oldest such scripts were
-/// written for edition 1, so there is no need to try edition 0.
+/// The oldest [edition](EDITION) to try for a script that doesn't specify one. No such script was written for edition
+/// 0.
 const FIRST_EDITION: u64 = 1;
 
 impl Script {
-    /// Returns the older editions (versions of the simulated etcd behaviour) to try if the script fails under the
-    /// current edition, newest first.
+    /// Returns the older editions to try if the script fails under the current edition, newest first. An
+    /// [edition](EDITION) is a version of the simulated etcd behaviour.
     ///
     /// `text` is the script's source. The iterator is empty if the `start` statement specifies an edition.
     pub fn older_editions(&self, text: &str) -> impl Iterator<Item = u64> + use<> {
@@ -26,8 +26,8 @@ impl Script {
         (FIRST_EDITION..EDITION).rev().filter(move |_| !has_edition)
     }
 
-    /// Falls back to an older edition (version of the simulated etcd behaviour) if the script fails under the current
-    /// one. Sets the script's edition to the newest one under which it passes, and returns that edition.
+    /// Switches the script to the newest older edition under which it passes, and returns that edition. An
+    /// [edition](EDITION) is a version of the simulated etcd behaviour.
     ///
     /// Returns `None` and changes nothing if the script specifies an edition, passes under the current edition, or
     /// fails under all editions. `text` is the script's source. This method may run the whole script once per edition.

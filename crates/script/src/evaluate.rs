@@ -376,8 +376,8 @@ impl Evaluator<'_> {
         operations.find(|operation| operation.client == client)
     }
 
-    /// Returns whether `client` is running a command, such as `etcdctl defrag`. If so, `answer is pending` holds for
-    /// the client, even if the command hasn't sent a request yet.
+    /// Returns whether `client` is running a command, such as `etcdctl defrag`. A running command satisfies the script
+    /// condition `answer is pending`, even before it has sent a request.
     ///
     /// Always returns `false` if the run simulates [edition](quorum_cluster::EDITION) 1 or older, so that old scripts
     /// keep their results.
@@ -421,8 +421,8 @@ impl Evaluator<'_> {
     /// Returns whether the latest operation of `client` was a stale read: one that missed a write acknowledged before
     /// the read was sent.
     ///
-    /// If `client` is `None`, checks all clients. If `own_writes_only` is set, only the reading client's own writes
-    /// count.
+    /// If `client` is `None`, returns whether this is true of any client. If `own_writes_only` is set, only the reading
+    /// client's own writes count.
     fn is_last_read_stale(&self, client: Option<ClientId>, own_writes_only: bool) -> bool {
         let Some(client) = client else {
             let mut clients = (0..ClientId::COUNT).map(ClientId);

@@ -109,10 +109,11 @@ impl Fault {
     }
 }
 
-/// Returns whether `fault` can be applied to an in-flight message. Holding a message suspends its delivery until it is
-/// released, so `Hold` needs a message that isn't held yet, and `Release` needs one that is.
+/// Returns whether `fault` can be applied to an in-flight message. `Hold` suspends delivery, so it needs a message that
+/// isn't held yet. `Release` resumes delivery, so it needs a held message.
 ///
-/// `held` says whether this particular message is held, as by `hold messages`. A hold on its whole link doesn't count.
+/// `held` says whether this message is held individually, for example by the statement `hold messages`. A hold on the
+/// message's whole link doesn't count.
 fn is_applicable_to_message(fault: MessageFault, held: bool) -> bool {
     match fault {
         MessageFault::Hold => !held,
@@ -122,8 +123,8 @@ fn is_applicable_to_message(fault: MessageFault, held: bool) -> bool {
 }
 
 impl LinkEndpoints {
-    /// Expands the endpoints into `(sender, receiver)` links, in source order and without duplicates. Fails if there
-    /// are no such links.
+    /// Expands the endpoints into distinct `(sender, receiver)` links, in the order in which the script names them.
+    /// Fails if the result is empty, as for `infra1 -> infra1`.
     fn resolve_links(
         &self,
         resolver: &MemberResolver<'_>,

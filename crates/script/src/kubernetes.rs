@@ -6,8 +6,8 @@ use super::syntax::KubernetesPredicate;
 use quorum_cluster::kubernetes::{Controllers, Kubectl, KubernetesStatus};
 use quorum_cluster::{Action, ClientId, Signal, World};
 
-/// The error for a predicate that is evaluated before the Kubernetes demo has started. This can happen if the script
-/// delays the demo's start, as in `after 2s shop 3 workers 6 pods`.
+/// The error for a predicate that is evaluated before the Kubernetes demo has started. A script can delay the `shop`
+/// statement that starts the demo, as in `after 2s shop 3 workers 6 pods`.
 const NOT_RUNNING_MESSAGE: &str = "the Kubernetes demo is not running";
 
 pub(super) fn crash_worker_actions(workers: &[ClientId]) -> Vec<Action> {
@@ -49,9 +49,9 @@ pub(super) fn evaluate_predicate(
     })
 }
 
-/// Describes the state of the Kubernetes demo for a failure message. Reports the number of running Pods, the number of
-/// served and waiting customers (see [`KubernetesPredicate`]), the crashed worker nodes, and whether the controllers
-/// are running.
+/// Describes the state of the Kubernetes demo, an online shop, for a failure message. Reports the number of running
+/// Pods, the number of served and waiting customers (see [`KubernetesPredicate`]), the crashed worker nodes, and
+/// whether the controllers are running.
 pub(super) fn describe_status(world: &World) -> String {
     let Some(status) = world.kubernetes_status() else {
         return NOT_RUNNING_MESSAGE.to_owned();
