@@ -13,8 +13,9 @@ use std::slice::Iter;
 pub struct Trace<'a> {
     history: &'a BranchHistory,
     len: usize,
-    /// The last events of this trace, if the session regenerated them while rewinding. Without them, reading the end of
-    /// the trace would replay a whole [`Segment`](crate::segment::Segment) again.
+    /// The last events of this trace, if they are cached. Rewinding a session replays part of a
+    /// [`Segment`](crate::segment::Segment), which produces these events. Without the cache, reading the end of the
+    /// trace would replay that whole segment again.
     partial_segment: Option<SegmentPrefix<'a>>,
 }
 
@@ -100,7 +101,8 @@ impl<'a> Trace<'a> {
 #[derive(Clone, Debug)]
 pub struct TraceIter<'a> {
     trace: Trace<'a>,
-    /// The indices of the [`Segment`](crate::segment::Segment)s that the iterator has not yet entered from either end.
+    /// The indices of the [`Segment`](crate::segment::Segment)s that neither `next` nor `next_back` has started to
+    /// read.
     remaining_segments: Range<usize>,
     start_index: usize,
     end_index: usize,

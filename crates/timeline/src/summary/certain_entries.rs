@@ -14,8 +14,8 @@ pub enum EntryOutcome {
     /// The entry has been impossible to lose since the given position, even if no member knows that yet. The Raft paper
     /// calls this committed.
     Certain(Position),
-    /// The entry is permanently lost as of the given position. Conflicting entries from another leader became
-    /// impossible to lose there, so this entry can never be committed.
+    /// The entry is permanently lost as of the given position. At that position, a conflicting entry from another
+    /// leader was certain to survive, so this entry can never be committed.
     #[doc(alias = "Lost")]
     Gone(Position),
 }
@@ -33,8 +33,8 @@ struct CertainBatch {
 #[derive(Clone, PartialEq, Eq, Debug)]
 struct CertainLog {
     start: Position,
-    /// Whether these entries come from a new or restored cluster. If so, they are unrelated to the previous element of
-    /// `CertainEntries::logs`. If not, they replace the last entries of that element.
+    /// Whether this log belongs to a new or restored cluster, and is therefore unrelated to the previous log in
+    /// `CertainEntries::logs`. Otherwise, this log replaces the tail of the previous one.
     is_new_cluster: bool,
     batches: Vec<CertainBatch>,
 }
@@ -67,9 +67,9 @@ impl CertainLog {
 /// A record of all log entries that have become certain (impossible to lose), and of when they did.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub(super) struct CertainEntries {
-    /// The sequences of entries that became impossible to lose, oldest first. A run normally has only one. A snapshot
-    /// restore, lost disk data or a disabled Raft safety rule can still destroy such entries, which starts a new
-    /// sequence.
+    /// The sequences of certain entries, oldest first. A run normally has only one, because Raft guarantees that these
+    /// entries survive. A snapshot restore, lost disk data or a disabled Raft safety rule can break that guarantee. A
+    /// new sequence then begins.
     logs: Vec<CertainLog>,
 }
 
@@ -111,8 +111,8 @@ impl CertainEntries {
         }
     }
 
-    /// Returns whether a log entry is undecided, impossible to lose or lost at position `now`. `appended_at` is the
-    /// position at which a leader appended the entry.
+    /// Returns the outcome of a log entry at position `now`: undecided, certain to survive, or lost. `appended_at` is
+    /// the position at which a leader appended the entry.
     pub fn entry_outcome(
         &self,
         entry: (Index, Term),

@@ -24,8 +24,8 @@ impl LatencyBucket {
     }
 }
 
-/// Returns approximately `256 * log2(n)`. The logarithm is interpolated linearly between powers of two, and is off by
-/// less than 0.1 before scaling.
+/// Returns approximately `256 * log2(n)`, by linear interpolation between powers of two. The result divided by 256 is
+/// within 0.1 of the exact logarithm.
 const fn log2_fixed_point(n: u64) -> u64 {
     let n = if n == 0 { 1 } else { n };
     let exponent = n.ilog2();
@@ -116,7 +116,7 @@ const REQUESTS_PER_BLOCK: usize = 16;
 #[derive(Clone, Debug, Default)]
 pub(super) struct LatencyIndex {
     blocks: Vec<LatencyDistribution>,
-    /// The indices of the reads and writes that are still pending.
+    /// The indices in [`RunSummary::requests`] of the reads and writes that are still pending.
     pending_requests: BTreeSet<usize>,
 }
 
@@ -129,8 +129,7 @@ impl LatencyIndex {
         latency_index
     }
 
-    /// Updates the aggregated latencies after `request`, which is at `index` in [`RunSummary::requests`], was sent or
-    /// completed.
+    /// Records that `request` was sent or has completed. `index` is its index in [`RunSummary::requests`].
     pub fn record(&mut self, index: usize, request: &Request) {
         match request.class() {
             Some(RequestClass::Waiting) => _ = self.pending_requests.insert(index),

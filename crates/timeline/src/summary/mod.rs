@@ -1,5 +1,7 @@
-//! The run summary: the data that the timeline view draws. It is small enough to keep in full for every branch, so
-//! drawing a long run doesn't require its trace.
+//! The run summary: the data that the timeline view draws.
+//!
+//! Each branch (alternative history) of a run has its own summary, which is small enough to keep in full. Drawing a
+//! long run therefore doesn't require its trace events.
 
 mod certain_entries;
 mod deprecated;
@@ -47,7 +49,7 @@ pub struct StatusInterval {
     pub from: Position,
     /// The member's Raft term during the interval. For a crashed member, this is the persisted term.
     pub term: Term,
-    /// The member's standing during the interval: its Raft role, or whether it was paused or crashed.
+    /// The member's status during the interval: follower, candidate, leader, paused or crashed.
     #[doc(alias = "status")]
     pub standing: MemberStatus,
 }
@@ -97,9 +99,10 @@ pub enum MarkerKind {
 /// of cut links changes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct PartitionInterval {
-    /// The start of the interval: the position at which a link was cut or healed.
+    /// The start of the interval: the position at which the set of cut links changed.
     pub from: Position,
-    /// The end of the interval: the position at which a link was next cut or healed. `None` if the interval is ongoing.
+    /// The end of the interval: the position at which the set of cut links next changed. `None` if the interval is
+    /// ongoing.
     pub to: Option<Position>,
 }
 
@@ -115,8 +118,9 @@ pub struct RemovalInterval {
     pub to: Option<Position>,
 }
 
-/// A compact overview of one branch of a run: member roles over time, notable events, partitions, outages and client
-/// requests.
+/// A compact overview of a run: member roles over time, notable events, partitions, outages and client requests.
+///
+/// Each branch (alternative history) of a [`Session`](crate::Session) has its own summary.
 #[derive(Clone, Debug, Default)]
 pub struct RunSummary {
     member_timelines: Vec<MemberTimeline>,
@@ -140,8 +144,9 @@ pub struct RunSummary {
     /// Whether the current step may have started or ended an outage. If so, `finish_step` updates the outages even if
     /// `needs_interval_update` is not set.
     needs_outage_check: bool,
-    /// Whether an outage is in progress or a member's disk is stalled. In that state, any disk write or applied entry
-    /// may start or end an outage, so each one sets `needs_outage_check`.
+    /// Whether an outage is in progress or a member's disk is stalled. While this is set, every disk write and applied
+    /// entry sets `needs_outage_check`, because it may start or end an outage. For example, a leader with a stalled
+    /// disk blocks on its next write.
     is_outage_or_stalled: bool,
     /// The log entries that leaders appended in the current step, as (leader, index range) pairs.
     step_appends: Vec<(NodeId, RangeInclusive<Index>)>,

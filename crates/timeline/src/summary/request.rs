@@ -76,8 +76,9 @@ impl Request {
         self.previous_attempt
     }
 
-    /// Returns the ID of the retry of this request, or `None` if the client has not retried it. The client reports only
-    /// the outcome of its last attempt to the user.
+    /// Returns the ID of the retry of this request, or `None` if the client has not retried it.
+    ///
+    /// The user never sees the outcome of a retried request, because the client reports only its last attempt.
     pub fn next_attempt(&self) -> Option<OperationId> {
         self.next_attempt
     }
@@ -118,12 +119,13 @@ impl RunSummary {
         &self.requests
     }
 
-    /// Returns the request with the given operation ID, or `None` if the branch has no such request.
+    /// Returns the request with the given operation ID, or `None` if there is no such request.
     pub fn request(&self, id: OperationId) -> Option<&Request> {
         self.requests.get(request_index(id))
     }
 
-    /// Returns the IDs of the successive retries of request `id`, oldest first. The list covers the whole branch.
+    /// Returns the IDs of all recorded retries of request `id`, oldest first. This includes retries sent after the
+    /// position to which the session has been rewound.
     pub fn retries(&self, id: OperationId) -> impl Iterator<Item = OperationId> {
         let next = |id: &OperationId| self.request(*id)?.next_attempt;
         std::iter::successors(next(&id), next)
@@ -147,10 +149,10 @@ impl RunSummary {
         Some(OperationId(slot as u64 + 1))
     }
 
-    /// Returns whether a log entry is undecided, impossible to lose or lost at position `now`.
+    /// Returns the outcome of a log entry at position `now`: undecided, certain to survive, or lost.
     ///
-    /// `appended_at` is the position at which a leader appended the entry. It identifies the entry's cluster, because a
-    /// cluster restored from a snapshot reuses log indices.
+    /// `appended_at` is the position at which a leader appended the entry. A cluster restored from a snapshot reuses
+    /// log indices, so this position is needed to tell whether the entry is from before or after a restore.
     pub fn entry_outcome(
         &self,
         entry: (Index, Term),
@@ -160,8 +162,8 @@ impl RunSummary {
         self.certain_entries.entry_outcome(entry, appended_at, now)
     }
 
-    /// Returns whether the log entry that contains `write` is undecided, impossible to lose or lost at position `now`.
-    /// Returns `None` if no leader had appended the write by then.
+    /// Returns the outcome of a write's log entry at position `now`: undecided, certain to survive, or lost. Returns
+    /// `None` if no leader had appended the write by then.
     pub fn write_outcome(&self, write: OperationId, now: Position) -> Option<EntryOutcome> {
         let AppendedEntry {
             index,

@@ -164,8 +164,9 @@ impl<'a> FieldCodec<'a> {
         self.visit_u64_with_default(0, field, value);
     }
 
-    /// Reads or writes an integer field that is omitted if it equals `default`, and returns its value. Reading fails if
-    /// the value doesn't fit in 32 bits, with `description` as the name of the field in the error.
+    /// Reads or writes an integer field that is omitted if it equals `default`, and returns its value.
+    ///
+    /// Reading fails if the value doesn't fit in 32 bits. `description` names the field in that error.
     pub fn visit_usize(
         &mut self,
         default: u64,

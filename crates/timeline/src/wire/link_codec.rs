@@ -12,7 +12,7 @@ use xxhash_rust::xxh3::xxh3_64;
 const MAX_BODY_BYTES: usize = 4 * 1024 * 1024;
 
 /// The DEFLATE compression level. The highest level gives the shortest links. It is also the slowest, which is
-/// acceptable because nothing else waits for the encoding.
+/// acceptable because encoding is the only work that the user waits for when creating a link.
 const COMPRESSION_LEVEL: u8 = 10;
 
 /// The number of bytes to which the 64-bit checksum is truncated.

@@ -1,7 +1,8 @@
 //! The text format of saved sessions, used in links, browser storage and files.
 //!
 //! Every later version must be able to read this version's output, so the format is not derived from the Rust types. It
-//! uses numbered fields, which are only ever added. `docs/recording.md` is the specification.
+//! uses numbered fields. A later version may add fields, but never removes one or reuses its number.
+//! `docs/recording.md` is the specification.
 //!
 //! - An **encoded session** is base64url text that contains compressed Protocol Buffers messages and a checksum. See
 //!   [`session_codec`] and [`link_codec`].
@@ -9,7 +10,8 @@
 //! - A **file** is a short human-readable header followed by a link.
 //!
 //! The text is untrusted input. [`Saved::from_text`] limits its length, uses time and memory proportional to that
-//! length, and returns an error for malformed text. Only the replay checks that the session describes a valid run.
+//! length, and returns an error for malformed text. It doesn't check that the session describes a valid run. That check
+//! happens when the session is replayed.
 
 mod action;
 mod error;
