@@ -6,6 +6,8 @@
 //!
 //! The checker therefore keeps a table of every entry it has seen. It checks an entry when it first appears in a
 //! member's memory, and again when the member persists it.
+//!
+//! Leader Append-Only says that a leader never overwrites or deletes entries in its own log.
 
 use super::index_vec::LogIndexVec;
 use super::report::{Report, StepTime};
@@ -19,7 +21,8 @@ use xxhash_rust::xxh3::{xxh3_64, xxh3_64_with_seed};
 pub(super) struct LogMatchingChecker {
     /// The first entry seen at each index. Most indexes never have another.
     first_entry_by_index: LogIndexVec<Option<ObservedEntry>>,
-    /// Entries whose term differs from that of the first entry seen at their index.
+    /// The entries that have the same index as an entry in `first_entry_by_index`, but a different term. Such entries
+    /// are legal: leaders of different terms may write to the same index.
     conflicting_entries: SmallMap<(Index, Term), ObservedEntry>,
 }
 
@@ -98,9 +101,10 @@ impl ObservedEntry {
     }
 }
 
-/// Checks Leader Append-Only: a leader must still have the entry that ended its log earlier in the same term.
+/// Checks Leader Append-Only: during its term, a leader never overwrites or deletes entries in its log.
 ///
-/// `old` identifies that entry, and `term_at_old_end` is the term now found at its index.
+/// `old` is the leader's last entry as observed earlier in `term`, and must still be in its log. `term_at_old_end` is
+/// the term of the entry that is now at that index, or `None` if there is no such entry.
 pub(super) fn check_leader_append_only(
     report: &mut Report,
     leader: NodeId,

@@ -6,7 +6,8 @@ use quorum_sim::FlightId;
 use rustc_hash::FxHashMap;
 use std::sync::Arc;
 
-/// Checks Message Integrity by keeping a copy of every message in flight.
+/// Checks that every message that arrives was sent and is unchanged (Message Integrity). Keeps a copy of each message
+/// in flight for the comparison.
 #[derive(Clone, Debug, Default)]
 pub(super) struct MessageIntegrityChecker {
     in_flight: FxHashMap<FlightId, SentMessage>,

@@ -3,7 +3,8 @@
 //! - A running member's term never decreases, and starts no lower than its persisted term.
 //! - The persisted term and snapshot index never decrease, even across restarts.
 //! - The commit index and the applied index never decrease while a member is running. They may be lower after a
-//!   restart: a member can recover both, so it doesn't sync its disk just to save them.
+//!   restart, because a member doesn't sync its disk just to save them. It doesn't need to: it learns the commit index
+//!   from the leader and applies the entries again.
 //! - A leader's match index for a member never decreases during its term.
 
 use super::report::{Report, StepTime};

@@ -1,20 +1,22 @@
 //! Quorums Overlap: members that use different configurations can't make conflicting decisions.
 //!
-//! A configuration takes effect when it is applied, so members can use different ones at the same time. This is safe
-//! under two conditions, both checked here:
+//! A configuration takes effect when a member applies it, so members can use different ones at the same time. Of all
+//! configurations that any member has applied, the *newest* is the one that comes last in the log. A lagging member
+//! that applies an old configuration doesn't change which one is the newest.
 //!
-//! 1. The quorums of each new configuration overlap those of the previously newest one.
-//! 2. When a member makes a decision (wins an election, or is the first to commit an entry), the quorums of its
-//!    configuration overlap those of the newest configuration applied by any member.
+//! This module checks the two conditions that make configuration changes safe:
 //!
-//! "Newest" refers to log order, so an old configuration doesn't become the newest when a lagging member applies it.
+//! 1. When a configuration is applied for the first time, its quorums overlap those of the newest one so far.
+//! 2. When a member wins an election or is the first to commit an entry, the quorums of its configuration overlap those
+//!    of the newest one.
 
 use super::quorum::quorums_overlap;
 use super::report::{Report, StepTime};
 use quorum_cluster::{Observation, Property};
 use quorum_raft::{ConfState, Index, NodeId};
 
-/// Checks Quorums Overlap by tracking every configuration that a member has applied.
+/// Checks that the configurations in use have overlapping quorums (the Quorums Overlap property). Remembers every
+/// configuration that a member has applied.
 #[derive(Clone, Debug, Default)]
 pub(super) struct QuorumOverlapChecker {
     observed_configs: Vec<ObservedConfig>,
@@ -26,8 +28,8 @@ pub(super) struct QuorumOverlapChecker {
 struct NewestConfig {
     /// The configuration's position in `QuorumOverlapChecker::observed_configs`.
     position: usize,
-    /// The highest applied index at which any member was seen to switch to this configuration. If a member switches to
-    /// another configuration at a lower index, it is catching up, and that configuration is older.
+    /// The highest applied index that any member had when it switched to this configuration. A switch at a lower index
+    /// comes from a member that is catching up, so it doesn't replace this configuration as the newest.
     applied_index: Index,
 }
 
@@ -39,8 +41,10 @@ struct ObservedConfig {
 }
 
 impl QuorumOverlapChecker {
-    /// Records that `member` uses `conf` after applying the log up to `applied`. If no member has used `conf` before,
-    /// checks that its quorums overlap those of the newest configuration.
+    /// Records that `member` uses `conf` after applying the log up to `applied`.
+    ///
+    /// If no member has used `conf` before, first checks that its quorums overlap those of the newest configuration
+    /// applied so far.
     pub fn on_config_applied(
         &mut self,
         report: &mut Report,
@@ -79,8 +83,8 @@ impl QuorumOverlapChecker {
             .map(|known| &known.conf)
     }
 
-    /// Checks that `conf`, under which `member` won an election or committed an entry, overlaps the newest
-    /// configuration.
+    /// Checks that the quorums of `conf` overlap those of the newest configuration that any member has applied. Called
+    /// when `member` wins an election or commits an entry while using `conf`.
     pub fn on_quorum_decision(&self, report: &mut Report, member: NodeId, conf: &ConfState) {
         self.check_overlap(report, member, conf);
     }

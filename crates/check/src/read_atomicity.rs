@@ -2,16 +2,17 @@
 //! revision.
 //!
 //! According to etcd's API guarantees, a serializable read is served by one member alone and may be stale "with respect
-//! to the quorum". Two guarantees remain:
+//! to the quorum". Even so, it must follow two rules:
 //!
 //! 1. The response matches the store at one committed revision: the requested one, or else the one in the response
 //!    header.
-//! 2. A member's store never goes back while it is running, so successive reads from that member never see an older
-//!    state. After a restart, the member may be further behind.
+//! 2. Successive reads from a running member never see an older state, because its store's revision never decreases.
+//!    After a restart, the member may return an older state than before.
 //!
-//! The `linearizability` module checks that linearizable reads are recent enough. It sees only client responses, so it
-//! can't tell when a leased key expired or which keys a sorted or filtered read should omit. In those cases, this
-//! module checks the contents of linearizable reads too.
+//! The `linearizability` module checks that linearizable reads are recent enough, but it can't always check their
+//! contents. It sees only client responses, so it can't tell when a leased key expired or which keys a sorted or
+//! filtered read should omit. This module therefore also checks rule 1 for the linearizable reads that a lease, a sort
+//! order or a filter may affect.
 
 use super::key_history::{KeyHistory, RecordDigest};
 use super::linearizability::{is_sorted_by_key, is_unfiltered_range};
@@ -32,8 +33,8 @@ pub(super) struct ReadAtomicityChecker {
     pending_reads: Vec<PendingRead>,
 }
 
-/// The state kept about a member since it last started, to check that its serializable reads never return an older
-/// revision than before.
+/// A member's current process, which a restart replaces. The revisions that one process returns for serializable reads
+/// must never decrease.
 #[derive(Clone, Copy, Debug, Default)]
 struct MemberProcess {
     /// The number of times the member has started, which identifies the current process.
@@ -55,10 +56,11 @@ struct PendingRead {
 #[derive(Clone, Copy, Debug)]
 struct MonotonicReadBound {
     member: NodeId,
-    /// The number of times the member had started when the read was invoked.
+    /// The number of times `member` had started when the read was invoked. A higher count at the time of the response
+    /// means that the member has restarted.
     starts: u64,
-    /// The highest revision that the member had returned for a serializable read between its last start and the
-    /// invocation of this read, if any.
+    /// The lowest revision that this read may return: the highest one that the member had already returned for a
+    /// serializable read. `None` if the member had served no such read since it last started.
     min_revision: Option<ObservedRevision>,
 }
 
@@ -72,10 +74,10 @@ impl ReadAtomicityChecker {
         process.highest_served_revision = None;
     }
 
-    /// Starts tracking a read so that its response can be checked.
+    /// Remembers a read so that `on_return` can check its response, unless the linearizability checker covers it fully.
     ///
-    /// Skips the reads that the linearizability checker covers fully: linearizable, unfiltered reads of the current
-    /// revision. That checker can't see lease expiries, so no read is skipped once any key has had a lease.
+    /// That checker covers linearizable reads of the current revision that use no filter or custom sort order. It can't
+    /// see lease expiries, so it covers no read fully once any key has had a lease.
     pub fn on_invoke(
         &mut self,
         history: &KeyHistory,
@@ -105,8 +107,10 @@ impl ReadAtomicityChecker {
         });
     }
 
-    /// Checks the response to a tracked read. `result` holds the header revision and the response, or `None` if the
-    /// read failed.
+    /// Checks that the response to a read matches `history`. For a serializable read, also checks that the revision is
+    /// no older than those of the member's earlier serializable reads. Ignores reads that `on_invoke` skipped.
+    ///
+    /// `result` holds the header revision and the response, or is `None` if the read failed.
     pub fn on_return(
         &mut self,
         report: &mut Report,

@@ -1,9 +1,11 @@
-//! Fresh Answers: no response shows a state older than one that any client saw before the request was sent.
+//! Fresh Answers: once any client has seen a revision, no later request gets a response with an older one.
 //!
 //! Every response carries the store's revision, and revisions follow log order. The real-time constraint of
 //! linearizability therefore reduces to one comparison: a response's revision must be at least the highest revision
-//! that any client had seen when the request was sent. Serializable reads may be stale and are exempt. (State Machine
-//! Safety ensures that a response has the right values for its revision.)
+//! that any client had seen when the request was sent. Serializable reads may be stale and are exempt.
+//!
+//! This module compares only revisions. State Machine Safety ensures that a response has the right values for its
+//! revision.
 
 use super::report::{Report, StepTime};
 use quorum_cluster::{Observation, OperationId, Property};

@@ -10,7 +10,7 @@ const MAX_REPORTS_PER_PROPERTY: u64 = 20;
 /// The number of times a property was checked and violated.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Count {
-    /// The number of checks.
+    /// The number of times the property was checked, whether or not it held.
     pub checked: u64,
     /// The number of checks that failed.
     pub violated: u64,
@@ -54,8 +54,8 @@ pub(super) struct Report {
     /// Whether an operator has performed disaster recovery, which may discard committed entries. From then on, only
     /// violations of client-visible properties count.
     after_disaster_recovery: bool,
-    /// The kind of disaster recovery that the operator performed, if any. Later violations name it as the cause of the
-    /// data loss.
+    /// The kind of disaster recovery that the operator performed, if any. A recovery may discard committed entries, so
+    /// later violations name it as their cause.
     recovery_method: Option<RecoveryMethod>,
 }
 
@@ -72,8 +72,10 @@ impl Report {
 
     /// Records a disaster recovery (`--force-new-cluster` or a snapshot restore).
     ///
-    /// Later violations name `recovery` as their cause. `recovery` is `None` if the run reproduces an older version of
-    /// the simulator that names no cause (see `Behaviour::attributes_data_loss_to_restore`).
+    /// A recovery may discard committed entries, so later violations name `recovery` as their cause.
+    ///
+    /// If `recovery` is `None`, they name no cause. That lets a run recorded with an older version of the simulator
+    /// replay with the same violations (see `Behaviour::attributes_data_loss_to_restore`).
     pub fn on_disaster_recovery(&mut self, recovery: Option<RecoveryMethod>) {
         self.after_disaster_recovery = true;
         self.recovery_method = recovery;
@@ -151,7 +153,7 @@ fn is_client_visible(property: Property) -> bool {
 
 #[cfg(test)]
 impl Report {
-    /// Begins step number `step`, at a simulated time of `step` milliseconds.
+    /// Begins step number `step` in a test. For simplicity, the step's simulated time is `step` milliseconds.
     pub fn at_step(&mut self, step: u64) -> &mut Report {
         self.begin_step(StepTime {
             step,

@@ -17,8 +17,8 @@ use xxhash_rust::xxh3::{xxh3_64, xxh3_64_with_seed};
 pub(super) struct ApplyChecker {
     first_applied: LogIndexVec<Option<AppliedEntry>>,
     snapshots: SmallMap<Index, ObservedSnapshot>,
-    /// For each member, the key-value store in its last snapshot, and a hash of that store's puts and deletes. Hashing
-    /// the member's next snapshot then only needs to read the changes made since.
+    /// A cache that lets `hash_snapshot` read only the changes since a member's previous snapshot. For each member, it
+    /// holds the key-value store from that snapshot and the hash of the store's change history.
     last_hashed_stores: SmallMap<NodeId, (Store, u64)>,
 }
 
@@ -117,8 +117,10 @@ impl ApplyChecker {
         );
     }
 
-    /// Returns a hash of a member's snapshot data. Where possible, reads only the puts and deletes since the member's
-    /// previous snapshot, because rehashing every key would slow down long runs.
+    /// Returns a hash of a member's snapshot data, seeded with `seed`.
+    ///
+    /// Rehashing every key would slow down long runs, so this hashes only the puts and deletes since the member's
+    /// previous snapshot. It starts over if the store's earlier history has changed, for example through a compaction.
     fn hash_snapshot(&mut self, member: NodeId, data: &SnapshotData, seed: u64) -> u64 {
         let Some(state) = StateSnapshot::from_snapshot_data(data) else {
             return xxh3_64_with_seed(&data.bytes(), seed);
@@ -138,8 +140,8 @@ impl ApplyChecker {
     }
 }
 
-/// Adds one put or delete to `before`, the hash of the store's earlier changes. `version` is the key-value pair that
-/// the put or delete produced.
+/// Returns `before`, the hash of a store's earlier changes, extended with one more change. `version` is the key-value
+/// pair that a put wrote, or the tombstone that a delete left.
 fn hash_key_version(before: u64, version: &KeyValue) -> u64 {
     let KeyValue {
         key,

@@ -16,16 +16,16 @@ use quorum_cluster::{
 use quorum_kv::{Event, EventType};
 use std::sync::Arc;
 
-/// Checks Watch Completeness for all active watches.
+/// Checks that each active watch delivers every change to its keys exactly once and in order (Watch Completeness).
 #[derive(Clone, Debug, Default)]
 pub(super) struct WatchChecker {
     active_watches: Vec<TrackedWatch>,
-    /// The responses that `etcdctl watch` processes received in this step but haven't printed yet. Each must be printed
-    /// by the end of the step.
+    /// The responses that `etcdctl watch` processes have received but not yet printed. A process must print a response
+    /// in the same simulation step in which it arrives.
     unprinted_responses: Vec<(ProcessId, Arc<CallResponse>)>,
 }
 
-/// The request and progress of one watch, which may span several streams.
+/// The request and progress of one watch. A client that reconnects continues the same watch on a new stream.
 #[derive(Clone, Debug)]
 struct TrackedWatch {
     rpc_id: RpcId,
@@ -114,8 +114,10 @@ impl WatchChecker {
             .retain(|watch| watch.rpc_id.run != process);
     }
 
-    /// Checks a watch response delivered to a client. `number` is its sequence number on the stream. Like the client,
-    /// this ignores the response unless it is the next in sequence.
+    /// Checks that a response delivered to a client contains the events that its watch should receive next.
+    ///
+    /// `number` is the response's sequence number on the stream. Duplicate and out-of-order responses are ignored,
+    /// because the client ignores them too.
     pub fn on_stream_message(
         &mut self,
         report: &mut Report,
@@ -161,7 +163,8 @@ impl WatchChecker {
         }
     }
 
-    /// Checks that a watch response printed by a client process is the next one that the process received.
+    /// Checks that `response`, which `process` has just printed, equals the oldest watch response that the process has
+    /// received but not yet printed.
     pub fn check_printed_response(
         &mut self,
         report: &mut Report,
@@ -204,8 +207,8 @@ impl WatchChecker {
         }
     }
 
-    /// Returns the number of lagging watches: a member has confirmed their creation, and `history` has a change to
-    /// their keys that they haven't received yet.
+    /// Returns the number of watches that have yet to receive a change that `history` records for their keys. A watch
+    /// counts only after a member has confirmed its creation.
     pub fn lagging_count(&self, history: &KeyHistory) -> usize {
         let behind = self.active_watches.iter().filter(|watch| {
             let next = watch.next_revision.unwrap_or(u64::MAX);
@@ -224,8 +227,10 @@ impl WatchChecker {
         self.active_watches.iter().position(is_on_stream)
     }
 
-    /// Records whether an `etcdctl watch` process printed exactly the response that it received. If `same` is false,
-    /// reports a Watch Completeness violation that shows `events`.
+    /// Records one Watch Completeness check of the output of an `etcdctl watch` process.
+    ///
+    /// `same` says whether the process printed exactly the response that it received. If it didn't, this reports a
+    /// violation that shows `events`, the events that were printed wrongly or not at all.
     fn report_output_check(
         &self,
         report: &mut Report,
@@ -279,10 +284,11 @@ impl TrackedWatch {
         })
     }
 
-    /// Checks that a watch response contains exactly the next expected events, and advances the watch.
+    /// Checks that a response contains exactly the events that this watch should receive next, and moves
+    /// `next_revision` past them.
     ///
-    /// A response without events is a progress notification: it claims that no matching change remains up to
-    /// `revision`.
+    /// A response without events is a progress notification. It is correct only if the watch has already received all
+    /// of its events up to `revision`, the revision in the response header.
     fn check_response(
         &mut self,
         report: &mut Report,

@@ -19,8 +19,10 @@ fn to_request_op(request: &Request) -> Option<RequestOp> {
     })
 }
 
-/// Converts a request to a specification input. Returns `None` for serializable reads, reads of past revisions and
-/// requests that don't access keys.
+/// Converts a request to the [`Input`] that the linearizability checker works with.
+///
+/// Returns `None` unless the request is a range, put, delete or transaction. Also returns `None` for serializable reads
+/// and reads of past revisions, because they don't have to return the latest state.
 pub(in super::super) fn request_to_input(request: &Request) -> Option<Input> {
     match to_request_op(request)? {
         RequestOp::Range(range) if range.serializable || range.revision > 0 => None,
@@ -28,7 +30,8 @@ pub(in super::super) fn request_to_input(request: &Request) -> Option<Input> {
     }
 }
 
-/// Converts the response to `request` to a specification reply.
+/// Converts `response`, which a client received for `request`, into the [`Reply`] that the linearizability checker
+/// works with.
 pub(in super::super) fn response_to_reply(request: &Request, response: &Response) -> Reply {
     Reply {
         revision: Some(response.revision.0),
@@ -66,7 +69,8 @@ pub(in super::super) fn is_sorted_by_key(range: &RangeRequest) -> bool {
     range.sort_target == SortTarget::Key && range.sort_order != SortOrder::Descend
 }
 
-/// Returns whether a range request returns its keys in ascending key order and omits none, except beyond its limit.
+/// Returns whether a range request asks for its keys in ascending order, with no revision filter and without
+/// `count_only`. The request may still have a limit.
 pub(in super::super) fn is_unfiltered_range(range: &RangeRequest) -> bool {
     let bounds = [
         range.min_mod_revision,

@@ -43,7 +43,8 @@ fn satisfies(relation: Relation, ordering: Ordering) -> bool {
     }
 }
 
-/// Returns whether all `results` are true, where `None` means unknown. A false result outweighs an unknown one.
+/// Returns the logical AND of `results`, in which `None` means unknown. Returns `Some(false)` if any result is false,
+/// and otherwise `None` if any result is unknown.
 pub(super) fn all_hold(results: impl Iterator<Item = Option<bool>>) -> Option<bool> {
     let mut all = Some(true);
     for holds in results {
@@ -96,10 +97,10 @@ impl Compare {
         }
     }
 
-    /// Compares a key's version or revision, `known`, with the operand `number`.
+    /// Returns whether this comparison holds between a key's version or revision and the operand `number`.
     ///
-    /// If `known` is `None`, the key's number is only known to be at least `lower_bound`. Returns `None` if that isn't
-    /// enough to decide.
+    /// `known` is that version or revision. If it is `None`, only its `lower_bound` is known, and the result is `None`
+    /// unless the bound alone decides the comparison.
     fn holds_for_number(&self, known: Option<u64>, lower_bound: u64, number: u64) -> Option<bool> {
         match known {
             Some(known) => Some(satisfies(self.relation, known.cmp(&number))),

@@ -5,9 +5,10 @@
 //! members run.
 //!
 //! Responses often reveal only part of a key's metadata, so a [`State`] can be partially known. A version or revision
-//! that no client has seen is `None` or a lower bound ([`RevisionBound`]). The first response that reveals the number
-//! fixes it, and later responses must agree. A plain register is modelled as a store with one key whose metadata is
-//! never revealed.
+//! that no client has seen is `None` or a lower bound ([`RevisionBound`]). Once a response reveals the number, the
+//! state records it, and later responses must agree.
+//!
+//! The same model can check a plain read/write register: that is a store with one key whose metadata is never revealed.
 
 mod compare;
 mod span;

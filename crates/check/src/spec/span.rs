@@ -1,4 +1,4 @@
-//! Key ranges.
+//! [`Span`], the range of keys that a read, delete or comparison applies to.
 
 use bytes::Bytes;
 

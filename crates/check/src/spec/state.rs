@@ -1,4 +1,4 @@
-//! The state of the sequential specification, and its transition function.
+//! The state of the model key-value store ([`State`]), and the rules by which each request changes it.
 
 use super::compare::all_hold;
 use super::{Compare, Input, ObservedRecord, Output, Reply, Span};
@@ -69,10 +69,11 @@ impl State {
         }
     }
 
-    /// Sets whether the real store may execute writes that aren't applied to this model, such as puts that timed out.
+    /// Sets whether the real store may have executed writes that this model doesn't know about. For example, a put that
+    /// timed out may have taken effect without any client learning of it.
     ///
-    /// Such a write may create a key or increment its version. While this is set, the model therefore records a key's
-    /// version and create revision as unknown after each put.
+    /// Such a write may create a key or increment its version, which makes both its version and its create revision
+    /// unpredictable. While `hidden_writes` is true, the model records them as unknown after each put.
     pub fn set_hidden_writes(&mut self, hidden_writes: bool) {
         self.hidden_writes_possible = hidden_writes;
     }
@@ -116,8 +117,8 @@ impl State {
         }
     }
 
-    /// Replays `input`, a request from the committed log, as the change that created `revision`. Returns `false` if the
-    /// request can't be executed in this state.
+    /// Applies `input`, a request from the committed Raft log. `revision` is the store's revision after the request.
+    /// Returns `false` if the request can't be executed in this state.
     ///
     /// Calls `on_key_changed` for each changed key with its new record, or with `None` for a deletion.
     pub(crate) fn apply_committed(
@@ -423,7 +424,10 @@ fn ensure(holds: bool) -> Result<(), ImpossibleReply> {
     if holds { Ok(()) } else { Err(ImpossibleReply) }
 }
 
-/// Fills in the unknown metadata of `record` from a response. Fails if the response contradicts a known field.
+/// Fills in the unknown metadata of `record` from `observed`, the same key as seen in a response. Fails if the two
+/// contradict each other.
+///
+/// `revision` is the response's header revision, if known. The key can't have been modified later than that.
 fn refine_record(
     record: &mut Record,
     observed: &ObservedRecord,
