@@ -51,7 +51,8 @@ fn error_at_node(node: &Node<'_>, message: impl Into<String>) -> ParseError {
     ParseError::new(node.span().0.line, message)
 }
 
-/// Extracts an event from the fields of an EDN map. Returns `None` if the process is not a client, such as `:nemesis`.
+/// Extracts an event from the fields of an EDN map. Returns `None` if its `:process` is not a client's number, as in
+/// the events of Jepsen's fault injector (`:nemesis`).
 fn parse_event<'e>(
     node: &'e Node<'e>,
     fields: &'e [(Node<'e>, Node<'e>)],

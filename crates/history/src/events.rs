@@ -32,8 +32,8 @@ pub(super) struct Invocation {
 /// A parsed history: the clients' operations, with their line numbers in the file.
 #[derive(Debug, Default)]
 pub struct History {
-    /// The operations to check, in invocation order. Failed operations and reads with an unknown outcome are left out,
-    /// because they changed nothing and returned nothing.
+    /// The operations to check, in invocation order. Two kinds are left out because they changed nothing and returned
+    /// nothing: operations that failed, and reads whose outcome is unknown.
     pub(super) operations: Vec<Operation>,
     /// The operations that completed with `fail`, and so are known not to have taken effect.
     pub(super) failed_operations: Vec<Operation>,
@@ -164,7 +164,8 @@ impl HistoryBuilder {
         Ok(())
     }
 
-    /// Returns the finished history. An operation that never completed may or may not have taken effect.
+    /// Returns the finished history. Operations that are still pending are treated as indeterminate: they may or may
+    /// not have taken effect.
     pub fn finish(self) -> History {
         let expand_indeterminate = |operation: Operation| match operation.returned {
             Some(_) => vec![operation],
@@ -206,8 +207,8 @@ impl History {
         self
     }
 
-    /// Returns the number of operations invoked in the file. These operations have the IDs `0..count`. IDs from `count`
-    /// on belong to the synthetic puts that [`History::with_initial_values`] adds.
+    /// Returns the number of operations invoked in the file, whose IDs are `0..count`. Higher IDs belong to puts that
+    /// aren't in the file: [`History::with_initial_values`] adds them to give the keys their initial values.
     pub(super) fn invocation_count(&self) -> u64 {
         self.sources.len() as u64
     }
@@ -308,7 +309,8 @@ pub(super) fn compare_equals(key: &Bytes, value: Option<Bytes>) -> Compare {
     }
 }
 
-/// Builds a compare-and-swap: a transaction that sets `key` to `to` if its current value is `from`.
+/// Builds a compare-and-swap: a transaction that sets `key` to `to` if its current value is `from`. If `from` is
+/// `None`, the transaction requires that the key does not exist.
 pub(super) fn cas_input(key: &Bytes, from: Option<Bytes>, to: Bytes) -> Input {
     Input::Txn {
         compare: vec![compare_equals(key, from)],

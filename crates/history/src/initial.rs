@@ -9,8 +9,10 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The values that keys have before a history's first operation. By default, no key exists.
 #[derive(Clone, Default, Debug)]
 pub struct InitialValues {
-    /// The initial value of all keys that have no entry in [`InitialValues::own`] (`--initial`). It applies only to
-    /// keys that some operation names directly, not to keys that merely lie in a range.
+    /// The default initial value, set by the `--initial` command-line option. Entries in [`InitialValues::own`]
+    /// override it.
+    ///
+    /// It applies only to keys that some operation names directly, not to keys that merely lie in a range.
     #[doc(alias = "default_value")]
     pub all: Option<String>,
     /// The keys that have their own initial value, mapped to that value (`--initial-of KEY=VALUE`).
@@ -22,8 +24,8 @@ impl History {
     /// Sets the keys' initial values by adding a synthetic put for each key before the first operation.
     ///
     /// # Errors
-    /// Returns an error message if no operation uses one of the keys in [`InitialValues::own`]. Failed operations and
-    /// reads with an unknown outcome don't count as uses, because the linearizability check ignores them.
+    /// Returns an error message if [`InitialValues::own`] has a key that no operation uses. The linearizability check
+    /// ignores operations that failed and reads whose outcome is unknown, so those don't count as uses.
     pub fn with_initial_values(mut self, initial: &InitialValues) -> Result<History, String> {
         let spans = self.operations.iter().flat_map(|o| o.input.spans());
         let spans: Vec<Span> = spans.collect();
@@ -58,7 +60,8 @@ impl History {
     }
 }
 
-/// Returns a key and the value that a completed operation observed for it, through a read or a successful comparison.
+/// Returns a key-value pair that `operation` saw in the store: the first one that a read returned, or the one that a
+/// successful compare-and-swap expected. Returns `None` if it saw none or never completed.
 fn observed_key_value(operation: &Operation) -> Option<(&Bytes, &Bytes)> {
     operation.returned?;
     match (&operation.input, operation.reply.output.as_ref()?) {
@@ -82,11 +85,11 @@ fn observed_key_value(operation: &Operation) -> Option<(&Bytes, &Bytes)> {
     }
 }
 
-/// Returns a hint to pass `--initial` or `--initial-of`, if a missing initial value may explain why the history is not
-/// linearizable.
+/// Returns a hint for the user if the history may have failed the linearizability check only because its keys had
+/// initial values. The hint suggests the command-line options that declare them, `--initial` or `--initial-of`.
 ///
-/// `contradiction` holds the IDs of the operations that can't be linearized. There is a hint only if it holds a single
-/// operation, and that operation saw a value that no client had yet tried to write.
+/// `contradiction` lists the IDs of the operations that can't be linearized. Returns `None` unless there is exactly
+/// one, and it saw a value that no client had yet tried to write.
 pub(super) fn suggest_initial_values(history: &History, contradiction: &[u64]) -> Option<String> {
     let mut first_written = BTreeMap::new();
     for operation in history.operations.iter().chain(&history.failed_operations) {

@@ -26,8 +26,9 @@ pub(super) struct RawEvent<'e> {
 #[derive(Default)]
 pub(super) struct JepsenHistoryBuilder {
     inner: HistoryBuilder,
-    /// The key of each process's pending operation, if the invocation's `:value` had a slot for the key's version
-    /// (`[version value]`). The completion must have the same form and key.
+    /// For each process with a pending versioned operation, that operation's key. An operation is versioned if its
+    /// `:value` has the form `[key [version value]]` or `[version value]`. Its completion must have the same form and
+    /// key.
     pending_versioned_keys: BTreeMap<String, Bytes>,
     versioned_keys: BTreeSet<Bytes>,
 }
@@ -89,11 +90,10 @@ fn as_pair<'e>(value: &'e NodeKind<'e>) -> Option<(&'e NodeKind<'e>, &'e NodeKin
     }
 }
 
-/// Returns the key and value of an invocation whose `:value` has a slot for the key's version (its number of writes).
-/// Returns `None` for other invocations.
+/// Returns the key and value of a versioned invocation, or `None` for any other invocation.
 ///
-/// Such a `:value` has the form `[key [nil value]]`, or `[nil value]` in a single-key history. The `nil` is the slot,
-/// which the completion fills in.
+/// The `:value` of a versioned invocation has the form `[key [nil value]]`, or `[nil value]` in a single-key history.
+/// The completion replaces the `nil` with the key's version (its number of writes).
 fn parse_versioned_invocation<'e>(
     event: &RawEvent<'e>,
 ) -> Result<Option<(Bytes, &'e NodeKind<'e>)>, ParseError> {
@@ -116,8 +116,9 @@ fn parse_versioned_invocation<'e>(
 /// Parses an `:ok` completion of the form `[key [version value]]` or `[version value]`. Returns the `Reply` and its
 /// text for reports.
 ///
-/// The version (the number of writes to the key) goes into `Reply::revision`, because the checker orders responses by
-/// etcd's store-wide revision. The key is thus checked as if it were the only one in the store.
+/// The version is the number of writes to the key. The linearizability checker orders responses only by etcd's
+/// store-wide revision, so this function stores the version in `Reply::revision`. That treats the key as the only one
+/// in the store, where version and revision would increase together.
 fn parse_versioned_reply(
     event: &RawEvent<'_>,
     input: &Input,
@@ -233,7 +234,8 @@ fn parse_invocation(
     Ok(Invocation { input, description })
 }
 
-/// Parses an `:ok` completion whose `:value` includes no version. Returns the reply and its text for reports.
+/// Parses an `:ok` completion whose `:value` doesn't include the key's version (its number of writes). Returns the
+/// reply and its text for reports.
 fn parse_reply(event: &RawEvent<'_>, input: &Input) -> Result<(Reply, String), ParseError> {
     let (output, description) = match input {
         Input::Get { span, .. } => {

@@ -17,7 +17,7 @@ fn split_first_word(text: &str) -> (&str, &str) {
 }
 
 /// Finds a client event in `line`, skipping any log prefix, and returns the process number and the rest of the line.
-/// Returns `None` for other lines, such as nemesis events.
+/// Returns `None` for other lines, such as the events of Jepsen's fault injector (the nemesis).
 fn find_client_event(line: &str) -> Option<(&str, &str)> {
     if line.trim_start().starts_with([';', '#', '{', '/']) {
         return None;

@@ -16,7 +16,7 @@ struct RawEvent {
     process: Value,
     #[serde(rename = "type")]
     kind: String,
-    /// The remaining fields, which depend on the event's type and operation.
+    /// All fields other than `process` and `type`. They depend on the event's type and operation.
     #[serde(flatten)]
     fields: Map<String, Value>,
 }
@@ -26,8 +26,10 @@ const IGNORED_FIELDS: [&str; 4] = ["time", "index", "error", "comment"];
 
 type JsonObject = Map<String, Value>;
 
-/// Parses a JSON history: one event per line, or a single JSON array of events. Blank lines and comments are skipped.
-/// On a line with an event, a leading `[` and a trailing `,` or `]` are ignored.
+/// Parses a JSON history, which is either a single JSON array of events or has one event per line.
+///
+/// In the line-based form, blank lines and comments are skipped. Leftover array punctuation around an event is ignored
+/// too: a leading `[` and a trailing `,` or `]`.
 pub(super) fn parse_history(text: &str) -> Result<History, ParseError> {
     let mut builder = HistoryBuilder::default();
     // Some tools write one pretty-printed array, in which an event spans several lines.
@@ -242,9 +244,11 @@ fn parse_output(input: &Input, fields: &mut JsonObject) -> Result<Output, String
     }
 }
 
-/// Parses a transaction's `results` array, which has one element for each operation in `branch`, the branch that
-/// executed. An element is the result itself, such as the value that a get read or the number of keys that a delete
-/// removed.
+/// Parses a transaction's `results` array. `branch` lists the operations that the transaction executed, and the array
+/// has one element for each.
+///
+/// An element is a bare result without a field name, such as the value that a get read or the number of keys that a
+/// delete removed.
 fn parse_txn_outputs(branch: &[Input], results: Value) -> Result<Vec<Output>, String> {
     let results = match results {
         Value::Array(results) if results.len() == branch.len() => results,

@@ -4,8 +4,8 @@
 //! process. [`read`] parses a text in any supported [`Format`] into a [`History`]. [`report`] runs the linearizability
 //! checker of `quorum-check` on the history and formats the result. `docs/history.md` describes the formats.
 //!
-//! This crate is internal: API added since Quorum's release may change at any time. See the documentation of the
-//! `quorum` package.
+//! This crate is internal: items added since Quorum's release may change at any time. See the `quorum` crate for the
+//! stability policy.
 
 mod deprecated;
 mod edn;

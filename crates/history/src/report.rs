@@ -54,8 +54,10 @@ pub fn report(history: &History, budget: u64) -> Report {
     Report { outcome, text }
 }
 
-/// Checks that a write can explain every version number of each key, and returns the final outcome and any lines to add
-/// to the report. The history must already have passed the linearizability search, which lets versions skip numbers.
+/// Checks that no key's version (its number of writes) skips a number. Returns the history's final outcome and any
+/// lines to add to the report.
+///
+/// The history must already have passed the linearizability search, which checks only that versions are in order.
 fn report_version_check(history: &History, budget: u64) -> (Outcome, String) {
     let name = |key: &Bytes| {
         if key.is_empty() {
@@ -87,8 +89,8 @@ fn report_version_check(history: &History, budget: u64) -> (Outcome, String) {
     (outcome, text)
 }
 
-/// Formats a counterexample: the operations that contradict each other, the longest partial linearization that the
-/// search found, and a hint if `--initial` or `--initial-of` may be missing.
+/// Formats a counterexample: the operations that contradict each other, and the longest partial linearization that the
+/// search found. Adds a hint if the cause may be that the user didn't declare the keys' initial values.
 fn describe_contradiction(history: &History, contradiction: &Contradiction) -> String {
     let Contradiction {
         operations,

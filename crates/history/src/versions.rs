@@ -15,9 +15,11 @@ use std::collections::{BTreeMap, BTreeSet};
 /// version (1, 2, 3 and so on) needs a write that created it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub(super) enum VersionCheck {
-    /// Every version can be explained by a write: either an acknowledged one, or one whose outcome is unknown.
+    /// Every version of the register has a write that could have created it: either an acknowledged write, or one whose
+    /// outcome is unknown.
     Consistent,
-    /// A response proves that a version existed, but no write invoked before that response can explain the version.
+    /// A response shows that the register reached a version, but no write invoked before that response could have
+    /// created it.
     Inconsistent(VersionGap),
     /// Some responses omit the register's version, so the check could not run.
     MissingVersions,
@@ -30,7 +32,7 @@ pub(super) enum VersionCheck {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
 pub(super) struct VersionGap {
     pub version: u64,
-    /// The ID of an operation that returned the missing `version` or a later one, which proves that `version` existed.
+    /// The ID of an operation that proves that `version` existed, because it returned that version or a later one.
     pub operation: u64,
 }
 
@@ -54,14 +56,17 @@ struct Completion {
     operation: u64,
 }
 
-/// A state in the search for the write that created each version of a register. It holds the version and value reached
-/// so far, and records which indeterminate writes (those with an unknown outcome) are used up.
+/// A state of the search that assigns a write to each version of a register, in order.
+///
+/// It holds the version and value reached so far. It also tracks which writes with an unknown outcome are already
+/// assigned, because each can create only one version.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 struct SearchState<'a> {
     version: u64,
     value: RegisterValue<'a>,
-    /// For each group of identical writes in `RegisterHistory::indeterminate_writes`, the number that the search has
-    /// already assigned to a version. A count is enough, because a group's writes are assigned in invocation order.
+    /// The number of writes that the search has already assigned from each group of identical writes in
+    /// `RegisterHistory::indeterminate_writes`. The search takes a group's writes in invocation order, so the count
+    /// also says which ones are taken.
     used: Vec<u32>,
 }
 
@@ -77,8 +82,8 @@ fn to_register_write(input: &Input) -> Option<RegisterWrite<'_>> {
     Some(RegisterWrite { from, to })
 }
 
-/// Checks that every version (1, 2, 3 and so on) of a key can be explained by a write. Returns one result for each key
-/// in `History::versioned_keys`.
+/// Checks each key in `History::versioned_keys` for skipped versions, and returns one result per key. A key's version
+/// counts its writes, so every version (1, 2, 3 and so on) needs a write that could have created it.
 ///
 /// `budget` limits the search steps for each key. The history must already have passed the linearizability search.
 pub(super) fn check_versions(history: &History, budget: u64) -> Vec<(&Bytes, VersionCheck)> {
@@ -117,8 +122,8 @@ struct RegisterHistory<'a> {
     /// The values that clients saw in the register, keyed by version. A read sees the version that it returns, and a
     /// successful compare-and-swap sees the version that it replaces.
     observed_by_version: BTreeMap<u64, &'a Bytes>,
-    /// The deadline for writing each version that a response returned. A version must exist by the time that the first
-    /// operation to return it, or any later version, completes.
+    /// For each version that a response returned, the earliest completion that returned this version or a later one.
+    /// The version must have been written by then.
     deadline_by_version: BTreeMap<u64, Completion>,
     /// The invocation times of the writes whose outcome is unknown. Writes with the same expected value and the same
     /// new value form one group.
@@ -126,7 +131,8 @@ struct RegisterHistory<'a> {
 }
 
 impl<'a> RegisterHistory<'a> {
-    /// Indexes the operations on one register. Returns `None` if any response has no version.
+    /// Arranges the operations on one register by the version that they created or returned. Returns `None` if any
+    /// response has no version.
     fn from_operations(operations: &[&'a Operation]) -> Option<RegisterHistory<'a>> {
         let mut register = RegisterHistory::default();
         for operation in operations {
