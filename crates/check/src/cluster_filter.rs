@@ -9,12 +9,14 @@ use quorum_raft::{Index, NodeId};
 /// the run started with.
 #[derive(Clone, Debug, Default)]
 pub(super) struct ClusterFilter {
-    /// The ID of the selected cluster, or `None` for the run's original cluster and any clusters that replaced it.
+    /// The ID of the cluster that this filter selects. `None` selects the cluster that the run started with, and any
+    /// clusters that replaced it.
     checked_cluster_id: Option<u64>,
     /// The IDs of clusters that replaced the original cluster. Each was restored from a snapshot, or bootstrapped after
     /// all of the original cluster's data was gone.
     successor_ids: Vec<u64>,
-    /// The IDs of clusters bootstrapped alongside the original cluster. Each has its own checker.
+    /// The IDs of clusters that were bootstrapped alongside the one that the run started with. Each has its own
+    /// checker.
     coexisting_ids: Vec<u64>,
 }
 
@@ -27,15 +29,16 @@ impl ClusterFilter {
         }
     }
 
-    /// Returns whether this filter selects the run's original cluster.
+    /// Returns whether this filter selects the cluster that the run started with.
     pub fn is_original_cluster(&self) -> bool {
         self.checked_cluster_id.is_none()
     }
 
-    /// Detects whether member `id`, which has just started, belongs to a cluster that hasn't been seen before.
+    /// Records the cluster of member `id`, which has just started. Returns the cluster's ID if it is new and needs its
+    /// own checker.
     ///
-    /// A new cluster either replaces the one that the run started with, or runs alongside it. In the second case it
-    /// needs its own checker, and this returns its ID.
+    /// A new cluster needs its own checker if it runs alongside the cluster that the run started with. If it replaces
+    /// that cluster instead, it shares the existing checker.
     pub fn detect_new_cluster(&mut self, id: NodeId, world: &World) -> Option<u64> {
         let member = world.member(id)?;
         let cluster = member.data_dir_owner().cluster;

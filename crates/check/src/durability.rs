@@ -1,5 +1,5 @@
-//! Committed Is Durable and Match Index Accuracy: entries that members count as committed or replicated really are
-//! persisted.
+//! Checks that log entries really are on disk when members count them as committed or replicated. This covers two
+//! properties: *Committed Is Durable* and *Match Index Accuracy*.
 //!
 //! Both checks inspect the simulated disks instead of trusting the members' messages.
 
@@ -42,8 +42,8 @@ pub(super) fn is_persisted(disk: &PersistentState, index: Index, term: Term) -> 
 
 /// Checks that a newly committed entry is persisted on a quorum.
 ///
-/// The configuration may have changed in the same step, so a quorum of either the configuration `before` the step or
-/// the one `after` it is enough.
+/// `before` and `after` are the cluster configurations before and after the simulation step that committed the entry.
+/// That step may also have changed the configuration, so a quorum of either one is enough.
 pub(super) fn check_persisted_on_quorum(
     report: &mut Report,
     evidence: Evidence,
@@ -117,7 +117,8 @@ fn observe_members_with_entry(
     }
 }
 
-/// Checks Match Index Accuracy: `member` must have persisted the leader's entry at its match index.
+/// Checks that `member` has persisted `entry`, the entry at the leader's match index for that member. This is the
+/// *Match Index Accuracy* property.
 ///
 /// Skips the check if the member has moved on to a later term, because a newer leader may have overwritten the entry.
 pub(super) fn check_match_index_persisted(

@@ -1,14 +1,14 @@
 //! Records the key changes of every revision by replaying the committed log against the sequential specification.
 //!
-//! Watches and possibly stale reads are checked against this record. An entry is replayed when the first member applies
-//! it.
+//! The checker uses this record to verify watch events, and reads that are allowed to be stale.
 //!
-//! The replay doesn't work out whether a request should be rejected (for a missing lease or permission, say). If the
-//! member's revision didn't change, it assumes that the entry changed nothing.
+//! An entry is replayed when the first member applies it. If that member's revision stays the same, the replay assumes
+//! that the entry changed nothing. It doesn't work out whether the request should have been rejected, for example for a
+//! missing lease or permission.
 //!
-//! Lease revocations are the exception. If one leaves the lease's keys in place, the history is marked incomplete, and
-//! reads and watches can no longer be checked against it. This doesn't apply once authentication has been enabled,
-//! because the revocation may then have been denied.
+//! A lease revocation gets an extra check, because it should delete the lease's keys. If the keys remain, the history
+//! is marked incomplete, and reads and watches can no longer be checked against it. The extra check is skipped once
+//! authentication has been enabled, because the revocation may then have been denied.
 
 use super::index_vec::LogIndexVec;
 use super::linear::LogOutcome;
@@ -38,7 +38,7 @@ pub(super) struct KeyHistory {
     pub compact_revision: u64,
     /// Whether any key has ever been attached to a lease. If so, keys may have expired without a client request.
     pub has_leased_keys: bool,
-    /// Whether authentication was ever enabled.
+    /// Whether authentication was ever enabled. If so, a lease revocation that deleted no keys may have been denied.
     auth_ever_enabled: bool,
     /// Whether the replay missed an entry or couldn't reproduce its effect. If so, reads and watches can no longer be
     /// checked against this history.

@@ -11,8 +11,8 @@ use quorum_cluster::{Evidence, Observation, Property};
 use quorum_raft::{Index, NodeId, Term};
 use quorum_sim::SmallMap;
 
-/// Checks Leader Completeness and conflicting commits, using a record of every committed entry and every elected
-/// leader.
+/// Checks Leader Completeness, and that no two members commit different entries at the same index. Keeps a record of
+/// every committed entry and every elected leader.
 #[derive(Clone, Debug, Default)]
 pub(super) struct CommitChecker {
     committed_entries: LogIndexVec<Option<CommittedEntry>>,
@@ -56,10 +56,10 @@ impl CommitChecker {
         Some(commit.observed_at.to_evidence(commit.observation(index)))
     }
 
-    /// Checks an entry that `member` has marked as committed, while its current term is `committed_in_term`.
+    /// Checks an entry that `member` has marked as committed. `committed_in_term` is the member's current term.
     ///
-    /// If the index was committed before, the two entries must have the same term. If this is its first commit, the
-    /// leaders already elected in later terms must have had logs that reach the index.
+    /// If the index was committed before, both entries must have the same term (State Machine Safety). Otherwise, every
+    /// leader of a later term must have been elected with a log that reaches `index` (Leader Completeness).
     pub fn check_commit(
         &mut self,
         report: &mut Report,
@@ -88,8 +88,11 @@ impl CommitChecker {
         });
     }
 
-    /// Checks a newly committed entry against the leaders of later terms, which may have been elected before the commit
-    /// was observed. Each one's log must have reached `index` when it was elected.
+    /// Checks a newly committed entry against the leaders of later terms. Each must have been elected with a log that
+    /// reaches `index`.
+    ///
+    /// Such a leader may have been elected before the commit was observed, so the check at its election didn't cover
+    /// this entry.
     fn check_later_leaders(&self, report: &mut Report, index: Index, commit: CommittedEntry) {
         for (&term, leader) in self
             .leaders_by_term

@@ -1,10 +1,13 @@
 //! Checks Raft's safety properties and etcd's API guarantees during a simulation run.
 //!
-//! A [`Checker`] observes a simulated cluster (a [`World`](quorum_cluster::World)) from outside. After each simulation
-//! step it takes the step's trace events and the new state of the world, and compares them with everything it has seen
-//! so far: the leader of each term, the entries in each log, the committed entries, the disks and the responses to
-//! clients. It returns a [`Violation`](quorum_cluster::Violation) for each contradiction. The checker shares no logic
-//! with the code under test: it computes quorums, their overlap and log prefixes from their definitions.
+//! A [`Checker`] observes a simulated cluster (a [`World`](quorum_cluster::World)) from outside. The simulation
+//! advances in *steps*, each of which handles one scheduled event, such as the arrival of a message. After each step,
+//! the checker reads the step's trace events and the new state of the world. It compares them with everything it has
+//! seen so far: the leader of each term, the entries in each log, the committed entries, the disks and the responses to
+//! clients. It returns a [`Violation`](quorum_cluster::Violation) for each contradiction.
+//!
+//! The checker shares no logic with the code under test: it computes quorums, their overlap and log prefixes from their
+//! definitions.
 //!
 //! # Example
 //!
@@ -53,8 +56,9 @@
 //! | `read_atomicity` | Reads Show One Revision |
 //! | `watch_completeness` | Watch Completeness |
 //!
-//! The last two compare responses with `key_history`, which replays the committed log to record the changes of each
-//! revision. If a run has several independent clusters, each gets its own checker (see `cluster_filter`).
+//! `read_atomicity` and `watch_completeness` compare responses with `key_history`, which replays the committed log to
+//! record the changes of each revision. If a run has several independent clusters, each gets its own checker (see
+//! `cluster_filter`).
 //!
 //! Then read the two public modules, which also work without a simulation: [`spec`] is the sequential specification of
 //! the key-value store, and [`linear`] checks a history for linearizability against it.
@@ -67,8 +71,8 @@
 //!   its trace events and messages.
 //! - If an entry in the middle of an in-memory log is replaced while the end of the log stays the same, the change is
 //!   detected only when the entry is persisted.
-//! - The linearizability search has a step budget, and gives up on a group of keys that exceeds it (see
-//!   [`Checker::undecided_count`]).
+//! - The linearizability search gives up on a group of keys after a fixed number of attempts to order its operations
+//!   (see [`Checker::undecided_count`]).
 
 #![warn(missing_docs)]
 

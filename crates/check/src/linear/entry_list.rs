@@ -51,15 +51,18 @@ impl EntryList {
         self.links[at as usize].next
     }
 
-    /// Removes an operation's call and return from the list. Returns 1 if the operation had a return in the list, and
-    /// otherwise 0, so that the caller can count the remaining returns.
+    /// Removes an operation's call and return events from the list.
+    ///
+    /// The result is the number of return events removed (0 or 1), so that the caller can count those that remain.
     pub fn lift(&mut self, EntryPair { call, ret }: EntryPair) -> usize {
         self.unlink(call);
         self.unlink(ret);
         usize::from(ret != NO_ENTRY)
     }
 
-    /// Undoes the most recent [`EntryList::lift`]. Returns 1 if that puts a return back in the list, and otherwise 0.
+    /// Puts an operation's call and return events back in the list, undoing the most recent [`EntryList::lift`].
+    ///
+    /// The result is the number of return events restored (0 or 1).
     pub fn unlift(&mut self, EntryPair { call, ret }: EntryPair) -> usize {
         self.link(ret);
         self.link(call);

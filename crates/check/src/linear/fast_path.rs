@@ -7,10 +7,10 @@
 use super::problem::SearchProblem;
 use super::search_state::SearchState;
 
-/// Tries to linearize the operations in revision order, and returns the end state if that is the only possible order
-/// and it is valid.
+/// Tries to linearize the operations in the order of their revisions, and returns the resulting state.
 ///
-/// `None` is inconclusive: the caller must fall back to the full search.
+/// Returns `None` if that order is invalid, or if other orders may be possible. The history may still be linearizable,
+/// so the caller must then run the full search.
 pub(super) fn linearize_by_revision(
     problem: SearchProblem<'_>,
     start_states: &[SearchState],

@@ -10,8 +10,10 @@ use super::shrink::minimal_counterexample;
 use super::verdict::{BUDGET, Contradiction};
 use quorum_base::SharedSort;
 
-/// The number of operations in `KeyGroupHistory::completed_ops` up to which linearizability is checked after every
-/// response. A longer list is checked less often, to keep the amortized cost per response constant.
+/// The length of `KeyGroupHistory::completed_ops` beyond which checks become less frequent.
+///
+/// A shorter list is checked for linearizability after every response. Checking a long list less often keeps the
+/// amortized cost per response constant.
 const EAGER_CHECK_LIMIT: usize = 4;
 
 /// The reason that linearizability checking stopped for a group of keys.
@@ -110,8 +112,8 @@ impl KeyGroupHistory {
     /// Records the outcome of operation `id` according to the Raft log.
     ///
     /// Operations without a response make the search expensive, because each may or may not have taken effect. The log
-    /// shows which did, and when. Finding one valid order is enough, so the search tries the log's order first. That
-    /// order isn't trusted: it is still checked against the responses.
+    /// shows which did, and when, so the search tries the log's order first. It doesn't trust that order, but checks it
+    /// against the responses. If they match, the history is linearizable and no other order needs to be tried.
     pub fn on_log_outcome(&mut self, id: u64, outcome: LogOutcome) {
         if let Some(pending) = self
             .pending_ops
@@ -279,10 +281,11 @@ impl KeyGroupHistory {
         }
     }
 
-    /// Tells each state in `prefix_states` whether the store may have executed writes that the state doesn't reflect.
+    /// Sets or clears the `hidden_writes` flag in each of `prefix_states`. The flag stops a state from predicting key
+    /// versions.
     ///
-    /// That is possible if some writes got no response and the Raft log isn't used to find their outcome. Any of them
-    /// may have incremented a key's version, so the model can't predict versions.
+    /// It is set if some writes got no response and the Raft log isn't used to find their outcome. Any of those writes
+    /// may have incremented a key's version without the state reflecting it.
     fn update_hidden_writes(&mut self) {
         let hidden_writes = !self.use_log_hints && !self.indeterminate_ops.is_empty();
         for state in &mut self.prefix_states {
@@ -387,8 +390,8 @@ impl KeyGroupHistory {
     /// Checks that the operations still in `completed_ops` are linearizable, given that each pending operation may or
     /// may not have taken effect.
     ///
-    /// Once that list has [`EAGER_CHECK_LIMIT`] operations, the check runs only when its length has doubled. That
-    /// delays the detection of a violation, but keeps the amortized cost per response constant.
+    /// Once that list has [`EAGER_CHECK_LIMIT`] operations, the check runs only if the list has doubled in length since
+    /// the last check. That delays the detection of a violation, but keeps the amortized cost per response constant.
     fn check_suffix(&mut self) -> Result<(), CheckError> {
         let completed = self.completed_ops.len();
         self.completed_at_last_check = self.completed_at_last_check.min(completed);

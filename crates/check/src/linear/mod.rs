@@ -36,15 +36,15 @@
 //!
 //! # Algorithm
 //!
-//! Like Porcupine, the checker uses the search of Wing and Gong ("Testing and Verifying Concurrent Objects", 1993) with
-//! Lowe's memoization ("Testing for linearizability", 2017). It keeps the calls and returns in a linked list, lifts an
-//! operation out of the list when it linearizes it, and caches the states it has visited. It differs from Porcupine in
-//! three ways:
+//! The checker uses the search of Wing and Gong ("Testing and Verifying Concurrent Objects", 1993) with Lowe's
+//! memoization ("Testing for linearizability", 2017). It keeps the calls and returns in a linked list, lifts an
+//! operation out of the list when it linearizes it, and caches the states it has visited. Porcupine, a linearizability
+//! checker written in Go, uses the same algorithm. This checker differs from it in three ways:
 //!
 //! - An *indeterminate* operation (one without a response, Jepsen's `:info`) may take effect at any time after its
 //!   call, or never. Instead of giving it a return at the end of the history, the search leaves it out until it is
-//!   needed to explain a response. A state that was already reached with a subset of the indeterminate operations is
-//!   pruned.
+//!   needed to explain a response. The search also skips a state if an earlier visit reached it using only a subset of
+//!   the same indeterminate operations, because that visit had at least as many options left.
 //! - The search can return all end states instead of stopping at the first. This allows checking a history
 //!   incrementally during a run, and discarding the checked prefix.
 //! - If all responses carry distinct revisions, the revisions determine the order and no search is needed.
@@ -99,8 +99,8 @@ pub struct Operation {
 }
 
 impl Operation {
-    /// Returns whether the operation can't have modified the store. For a transaction with a known result, only the
-    /// executed branch counts.
+    /// Returns whether the operation can't have modified the store. If a transaction's response shows whether `then` or
+    /// `otherwise` ran, only the requests that ran count.
     fn is_read_only(&self) -> bool {
         match (&self.input, &self.reply.output) {
             (
@@ -118,8 +118,8 @@ impl Operation {
 
     /// Returns the operations to add to a history for a request whose outcome is unknown, for example after a timeout.
     ///
-    /// A read yields none, because it has no effect. A plain write yields one. A transaction may have run either `then`
-    /// or `otherwise`, so it yields one for each of the two that contains a write.
+    /// A read yields none, because it has no effect. A plain write yields one. A transaction yields up to two, because
+    /// either of its branches may have run: one if `then` contains a write, and one if `otherwise` does.
     pub fn indeterminate(id: u64, input: Input, called: u64) -> Vec<Operation> {
         let operation_with = |input: Input, output| Operation {
             id,

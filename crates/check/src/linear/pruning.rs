@@ -23,14 +23,15 @@ pub(super) enum ReadRequirement {
     AnyWriteMayMatter,
 }
 
-/// Tells the search which indeterminate writes to skip because no operation needs to read their value. It skips none
-/// unless all operations in the history access the same single key.
+/// Tells the search which indeterminate writes (those without a response) it can skip, because no operation needs to
+/// read their value.
+///
+/// Writes are skipped only if the whole history accesses a single key.
 #[derive(Debug, Default)]
 pub(super) struct WritePruner {
     /// The value that each completed operation needs to read, indexed like `SearchProblem::completed_ops`.
     pub completed_reads: Vec<ReadRequirement>,
-    /// The values that the next operation may need to read: one element for each completed operation that could be
-    /// linearized next.
+    /// The values needed by the completed operations that the search could linearize next, one per operation.
     pub candidate_reads: Vec<ReadRequirement>,
     /// The value that each indeterminate operation writes, as an index among the history's distinct values. `None` if
     /// the operation doesn't write exactly one known value.
@@ -88,8 +89,8 @@ impl WritePruner {
         }
     }
 
-    /// Returns whether the pruner could ever skip a write. It can only if the history has a single key, and some
-    /// indeterminate operation writes a known value to it.
+    /// Returns whether the pruner could ever skip a write. This requires a history with a single key, and an
+    /// indeterminate operation that writes a known value to that key.
     pub fn can_prune(&self) -> bool {
         self.written_values.iter().any(Option::is_some)
     }
@@ -111,11 +112,14 @@ impl WritePruner {
     }
 }
 
-/// The error for an operation that depends on the key but doesn't need one specific value, such as a delete.
+/// The error from [`required_value`]: the operation depends on its key, but doesn't need one specific value. A delete
+/// is an example.
 struct NotSingleValue;
 
-/// Returns the value that the key must hold for `operation`'s response to be legal, or `Ok(None)` for a put that
-/// overwrites the key without reading it.
+/// Returns the value that `operation`'s key must hold for its response to be legal.
+///
+/// Returns `Ok(None)` for a put that overwrites the key without reading it. Returns an error if the operation depends
+/// on the key, but not on one specific value.
 fn required_value(operation: &Operation) -> Result<Option<&Bytes>, NotSingleValue> {
     match (&operation.input, &operation.reply.output) {
         (Input::Get { .. }, Some(Output::Got { records, .. })) => match &records[..] {

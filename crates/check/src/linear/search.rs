@@ -21,21 +21,23 @@ pub(super) struct Search<'a> {
     entries: Vec<HistoryEntry>,
     /// For each completed operation, the positions of its call and its return in `entries`.
     call_return_positions: Vec<EntryPair>,
-    /// For each indeterminate operation, the index of the last earlier one with the same input and reply, if any. Such
-    /// duplicates are interchangeable, so the search uses them only in call order.
+    /// For each indeterminate operation, the index of its previous duplicate, if any. Duplicates have the same input
+    /// and reply. They are interchangeable, so the search linearizes them only in call order.
     earlier_duplicates: Vec<Option<u32>>,
     pruner: WritePruner,
     /// The revision and index of each completed operation whose response has a revision, sorted by revision.
     ops_by_revision: Vec<(u64, u32)>,
     /// Whether every completed operation's response has a revision. If so, the search picks the next operation from
-    /// `ops_by_revision`. It then has no use for the calls, and `entries` holds only returns.
+    /// `ops_by_revision` instead of scanning the calls in `entries`, so `entries` holds only returns.
     all_have_revisions: bool,
     visited: VisitedStates,
     /// The number of attempts to linearize an operation that the search may still make before it gives up.
     pub remaining_steps: u64,
     longest_linearization: Vec<OpIndex>,
-    /// The time of the latest return that the search has reached. The search gets past a return only by linearizing its
-    /// operation. After a failed search, this is therefore the time at which the history stops being linearizable.
+    /// The time of the latest return that the search has reached.
+    ///
+    /// After a failed search, this is the time at which the history stops being linearizable, because the search can
+    /// only get past a return by linearizing its operation.
     pub furthest_return_time: u64,
 }
 
@@ -68,16 +70,19 @@ impl OpIndex {
 /// phase, and the phases run in the order listed.
 #[derive(Clone, Copy)]
 enum CandidateCursor {
-    /// The first phase, which looks for a legal read that leaves the model state unchanged. Such a read can't affect
-    /// any other operation, so it is always safe to linearize next. If there is one, the other phases are skipped.
+    /// The first phase of choosing the next operation: looks for a legal read that leaves the model of the store
+    /// unchanged.
+    ///
+    /// Such a read can't affect any other operation, so it is always safe to linearize next. If there is one, the other
+    /// phases are skipped.
     ReadOnly {
         /// The position in `Search::entries` of the next call or return to examine.
         at: u32,
-        /// Whether this phase has skipped a legal read because the read changes the model, for example by revealing a
-        /// key's unknown version. If so, the next phase tries the reads again.
+        /// Whether this phase has skipped a legal read. It skips reads that add information to the model of the store,
+        /// such as a key's previously unknown version. If it has, the next phase tries the reads again.
         skipped_legal_read: bool,
     },
-    /// The second phase, which tries the operations known to have taken effect.
+    /// The second phase of choosing the next operation: tries the operations known to have taken effect.
     Completed {
         /// The next position to examine: in `Search::ops_by_revision` if all operations have revisions, otherwise in
         /// `Search::entries`.
@@ -86,7 +91,7 @@ enum CandidateCursor {
         /// read.
         include_reads: bool,
     },
-    /// The last phase, which tries the operations that may or may not have taken effect.
+    /// The last phase of choosing the next operation: tries the operations that may or may not have taken effect.
     Indeterminate {
         /// The index of the next indeterminate operation to examine.
         index: u32,
@@ -368,8 +373,8 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Advances `cursor` and returns the next operation to try to linearize. Completed operations come before
-    /// indeterminate ones.
+    /// Advances `cursor` and returns the next operation to try to linearize. Operations known to have taken effect come
+    /// before those whose outcome is unknown.
     fn next_candidate(
         &mut self,
         position: &SearchPosition<'_>,
@@ -439,7 +444,7 @@ impl<'a> Search<'a> {
     ///
     /// - `Some((cursor, Some(index)))` with that operation's index, and a cursor that resumes after it.
     /// - `Some((cursor, None))` if all have been tried. `cursor` then points to the indeterminate operations.
-    /// - `None` if every operation that returned before the cutoff time is already linearized.
+    /// - `None` if every operation that returned before [`SearchProblem::cutoff_time`] is already linearized.
     fn next_completed_candidate(
         &mut self,
         position: &SearchPosition<'_>,
@@ -522,8 +527,10 @@ impl<'a> Search<'a> {
         })
     }
 
-    /// Tells the pruner which values the next operation may need to read. Fills `self.pruner.candidate_reads` with one
-    /// element for each completed operation that could be linearized next.
+    /// Finds the completed operations that could be linearized next, and stores the value that each needs to read in
+    /// `self.pruner.candidate_reads`.
+    ///
+    /// The [`WritePruner`] uses these values to skip indeterminate writes that nothing would read.
     fn collect_candidate_reads(
         &mut self,
         list: &EntryList,
@@ -557,8 +564,12 @@ impl<'a> Search<'a> {
 
     /// Returns whether to try the indeterminate `operation`, at `index`, as the next one to linearize.
     ///
-    /// It is skipped if it is already linearized, if no operation would read its value, if an identical earlier
-    /// operation is still unused, or if it would overwrite an indeterminate write that nothing has read.
+    /// The operation is skipped if:
+    ///
+    /// - it is already linearized,
+    /// - no operation would read its value,
+    /// - an identical operation was called earlier and isn't linearized yet, or
+    /// - it would overwrite an indeterminate write that nothing has read.
     fn is_worth_trying(
         &self,
         position: &SearchPosition<'_>,

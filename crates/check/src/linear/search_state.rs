@@ -1,16 +1,20 @@
-//! The state of a partial linearization. (Lowe's paper and the Knossos checker call it a *configuration*.)
+//! The state of a linearizability search after it has ordered some of the operations.
+//!
+//! Lowe's paper "Testing for linearizability" and Jepsen's Knossos checker call this a *configuration*.
 
 use super::super::spec::State;
 use super::bitset::BitSet;
 
-/// The state of a partial linearization: the set of linearized operations and the resulting model state.
+/// A point in the linearizability search: the operations linearized so far, and the resulting state of the key-value
+/// store.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub(super) struct SearchState {
-    /// The state of the model store after the linearized operations.
+    /// The state of the key-value store after the linearized operations, according to the sequential specification.
     pub model: State,
-    /// The indexes of the completed operations that have been linearized.
+    /// The operations that have been linearized, as indexes into `SearchProblem::completed_ops`.
     pub linearized: BitSet,
-    /// The indexes of the indeterminate operations that have been linearized.
+    /// The operations with an unknown outcome that have been linearized, as indexes into
+    /// `SearchProblem::indeterminate_ops`.
     pub linearized_indeterminate: BitSet,
 }
 
@@ -23,8 +27,11 @@ impl SearchState {
         }
     }
 
-    /// Returns a copy whose model store doesn't predict key versions or create revisions. They are unpredictable if the
-    /// real store may have executed writes that the search leaves out (see [`State::set_hidden_writes`]).
+    /// Returns a copy that allows for *hidden writes*: writes that the real store may have executed, but that the
+    /// search leaves out.
+    ///
+    /// Such writes make a key's version and create revision unpredictable, so the copy doesn't predict them (see
+    /// [`State::set_hidden_writes`]).
     pub fn with_hidden_writes(&self) -> SearchState {
         let mut search_state = self.clone();
         search_state.model.set_hidden_writes(true);
@@ -34,7 +41,7 @@ impl SearchState {
     /// Combines the search states of two disjoint groups of keys.
     ///
     /// The result numbers the operations of `other` after those of `self`. `completed_len` and `indeterminate_len` are
-    /// the lengths of the two operation lists that `self` refers to.
+    /// the numbers of completed and indeterminate operations in `self`'s group.
     pub fn merge(
         &self,
         other: &SearchState,
@@ -52,8 +59,8 @@ impl SearchState {
         }
     }
 
-    /// Renumbers the linearized completed operations after their list has changed. `old_indexes[i]` is the previous
-    /// index of operation `i`, or `None` if it is new.
+    /// Updates the indexes in `linearized` after the list of completed operations has changed. `old_indexes[i]` is the
+    /// previous index of operation `i`, or `None` if it is new.
     pub fn reindex_completed(self, old_indexes: &[Option<usize>]) -> SearchState {
         SearchState {
             linearized: reindex(&self.linearized, old_indexes),
@@ -61,8 +68,8 @@ impl SearchState {
         }
     }
 
-    /// Renumbers the linearized indeterminate operations after their list has changed. `old_indexes[i]` is the previous
-    /// index of operation `i`, or `None` if it is new.
+    /// Updates the indexes in `linearized_indeterminate` after the list of indeterminate operations has changed.
+    /// `old_indexes[i]` is the previous index of operation `i`, or `None` if it is new.
     pub fn reindex_indeterminate(self, old_indexes: &[Option<usize>]) -> SearchState {
         SearchState {
             linearized_indeterminate: reindex(&self.linearized_indeterminate, old_indexes),

@@ -6,15 +6,16 @@ use super::search::Search;
 use super::search_state::SearchState;
 use quorum_base::SharedSort;
 
-/// The divisor for the budget of one shrinking attempt. Each attempt gets a tenth of the remaining search steps, so
-/// that a hard one can't use them all up.
+/// Limits each attempt to shrink a counterexample to a tenth of the remaining search budget, so that one hard attempt
+/// can't use it all up.
 const ATTEMPT_BUDGET_DIVISOR: u64 = 10;
 
 /// Shrinks a non-linearizable history, and returns the IDs of the remaining operations, sorted by return time.
 ///
-/// Removes ever smaller chunks of operations while the rest stays non-linearizable, as far as `budget` allows. A
-/// removed write is still allowed to have taken effect (it becomes indeterminate). Otherwise, a read of its value would
-/// look like a violation.
+/// Removes ever smaller chunks of operations while the rest stays non-linearizable, as far as `budget` allows.
+///
+/// A removed write is treated as indeterminate: it may or may not have taken effect. If it were dropped entirely, a
+/// read of its value would look like a violation.
 pub(super) fn minimal_counterexample(
     problem: SearchProblem<'_>,
     start_states: &[SearchState],
@@ -71,8 +72,10 @@ impl Shrinker<'_> {
         all.to_vec()
     }
 
-    /// Returns whether the responses in `kept` are enough to make the history non-linearizable. Every other operation
-    /// may or may not have taken effect. Returns `false` if the search runs out of budget.
+    /// Returns whether the history is still non-linearizable when only the operations in `kept` keep their responses.
+    ///
+    /// The other operations are treated as indeterminate: they may or may not have taken effect. Returns `false` if the
+    /// search runs out of budget.
     fn is_counterexample(&mut self, kept: &[&Operation]) -> bool {
         let is_kept = |id: u64| kept.iter().any(|operation| operation.id == id);
         let mut completed: Vec<Operation> = kept.iter().copied().cloned().collect();

@@ -11,7 +11,7 @@ use super::shrink::minimal_counterexample;
 /// The default budget of a linearizability search, in steps. Each attempt to linearize an operation is one step.
 pub const BUDGET: u64 = 2_000_000;
 
-/// The divisor for the budget of shrinking a counterexample, which gets a quarter as many steps as the search itself.
+/// Limits the work of shrinking a counterexample to a quarter of the linearizability search's budget.
 const SHRINK_BUDGET_DIVISOR: u64 = 4;
 
 /// The result of a linearizability check.

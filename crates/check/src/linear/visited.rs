@@ -4,8 +4,10 @@ use super::super::spec::State;
 use super::bitset::BitSet;
 use rustc_hash::FxHashMap;
 
-/// The search states visited so far. Maps a model state and a set of linearized completed operations to the sets of
-/// indeterminate operations used to reach them.
+/// The states that the linearizability search has visited.
+///
+/// The key is the state of the store, together with the completed operations linearized so far. The value lists, for
+/// each visit, the indeterminate operations (those with an unknown outcome) that it had linearized.
 ///
 /// The hash map is never iterated, so its order can't affect determinism.
 #[derive(Debug, Default)]
@@ -14,8 +16,9 @@ pub(super) struct VisitedStates(FxHashMap<(State, BitSet), Vec<BitSet>>);
 impl VisitedStates {
     /// Records a search state, and returns whether it still needs exploring.
     ///
-    /// Returns `false` if the same model state and completed operations were already reached with a subset of these
-    /// indeterminate operations. That earlier visit had all the options that this one has.
+    /// Returns `false` if an earlier visit had the same `state` and `linearized`, and used only a subset of the
+    /// operations in `indeterminate`. That visit had every option that this one has, so this one can't find anything
+    /// new.
     pub fn insert(&mut self, state: &State, linearized: &BitSet, indeterminate: &BitSet) -> bool {
         let before = self
             .0

@@ -20,12 +20,12 @@ pub(super) use to_spec::{
     is_sorted_by_key, is_unfiltered_range, request_to_input, response_to_reply,
 };
 
-/// The number of recent responses whose arrival step and time are kept. A violation uses them to say when the
-/// operations that it lists returned.
+/// The number of recent responses for which the checker remembers the simulation step and time of arrival. A violation
+/// report uses these to say when its operations returned.
 const MAX_RECENT_RESPONSES: usize = 64;
 
-/// The maximum number of operations that a violation lists as context, in addition to the conflicting ones. They come
-/// from the end of the longest legal order that the search found.
+/// The maximum number of operations that a violation report shows as context, besides the conflicting operations. The
+/// context is the end of the longest sequence that the search managed to linearize.
 const MAX_REPORTED_OPERATIONS: usize = 6;
 
 /// Checks the linearizability of client operations, keeping one history per independent group of keys.
@@ -49,7 +49,8 @@ pub(super) struct LinearizabilityChecker {
 /// A client's call that is waiting for its response.
 #[derive(Clone, Debug)]
 struct PendingCall {
-    /// The index of the call's key group at invocation. The group may since have been merged into another.
+    /// The index in `LinearizabilityChecker::key_groups` of the history that the call was added to. That history may
+    /// since have been merged into another.
     group: usize,
     call: Arc<Call>,
 }
@@ -99,7 +100,8 @@ impl LinearizabilityChecker {
         );
     }
 
-    /// Adds a response to the history of its key group, and checks that history.
+    /// Adds a response to the history of the keys that `operation` accessed, and checks that the history is still
+    /// linearizable.
     pub fn on_response(
         &mut self,
         report: &mut Report,
@@ -125,8 +127,9 @@ impl LinearizabilityChecker {
         self.recent_responses.push_back((operation.0, report.now()));
     }
 
-    /// Records that an operation ended without a response, and checks its key group. `definite_failure` means that the
-    /// operation didn't take effect and never will.
+    /// Records that an operation ended without a response, and checks the history of the keys that it accessed.
+    ///
+    /// `definite_failure` means that the operation didn't take effect and never will.
     pub fn on_failure(
         &mut self,
         report: &mut Report,
