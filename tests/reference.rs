@@ -12,6 +12,7 @@ use quorum::chaos::Profile;
 use quorum::cluster::Property;
 use quorum::headless::Arguments;
 use quorum::raft::rules::Rule;
+use quorum::script::Script;
 use support::files;
 
 /// Separates the hand-written introduction of a page from its generated part.
@@ -137,4 +138,11 @@ fn rules_page_matches_the_rule_and_property_tables() {
         ),
     );
     compare_page("rules.md", &generated);
+}
+
+#[test]
+fn rules_page_script_example_parses() {
+    let page = files::read(files::path("../docs/rules.md"));
+    let example = page.split('`').find(|code| code.starts_with("start "));
+    Script::parse(example.expect("the page has an example")).unwrap();
 }
