@@ -49,7 +49,8 @@ impl Checker {
         }
     }
 
-    /// Checks the outcome of a client operation, which is either a response or an error.
+    /// Passes a client operation's response or error to the checkers for linearizability, freshness, read atomicity and
+    /// watches.
     #[inline(never)]
     pub(super) fn on_return(&mut self, operation: OperationId, outcome: &Outcome) {
         let report = &mut self.report;
@@ -87,7 +88,8 @@ impl Checker {
         }
     }
 
-    /// Passes a packet delivered to a client to the watch checker, if it is a stream message.
+    /// Passes a packet that a client received to the watch checker, if the packet belongs to an open stream such as a
+    /// watch. Ignores other packets.
     pub(super) fn on_stream_message(&mut self, packet: &Packet) {
         if let Packet::Streamed {
             operation,

@@ -88,13 +88,14 @@ impl Checker {
     }
 
     /// Checks that every quorum of the newest configuration includes a member that has persisted the last committed
-    /// entry.
+    /// entry. No quorum can then make a decision without that entry.
     ///
-    /// Suppose that C3 is the newest configuration, and C2 the one before it. Only C3 needs a check:
+    /// Members that use an older configuration can't make such a decision either, so they need no check. Let C3 be the
+    /// newest configuration, and C2 the one before it:
     ///
-    /// - The quorums of C2 overlap those of C3.
-    /// - A member that uses a configuration older than C2 lacks the log entry that introduced C2, or doesn't know that
-    ///   it is committed. To win an election, that member needs a vote from a member that has the C2 entry.
+    /// - If a member uses C2, its quorums overlap those of C3.
+    /// - If a member uses an even older configuration, it lacks the log entry that introduced C2, or doesn't know that
+    ///   the C2 entry is committed. To win an election, it needs a vote from a member that has the C2 entry.
     fn check_commit_not_lost(&mut self, world: &World) {
         let index = self.commits.last_committed_index();
         let evidence = self.commits.commit_evidence(index);
@@ -125,8 +126,8 @@ pub(super) fn is_persisted_on(
 
 /// Returns whether a member is stopped with its data wiped, or has joined another cluster.
 ///
-/// Durability checks exempt such a member. It did persist the entries that it acknowledged. Their loss is safe because
-/// it can only return as a new member, so it never votes again under its old ID.
+/// Such a member has lost entries that it had persisted and acknowledged, but the durability checks don't report this.
+/// The loss is safe: the member can only rejoin under a new ID, so it never votes again under its old one.
 pub(super) fn is_wiped_or_in_other_cluster(clusters: &ClusterFilter, member: &Member) -> bool {
     (member.server().is_none() && !member.has_data()) || !clusters.contains_member(member)
 }

@@ -145,9 +145,11 @@ impl Checker {
     ///
     /// Each of these counts as one:
     ///
-    /// - A group of keys whose linearizability search exceeded its budget.
-    /// - A cluster in which the checker missed an applied entry or couldn't reproduce its effect. That cluster's
-    ///   watches and reads of past revisions can no longer be checked.
+    /// - A linearizability search that exceeded its step limit. There is one search for each group of keys that
+    ///   transactions or range requests access together.
+    /// - A cluster whose key history the checker couldn't rebuild from the log, because it missed an applied entry or
+    ///   couldn't reproduce the entry's effect. That cluster's watches and reads of past revisions can no longer be
+    ///   checked.
     pub fn undecided_count(&self) -> u64 {
         let others = self
             .other_cluster_checkers
@@ -329,8 +331,10 @@ impl Checker {
         }
     }
 
-    /// Records a sent message, to check later that it arrives unchanged. All clusters of a run share one network, so
-    /// only the checker of the cluster that the run started with tracks messages.
+    /// Records a sent message, to check later that it arrives unchanged.
+    ///
+    /// A run can have several clusters, each with its own checker. They share one network, so only the original
+    /// cluster's checker tracks messages.
     fn on_message_sent(&mut self, id: FlightId, from: Address, to: Address, packet: &Arc<Packet>) {
         if self.cluster_filter.is_original_cluster() {
             let packet = packet.clone();
@@ -339,7 +343,7 @@ impl Checker {
         }
     }
 
-    /// Checks Message Integrity for a message that was delivered or lost.
+    /// Checks that a delivered or lost message was sent earlier and is unchanged (the Message Integrity property).
     fn on_delivered_or_lost(
         &mut self,
         id: FlightId,
@@ -354,7 +358,7 @@ impl Checker {
     }
 
     /// Marks member `id` to be checked at the end of this step, and returns its index in `self.members`. Returns `None`
-    /// if it belongs to another checker's cluster.
+    /// if the member isn't in the cluster that this checker observes.
     #[inline(always)]
     fn touch_member(
         &mut self,

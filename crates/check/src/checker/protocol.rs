@@ -4,8 +4,11 @@ use super::{Checker, Vote};
 use quorum_raft::{Envelope, Event, Message, NodeId, Role, Term, VoteVerdict};
 
 impl Checker {
-    /// Checks an outgoing Raft message: Election Safety if only a leader may send it, or One Vote per Term if it
-    /// requests or grants a vote.
+    /// Checks an outgoing Raft message.
+    ///
+    /// If only a leader may send the message, checks that the term has no other leader (Election Safety). If the
+    /// message requests or grants a vote, checks that the sender hasn't voted differently in that term (One Vote per
+    /// Term).
     pub(super) fn on_raft_message_sent(&mut self, slot: usize, envelope: &Envelope) {
         let observed = &mut self.members[slot];
         let Some(term) = envelope.term else {
@@ -44,8 +47,11 @@ impl Checker {
 
     /// Handles an event from a member's Raft node.
     ///
-    /// If the member became leader, checks Election Safety. If it restored a snapshot, it won't apply the entries in
-    /// that snapshot. Its hash of applied entries is then copied from the first member that did apply them.
+    /// If the member became leader, checks Election Safety.
+    ///
+    /// If the member restored a snapshot, updates the checker's hash of the entries that the member has applied. The
+    /// member never applies the snapshot's entries one by one, so the checker copies the hash from the first member
+    /// that did.
     pub(super) fn on_raft_event(&mut self, slot: usize, event: &Event) {
         let observed = &mut self.members[slot];
         match event {

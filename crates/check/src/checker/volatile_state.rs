@@ -97,7 +97,8 @@ impl Checker {
         };
     }
 
-    /// Checks Election Safety, Quorums Overlap and Leader Completeness if the member has just become leader.
+    /// Checks Election Safety and Leader Completeness if the member has just become leader. Also checks that the
+    /// quorums of the new leader's configuration overlap those of the newest configuration (Quorums Overlap).
     fn check_new_leader(&mut self, slot: usize, node: &Node) {
         let (observed, report) = (&mut self.members[slot], &mut self.report);
         if node.role() != Role::Leader {
@@ -135,7 +136,8 @@ impl Checker {
             .check_new_leader(report, id, term, end, snapshot_index, term_at);
     }
 
-    /// Checks the entries that a member has marked as committed since the previous check.
+    /// Checks the entries that a member has marked as committed since the previous check. They must match the entries
+    /// that other members committed. If this member is the first to commit them, a quorum must have persisted them.
     fn check_commits(&mut self, slot: usize, node: &Node, world: &World) {
         let (observed, report) = (&mut self.members[slot], &mut self.report);
         let commit = node.commit_index();
@@ -163,8 +165,8 @@ impl Checker {
         }
     }
 
-    /// Checks the match indexes that a leader may have updated in this step. If the leader received a message, that is
-    /// the sender's match index. If it synced its disk, that is its own.
+    /// Checks the match indexes that a leader may have updated in this step: the sender's if the leader received a
+    /// message, and the leader's own if it synced its disk.
     fn check_match_indexes(
         &mut self,
         slot: usize,
@@ -216,7 +218,8 @@ impl Checker {
     }
 
     /// Checks that an applied entry matches what other members applied and is on this member's disk. If no member has
-    /// applied the entry before, also replays it into `self.key_history`.
+    /// applied the entry before, also replays it into `self.key_history`, the checker's own record of the changes to
+    /// all keys.
     #[inline(never)]
     pub(super) fn on_entry_applied(
         &mut self,
