@@ -122,9 +122,11 @@ impl World {
         free.cloned().unwrap_or_else(default)
     }
 
-    /// Returns the number of the simulated host that a newly added member's peer URL points to, such as 4 for the
-    /// default peer URL of `infra4`. Returns `None` if there is no such host, or if a running member already has that
-    /// host's default name.
+    /// Returns the number of the simulated host that a newly added member's peer URL points to. For example, the
+    /// default peer URL of `infra4` points to host 4.
+    ///
+    /// Returns `None` if the URL matches no host, or if a running member already uses the host's default name (`infra4`
+    /// in the example).
     fn machine_for_added_member(&self, id: NodeId) -> Option<NodeId> {
         let url = self.added_member_peer_url(id)?;
         let is_free = |id: NodeId| !self.is_name_taken(&default_name(id));

@@ -22,8 +22,10 @@ impl World {
             .any(|member| self.can_commit_writes(member) && self.is_in_main_cluster(member))
     }
 
-    /// Returns whether a client's write can still reach a leader's log, because a message carries it or a member has
-    /// queued it. If not, the write is either already in a log or never will be, since members don't retry proposals.
+    /// Returns whether a client's write is carried by an in-flight message or queued at a member, and so can still
+    /// reach a leader's log.
+    ///
+    /// Members don't retry proposals, so `false` means that the write is either already in a log or never will be.
     pub fn is_write_in_flight(&self, write: OperationId) -> bool {
         let mut servers = self.members().filter_map(Member::server);
         self.messages_in_flight()
@@ -110,7 +112,7 @@ impl World {
         a == b || arrives(a, b) && arrives(b, a)
     }
 
-    /// Returns whether `member` belongs to the main cluster; see [`World::main_cluster`].
+    /// Returns whether `member` belongs to the cluster with the most running members ([`World::main_cluster`]).
     fn is_in_main_cluster(&self, member: &Member) -> bool {
         let cluster = member.data_dir_owner().cluster;
         self.members()

@@ -204,8 +204,9 @@ impl World {
         }
     }
 
-    /// Checks that a fault on `links` is valid. A delay or probability must be within its limit. Cutting, restoring,
-    /// holding or releasing must change at least one link; for example, the links to cut can't all be cut already.
+    /// Checks that a fault on `links` is valid. A delay or probability must be within its limit. A fault that cuts or
+    /// restores links, or starts or stops buffering their messages, must change at least one link. For example, cutting
+    /// is invalid if all of the links are already cut.
     fn check_link_fault(&self, links: &Links, fault: LinkFault) -> Result<(), ActionError> {
         let ends = self.require_links(links)?;
         let mut settings = ends.iter().map(|ends| self.link_settings(*ends));
@@ -263,8 +264,8 @@ impl World {
         Ok(ends)
     }
 
-    /// Returns a link's settings. A client's link is created on first use; until then it has the default settings, and
-    /// so neither drops nor buffers messages.
+    /// Returns a link's settings. A client's link doesn't exist until its first use. Until then, this returns the
+    /// default settings, which neither drop nor buffer messages.
     fn link_settings(&self, (from, to): (Address, Address)) -> LinkSettings {
         let link = self.environment.network.link(from, to);
         link.map_or_else(LinkSettings::default, |link| *link.settings())

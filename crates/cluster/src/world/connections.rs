@@ -11,8 +11,8 @@ use quorum_raft::NodeId;
 use quorum_sim::{Flight, SimTime};
 
 impl World {
-    /// Returns whether the TLS certificates of the simulated host with the number `machine` have expired, which
-    /// prevents new connections to it.
+    /// Returns whether the TLS certificates of the simulated host `machine` have expired. Expired certificates prevent
+    /// new connections to the host.
     pub fn has_expired_certificates(&self, machine: NodeId) -> bool {
         self.certs_expired_at.get(&machine).is_some()
     }

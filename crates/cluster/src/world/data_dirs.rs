@@ -16,7 +16,7 @@ use quorum_raft::{
 };
 use std::sync::Arc;
 
-/// The start of the fallback node ids, which a new cluster's members get when they can't use their machine's number.
+/// The offset for the node ids of a new cluster's members when their default ids are unavailable.
 ///
 /// A member on machine (simulated host) *n* normally gets node id *n*. If a member on another machine already has that
 /// id, the new member gets 100 + *n*. A member whose peer URL matches no machine gets 200 plus its position in
@@ -63,8 +63,8 @@ impl World {
         Some(self.members.iter().filter(holds).max_by_key(newest)?.id())
     }
 
-    /// Returns the member that is running on the simulated host with the number `machine`, or else the member that last
-    /// ran there. A host can run different members over time, for example after a restore.
+    /// Returns the member that is running on the simulated host `machine`, or else the member that last ran there. A
+    /// host can run different members over time, for example after a restore.
     pub fn member_on_machine(&self, machine: NodeId) -> Option<&Member> {
         let is_on_machine = |member: &&Member| member.machine() == machine;
         let newest = |member: &&Member| {
@@ -174,8 +174,9 @@ impl World {
         }
     }
 
-    /// Prepares the data directory for a starting `etcd` process, and returns the member that the process will run as.
-    /// An existing directory determines the member. Otherwise the directory is created from the flags in `launch`.
+    /// Prepares the data directory for a starting `etcd` process, and returns the id of the member that owns the
+    /// directory. The process will run as that member. If the directory doesn't exist, creates it from the flags in
+    /// `launch`.
     fn attach_data_dir(&mut self, machine: NodeId, launch: &Launch) -> Result<NodeId, String> {
         let data = match self.detached_data_dirs.remove(&launch.data_dir) {
             Some(data) => data,
@@ -229,8 +230,8 @@ impl World {
         id
     }
 
-    /// Creates the data directory for a process that starts without one. Performs the same checks as etcd, in the same
-    /// order.
+    /// Creates the data directory for an `etcd` process that starts without one. Validates the flags in `launch` with
+    /// the same checks as etcd, in the same order.
     fn bootstrap_data_dir(&self, machine: NodeId, launch: &Launch) -> Result<Directory, String> {
         let cluster = InitialCluster::parse(&launch.initial_cluster)
             .map_err(|reason| format!("error setting up initial cluster: {reason}"))?;
@@ -418,8 +419,10 @@ impl World {
         Ok(Directory::new(owner, start))
     }
 
-    /// Returns the term of log entry 1 in the existing data directories of `cluster`, or 1 if none has that entry. A
-    /// restored member must use the same term, or its log would conflict with theirs.
+    /// Returns the term of log entry 1 in the existing data directories of `cluster`, or 1 if none has that entry.
+    ///
+    /// `snapshot restore` creates a data directory whose snapshot ends at entry 1. The snapshot must use this term, or
+    /// the restored member's log would conflict with the logs in the existing directories.
     fn first_entry_term(&self, cluster: u64) -> Term {
         let held = self.members.iter().filter(|member| member.starts() > 0);
         let all = self
@@ -449,8 +452,8 @@ impl World {
         Some((member.machine(), launch))
     }
 
-    /// Returns the `etcd` flags for a member that the simulation started by itself, without a command line. A member
-    /// that was added after the cluster was created gets the flags for joining an existing cluster.
+    /// Returns the default `etcd` flags for a member that wasn't started from a command line. If the member was added
+    /// after the cluster was created, these are the flags for joining an existing cluster.
     fn default_launch(&self, member: &Member) -> Launch {
         let mut launch = Launch::for_machine(member.machine(), &self.options);
         launch.existing = !self.options.member_ids().any(|first| first == member.id());
@@ -487,8 +490,8 @@ impl BootstrapCluster {
         self.members.iter().map(|(id, _)| *id)
     }
 
-    /// Returns the node, member and cluster ids to record in the data directory of the initial member called `name`.
-    /// Panics if there is no such member.
+    /// Returns the ids to record in the data directory of the initial member called `name`: its Raft node id, its
+    /// 64-bit etcd member id and the cluster id. Panics if there is no such member.
     fn data_dir_owner(&self, name: &str) -> DataDirOwner {
         let named = self.members.iter().find(|(_, info)| info.name == name);
         let (node, info) = named.expect("member is not in --initial-cluster");

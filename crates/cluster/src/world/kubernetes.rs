@@ -24,8 +24,8 @@ pub(super) struct KubernetesState {
     /// The worker nodes that are down. The value is the id of the temporary fault whose end will restart the node, or
     /// `None` if the node won't restart automatically.
     crashed_workers: SmallMap<ClientId, Option<FaultId>>,
-    /// The newest Kubernetes objects that any worker node had read at the time of the last worker crash. They determine
-    /// which Pods receive traffic until a running worker node has read the objects from etcd.
+    /// The worker nodes' newest copy of the Kubernetes objects, saved when a worker node last crashed. If no running
+    /// worker node has read the objects from etcd, this copy determines which Pods receive traffic.
     last_known_objects: Objects,
 }
 

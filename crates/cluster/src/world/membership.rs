@@ -20,7 +20,9 @@ impl World {
     }
 
     /// Returns whether all members use the same Raft configuration, and no log holds an unapplied configuration change.
-    /// This matters because a member that hasn't applied a change still campaigns under the old configuration.
+    ///
+    /// Until this is true, members may disagree about the quorum for an election: a member that hasn't applied a change
+    /// still campaigns under the old configuration.
     pub fn is_membership_stable(&self) -> bool {
         let conf = self.conf_state();
         let mut members = self.members().filter(|member| !member.was_removed());

@@ -146,8 +146,11 @@ impl World {
         }
     }
 
-    /// Tells a member which peers it is connected to, and since when. The member uses this to check that a membership
-    /// change is safe, to choose a successor when it shuts down, and to shorten its first election timeout.
+    /// Tells a member which peers it is connected to, and since when. The member uses this to:
+    ///
+    /// - Check that a membership change is safe.
+    /// - Choose the next leader when it shuts down.
+    /// - Shorten its first election timeout once enough peers are connected, so that a leader is elected sooner.
     pub(super) fn update_active_peers(&mut self, id: NodeId) {
         let connected =
             |other: &&Member| self.connected(id, other.id()) && self.connected(other.id(), id);
@@ -174,8 +177,8 @@ impl World {
         }
     }
 
-    /// Resends a pending request. If it is a write, at most one copy is delivered across all attempts, so that it can't
-    /// be applied twice. A read may be delivered once more after each resend.
+    /// Resends a pending request. A write is delivered at most once across all attempts, so that it can't be applied
+    /// twice. For a read, each resend allows one more delivery.
     pub(super) fn resend_request(&mut self, operation: &Operation) {
         let packet = Packet::Request {
             operation: operation.id,
@@ -216,8 +219,8 @@ impl World {
         delivered.is_some_and(|delivered| std::mem::replace(delivered, true))
     }
 
-    /// Schedules the immediate arrival of the messages that [`Action::HoldLinks`](crate::Action::HoldLinks) buffered,
-    /// on each link that is no longer holding messages back.
+    /// Releases the buffered messages of every link that is no longer blocked by
+    /// [`Action::HoldLinks`](crate::Action::HoldLinks). The messages are scheduled to arrive immediately.
     pub(super) fn release_held_messages(&mut self) {
         for id in self.environment.network.release_all(self.environment.now) {
             self.environment.schedule_arrival(id, self.environment.now);

@@ -203,8 +203,8 @@ impl World {
         largest.map(|(member, _)| member)
     }
 
-    /// Returns all in-flight messages. Messages that a fault is holding back, or held back earlier, come first. Each of
-    /// the two groups is in the order in which it was sent.
+    /// Returns all in-flight messages. Messages that a fault is holding back or has held back come first, followed by
+    /// all others. Within each group, messages are in the order in which they were sent.
     pub fn messages_in_flight(
         &self,
     ) -> impl Iterator<Item = (FlightId, &Flight<Address, SharedPacket>)> {
@@ -223,9 +223,9 @@ impl World {
         self.environment.network.links()
     }
 
-    /// Returns the client requests that are waiting for a response, oldest first. Covers
-    /// [`Action::Request`](crate::Action::Request) and workloads, but not the requests of a
-    /// [`Program`](crate::Program).
+    /// Returns the client requests that are waiting for a response, oldest first. Includes the requests from
+    /// [`Action::Request`](crate::Action::Request) and from workloads, but not those from `etcdctl` commands
+    /// ([`Program`](crate::Program)).
     pub fn pending_operations(&self) -> impl Iterator<Item = &Operation> {
         self.pending_operations
             .values()
@@ -361,8 +361,10 @@ impl World {
         }
     }
 
-    /// Returns whether a client request is still pending. Not inlined, to keep [`World::drop_stale_events`] small: that
-    /// runs on every simulation step, but rarely needs this check.
+    /// Returns whether a client request is still pending.
+    ///
+    /// [`World::drop_stale_events`] runs on every simulation step, but rarely needs this check. Not inlining the check
+    /// keeps that function small.
     #[inline(never)]
     fn is_operation_pending(&self, operation: OperationId) -> bool {
         self.pending_operations.get(&operation).is_some()
@@ -463,7 +465,8 @@ impl World {
         });
     }
 
-    /// Calls `act` on a member, and then executes its deferred side effects. Does nothing if the member doesn't exist.
+    /// Calls `act` on a member. Then executes the side effects that had to wait until `act` returned, such as a process
+    /// exit. Does nothing if the member doesn't exist.
     fn with_member(&mut self, id: NodeId, act: impl FnOnce(&mut Member, &mut Effects)) {
         if let Some(member) = self.members.get_mut(id) {
             let mut out = Effects::new(&mut self.environment, id, member.starts());
@@ -472,7 +475,8 @@ impl World {
         }
     }
 
-    /// Executes a member's deferred side effects, and reschedules its Raft timer.
+    /// Executes the side effects that a member deferred while it handled an event, such as a process exit. Then
+    /// reschedules the member's Raft timer.
     fn flush_member_effects(&mut self, id: NodeId) {
         if let Some(deferred) = self.environment.take_deferred_effects() {
             self.execute_effects(id, deferred);
@@ -482,7 +486,8 @@ impl World {
             .set_timer(id, self.environment.now, |at| queue.reserve(at));
     }
 
-    /// Executes the side effects that were deferred while a member handled an event.
+    /// Executes the side effects that a member deferred while it handled an event: its process exit, and any side
+    /// effects after the exit.
     fn execute_effects(&mut self, id: NodeId, effects: Vec<Effect>) {
         for effect in effects {
             match effect {

@@ -1,5 +1,5 @@
-//! Management of client processes (running [`Program`]s): starting them, routing packets to them and resolving their
-//! endpoints.
+//! Client processes, each of which runs a [`Program`] such as an `etcdctl` command. This module starts them, routes
+//! packets to them and resolves their endpoints.
 
 use super::super::client::{ClientId, OperationId};
 use super::super::client_runtime::ClientProgram;
@@ -26,7 +26,7 @@ pub struct RunningProgram<'a> {
     pub run: ProcessId,
     /// The client that runs the program.
     pub client: ClientId,
-    /// The program, with its endpoints and subcommand.
+    /// The parsed `etcdctl` command that is running, with its endpoints and subcommand.
     pub program: &'a Program,
 }
 

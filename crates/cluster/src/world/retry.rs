@@ -52,8 +52,9 @@ impl World {
             .or_else(of_program)
     }
 
-    /// Schedules a retry of a failed [`Action::Request`](crate::Action::Request) if `error` allows one. Returns whether
-    /// a retry is scheduled.
+    /// Schedules a retry of a failed [`Action::Request`](crate::Action::Request). Does so only if the `client_retries`
+    /// option is set, the request has attempts left, and it is safe to resend after `error`. Returns whether a retry is
+    /// scheduled.
     pub(super) fn maybe_schedule_retry(&mut self, id: OperationId, error: ClientError) -> bool {
         let Some(operation) = self.pending_operations.get(&id) else {
             return false;

@@ -149,7 +149,9 @@ impl World {
     }
 
     /// Returns whether a temporary fault is still in effect. It isn't if another action has undone it early, for
-    /// example by restarting the crashed member.
+    /// example by restarting a crashed member.
+    ///
+    /// For a crash fault, `incarnation` is the number of times that the member had been started when it crashed.
     fn is_fault_active(&self, id: FaultId, action: &Action, incarnation: u64) -> bool {
         if let Some(crashed) = crash_target(action).and_then(|id| self.member(id)) {
             return crashed.server().is_none() && crashed.starts() == incarnation;
@@ -198,8 +200,8 @@ impl World {
         }
     }
 
-    /// Cancels the timer that would end a temporary [`Action::HoldMessage`] on the message `held`, because the message
-    /// is being released now.
+    /// Cancels the scheduled release of the message `held`, which a temporary [`Action::HoldMessage`] suspended. The
+    /// caller is releasing the message now.
     pub(super) fn cancel_hold_expiry(&mut self, held: FlightId) {
         let queue = &mut self.environment.queue;
         self.timed_actions.retain(|id, timed| match timed {

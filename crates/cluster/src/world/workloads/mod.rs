@@ -22,10 +22,10 @@ pub(super) struct ActiveWorkload {
     generator: RequestGenerator,
     /// The requests that are waiting for a response or a retry.
     pending_requests: Vec<PendingRequest>,
-    /// The load balancer, which tracks the members that are unreachable.
+    /// The client's round-robin load balancer. It picks the member for each attempt, and skips unreachable members.
     balancer: Balancer,
-    /// The id of the temporary fault ([`Action::During`](crate::Action::During)) that started this workload. The
-    /// workload stops when that fault ends. `None` if the workload has no time limit.
+    /// The id of the [`Action::During`](crate::Action::During) that started this workload for a limited time. The
+    /// workload stops when that time is up. `None` if the workload has no time limit.
     pub fault: Option<FaultId>,
 }
 
@@ -140,8 +140,10 @@ impl World {
         }
     }
 
-    /// Handles a completed operation if it belongs to a workload: updates the load balancer, and either retries the
-    /// request or removes it from the pending requests.
+    /// Handles a completed attempt of a workload request. Does nothing if `ended` doesn't belong to a workload.
+    ///
+    /// Records whether the member was reachable, so that the client can skip unreachable members. Retries the request
+    /// if it failed, is safe to resend, and has attempts and time left. Otherwise removes it from the pending requests.
     pub(super) fn maybe_retry_workload_request(&mut self, ended: &Operation, outcome: &Outcome) {
         let (now, timeout_us) = (self.environment.now, self.options.client_timeout_us);
         let Some(active) = self.workloads.get_mut(&ended.client) else {
@@ -224,8 +226,8 @@ impl World {
         }
     }
 
-    /// Finds the unfinished workload request whose latest attempt is `operation`, and returns an [`Attempt`] that holds
-    /// the id of the attempt before it, if any. Returns `None` if the client has no such request.
+    /// Looks up `operation` as the latest attempt of one of the client's unfinished workload requests. Returns `None`
+    /// if there is no such request. The returned [`Attempt`] holds the id of the previous attempt, if any.
     pub(super) fn find_workload_attempt(
         &self,
         client: ClientId,
