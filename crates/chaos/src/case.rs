@@ -86,8 +86,8 @@ fn randomize_raft_options(options: Options, rng: &mut Pcg32) -> Options {
     }
 }
 
-/// Sets `options.read_mode` so that a disabled Raft rule has an effect, and the run can show what breaks without it.
-/// For example, disabling a leader lease rule changes nothing unless reads are lease-based.
+/// Sets `options.read_mode` to the mode that the disabled Raft rules apply to, so that the run can show what breaks
+/// without them. For example, disabling a leader lease rule changes nothing unless reads are lease-based.
 fn select_read_mode_for_disabled_rules(options: &mut Options) {
     let rules = options.rules;
     let any_disabled = |candidates: &[Rule]| candidates.iter().any(|rule| !rules.is_on(*rule));

@@ -19,7 +19,8 @@ pub enum CertaintyViolation {
     Lost(NodeId, Index),
 }
 
-/// A checker that compares commits and elections against the entries that [`Certainty`] considers impossible to lose.
+/// A checker that tests [`Certainty`], the analysis of which log entries can no longer be lost. Members must commit
+/// only such entries, and every new leader must have all of them.
 #[derive(Default)]
 pub(super) struct CertaintyChecker {
     certainty: Certainty,

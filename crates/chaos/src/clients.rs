@@ -23,15 +23,16 @@ const WORKLOAD_CLIENTS: u8 = 3;
 /// The number of clients that send single requests and start watches.
 const AD_HOC_CLIENTS: u8 = 3;
 
-/// The number of running client commands, such as `etcdctl watch`, at which no further watch is started.
+/// The limit on concurrent client commands, such as `etcdctl watch`. No new watch starts while this many are running.
 const MAX_RUNNING_PROGRAMS: usize = 4;
 
-/// A generator of random client actions: workloads, watches and single requests.
+/// A generator of random client actions. Each action sends a single request, starts or interrupts a watch, or makes a
+/// client send requests continuously.
 #[derive(Clone, Debug)]
 pub(super) struct ClientActionGenerator {
     rng: Pcg32,
-    /// The number of actions generated so far to set up the run. Setup has one action per client that sends continuous
-    /// traffic, then one that starts a watch.
+    /// The number of setup actions generated so far. The first [`WORKLOAD_CLIENTS`] of them each make one client send
+    /// requests continuously, and the last one starts a watch.
     setup_actions_done: u8,
     value_counter: u64,
 }
@@ -45,8 +46,8 @@ impl ClientActionGenerator {
         }
     }
 
-    /// Returns the next action that sets up the run: first the client workloads, then a watch. Returns `None` once
-    /// setup is complete.
+    /// Returns the next setup action, or `None` once setup is complete. Setup makes several clients send requests
+    /// continuously, and then starts a watch.
     pub fn next_setup_action(&mut self, world: &World) -> Option<Action> {
         if self.setup_actions_done > WORKLOAD_CLIENTS {
             return None;
@@ -228,8 +229,8 @@ impl ClientActionGenerator {
 
     /// Generates a request that covers the two keys `pair0` and `pair1`.
     ///
-    /// The linearizability check must treat keys that appear in the same request as one group, and a group with a long
-    /// history is slow to check. No other kind of request writes these two keys, which keeps their history short.
+    /// No other kind of request writes these keys, so their history stays short. This keeps the linearizability check
+    /// fast: it must check all keys of a request together, which is slow if they have a long history.
     fn random_two_key_request(&mut self) -> Request {
         let [first, second] = [Bytes::from_static(b"pair0"), Bytes::from_static(b"pair1")];
         let end = Bytes::from_static(b"pair2");

@@ -17,7 +17,8 @@ pub(super) struct BackupActionGenerator {
     backup: Option<Backup>,
 }
 
-/// A note of which member was last backed up, and how long its WAL was at the time.
+/// The most recent backup of a data directory: the member that it came from, and the length of that member's WAL at the
+/// time.
 #[derive(Clone, Debug)]
 struct Backup {
     member: NodeId,
@@ -59,9 +60,10 @@ fn copy_data_dir(from: String, to: String) -> Action {
 
 /// Returns whether `member` is down and can be started safely.
 ///
-/// A member with a wiped disk needs extra care. As in etcd, it bootstraps as a new member unless a peer tells it that
-/// it already belongs to the cluster. It may therefore start only if the cluster has a leader and the member can reach
-/// every running peer.
+/// As in etcd, a member with a wiped disk bootstraps as if it were new, unless a peer tells it that it already belongs
+/// to the cluster. Bootstrapping again is unsafe, because the member has forgotten its votes and its log. To make sure
+/// that a peer tells it, a wiped member may start only if the cluster has a leader and the member can reach every
+/// running peer.
 pub(super) fn can_start(world: &World, member: &Member) -> bool {
     let is_known = || {
         let leader = world.leader().map(Member::id);
@@ -75,10 +77,11 @@ pub(super) fn can_start(world: &World, member: &Member) -> bool {
 
 /// Returns whether the disk of `member` can be wiped without risking a safety violation.
 ///
-/// After a wipe, the member's next start should fail, because its peers tell it that it already belongs to the cluster.
-/// As in etcd, the member could instead rejoin without its state, or bootstrap another cluster, if:
+/// A wipe is safe if the member can't run again afterwards. Normally it can't: at startup, its peers tell it that it
+/// already belongs to the cluster, and it exits. As in etcd, it could rejoin without its state or bootstrap another
+/// cluster in these cases, so the result is `false`:
 ///
-/// - It is down because of a temporary crash, and so will restart automatically, possibly while its peers are
+/// - It is down because of a temporary crash. It will restart automatically, possibly while its peers are
 ///   unreachable.
 /// - It starts with `--initial-cluster-state existing` or with a different cluster token.
 pub(super) fn can_wipe(world: &World, member: &Member) -> bool {
@@ -90,8 +93,10 @@ pub(super) fn can_wipe(world: &World, member: &Member) -> bool {
     member.has_data() && member.launch_config().is_none_or(bootstraps) && !auto_restarts
 }
 
-/// Returns an action that restarts a stopped member with random command-line flags. The member has data, so the
-/// bootstrap flags (initial cluster state and token) should have no effect.
+/// Returns an action that restarts a stopped member with random command-line flags.
+///
+/// Only a member that has data is chosen. Such a member should ignore the random initial cluster state and token,
+/// because these flags apply only to an empty data directory.
 pub(super) fn launch_with_random_flags(rng: &mut Pcg32, world: &World) -> Option<Action> {
     let mut members = world.members();
     let down = members.find(|member| can_start(world, member) && member.has_data())?;

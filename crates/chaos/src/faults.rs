@@ -1,4 +1,4 @@
-//! Random fault generation, and the fault weights of each profile.
+//! Random fault generation. Each [`Profile`] has tables that set how likely each kind of fault is.
 
 use super::case::Case;
 use super::clients::random_member;
@@ -22,7 +22,7 @@ const MAX_FAULT_DURATION_US: u64 = 1_000_000;
 pub(super) enum FaultKind {
     /// A fault on one member. The function generates the fault with random parameters.
     Member(fn(&mut Pcg32) -> MemberFault),
-    /// A fault on one member that always ends after a random duration.
+    /// A fault on one member, such as a pause, that ends by itself after a random duration.
     TemporaryMember(MemberFault),
     /// A fault on a random set of network links. The function generates the fault with random parameters.
     Links(fn(&mut Pcg32) -> LinkFault),
@@ -133,7 +133,8 @@ fn random_slow_disk(rng: &mut Pcg32) -> MemberFault {
     })
 }
 
-/// Returns the weight tables of `profile`. Faults are sampled from the concatenation of the tables.
+/// Returns the kinds of fault that `profile` injects, with their relative probabilities. The result may have several
+/// tables, which are treated as one list when choosing a fault.
 fn profile_weights(profile: Profile) -> &'static [Weights] {
     match profile {
         Profile::Calm => &[],
@@ -159,13 +160,13 @@ fn profile_weights(profile: Profile) -> &'static [Weights] {
     }
 }
 
-/// A generator of random faults, weighted by a profile.
+/// A generator of random faults. The run's [`Profile`] determines how likely each kind of fault is.
 #[derive(Clone, Debug)]
 pub(super) struct FaultGenerator {
     rng: Pcg32,
     weights: &'static [Weights],
-    /// Whether corrupting or wiping a disk is no longer allowed. A run loses at most one disk, because a second loss
-    /// could cost the cluster its quorum permanently.
+    /// Whether the run has reached its limit of corrupted or wiped disks. The limit is at most one, because losing a
+    /// second disk could cost the cluster its quorum permanently.
     disk_loss_budget_spent: bool,
     data_dirs: BackupActionGenerator,
     /// Whether to restart wiped members under their old identity, which is an unsafe operator error.
@@ -319,10 +320,10 @@ impl FaultGenerator {
         self.random_link_fault(world, |_| LinkFault::Mend)
     }
 
-    /// Returns an action that crashes `member`.
+    /// Returns an action that either crashes `member` or restarts a stopped member.
     ///
-    /// If the crash would leave more than half of the members down, then four times out of five the action restarts a
-    /// stopped member instead. This lets the cluster keep making progress.
+    /// The crash is the default. If it would leave more than half of the members down, the restart is chosen four times
+    /// out of five, so that the cluster can keep making progress.
     fn crash_or_restart(
         &mut self,
         crash_fault: MemberFault,
@@ -340,10 +341,12 @@ impl FaultGenerator {
 
     /// Returns an action that corrupts a random WAL record of `member`, so that its next start fails.
     ///
-    /// Returns `None` if the WAL is empty, or if the run has used up its allowance of lost disks (at most one).
+    /// Returns `None` in these cases:
     ///
-    /// Also returns `None` if proposal forwarding is disabled, because the corrupt member could then not be replaced.
-    /// Its replacement joins as a follower, and must publish its name through the Raft log before it serves clients.
+    /// - The WAL is empty.
+    /// - The run has reached its limit of corrupted or wiped disks, which is at most one.
+    /// - Followers don't forward proposals, which makes the member impossible to replace. Its replacement would join
+    ///   as a follower, and can't serve clients until it has proposed a log entry that publishes its name.
     fn corrupt_disk(&mut self, member: NodeId, world: &World) -> Option<Action> {
         let records = world.member(member)?.disk().durable().len();
         if self.disk_loss_budget_spent || records == 0 || !world.options().raft.forward_proposals {
@@ -354,8 +357,12 @@ impl FaultGenerator {
         Some(Action::DamageDisk { member, back })
     }
 
-    /// Returns an action that wipes a stopped member's disk, at most once per run. The member loses its persistent
-    /// state, so it must not rejoin under the same identity.
+    /// Returns an action that wipes a stopped member's disk. The member loses its persistent state, so it can't safely
+    /// rejoin under the same identity and has to be replaced.
+    ///
+    /// Returns `None` if no member can be wiped safely, or if the run has reached its limit of lost disks (at most
+    /// one). Also returns `None` if proposal forwarding is disabled, because a replacement member needs it to finish
+    /// joining.
     fn wipe_disk(&mut self, world: &World) -> Option<Action> {
         let mut members = world.members();
         let down = members.find(|member| can_start(world, member) && can_wipe(world, member))?;

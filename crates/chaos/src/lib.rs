@@ -1,12 +1,12 @@
 //! Randomized testing of the simulated cluster, with fault injection and counterexample shrinking.
 //!
-//! A chaos run ([`play()`]) has two phases, and the checkers observe every step of both:
+//! A chaos run ([`play()`]) checks safety properties after every simulation step. It has two phases:
 //!
-//! 1. **Fault injection.** Random faults are injected, of the kinds that a [`Profile`] selects. Meanwhile, some clients
-//!    run continuous workloads, and others send single requests, read old revisions, compact the history and watch
-//!    keys.
-//! 2. **Recovery.** All faults are healed, and the cluster must demonstrate liveness: it must elect a leader within 20
-//!    election timeouts, respond to every request, converge its logs and deliver all watch events.
+//! 1. **Fault injection.** The run injects random faults, of the kinds that a [`Profile`] selects. Meanwhile, some
+//!    clients send requests continuously. Others send single requests, read old revisions, compact the history and
+//!    watch keys.
+//! 2. **Recovery.** The run heals all faults and checks liveness. The cluster must elect a leader within 20 election
+//!    timeouts, respond to every request, converge its logs and deliver all watch events.
 //!
 //! Every random choice, including the cluster's options, derives from the seed in a [`Case`], so the case alone
 //! reproduces a failure. Each run also records its actions in a [`FaultSchedule`], which [`shrink()`] reduces to fewer
@@ -14,7 +14,8 @@
 //!
 //! On native targets, [`Campaign`] runs many seeds in parallel.
 //!
-//! This crate is internal: new items may change at any time. See the `quorum` crate for the stability policy.
+//! This crate is internal: items added since Quorum's release may change at any time. See the `quorum` crate for the
+//! stability policy.
 
 #[cfg(not(target_arch = "wasm32"))]
 mod campaign;

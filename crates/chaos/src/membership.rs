@@ -13,11 +13,11 @@ use rand_pcg::Pcg32;
 /// belongs to the client that tests the cluster after all faults are healed.
 const OPERATOR_CLIENT: ClientId = ClientId(ClientId::COUNT - 2);
 
-/// The cluster size at which the operator stops adding members.
+/// The cluster size at which random membership changes stop adding members.
 const MAX_MEMBERS: usize = 7;
 
-/// The minimum number of voters, below which the operator removes no more. It is as low as 1 so that runs cover the
-/// most disruptive case: removing the leader of a two-voter cluster.
+/// The number of voters that random removals must leave in the cluster. It is 1 so that runs cover the most disruptive
+/// case: removing the leader of a two-voter cluster.
 const MIN_VOTERS: usize = 1;
 
 /// The `--command-timeout` of the simulated operator's commands, such as `member add`, in microseconds.
@@ -97,7 +97,8 @@ pub(super) fn random_membership_change(
     Some(operator_call(target, call))
 }
 
-/// Returns an action in which the operator client sends `call` to the member `target`.
+/// Returns an action that sends `call`, such as `member add`, to the member `target`. The sender is
+/// [`OPERATOR_CLIENT`], the client reserved for membership changes.
 pub(super) fn operator_call(target: NodeId, call: Call) -> Action {
     let program = Program {
         endpoints: vec![default_client_url(target)],
@@ -112,7 +113,7 @@ pub(super) fn operator_call(target: NodeId, call: Call) -> Action {
     }
 }
 
-/// Returns whether the operator client is still running a command.
+/// Returns whether the client that sends membership changes is still running a command, such as `member add`.
 pub(super) fn is_operator_busy(world: &World) -> bool {
     world
         .programs()

@@ -25,8 +25,8 @@ pub(super) struct Nemesis {
 }
 
 impl Nemesis {
-    /// Creates the nemesis for `case`. If `restarts_wiped_members` is set, the nemesis also restarts members with a
-    /// wiped disk under their old identity, which is unsafe.
+    /// Creates the generator of random faults and client actions for `case`. If `restarts_wiped_members` is set, it
+    /// also restarts members with a wiped disk under their old identity, which is unsafe.
     pub fn new(case: &Case, restarts_wiped_members: bool) -> Nemesis {
         let mut nemesis = Nemesis {
             rng: case.rng_stream("chaos storm"),
@@ -40,8 +40,8 @@ impl Nemesis {
         nemesis
     }
 
-    /// Returns the next fault or client action, if one is due now that the simulation has executed `step` steps.
-    /// [`World::act`] may reject the action.
+    /// Returns the next fault or client action, or `None` if none is due yet. `step` is the number of simulation steps
+    /// executed so far. [`World::act`] may reject the action.
     pub fn poll_action(&mut self, step: u64, world: &World) -> Option<Action> {
         if let Some(action) = self.clients.next_setup_action(world) {
             return Some(action);
@@ -60,8 +60,10 @@ impl Nemesis {
         None
     }
 
-    /// Returns an action that restarts a stopped member. Called when the event queue is empty, because the simulation
-    /// could not continue otherwise.
+    /// Returns an action that restarts a stopped member, or `None` if no member can be started.
+    ///
+    /// Call this when the simulation has run out of events, as happens when all members are down. The restart lets the
+    /// run continue.
     pub fn restart_when_idle(&self, world: &World) -> Option<Action> {
         self.faults.restart_down_member(world)
     }

@@ -27,10 +27,11 @@ pub fn play_with_predicate(
     run_with_nemesis(case, false, fails_when, on_step)
 }
 
-/// Executes a chaos run in which the operator also makes a mistake that can lose data: restarting a member under its
-/// old identity after its disk was wiped.
+/// Executes a chaos run that also simulates an operator error: restarting a member under its old identity after its
+/// disk was wiped. This error can lose data.
 ///
-/// The arguments are those of [`play_with_predicate`].
+/// If `fails_when` is given, it replaces the built-in checks, as in [`play_with_predicate`]. `on_step` receives the
+/// trace events of each simulation step.
 pub fn play_with_operator_errors(
     case: &Case,
     fails_when: Option<FailurePredicate<'_>>,

@@ -1,4 +1,4 @@
-//! Fault profiles for chaos runs.
+//! Profiles, which select the kinds of faults that a chaos run injects.
 
 use std::fmt;
 use std::str::FromStr;
@@ -12,27 +12,29 @@ pub enum Profile {
     Calm,
     /// Message loss, duplication, delay and reordering.
     Lossy,
-    /// Symmetric and one-way network partitions, which also heal at random.
+    /// Symmetric and one-way network partitions, which start and heal at random times.
     Partitions,
     /// Member crashes, restarts, pauses and slowdowns.
     Crashes,
-    /// Slow and stalled disks, crashes and torn writes.
+    /// Slow and stalled disks, crashes, torn writes, and at most one corrupted disk.
     ///
-    /// At most one disk is corrupted. Its member then can't start, and is replaced by a new member once fault injection
-    /// ends. Wiping the disk and restarting would be unsafe, because the member would forget its votes.
+    /// A member with a corrupted disk can't start, so a new member replaces it once fault injection ends. The old
+    /// member can't safely be restarted with a wiped disk, because it would have forgotten its votes.
     Disks,
     /// Clock drift and jumps. If the cluster uses lease-based reads, clocks never jump, and they drift no more than
     /// leader leases tolerate.
     Clocks,
-    /// Membership changes and leadership transfers, combined with network faults and crashes. The leader is the member
-    /// most likely to be removed.
+    /// Membership changes and leadership transfers, combined with network faults and crashes. Removals favour the
+    /// leader, because removing it is the riskiest case.
     Membership,
-    /// Operator actions, combined with network faults and crashes: wiping a disk, restoring a copy of a data directory,
-    /// and restarting members with different flags.
+    /// An operator wipes a disk, restores a copy of a data directory, and restarts members with different flags.
+    /// Network faults and crashes occur as well.
     Operators,
-    /// Network, crash, disk and clock faults combined, without random membership changes or operator actions.
+    /// Network, crash, disk and clock faults combined. Despite the name, this excludes random membership changes and
+    /// operator actions such as wiping a disk.
     Everything,
-    /// The faults of [`Profile::Everything`] with frequent log compaction, so that lagging members need a snapshot.
+    /// Network, crash, disk and clock faults, as in [`Profile::Everything`]. Logs are also compacted frequently, so
+    /// that lagging members need a snapshot.
     Snapshots,
 }
 

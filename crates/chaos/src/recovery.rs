@@ -149,7 +149,8 @@ fn send_to_all_voters(run: &mut CheckedRun<'_>, request: impl Fn(NodeId) -> Requ
     }
 }
 
-/// Returns the Raft nodes of all running members. Excludes removed members, which may never learn of their removal.
+/// Returns the Raft nodes of all running members that still belong to the cluster. A removed member may keep running,
+/// because it may never learn of its removal.
 fn running_nodes(world: &World) -> impl Iterator<Item = &Node> {
     let conf = current_conf_state(world);
     let is_member = move |id: NodeId| {
@@ -179,8 +180,8 @@ fn all_voters_serving(world: &World) -> bool {
     current_conf_state(world).is_some_and(|conf| conf.voters.iter().all(serves))
 }
 
-/// Returns whether all running members have the same last log entry, and have committed and applied it. The safety
-/// checkers compare the earlier entries.
+/// Returns whether all running members have the same last log entry, and have committed and applied it. Earlier entries
+/// need no comparison here, because the safety checkers already compare them.
 fn logs_converged(world: &World) -> bool {
     let log_state = |node: &Node| {
         let last = node.last_index();

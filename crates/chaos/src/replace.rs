@@ -30,7 +30,8 @@ pub(super) fn replace_failed_members(run: &mut CheckedRun<'_>, timeout_us: u64) 
     }
 }
 
-/// Sends `call` to the leader until `is_done` returns `true`. Returns `false` if all attempts fail.
+/// Sends `call` to the leader, then waits up to `timeout_us` for `is_done` to return `true`. Tries up to
+/// [`MAX_ATTEMPTS`] times, and returns whether an attempt succeeded.
 fn retry_until_done(
     run: &mut CheckedRun<'_>,
     timeout_us: u64,

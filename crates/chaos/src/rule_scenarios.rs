@@ -80,7 +80,8 @@ fn check_isolated_leader_steps_down(seed: u64, rules: Rules) -> Option<String> {
     })
 }
 
-/// Creates a five-member cluster and runs it long enough to elect a leader.
+/// Creates a five-member cluster and runs it long enough to elect a leader. Returns `None` if the cluster can't be
+/// created with `rules`.
 fn world_with_leader(seed: u64, rules: Rules) -> Option<World> {
     let mut options = WorldOptions::with_members(5);
     options.raft.rules = rules;
@@ -89,7 +90,8 @@ fn world_with_leader(seed: u64, rules: Rules) -> Option<World> {
     Some(world)
 }
 
-/// Advances the simulation by `election_timeouts` times the maximum election timeout, discarding the trace.
+/// Advances the simulation by the given number of election timeouts, and discards the trace events. Each timeout has
+/// the maximum configured length.
 fn advance_election_timeouts(world: &mut World, election_timeouts: u64) {
     let timeout = world.options().raft.election_timeout_max * TICK_US;
     world.advance_to(world.now().after(timeout * election_timeouts));

@@ -23,8 +23,8 @@ pub(super) struct CheckedRun<'a> {
     pub failure: Option<Failure>,
     checker: Checker,
     certainty_checker: CertaintyChecker,
-    /// The caller's failure condition, if one replaces the built-in checks, and the history of client operations that
-    /// the condition can inspect. Nothing else needs that history.
+    /// The caller's custom failure condition, which replaces the built-in checks if present. It is paired with the
+    /// history of client operations, because only the condition needs that history.
     failure_predicate: Option<(FailurePredicate<'a>, Operations)>,
     schedule: FaultSchedule,
     actions: Vec<RecordedAction>,
@@ -105,8 +105,10 @@ impl<'a> CheckedRun<'a> {
         }
     }
 
-    /// Executes `action` and runs the checkers. The action appears in the run's [`Recording`], but is not added to its
-    /// [`FaultSchedule`]. Use [`Self::try_inject_action`] for an action that replaying the schedule must repeat.
+    /// Executes `action`, adds it to the [`Recording`] of the whole run, and runs the checkers.
+    ///
+    /// The action is not added to the [`FaultSchedule`], the list of actions that a replay injects. To add it there
+    /// too, use [`Self::try_inject_action`].
     pub fn execute_action(&mut self, action: Action) -> Result<(), ActionError> {
         self.world.act(action.clone())?;
         self.actions.push(RecordedAction {
@@ -118,7 +120,8 @@ impl<'a> CheckedRun<'a> {
         Ok(())
     }
 
-    /// Passes the trace events of the last step to `on_step` and the checkers, and records the first failure.
+    /// Passes the trace events of the last step to the checkers and to the run's `on_step` callback. Records the first
+    /// failure found.
     fn check_last_step(&mut self) {
         let events = self.world.take_trace();
         (self.on_step)(&events);
@@ -146,7 +149,9 @@ impl<'a> CheckedRun<'a> {
         self.check_failure_predicate(&events, &violations);
     }
 
-    /// Ends the run with `failure`, unless it has already failed or a custom failure predicate replaces the built-in
+    /// Ends the run with `failure`, unless it has already failed.
+    ///
+    /// Does nothing if the run was created with a [`FailurePredicate`], because that predicate replaces the built-in
     /// checks.
     pub fn fail(&mut self, failure: Failure) {
         if self.failure_predicate.is_none() {
@@ -189,10 +194,10 @@ impl<'a> CheckedRun<'a> {
         self.timeouts.as_ref().map_or(0, |counter| counter.count)
     }
 
-    /// Runs the simulation until `condition` holds, for at most `timeout_us` microseconds. Returns `false` on timeout.
+    /// Runs the simulation until `condition` holds or the run fails, for at most `timeout_us` microseconds.
     ///
-    /// Returns `true` not only if the condition holds, but also if the run fails while waiting. This keeps the caller
-    /// from reporting that failure as a timeout.
+    /// Returns `false` only on timeout. A failed run returns `true`, so that the caller doesn't report the failure as a
+    /// timeout.
     pub fn wait_until(&mut self, timeout_us: u64, condition: impl Fn(&World) -> bool) -> bool {
         let until = self.world.now().after(timeout_us);
         while !condition(&self.world) {

@@ -1,7 +1,7 @@
 //! Shrinking of failing runs to smaller counterexamples.
 //!
-//! The algorithm is greedy: it keeps every simplification that preserves the kind of failure, until no simplification
-//! is left or the trial budget is spent.
+//! The algorithm is greedy: it keeps every simplification that preserves the kind of failure. It stops when no
+//! simplification is left, or after it has tried [`MAX_TRIALS`] schedules.
 
 use super::failure::Failure;
 use super::schedule::{FaultSchedule, Outcome, TimedAction};
@@ -9,8 +9,8 @@ use quorum_cluster::Action;
 use quorum_raft::NodeId;
 use quorum_sim::SimTime;
 
-/// The maximum number of simplified schedules to try while shrinking one failure. Beyond this limit, every result is
-/// discarded as if the run had passed, so the search ends.
+/// The maximum number of simplified schedules to consider while shrinking one failure. Later schedules are rejected
+/// even if they reproduce the failure, which ends the search.
 const MAX_TRIALS: u32 = 600;
 
 /// Searches for a schedule with fewer members, fewer actions and less time that fails in the same way as `failure`.
