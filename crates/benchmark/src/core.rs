@@ -7,7 +7,7 @@ use quorum_raft::{
 use quorum_sim::rng_stream;
 use std::collections::VecDeque;
 
-/// A benchmark workload in which bare Raft nodes replicate writes as fast as possible.
+/// A benchmark workload in which Raft nodes replicate writes as fast as possible, without a simulated network or disks.
 #[derive(Clone, Debug)]
 pub struct CoreLoad {
     nodes: Vec<Node>,

@@ -10,7 +10,8 @@
 //! `CoreLoad` and `WorldLoad` keep a fixed number of writes in flight at the leader. With one write, each round trip
 //! waits for the previous one; with 64, replication is pipelined.
 //!
-//! This crate is internal: new items may change at any time. See the `quorum` crate for the stability policy.
+//! This crate is internal: items added since Quorum's release may change at any time. See the `quorum` crate for the
+//! stability policy.
 
 mod core;
 mod deprecated;

@@ -21,7 +21,7 @@ pub struct SessionLoad {
 }
 
 impl SessionLoad {
-    /// Creates a session with a cluster of `members` members.
+    /// Creates the workload with a new rewindable simulation ([`Session`]) of a cluster of size `members`.
     ///
     /// # Panics
     /// Panics if `members` is not a valid cluster size.
@@ -61,10 +61,11 @@ impl SessionLoad {
         self.session.steps() - before
     }
 
-    /// Jumps to a point in the recorded run and reads the last 100 trace events up to that point, as the web app does.
-    /// `thousandth` is the position in thousandths of the run's duration: 0 is the start and 1,000 is the end.
+    /// Jumps to a point in the recorded run, given in thousandths of the run's duration: 0 is the start and 1,000 is
+    /// the end.
     ///
-    /// Returns the number of older trace events, which were not read.
+    /// Then reads the 100 most recent trace events, as the web app does after a jump. Returns the number of trace
+    /// events before those 100.
     pub fn seek(&mut self, thousandth: u64) -> usize {
         let end = self.session.end().time.0;
         self.session.seek(SimTime(end / 1_000 * thousandth));

@@ -9,7 +9,8 @@ use quorum_raft::NodeId;
 /// The amount of work performed by one call to [`WorldLoad::run`].
 #[derive(Clone, Copy, Debug)]
 pub struct WorldWork {
-    /// The number of simulation steps executed. A step is one event, such as a message delivery, or one client request.
+    /// The number of simulation steps executed. Each client request is one step, and so is each event, such as a
+    /// message delivery.
     #[doc(alias = "steps")]
     pub events: u64,
     /// The number of writes completed.
