@@ -6,7 +6,7 @@
 //! - Localization: [`Phrase`] and [`Localize`].
 //! - Replaying simulation runs that older versions saved: [`Behaviour`].
 //!
-//! This crate is internal: new items may change at any time. See the `quorum` crate for the stability policy.
+//! This crate is internal. Items that have been in a release keep working, but newer ones may change at any time.
 
 mod behaviour;
 pub mod calendar;

@@ -10,8 +10,7 @@
 //! `CoreLoad` and `WorldLoad` keep a fixed number of writes in flight at the leader. With one write, each round trip
 //! waits for the previous one; with 64, replication is pipelined.
 //!
-//! This crate is internal: items added since Quorum's release may change at any time. See the `quorum` crate for the
-//! stability policy.
+//! This crate is internal. Items that have been in a release keep working, but newer ones may change at any time.
 
 mod core;
 mod deprecated;

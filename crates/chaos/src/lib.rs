@@ -14,8 +14,7 @@
 //!
 //! On native targets, [`Campaign`] runs many seeds in parallel.
 //!
-//! This crate is internal: items added since Quorum's release may change at any time. See the `quorum` crate for the
-//! stability policy.
+//! This crate is internal. Items that have been in a release keep working, but newer ones may change at any time.
 
 #[cfg(not(target_arch = "wasm32"))]
 mod campaign;

@@ -4,8 +4,7 @@
 //! process. [`read`] parses a text in any supported [`Format`] into a [`History`]. [`report`] runs the linearizability
 //! checker of `quorum-check` on the history and formats the result. `docs/history.md` describes the formats.
 //!
-//! This crate is internal: items added since Quorum's release may change at any time. See the `quorum` crate for the
-//! stability policy.
+//! This crate is internal. Items that have been in a release keep working, but newer ones may change at any time.
 
 mod deprecated;
 mod edn;

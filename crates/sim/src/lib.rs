@@ -7,7 +7,7 @@
 //! All randomness comes from seeded generators, with a separate stream for each link and each disk ([`rng_stream`]).
 //! Probabilities are integers in parts per million.
 //!
-//! This crate is internal: new items may change at any time. See the `quorum` crate for the stability policy.
+//! This crate is internal. Items that have been in a release keep working, but newer ones may change at any time.
 
 mod clock;
 mod deprecated;
