@@ -72,7 +72,7 @@ behaviour_flags! {
         /// restart does.
         ///
         /// The age matters because a member rejects membership changes while its peer connections are too new.
-        peer_restart_resets_connection_age,
+        own_restart_resets_connection_age,
         /// Returns whether a member cancels a pending request when the client's deadline expires.
         expired_calls_are_forgotten,
         /// Returns whether responses to clients report the term of the member's last applied entry. If `false`, they
@@ -94,7 +94,7 @@ behaviour_flags! {
         parses_endpoints_like_etcdctl,
         /// Returns whether the test script condition `answer is pending` holds for as long as a client is running a
         /// command, such as `etcdctl defrag`. If `false`, it holds only while the client's latest request is in flight.
-        running_commands_are_pending,
+        script_pending_covers_whole_command,
         /// Returns whether the safety checker verifies, each time a member starts, that the last committed entry has
         /// not been lost. This detects data loss from a disk that was wiped or replaced with an older copy while the
         /// member was down.
@@ -111,7 +111,7 @@ behaviour_flags! {
         /// restores a snapshot knows that all entries in it are committed.
         snapshot_counts_as_commit_update,
         /// Returns whether a member that is started under a different name publishes the new name to the cluster.
-        new_names_are_announced,
+        renamed_member_publishes_name,
         /// Returns whether peer messages in flight to a process that has exited are dropped, rather than delivered to
         /// the restarted process.
         connections_end_with_process,
@@ -135,7 +135,7 @@ behaviour_flags! {
         added_members_keep_names,
         /// Returns whether the word `majority` in a test script means a majority of the current voters, rather than of
         /// all members that ever existed.
-        majority_excludes_removed_members,
+        script_majority_excludes_removed_members,
         /// Returns whether the safety checker names an earlier snapshot restore or `--force-new-cluster` as the cause
         /// of a violation. Both operations can discard committed entries.
         attributes_data_loss_to_restore,

@@ -76,7 +76,7 @@ pub fn rfc_3339(at: Timestamp) -> String {
     format!("{}T{}Z", format_date(at), format_time(at, 6))
 }
 
-crate::renamed! {
+crate::deprecated_aliases! {
     "Timestamp" => pub type Moment = Timestamp;
     "SIMULATION_START" => pub const BEGINNING: Timestamp = SIMULATION_START;
     "days_since_epoch" => pub fn days(year: i64, month: i64, day: i64) -> i64 { days_since_epoch(year, month, day) }

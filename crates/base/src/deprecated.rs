@@ -7,7 +7,7 @@ use crate::phrase::Phrase;
 use crate::sort::CollectByInsert;
 use crate::text::{NotText, decode_text, escape_markup};
 
-crate::renamed! {
+crate::deprecated_aliases! {
     "codec" => pub mod code { pub use crate::{choices, codec::*, fields}; }
     "Localize" => pub use crate::phrase::Localize as Say;
     "decode_text" => pub fn text_of(bytes: Vec<u8>) -> Result<String, NotText> { decode_text(bytes) }
@@ -15,7 +15,7 @@ crate::renamed! {
 }
 
 impl Behaviour {
-    crate::renamed! {
+    crate::deprecated_aliases! {
         "Behaviour::revoking_lease_is_not_renewed" => pub fn leases_end_once(self) -> bool { self.revoking_lease_is_not_renewed() }
         "Behaviour::clients_retry_like_etcd" => pub fn clients_repeat_as_etcds(self) -> bool { self.clients_retry_like_etcd() }
         "Behaviour::txn_allows_put_with_open_ended_delete" => pub fn txn_may_put_and_delete_the_rest(self) -> bool { self.txn_allows_put_with_open_ended_delete() }
@@ -24,7 +24,7 @@ impl Behaviour {
         "Behaviour::snapshot_send_defers_compaction" => pub fn snapshot_keeps_log(self) -> bool { self.snapshot_send_defers_compaction() }
         "Behaviour::port_closed_until_serving" => pub fn refuses_until_serving(self) -> bool { self.port_closed_until_serving() }
         "Behaviour::startup_fast_forwards_election" => pub fn start_looks_for_others(self) -> bool { self.startup_fast_forwards_election() }
-        "Behaviour::peer_restart_resets_connection_age" => pub fn connections_have_two_ends(self) -> bool { self.peer_restart_resets_connection_age() }
+        "Behaviour::own_restart_resets_connection_age" => pub fn connections_have_two_ends(self) -> bool { self.own_restart_resets_connection_age() }
         "Behaviour::responses_report_applied_term" => pub fn applied_term_is_told(self) -> bool { self.responses_report_applied_term() }
         "Behaviour::first_keep_alive_has_timeout" => pub fn keep_alive_gives_up(self) -> bool { self.first_keep_alive_has_timeout() }
         "Behaviour::member_add_skips_member_list" => pub fn member_add_asks_once(self) -> bool { self.member_add_skips_member_list() }
@@ -36,22 +36,24 @@ impl Behaviour {
         "Behaviour::prefers_largest_cluster_leader" => pub fn largest_cluster_counts(self) -> bool { self.prefers_largest_cluster_leader() }
         "Behaviour::health_times_first_rpc_only" => pub fn health_is_one_question(self) -> bool { self.health_times_first_rpc_only() }
         "Behaviour::cluster_flag_reuses_certificates" => pub fn certificates_go_to_all(self) -> bool { self.cluster_flag_reuses_certificates() }
-        "Behaviour::majority_excludes_removed_members" => pub fn removed_members_do_not_count(self) -> bool { self.majority_excludes_removed_members() }
+        "Behaviour::script_majority_excludes_removed_members" => pub fn removed_members_do_not_count(self) -> bool { self.script_majority_excludes_removed_members() }
         "Behaviour::attributes_data_loss_to_restore" => pub fn losses_have_a_cause(self) -> bool { self.attributes_data_loss_to_restore() }
         "Behaviour::checks_clusters_separately" => pub fn other_clusters_are_apart(self) -> bool { self.checks_clusters_separately() }
         "Behaviour::removed_member_exits_like_etcd" => pub fn removal_ends_as_etcds(self) -> bool { self.removed_member_exits_like_etcd() }
+        "Behaviour::script_pending_covers_whole_command" => pub fn running_commands_are_pending(self) -> bool { self.script_pending_covers_whole_command() }
+        "Behaviour::renamed_member_publishes_name" => pub fn new_names_are_announced(self) -> bool { self.renamed_member_publishes_name() }
     }
 }
 
 impl Phrase {
-    crate::renamed! {
+    crate::deprecated_aliases! {
         "Phrase::from_english" => pub fn words(english: &'static str) -> Phrase { Self::from_english(english) }
         "Phrase::render" => pub fn say(&self, template: &dyn Fn(&Phrase) -> &'static str) -> String { self.render(template) }
     }
 }
 
 impl<'a> Coder<'a> {
-    crate::renamed! {
+    crate::deprecated_aliases! {
         "Coder::is_decoding" => pub fn reads(&self) -> bool { self.is_decoding() }
         "Coder::reserve" => pub fn expect(&mut self, bytes: u64) { self.reserve(bytes) }
         "Coder::byte_string" => pub fn text(&mut self, bytes: &[u8]) -> &'a [u8] { self.byte_string(bytes) }

@@ -25,10 +25,10 @@ pub fn parse_with_cleanup<T, E>(
         if result.is_ok() {
             break;
         }
-        let mut cleaned = strip_margin(&clean(&text));
+        let mut cleaned = strip_indent_and_quote_markers(&clean(&text));
         // Strip only the outermost fence. Inner fences are part of the content.
         if may_have_fence && let Some(inside) = strip_code_fence(&cleaned) {
-            (cleaned, may_have_fence) = (strip_margin(&inside), false);
+            (cleaned, may_have_fence) = (strip_indent_and_quote_markers(&inside), false);
         }
         if cleaned != text {
             result = parse(&cleaned);
@@ -74,7 +74,7 @@ fn strip_code_fence(text: &str) -> Option<String> {
 }
 
 /// Removes the indentation and `>` quote markers that all non-blank lines have in common.
-fn strip_margin(text: &str) -> String {
+fn strip_indent_and_quote_markers(text: &str) -> String {
     const MARGIN_CHARS: [char; 3] = [' ', '\t', '>'];
     let has_content = |line: &&str| !line.trim_start_matches(MARGIN_CHARS).is_empty();
     let margins = text.lines().filter(has_content);
@@ -120,7 +120,7 @@ fn straighten_quotes(text: &str) -> String {
     text.split_inclusive('\n').map(straight).collect()
 }
 
-crate::renamed! {
+crate::deprecated_aliases! {
     "parse_with_cleanup" => pub fn read<T, E>(text: &str, parse: impl Fn(&str) -> Result<T, E>) -> (Cow<'_, str>, Result<T, E>) { parse_with_cleanup(text, parse) }
 }
 

@@ -2,7 +2,7 @@
 //!
 //! The simulation is cloned periodically so that it can be rewound, and each clone includes every member's Raft log and
 //! store history. To make that cheap, items are stored in reference-counted chunks, which are grouped into
-//! reference-counted blocks. A clone increments one reference count per [`BLOCK_LEN`] items. The first write after a
+//! reference-counted blocks. A clone increments one reference count per [`ITEMS_PER_BLOCK`] items. The first write after a
 //! clone copies one chunk and the block that contains it.
 //!
 //! `rpds::Vector` is similar, but it can't drop items from the front, which log compaction requires. It also can't
@@ -14,10 +14,10 @@ use std::slice;
 use std::sync::Arc;
 
 /// The number of items in a full chunk. Clones of a vector share a chunk until one of them modifies it.
-const CHUNK_LEN: usize = 32;
+const ITEMS_PER_CHUNK: usize = 32;
 
 /// The number of items (not chunks) in a full block, which is a reference-counted group of chunks.
-const BLOCK_LEN: usize = 32 * CHUNK_LEN;
+const ITEMS_PER_BLOCK: usize = 32 * ITEMS_PER_CHUNK;
 
 /// The initial capacity of a chunk, which then doubles as needed.
 ///
@@ -31,13 +31,13 @@ type Chunk<T> = Arc<Vec<T>>;
 /// and trimming at the front.
 #[derive(Clone)]
 pub struct SharedVec<T> {
-    /// The full chunks that precede `last`, grouped into blocks. Every block holds exactly [`BLOCK_LEN`] items, except
+    /// The full chunks that precede `last`, grouped into blocks. Every block holds exactly [`ITEMS_PER_BLOCK`] items, except
     /// the final block, which holds at least one chunk.
     blocks: Vec<Arc<Vec<Chunk<T>>>>,
     /// The last chunk, stored separately because most accesses are near the end. Empty only if the vector is empty.
     last: Chunk<T>,
     /// The number of items that [`SharedVec::trim_front`] has removed but that are still in memory, at the start of the
-    /// first block. A block is freed once all its items are removed, so this is always less than [`BLOCK_LEN`].
+    /// first block. A block is freed once all its items are removed, so this is always less than [`ITEMS_PER_BLOCK`].
     front_offset: usize,
     len: usize,
 }
@@ -83,7 +83,7 @@ impl<T> SharedVec<T> {
         // Fast path: most accesses are in the last chunk.
         match at.checked_sub(self.front_offset + self.len - self.last.len()) {
             Some(at) => self.last.get(at),
-            None => self.chunk(at / CHUNK_LEN)?.get(at % CHUNK_LEN),
+            None => self.chunk(at / ITEMS_PER_CHUNK)?.get(at % ITEMS_PER_CHUNK),
         }
     }
 
@@ -107,7 +107,7 @@ impl<T> SharedVec<T> {
         Iter {
             list: self,
             chunk: [].iter(),
-            next_index: self.front_offset + from.min(to),
+            next_chunk_start: self.front_offset + from.min(to),
             end: self.front_offset + to,
         }
     }
@@ -120,37 +120,38 @@ impl<T> SharedVec<T> {
         }
         self.front_offset += count;
         self.len -= count;
-        self.blocks.drain(..self.front_offset / BLOCK_LEN);
-        self.front_offset %= BLOCK_LEN;
+        self.blocks.drain(..self.front_offset / ITEMS_PER_BLOCK);
+        self.front_offset %= ITEMS_PER_BLOCK;
     }
 
     /// Returns the chunk at `index`. Index 0 is the first chunk still in memory, even if [`SharedVec::trim_front`] has
     /// removed all of its items.
     #[inline]
     fn chunk(&self, index: usize) -> Option<&Chunk<T>> {
-        if index + 1 == self.chunk_indices().end {
+        if index + 1 == self.occupied_chunk_range().end {
             return Some(&self.last);
         }
-        let at = index * CHUNK_LEN;
+        let at = index * ITEMS_PER_CHUNK;
         self.blocks
-            .get(at / BLOCK_LEN)?
-            .get(at % BLOCK_LEN / CHUNK_LEN)
+            .get(at / ITEMS_PER_BLOCK)?
+            .get(at % ITEMS_PER_BLOCK / ITEMS_PER_CHUNK)
     }
 
     /// Returns the indices of the chunks that hold the vector's items, skipping chunks emptied by
     /// [`SharedVec::trim_front`].
-    fn chunk_indices(&self) -> Range<usize> {
-        self.front_offset / CHUNK_LEN..(self.front_offset + self.len).div_ceil(CHUNK_LEN)
+    fn occupied_chunk_range(&self) -> Range<usize> {
+        self.front_offset / ITEMS_PER_CHUNK
+            ..(self.front_offset + self.len).div_ceil(ITEMS_PER_CHUNK)
     }
 
     /// Returns the chunk at `index` mutably, first copying its block if a clone shares that block.
     fn chunk_mut(&mut self, index: usize) -> Option<&mut Chunk<T>> {
-        if index + 1 == self.chunk_indices().end {
+        if index + 1 == self.occupied_chunk_range().end {
             return Some(&mut self.last);
         }
-        let at = index * CHUNK_LEN;
-        let block = self.blocks.get_mut(at / BLOCK_LEN)?;
-        Arc::make_mut(block).get_mut(at % BLOCK_LEN / CHUNK_LEN)
+        let at = index * ITEMS_PER_CHUNK;
+        let block = self.blocks.get_mut(at / ITEMS_PER_BLOCK)?;
+        Arc::make_mut(block).get_mut(at % ITEMS_PER_BLOCK / ITEMS_PER_CHUNK)
     }
 }
 
@@ -161,11 +162,11 @@ impl<T: Clone> SharedVec<T> {
             return None;
         }
         let at = self.front_offset + position;
-        Arc::make_mut(self.chunk_mut(at / CHUNK_LEN)?).get_mut(at % CHUNK_LEN)
+        Arc::make_mut(self.chunk_mut(at / ITEMS_PER_CHUNK)?).get_mut(at % ITEMS_PER_CHUNK)
     }
 
     pub fn push(&mut self, item: T) {
-        if self.last.len() == CHUNK_LEN {
+        if self.last.len() == ITEMS_PER_CHUNK {
             self.seal_last_chunk();
         }
         let last = Arc::make_mut(&mut self.last);
@@ -173,7 +174,7 @@ impl<T: Clone> SharedVec<T> {
             last.reserve_exact(
                 last.len()
                     .max(MIN_CHUNK_CAPACITY)
-                    .min(CHUNK_LEN - last.len()),
+                    .min(ITEMS_PER_CHUNK - last.len()),
             );
         }
         last.push(item);
@@ -182,7 +183,7 @@ impl<T: Clone> SharedVec<T> {
 
     /// Moves the full last chunk into `blocks` and starts an empty chunk.
     fn seal_last_chunk(&mut self) {
-        if (self.front_offset + self.len - CHUNK_LEN).is_multiple_of(BLOCK_LEN) {
+        if (self.front_offset + self.len - ITEMS_PER_CHUNK).is_multiple_of(ITEMS_PER_BLOCK) {
             self.blocks.push(Arc::default());
         }
         let block = self.blocks.last_mut().expect("the last block has room");
@@ -200,14 +201,14 @@ impl<T: Clone> SharedVec<T> {
         }
         let end = self.front_offset + len;
         // The number of items before the new last chunk, including trimmed items.
-        let before = (end - 1) / CHUNK_LEN * CHUNK_LEN;
-        if before / CHUNK_LEN + 1 < self.chunk_indices().end {
-            let last = self.chunk(before / CHUNK_LEN);
+        let before = (end - 1) / ITEMS_PER_CHUNK * ITEMS_PER_CHUNK;
+        if before / ITEMS_PER_CHUNK + 1 < self.occupied_chunk_range().end {
+            let last = self.chunk(before / ITEMS_PER_CHUNK);
             self.last = last.expect("the chunk exists before truncation").clone();
-            self.blocks.truncate(before.div_ceil(BLOCK_LEN));
-            if !before.is_multiple_of(BLOCK_LEN) {
+            self.blocks.truncate(before.div_ceil(ITEMS_PER_BLOCK));
+            if !before.is_multiple_of(ITEMS_PER_BLOCK) {
                 let block = self.blocks.last_mut().expect("a partial block remains");
-                Arc::make_mut(block).truncate(before % BLOCK_LEN / CHUNK_LEN);
+                Arc::make_mut(block).truncate(before % ITEMS_PER_BLOCK / ITEMS_PER_CHUNK);
             }
         }
         self.len = len;
@@ -224,7 +225,7 @@ pub struct Iter<'a, T> {
     /// The remaining items of the current chunk.
     chunk: slice::Iter<'a, T>,
     /// The index of the first item after the current chunk, plus `list.front_offset`.
-    next_index: usize,
+    next_chunk_start: usize,
     /// The index at which the iteration ends (exclusive), plus `list.front_offset`.
     end: usize,
 }
@@ -243,18 +244,18 @@ impl<'a, T> Iterator for Iter<'a, T> {
 
     #[inline]
     fn next(&mut self) -> Option<&'a T> {
-        if self.chunk.len() == 0 && self.next_index < self.end {
-            let base = self.next_index / CHUNK_LEN * CHUNK_LEN;
-            let chunk = self.list.chunk(base / CHUNK_LEN)?;
+        if self.chunk.len() == 0 && self.next_chunk_start < self.end {
+            let base = self.next_chunk_start / ITEMS_PER_CHUNK * ITEMS_PER_CHUNK;
+            let chunk = self.list.chunk(base / ITEMS_PER_CHUNK)?;
             let end = chunk.len().min(self.end - base);
-            self.chunk = chunk[self.next_index - base..end].iter();
-            self.next_index = base + CHUNK_LEN;
+            self.chunk = chunk[self.next_chunk_start - base..end].iter();
+            self.next_chunk_start = base + ITEMS_PER_CHUNK;
         }
         self.chunk.next()
     }
 
     fn size_hint(&self) -> (usize, Option<usize>) {
-        let left = self.chunk.len() + self.end.saturating_sub(self.next_index);
+        let left = self.chunk.len() + self.end.saturating_sub(self.next_chunk_start);
         (left, Some(left))
     }
 }
@@ -267,11 +268,11 @@ impl<T: PartialEq> SharedVec<T> {
     /// and stops at the first chunk that is already shared.
     pub fn share_with(&mut self, other: &SharedVec<T>, offset: usize) {
         let begin = other.front_offset + offset;
-        if begin % CHUNK_LEN != self.front_offset % CHUNK_LEN {
+        if begin % ITEMS_PER_CHUNK != self.front_offset % ITEMS_PER_CHUNK {
             return;
         }
-        for (number, index) in self.chunk_indices().enumerate().rev() {
-            let theirs = other.chunk(begin / CHUNK_LEN + number);
+        for (number, index) in self.occupied_chunk_range().enumerate().rev() {
+            let theirs = other.chunk(begin / ITEMS_PER_CHUNK + number);
             let (Some(ours), Some(theirs)) = (self.chunk(index), theirs) else {
                 continue;
             };
@@ -299,13 +300,16 @@ impl<T: Clone> FromIterator<T> for SharedVec<T> {
 
 impl<T: Clone + PartialEq> PartialEq for SharedVec<T> {
     fn eq(&self, other: &Self) -> bool {
-        if self.len == other.len && self.front_offset % CHUNK_LEN == other.front_offset % CHUNK_LEN
+        if self.len == other.len
+            && self.front_offset % ITEMS_PER_CHUNK == other.front_offset % ITEMS_PER_CHUNK
         {
             // The chunks are aligned, so shared chunks can be compared by pointer.
-            let indices = self.chunk_indices().zip(other.chunk_indices());
+            let indices = self
+                .occupied_chunk_range()
+                .zip(other.occupied_chunk_range());
             return indices.enumerate().all(|(number, (ours, theirs))| {
                 let skip = if number == 0 {
-                    self.front_offset % CHUNK_LEN
+                    self.front_offset % ITEMS_PER_CHUNK
                 } else {
                     0
                 };

@@ -51,7 +51,7 @@ pub fn zigzag_decode(encoded: u64) -> i64 {
     (encoded >> 1) as i64 ^ -((encoded & 1) as i64)
 }
 
-crate::renamed! {
+crate::deprecated_aliases! {
     "zigzag_encode" => pub fn folded(value: i64) -> u64 { zigzag_encode(value) }
     "zigzag_decode" => pub fn unfolded(encoded: u64) -> i64 { zigzag_decode(encoded) }
 }

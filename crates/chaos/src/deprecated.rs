@@ -44,7 +44,7 @@ pub fn replay_unless(
     replay_with_predicate(story, condition.map(|_| judge), watch)
 }
 
-quorum_base::renamed! {
+quorum_base::deprecated_aliases! {
     "TimedAction" => pub type Deed = TimedAction;
     "CampaignResults" => #[cfg(not(target_arch = "wasm32"))] pub type Tally = CampaignResults;
     "CertaintyViolation" => pub use crate::certainty::CertaintyViolation as Refutation;
@@ -58,7 +58,7 @@ quorum_base::renamed! {
 }
 
 impl Failure {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "Failure::is_same_kind" => pub fn is_like(&self, other: &Failure) -> bool { self.is_same_kind(other) }
     }
 }

@@ -6,25 +6,25 @@ use crate::spec::{Input, Reply, State};
 use bytes::Bytes;
 
 impl Checker {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "Checker::undecided_count" => pub fn undecided(&self) -> u64 { self.undecided_count() }
     }
 }
 
 impl Input {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "Input::blind_write_key" => pub fn overwrites(&self) -> Option<&Bytes> { self.blind_write_key() }
     }
 }
 
 impl Operation {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "Operation::indeterminate" => pub fn unknown(id: u64, input: Input, called: u64) -> Vec<Operation> { Self::indeterminate(id, input, called) }
     }
 }
 
 impl State {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "State::values_only" => pub fn without_numbers() -> State { Self::values_only() }
         "State::set_hidden_writes" => pub fn set_blurred(&mut self, hidden_writes: bool) { self.set_hidden_writes(hidden_writes) }
         "State::step_in_place" => pub fn take(&mut self, input: &Input, reply: &Reply) -> bool { self.step_in_place(input, reply) }

@@ -28,7 +28,7 @@ use quorum_kv::{KeyValue, LeaseId, Revision};
 use quorum_raft::{ConfState, NodeId, Payload, PersistentState, SnapshotData};
 use quorum_sim::{DiskOptions, Flight, FlightId, SimTime};
 
-quorum_base::renamed! {
+quorum_base::deprecated_aliases! {
     "Workload" => pub type Load = Workload;
     "WorkloadError" => pub use crate::workload::WorkloadError as LoadError;
     "CallResponse" => pub type Answer = CallResponse;
@@ -61,44 +61,44 @@ quorum_base::renamed! {
 }
 
 impl Action {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "Action::target_worker" => pub fn worker(&self) -> Option<ClientId> { self.target_worker() }
     }
 }
 
 impl ActionError {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "ActionError::is_permanent" => pub fn is_for_good(&self) -> bool { self.is_permanent() }
     }
 }
 
 impl ClientError {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "ClientError::is_definite_failure" => pub fn is_certain(self) -> bool { self.is_definite_failure() }
     }
 }
 
 impl ClientId {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "ClientId::is_kube_component" => pub fn is_resident(self) -> bool { self.is_kube_component() }
         "ClientId::is_kubernetes_client" => pub fn is_of_shop(self) -> bool { self.is_kubernetes_client() }
     }
 }
 
 impl ClusterMembership {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "ClusterMembership::record_count" => pub fn records(&self) -> u64 { self.record_count() }
     }
 }
 
 impl Directory {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "Directory::persistent_state" => pub fn stored(&self) -> PersistentState { self.persistent_state() }
     }
 }
 
 impl InitialCluster {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "InitialCluster::parse" => pub fn read(flag: &str) -> Result<InitialCluster, String> { Self::parse(flag) }
         "InitialCluster::check_has_member" => pub fn has(&self, name: &str) -> Result<(), String> { self.check_has_member(name) }
         "InitialCluster::check_advertised_urls" => pub fn advertises(&self, name: &str, urls: &[String]) -> Result<(), String> { self.check_advertised_urls(name, urls) }
@@ -106,13 +106,13 @@ impl InitialCluster {
 }
 
 impl Kubectl {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "Kubectl::is_kubectl_program" => pub fn has_made(program: &Program) -> bool { Self::is_kubectl_program(program) }
     }
 }
 
 impl KubernetesStatus {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "KubernetesStatus::running_pods" => pub fn running(&self) -> usize { self.running_pods() }
         "KubernetesStatus::served_customers" => pub fn served(&self) -> usize { self.served_customers() }
         "KubernetesStatus::waiting_customers" => pub fn waiting(&self) -> usize { self.waiting_customers() }
@@ -120,19 +120,19 @@ impl KubernetesStatus {
 }
 
 impl Launch {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "Launch::for_machine" => pub fn usual(machine: NodeId, options: &WorldOptions) -> Launch { Self::for_machine(machine, options) }
     }
 }
 
 impl Links {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "Links::contains" => pub fn has(&self, from: NodeId, to: NodeId) -> bool { self.contains(from, to) }
     }
 }
 
 impl Member {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "Member::data_dir_owner" => pub fn owner(&self) -> DataDirOwner { self.data_dir_owner() }
         "Member::launch_config" => pub fn launch(&self) -> Option<&Launch> { self.launch_config() }
         "Member::clone_data_directory" => pub fn directory(&self) -> Directory { self.clone_data_directory() }
@@ -141,52 +141,52 @@ impl Member {
 }
 
 impl MemberFault {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "MemberFault::recovery_steps" => pub fn remedies(disk: DiskOptions) -> impl Iterator<Item = MemberFault> + Clone { Self::recovery_steps(disk) }
         "MemberFault::SCRIPT_KEYWORDS" => pub const WORDS: [(&str, MemberFault); 16] = Self::SCRIPT_KEYWORDS;
     }
 }
 
 impl Objects {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "Objects::from_kvs" => pub fn of(kvs: &[KeyValue], revision: Revision) -> Objects { Self::from_kvs(kvs, revision) }
         "Objects::available_pods" => pub fn available(&self) -> Vec<u64> { self.available_pods() }
     }
 }
 
 impl OperationId {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "OperationId::from_payload" => pub fn of(entry: &Payload) -> Option<OperationId> { Self::from_payload(entry) }
     }
 }
 
 impl Packet {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "Packet::carries_request" => pub fn asks_for(&self, wanted: OperationId) -> bool { self.carries_request(wanted) }
     }
 }
 
 impl Pod {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "Pod::is_serving" => pub fn serves(&self) -> bool { self.is_serving() }
         "Pod::is_dead_endpoint" => pub fn keeps_waiting(&self) -> bool { self.is_dead_endpoint() }
     }
 }
 
 impl Program {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "Program::MAX_ENDPOINTS_OR_WATCHES" => pub const MAX_PARTS: usize = Self::MAX_ENDPOINTS_OR_WATCHES;
     }
 }
 
 impl Property {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "Property::violation_message" => pub fn violated(self, earlier: Value, later: Value) -> Phrase { self.violation_message(earlier, later) }
     }
 }
 
 impl Server {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "Server::lease_expiry_tick" => pub fn lease_ends(&self, id: LeaseId) -> Option<u64> { self.lease_expiry_tick(id) }
         "Server::membership" => pub fn roster(&self) -> &ClusterMembership { self.membership() }
         "Server::inbox_len" => pub fn waiting(&self) -> usize { self.inbox_len() }
@@ -195,19 +195,19 @@ impl Server {
 }
 
 impl StateSnapshot {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "StateSnapshot::from_snapshot_data" => pub fn of(data: &SnapshotData) -> Option<StateSnapshot> { Self::from_snapshot_data(data) }
     }
 }
 
 impl Timings {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "Timings::from_options" => pub fn of(options: &WorldOptions) -> Timings { Self::from_options(options) }
     }
 }
 
 impl World {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "World::workload_of" => pub fn load_of(&self, client: ClientId) -> Option<&Workload> { self.workload_of(client) }
         "World::unstarted_members" => pub fn unstarted(&self) -> Vec<(NodeId, String)> { self.unstarted_members() }
         "World::membership" => pub fn roster(&self) -> Vec<(NodeId, MemberInfo)> { self.membership() }

@@ -3,13 +3,13 @@
 use crate::events::{History, ParseError};
 use crate::initial::InitialValues;
 
-quorum_base::renamed! {
+quorum_base::deprecated_aliases! {
     "ParseError" => pub type Unreadable = ParseError;
     "InitialValues" => pub type Initial = InitialValues;
 }
 
 impl History {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "History::with_initial_values" => pub fn beginning_with(self, initial: &InitialValues) -> Result<History, String> { self.with_initial_values(initial) }
     }
 }

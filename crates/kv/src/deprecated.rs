@@ -8,19 +8,19 @@ use crate::request::Request;
 use crate::response::KeyValue;
 use crate::store::Store;
 
-quorum_base::renamed! {
+quorum_base::deprecated_aliases! {
     "DecodeError" => pub use quorum_base::codec::DecodeError as CodeError;
 }
 
 impl Request {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "Request::validate_with" => pub fn validate_and(&self, include_open_ranges: bool) -> Result<(), KvError> { self.validate_with(include_open_ranges) }
         "Request::quota_cost" => pub fn cost(&self) -> u64 { self.quota_cost() }
     }
 }
 
 impl Store {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "Store::into_restored" => pub fn restored(self, revision_bump: u64) -> Store { self.into_restored(revision_bump) }
         "Store::changes_since" => pub fn since_copy(&self, earlier: &Store) -> Option<impl Iterator<Item = &KeyValue>> { self.changes_since(earlier) }
         "Store::latest_versions" => pub fn newest(&self) -> impl Iterator<Item = &KeyValue> { self.latest_versions() }

@@ -14,7 +14,7 @@ use crate::types::{
 };
 use std::sync::Arc;
 
-quorum_base::renamed! {
+quorum_base::deprecated_aliases! {
     "quorum" => pub mod electorate { pub use crate::quorum::*; }
     "SnapshotSource" => pub use crate::snapshot_data::SnapshotSource as Frozen;
     "SnapshotData" => pub use crate::snapshot_data::SnapshotData as Image;
@@ -22,14 +22,14 @@ quorum_base::renamed! {
 }
 
 impl ConfState {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "ConfState::with_change" => pub fn changed(&self, change: &ConfChange) -> Result<ConfState, ConfError> { self.with_change(change) }
         "ConfState::from_voters" => pub fn voters(ids: impl IntoIterator<Item = NodeId>) -> ConfState { Self::from_voters(ids) }
     }
 }
 
 impl Node {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "Node::persisted_index" => pub fn stored_index(&self) -> Index { self.persisted_index() }
         "Node::is_removed_leader" => pub fn is_leaving(&self) -> bool { self.is_removed_leader() }
         "Node::report_applied" => pub fn applied(&mut self, index: Index) { self.report_applied(index) }
@@ -39,20 +39,20 @@ impl Node {
 }
 
 impl Payload {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "Payload::byte_len" => pub fn bytes(&self) -> u64 { self.byte_len() }
     }
 }
 
 impl PersistentState {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "PersistentState::apply_write" => pub fn write(&mut self, write: &Write) { self.apply_write(write) }
         "PersistentState::apply_write_parts" => pub fn write_parts(&mut self, hard_state: Option<HardState>, snapshot: Option<&Arc<Snapshot>>, entries: &[Entry], compaction: Option<&Compaction>) { self.apply_write_parts(hard_state, snapshot, entries, compaction) }
     }
 }
 
 impl Progress {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "Progress::update_match_index" => pub fn matched(&mut self, index: Index, allow_decrease: bool) -> bool { self.update_match_index(index, allow_decrease) }
         "Progress::handle_rejection" => pub fn refused(&mut self, prev: Index, hint: Index) -> bool { self.handle_rejection(prev, hint) }
         "Progress::record_sent" => pub fn sent(&mut self, last: Index, bytes: u64, commit: Index) { self.record_sent(last, bytes, commit) }
@@ -62,7 +62,7 @@ impl Progress {
 }
 
 impl Rules {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "Rules::joint_config" => pub fn electorate(self, conf: &ConfState) -> JointConfig<'_> { self.joint_config(conf) }
         "Rules::may_vote_for" => pub fn has_vote_for(self, candidate: NodeId, vote: Option<NodeId>, leader: Option<NodeId>) -> bool { self.may_vote_for(candidate, vote, leader) }
         "Rules::may_count_vote" => pub fn counts_vote_of(self, vote_term: Term, campaign_term: Term) -> bool { self.may_count_vote(vote_term, campaign_term) }
@@ -77,14 +77,14 @@ impl Rules {
 }
 
 impl SnapshotData {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "SnapshotData::new" => pub fn of(state: impl SnapshotSource) -> SnapshotData { Self::new(state) }
         "SnapshotData::downcast_ref" => pub fn copy<T: SnapshotSource>(&self) -> Option<&T> { self.downcast_ref() }
     }
 }
 
 impl<'a> JointConfig<'a> {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "JointConfig::quorum_value" => pub fn reached<T: Ord + Copy>(&self, value: impl Fn(NodeId) -> T) -> Option<T> { self.quorum_value(value) }
         "JointConfig::is_sole_voter" => pub fn is_only(&self, id: NodeId) -> bool { self.is_sole_voter(id) }
     }

@@ -144,6 +144,6 @@ impl<'a> JointConfig<'a> {
     }
 }
 
-quorum_base::renamed! {
+quorum_base::deprecated_aliases! {
     "JointConfig" => pub type Electorate<'a> = JointConfig<'a>;
 }

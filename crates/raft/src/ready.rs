@@ -529,6 +529,6 @@ pub enum CampaignRefusal {
     TermsExhausted,
 }
 
-quorum_base::renamed! {
+quorum_base::deprecated_aliases! {
     "InvalidMessage" => pub use self::InvalidMessage as Nonsense;
 }

@@ -11,7 +11,7 @@ use crate::syntax::{Condition, Script};
 use quorum_cluster::World;
 use quorum_raft::NodeId;
 
-quorum_base::renamed! {
+quorum_base::deprecated_aliases! {
     "SourcePosition" => pub type Place = SourcePosition;
     "closest_match" => pub fn nearest<'a>(word: &str, candidates: impl IntoIterator<Item = &'a str>) -> Option<&'a str> { closest_match(word, candidates) }
     "LinkEndpoints" => pub type Ends = LinkEndpoints;
@@ -31,7 +31,7 @@ quorum_base::renamed! {
 }
 
 impl FragmentParser<'_> {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "FragmentParser::has_kubernetes_demo" => pub fn has_shop(&self) -> bool { self.has_kubernetes_demo() }
         "FragmentParser::parse_until_condition" => pub fn until(&mut self) -> Result<Condition, ScriptError> { self.parse_until_condition() }
         "FragmentParser::unexpected_token" => pub fn unexpected(&self) -> ScriptError { self.unexpected_token() }
@@ -39,7 +39,7 @@ impl FragmentParser<'_> {
 }
 
 impl LineParser {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "LineParser::parse_line" => pub fn line(&mut self, number: usize, source: &str) -> Result<(), ScriptError> { self.parse_line(number, source) }
         "LineParser::reset_for_new_cluster" => pub fn start_anew(&mut self) { self.reset_for_new_cluster() }
         "LineParser::statement_count" => pub fn count(&self) -> usize { self.statement_count() }
@@ -48,31 +48,31 @@ impl LineParser {
 }
 
 impl Members {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "Members::resolve" => pub fn who(&self, world: &World, names: &NameBindings) -> Vec<NodeId> { self.resolve(world, names) }
     }
 }
 
 impl Runner {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "Runner::statement_index" => pub fn place(&self) -> usize { self.statement_index() }
     }
 }
 
 impl Script {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "Script::select_edition" => pub fn settle_edition(&mut self, text: &str) -> Option<u64> { self.select_edition(text) }
     }
 }
 
 impl ScriptErrors {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "ScriptErrors::from_message" => pub fn whole(message: String) -> ScriptErrors { Self::from_message(message) }
     }
 }
 
 impl Target {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "Target::resolve" => pub fn who(&self, world: &World, names: &NameBindings) -> Option<NodeId> { self.resolve(world, names) }
     }
 }

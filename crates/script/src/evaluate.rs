@@ -219,7 +219,7 @@ impl Evaluator<'_> {
         let conf = leader.server().map(|server| server.node().conf());
         let conf = conf.filter(|_| {
             let behaviour = self.resolver.world.options().behaviour();
-            behaviour.majority_excludes_removed_members()
+            behaviour.script_majority_excludes_removed_members()
         });
         let is_voter = |id| conf.is_none_or(|conf| conf.voters.contains(&id));
         let quorum = conf.map_or(self.resolver.legacy_majority_size(), |conf| {
@@ -383,7 +383,10 @@ impl Evaluator<'_> {
     /// keep their results.
     fn has_running_command(&self, client: ClientId) -> bool {
         let world = self.resolver.world;
-        world.options().behaviour().running_commands_are_pending()
+        world
+            .options()
+            .behaviour()
+            .script_pending_covers_whole_command()
             && world.programs().any(|running| running.client == client)
     }
 

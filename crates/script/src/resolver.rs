@@ -69,7 +69,7 @@ impl MemberResolver<'_> {
             .world
             .options()
             .behaviour()
-            .majority_excludes_removed_members()
+            .script_majority_excludes_removed_members()
         {
             return Membership {
                 members: ids.clone(),

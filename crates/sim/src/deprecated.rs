@@ -13,33 +13,33 @@ use rand_pcg::Pcg32;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-quorum_base::renamed! {
+quorum_base::deprecated_aliases! {
     "SendResult" => pub type Departure = SendResult;
     "rng_stream" => pub fn stream(seed: u64, kind: &str, numbers: [u64; 2]) -> Pcg32 { rng_stream(seed, kind, numbers) }
     "Corruption" => pub type Damage = Corruption;
 }
 
 impl Clock {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "Clock::time_of_reading" => pub fn when(&self, reading: u64) -> SimTime { self.time_of_reading(reading) }
     }
 }
 
 impl Link {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "Link::default_options" => pub fn usual(&self) -> &LinkOptions { self.default_options() }
         "Link::has_default_settings" => pub fn is_usual(&self) -> bool { self.has_default_settings() }
     }
 }
 
 impl<A: Copy + Into<u64>, M: Clone> Network<A, M> {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "Network::handle_arrival" => pub fn land(&mut self, now: SimTime, id: FlightId) -> Option<LinkVerdict> { self.handle_arrival(now, id) }
     }
 }
 
 impl<A: Copy + Into<u64>, M> Network<A, M> {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "Network::contains" => pub fn bears(&self, fault: FaultId) -> bool { self.contains(fault) }
         "Network::change_link" => pub fn change(&mut self, ends: (A, A), change: LinkChange, fault: Option<FaultId>) { self.change_link(ends, change, fault) }
         "Network::remove_fault" => pub fn lift(&mut self, fault: FaultId) -> bool { self.remove_fault(fault) }
@@ -47,13 +47,13 @@ impl<A: Copy + Into<u64>, M> Network<A, M> {
 }
 
 impl<K: Ord, V> SmallMap<K, V> {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "SmallMap::iter_from" => pub fn from(&self, key: &K) -> impl Iterator<Item = (&K, &V)> { self.iter_from(key) }
     }
 }
 
 impl<R: Clone + Serialize + DeserializeOwned, D> Disk<R, D> {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "Disk::crash_with_torn_write" => pub fn crash_torn(&mut self, now: SimTime) -> usize { self.crash_with_torn_write(now) }
         "Disk::truncate_tail_bytes" => pub fn cut_off(&mut self, bytes: usize) { self.truncate_tail_bytes(bytes) }
         "Disk::repair_torn_tail" => pub fn repair(&mut self) -> bool { self.repair_torn_tail() }
@@ -62,21 +62,21 @@ impl<R: Clone + Serialize + DeserializeOwned, D> Disk<R, D> {
 }
 
 impl<R: Clone + Serialize + DeserializeOwned> Wal<R> {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "Wal::truncate_tail_bytes" => pub fn cut_off(&mut self, bytes: usize) { self.truncate_tail_bytes(bytes) }
         "Wal::find_record_containing" => pub fn find(&self, text: &[u8]) -> Option<u64> { self.find_record_containing(text) }
     }
 }
 
 impl<R: Clone, D> Disk<R, D> {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "Disk::written_unsynced_count" => pub fn written(&self, now: SimTime) -> usize { self.written_unsynced_count(now) }
         "Disk::restore_wal" => pub fn put_back(&mut self, now: SimTime, durable: Wal<R>) { self.restore_wal(now, durable) }
     }
 }
 
 impl<S: Copy, C: Change<S>> Layered<S, C> {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "Layered::add" => pub fn lay(&mut self, fault: FaultId, change: C) { self.add(fault, change) }
         "Layered::contains" => pub fn bears(&self, fault: FaultId) -> bool { self.contains(fault) }
         "Layered::current" => pub fn now(&self) -> &S { self.current() }

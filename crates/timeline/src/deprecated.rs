@@ -16,7 +16,7 @@ use quorum_raft::{Index, Term};
 use quorum_sim::SimTime;
 use std::ops::Range;
 
-quorum_base::renamed! {
+quorum_base::deprecated_aliases! {
     "CertainEntry" => pub type Certain = CertainEntry;
     "EntryOutcome" => pub use crate::summary::EntryOutcome as Fate;
     "MemberStatus" => pub use crate::summary::MemberStatus as Standing;
@@ -38,47 +38,47 @@ quorum_base::renamed! {
 }
 
 impl Certainty {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "Certainty::last_certain" => pub fn last(&self) -> (Term, Index) { self.last_certain() }
     }
 }
 
 impl LatencyBucket {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "LatencyBucket::MAX" => pub const MOST: LatencyBucket = Self::MAX;
         "LatencyBucket::from_micros" => pub fn of(us: u64) -> LatencyBucket { Self::from_micros(us) }
     }
 }
 
 impl LatencyDistribution {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "LatencyDistribution::bucket_mask" => pub fn of(&self, class: RequestClass) -> u64 { self.bucket_mask(class) }
     }
 }
 
 impl Outage {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "Outage::is_startup" => pub fn is_start(&self) -> bool { self.is_startup() }
         "Outage::duration_us" => pub fn lasted_us(&self, now: SimTime) -> u64 { self.duration_us(now) }
     }
 }
 
 impl Recording {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "Recording::is_same_until" => pub fn is_like(&self, other: &Recording, until: Position) -> bool { self.is_same_until(other, until) }
         "Recording::truncated_to" => pub fn until(self, end: Position) -> Recording { self.truncated_to(end) }
     }
 }
 
 impl Request {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "Request::latency_us" => pub fn took_us(&self, now: SimTime) -> u64 { self.latency_us(now) }
         "Request::class" => pub fn sign(&self) -> Option<RequestClass> { self.class() }
     }
 }
 
 impl RunSummary {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "RunSummary::from_parts" => pub fn told(member_timelines: Vec<MemberTimeline>, markers: Vec<Marker>, partitions: Vec<PartitionInterval>, removals: Vec<RemovalInterval>, outages: Vec<Outage>) -> RunSummary { Self::from_parts(member_timelines, markers, partitions, removals, outages) }
         "RunSummary::member_timelines" => pub fn lanes(&self) -> &[MemberTimeline] { self.member_timelines() }
         "RunSummary::markers" => pub fn marks(&self) -> &[Marker] { self.markers() }
@@ -99,13 +99,13 @@ impl RunSummary {
 }
 
 impl Saved {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "Saved::to_base64url" => pub fn to_code(&self) -> String { self.to_base64url() }
     }
 }
 
 impl Session {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "Session::branch_trace" => pub fn whole_trace(&self) -> Trace<'_> { self.branch_trace() }
         "Session::summary" => pub fn chronicle(&self) -> &RunSummary { self.summary() }
         "Session::branch_operations" => pub fn whole_operations(&self) -> &Operations { self.branch_operations() }
@@ -118,7 +118,7 @@ impl Session {
 }
 
 impl<'a> Trace<'a> {
-    quorum_base::renamed! {
+    quorum_base::deprecated_aliases! {
         "Trace::iter_from" => pub fn from_position(self, from: usize) -> TraceIter<'a> { self.iter_from(from) }
     }
 }

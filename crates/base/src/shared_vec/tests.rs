@@ -1,4 +1,4 @@
-use super::{BLOCK_LEN, CHUNK_LEN, SharedVec};
+use super::{ITEMS_PER_BLOCK, ITEMS_PER_CHUNK, SharedVec};
 use proptest::prelude::*;
 use std::sync::Arc;
 
@@ -25,7 +25,8 @@ fn arb_operation() -> impl Strategy<Value = Operation> {
 }
 
 fn arb_chunk_multiple() -> impl Strategy<Value = usize> {
-    prop_oneof![0usize..100, Just(BLOCK_LEN / CHUNK_LEN)].prop_map(|chunks| chunks * CHUNK_LEN)
+    prop_oneof![0usize..100, Just(ITEMS_PER_BLOCK / ITEMS_PER_CHUNK)]
+        .prop_map(|chunks| chunks * ITEMS_PER_CHUNK)
 }
 
 fn assert_matches_vec(shared: &SharedVec<usize>, plain: &[usize], from: usize, to: usize) {
@@ -98,20 +99,20 @@ proptest! {
 #[test]
 fn clones_share_unmodified_chunks() {
     let mut shared: SharedVec<usize> = SharedVec::default();
-    for item in 0..3 * CHUNK_LEN {
+    for item in 0..3 * ITEMS_PER_CHUNK {
         shared.push(item);
     }
     let clone = shared.clone();
-    shared.truncate(2 * CHUNK_LEN + 1);
+    shared.truncate(2 * ITEMS_PER_CHUNK + 1);
     assert_eq!(shared_chunk_count(&shared, &clone), 2);
 }
 
 #[test]
 fn clones_share_unmodified_blocks() {
-    let mut shared: SharedVec<usize> = (0..=3 * BLOCK_LEN).collect();
+    let mut shared: SharedVec<usize> = (0..=3 * ITEMS_PER_BLOCK).collect();
     let clone = shared.clone();
     shared.push(7);
-    *shared.get_mut(BLOCK_LEN).unwrap() = 7;
+    *shared.get_mut(ITEMS_PER_BLOCK).unwrap() = 7;
     let both = shared.blocks.iter().zip(&clone.blocks);
     let same: Vec<bool> = both.map(|(ours, other)| Arc::ptr_eq(ours, other)).collect();
     assert_eq!(same, [true, false, true]);
@@ -119,12 +120,12 @@ fn clones_share_unmodified_blocks() {
 
 #[test]
 fn trim_front_frees_blocks() {
-    let mut shared: SharedVec<usize> = (0..3 * BLOCK_LEN).collect();
-    shared.trim_front(2 * BLOCK_LEN - 1);
+    let mut shared: SharedVec<usize> = (0..3 * ITEMS_PER_BLOCK).collect();
+    shared.trim_front(2 * ITEMS_PER_BLOCK - 1);
     assert_eq!(shared.blocks.len(), 2);
     shared.trim_front(1);
     assert_eq!(shared.blocks.len(), 1);
-    shared.trim_front(BLOCK_LEN);
+    shared.trim_front(ITEMS_PER_BLOCK);
     assert_eq!((shared.blocks.len(), shared.len()), (0, 0));
     shared.push(7);
     assert_eq!(shared.get(0), Some(&7));
@@ -150,7 +151,7 @@ fn numbered_list(len: usize, trimmed: usize, fork: usize) -> SharedVec<usize> {
 /// Returns the number of chunks that the two vectors share.
 fn shared_chunk_count(one: &SharedVec<usize>, other: &SharedVec<usize>) -> usize {
     let chunks = |list: &SharedVec<usize>| -> Vec<_> {
-        let indices = list.chunk_indices();
+        let indices = list.occupied_chunk_range();
         indices
             .map(|index| Arc::as_ptr(list.chunk(index).unwrap()))
             .collect()
@@ -162,13 +163,13 @@ fn shared_chunk_count(one: &SharedVec<usize>, other: &SharedVec<usize>) -> usize
 
 #[test]
 fn share_with_deduplicates_equal_chunks() {
-    let full = numbered_list(5 * CHUNK_LEN + 1, 0, usize::MAX);
+    let full = numbered_list(5 * ITEMS_PER_CHUNK + 1, 0, usize::MAX);
     for (len, trimmed, fork, expected) in [
-        (3 * CHUNK_LEN + 1, 0, usize::MAX, 3),
-        (5 * CHUNK_LEN + 1, 0, usize::MAX, 6),
-        (7 * CHUNK_LEN, 0, usize::MAX, 5),
-        (4 * CHUNK_LEN, 0, 2 * CHUNK_LEN + 1, 2),
-        (5 * CHUNK_LEN, 2 * CHUNK_LEN + 3, usize::MAX, 3),
+        (3 * ITEMS_PER_CHUNK + 1, 0, usize::MAX, 3),
+        (5 * ITEMS_PER_CHUNK + 1, 0, usize::MAX, 6),
+        (7 * ITEMS_PER_CHUNK, 0, usize::MAX, 5),
+        (4 * ITEMS_PER_CHUNK, 0, 2 * ITEMS_PER_CHUNK + 1, 2),
+        (5 * ITEMS_PER_CHUNK, 2 * ITEMS_PER_CHUNK + 3, usize::MAX, 3),
         (2, 0, usize::MAX, 0),
         (0, 0, usize::MAX, 0),
     ] {
@@ -180,14 +181,14 @@ fn share_with_deduplicates_equal_chunks() {
             assert!(ours == before && ours.iter().eq(before.iter()));
         }
     }
-    let mut ours: SharedVec<usize> = (2 * CHUNK_LEN + 1..=4 * CHUNK_LEN).collect();
-    ours.share_with(&full, 2 * CHUNK_LEN);
+    let mut ours: SharedVec<usize> = (2 * ITEMS_PER_CHUNK + 1..=4 * ITEMS_PER_CHUNK).collect();
+    ours.share_with(&full, 2 * ITEMS_PER_CHUNK);
     assert_eq!(
         shared_chunk_count(&ours, &full),
         2,
         "aligned chunks are shared despite the offset"
     );
-    let mut ours = numbered_list(4 * CHUNK_LEN, 0, usize::MAX);
+    let mut ours = numbered_list(4 * ITEMS_PER_CHUNK, 0, usize::MAX);
     ours.share_with(&full, 1);
     assert_eq!(
         shared_chunk_count(&ours, &full),
@@ -198,14 +199,17 @@ fn share_with_deduplicates_equal_chunks() {
 
 #[test]
 fn equality_compares_items() {
-    let one = numbered_list(3 * CHUNK_LEN, 2, usize::MAX);
+    let one = numbered_list(3 * ITEMS_PER_CHUNK, 2, usize::MAX);
     let mut other = one.clone();
     assert_eq!(one, other);
     other.push(7);
     assert_ne!(one, other);
-    assert_eq!(one, (3..=3 * CHUNK_LEN).collect());
-    assert_ne!(one, numbered_list(3 * CHUNK_LEN, 2, 3 * CHUNK_LEN - 1));
-    let mut other: SharedVec<usize> = (0..=3 * CHUNK_LEN).collect();
+    assert_eq!(one, (3..=3 * ITEMS_PER_CHUNK).collect());
+    assert_ne!(
+        one,
+        numbered_list(3 * ITEMS_PER_CHUNK, 2, 3 * ITEMS_PER_CHUNK - 1)
+    );
+    let mut other: SharedVec<usize> = (0..=3 * ITEMS_PER_CHUNK).collect();
     *other.get_mut(1).unwrap() = 7;
     let mut one = other.clone();
     *one.get_mut(0).unwrap() = 7;

@@ -153,6 +153,6 @@ impl Operation {
     }
 }
 
-quorum_base::renamed! {
+quorum_base::deprecated_aliases! {
     "check_linearizable" => pub fn judge(operations: &[Operation], budget: u64) -> Verdict { check_linearizable(operations, budget) }
 }

@@ -185,7 +185,7 @@ pub struct Reply {
     pub output: Option<Output>,
 }
 
-quorum_base::renamed! {
+quorum_base::deprecated_aliases! {
     "ObservedRecord" => pub type Seen = ObservedRecord;
     "RevisionBound" => pub use self::RevisionBound as Mark;
 }

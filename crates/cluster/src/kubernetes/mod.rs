@@ -176,7 +176,7 @@ impl Pod {
     }
 }
 
-quorum_base::renamed! {
+quorum_base::deprecated_aliases! {
     "KubernetesStatus" => pub type Shop = KubernetesStatus;
     "is_lease_key" => pub fn is_lease(key: &[u8]) -> bool { is_lease_key(key) }
     "Timings" => pub type Times = Timings;

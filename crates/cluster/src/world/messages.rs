@@ -159,11 +159,7 @@ impl World {
             // A connection can't be older than the process at either end.
             let local_since = self.members.get(id).and_then(Member::running_since);
             let local_since = local_since
-                .filter(|_| {
-                    self.options
-                        .behaviour()
-                        .peer_restart_resets_connection_age()
-                })
+                .filter(|_| self.options.behaviour().own_restart_resets_connection_age())
                 .unwrap_or(running);
             Some((
                 other.id(),

@@ -151,7 +151,7 @@ impl Server {
         // different name.
         let is_known =
             |info: &MemberInfo| *info.name == *member.name && info.client_urls == client_urls;
-        let published = !options.behaviour().new_names_are_announced()
+        let published = !options.behaviour().renamed_member_publishes_name()
             || membership.get(owner.node).is_some_and(is_known);
         let is_initial_member = owner.cluster == CLUSTER_ID
             && options.member_ids().any(|id| id == owner.node)

@@ -9,7 +9,7 @@
 /// a variant, call a constructor or name a trait. The compiler gives no deprecation warning for such a re-export.
 #[doc(hidden)]
 #[macro_export]
-macro_rules! renamed {
+macro_rules! deprecated_aliases {
     ($($new_name:literal => $alias:item)*) => {$(
         #[doc(hidden)]
         #[deprecated = concat!("renamed to `", $new_name, "`")]
