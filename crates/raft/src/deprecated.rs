@@ -63,13 +63,13 @@ impl Progress {
 
 impl Rules {
     quorum_base::deprecated_aliases! {
-        "Rules::joint_config" => pub fn electorate(self, conf: &ConfState) -> JointConfig<'_> { self.joint_config(conf) }
+        "Rules::voters_for_quorum" => pub fn electorate(self, conf: &ConfState) -> JointConfig<'_> { self.voters_for_quorum(conf) }
         "Rules::may_vote_for" => pub fn has_vote_for(self, candidate: NodeId, vote: Option<NodeId>, leader: Option<NodeId>) -> bool { self.may_vote_for(candidate, vote, leader) }
         "Rules::may_count_vote" => pub fn counts_vote_of(self, vote_term: Term, campaign_term: Term) -> bool { self.may_count_vote(vote_term, campaign_term) }
         "Rules::is_in_leader_lease" => pub fn is_loyal(self, options: &Options, leader: Option<NodeId>, elapsed: u64, transfer: bool) -> bool { self.is_in_leader_lease(options, leader, elapsed, transfer) }
         "Rules::must_wait_after_restart" => pub fn may_have_promised(self, options: &Options, restarted: bool, clock: u64) -> bool { self.must_wait_after_restart(options, restarted, clock) }
         "Rules::passes_consistency_check" => pub fn may_attach(self, local_term: Option<Term>, prev_term: Term) -> bool { self.passes_consistency_check(local_term, prev_term) }
-        "Rules::may_skip_append" => pub fn keeps_agreeing(self, matching: usize, sent: usize) -> bool { self.may_skip_append(matching, sent) }
+        "Rules::may_skip_duplicate_append" => pub fn keeps_agreeing(self, matching: usize, sent: usize) -> bool { self.may_skip_duplicate_append(matching, sent) }
         "Rules::may_change_conf_again" => pub fn may_change_again(self, pending: Index, applied: Index) -> bool { self.may_change_conf_again(pending, applied) }
         "Rules::may_change_conf_in_term" => pub fn may_change_in_term(self, own_term_committed: bool) -> bool { self.may_change_conf_in_term(own_term_committed) }
         "Rules::is_on" => pub const fn on(self, rule: Rule) -> bool { self.is_on(rule) }

@@ -52,7 +52,7 @@ pub(super) struct Log {
     snapshot_write_number: u64,
     /// The entries of a recently sent or received AppendEntries request, kept to avoid a copy. If the next disk write
     /// needs exactly these entries, it reuses this allocation.
-    cached_batch: Option<Arc<[Entry]>>,
+    cached_batch_for_disk_write: Option<Arc<[Entry]>>,
 }
 
 /// A disk write that is not durable yet.
@@ -103,7 +103,7 @@ impl Log {
             in_flight_writes: VecDeque::new(),
             write_count: 0,
             snapshot_write_number: 0,
-            cached_batch: None,
+            cached_batch_for_disk_write: None,
             snapshot,
         };
         log.persisted = log.last_index();
@@ -232,18 +232,18 @@ impl Log {
             self.push(entry.clone());
         }
         if start == 0 {
-            self.cache_batch(entries.clone());
+            self.cache_batch_for_disk_write(entries.clone());
         }
     }
 
     /// Caches the entries of an AppendEntries request, so that the next disk write can share them instead of copying.
-    pub fn cache_batch(&mut self, entries: Arc<[Entry]>) {
-        self.cached_batch = Some(entries);
+    pub fn cache_batch_for_disk_write(&mut self, entries: Arc<[Entry]>) {
+        self.cached_batch_for_disk_write = Some(entries);
     }
 
     pub fn truncate_from(&mut self, from: Index) {
         assert!(from > self.committed, "cannot truncate committed entries");
-        self.cached_batch = None;
+        self.cached_batch_for_disk_write = None;
         self.entries
             .truncate((from.0 - self.first_index.0) as usize);
         self.rewind_persisted_to(from.prev());
@@ -268,7 +268,7 @@ impl Log {
     pub fn restore(&mut self, snapshot: Arc<Snapshot>) {
         // The snapshot covers the same committed entries, so the persisted ones still count as durable.
         self.rewind_persisted_to(self.committed.min(snapshot.index));
-        self.cached_batch = None;
+        self.cached_batch_for_disk_write = None;
         self.entries = SharedVec::default();
         self.first_index = snapshot.index.next();
         self.prev_term = snapshot.term;
@@ -281,7 +281,7 @@ impl Log {
     }
 
     /// Records a snapshot that this member took, and discards the entries that it covers except for the last `tail`.
-    pub fn compact(&mut self, snapshot: Arc<Snapshot>, tail: u64) {
+    pub fn record_snapshot_and_compact(&mut self, snapshot: Arc<Snapshot>, tail: u64) {
         let keep_from = Index(snapshot.index.0.saturating_sub(tail)).next();
         if keep_from > self.first_index {
             self.prev_term = self
@@ -380,7 +380,7 @@ impl Log {
     ///
     /// Also advances the applied index to the snapshot's index, because the application receives the snapshot now. That
     /// can be later than the snapshot's arrival, if an earlier disk write had to finish first.
-    pub fn take_unwritten_snapshot(&mut self) -> Option<Arc<Snapshot>> {
+    pub fn take_snapshot_and_mark_applied(&mut self) -> Option<Arc<Snapshot>> {
         if !std::mem::take(&mut self.unwritten_snapshot) {
             return None;
         }
@@ -426,7 +426,7 @@ impl Log {
             return Arc::default();
         }
         let ends = |entries: &[Entry]| Some((entries.first()?.index, entries.last()?.index));
-        match self.cached_batch.take() {
+        match self.cached_batch_for_disk_write.take() {
             Some(entries) if ends(&entries) == Some((first, last)) => entries,
             _ => self.range(first..).cloned().collect(),
         }

@@ -289,7 +289,7 @@ impl Node {
     }
 
     fn joint_config(&self) -> JointConfig<'_> {
-        self.options.rules.joint_config(&self.conf)
+        self.options.rules.voters_for_quorum(&self.conf)
     }
 
     /// Returns whether an entry from the current term is committed. Until then, a leader does not know which entries
@@ -302,7 +302,7 @@ impl Node {
     /// docs of `conf.rs`). Members that miss the news might never elect a new leader.
     ///
     /// Always `true`, except when replaying an old recording with [`Node::in_edition`].
-    fn announces_leader_removal(&self) -> bool {
+    fn is_leader_removal_announcement_enabled(&self) -> bool {
         self.behaviour.removed_leader_keeps_leading()
     }
 

@@ -31,7 +31,7 @@ pub enum VoteResult {
 pub struct JointConfig<'a> {
     incoming: Cow<'a, [NodeId]>,
     outgoing: &'a [NodeId],
-    quorum_size: fn(usize) -> usize,
+    quorum_size_fn: fn(usize) -> usize,
 }
 
 impl<'a> JointConfig<'a> {
@@ -48,7 +48,7 @@ impl<'a> JointConfig<'a> {
         JointConfig {
             incoming: incoming.into(),
             outgoing,
-            quorum_size,
+            quorum_size_fn: quorum_size,
         }
     }
 
@@ -117,7 +117,7 @@ impl<'a> JointConfig<'a> {
         voters: &[NodeId],
         vote: impl Fn(NodeId) -> Option<bool>,
     ) -> VoteResult {
-        let needed = (self.quorum_size)(voters.len()).min(voters.len());
+        let needed = (self.quorum_size_fn)(voters.len()).min(voters.len());
         let granted = voters.iter().filter(|id| vote(**id) == Some(true));
         let rejected = voters.iter().filter(|id| vote(**id) == Some(false));
         if granted.count() >= needed {
@@ -135,7 +135,7 @@ impl<'a> JointConfig<'a> {
         voters: &[NodeId],
         value: impl Fn(NodeId) -> T,
     ) -> Option<T> {
-        let needed = (self.quorum_size)(voters.len()).min(voters.len());
+        let needed = (self.quorum_size_fn)(voters.len()).min(voters.len());
         // Leaders call this for every response, so typical cluster sizes are sorted without allocating.
         let mut values: SmallVec<[T; 9]> = voters.iter().map(|id| value(*id)).collect();
         values.sort_unstable();

@@ -59,20 +59,23 @@ fn lease_ends_on_expiry_or_transfer() {
 #[test]
 fn disabled_quorum_rules_change_joint_config() {
     let joint = conf(&[1, 2, 3], &[4, 5], &[6], &[]);
-    let voters = |rules: Rules| rules.joint_config(&joint).voters().len();
+    let voters = |rules: Rules| rules.voters_for_quorum(&joint).voters().len();
     assert_eq!(voters(Rules::all()), 5);
     assert_eq!(voters(Rules::all().without(Rule::JointMajorities)), 3);
     assert_eq!(voters(Rules::all().without(Rule::LearnersDoNotCount)), 6);
     let half = Rules::all().without(Rule::MajorityQuorum);
     let four = conf(&[1, 2, 3, 4], &[], &[], &[]);
     let two = |id: NodeId| (id.0 <= 2).then_some(true);
-    assert_eq!(half.joint_config(&four).vote_result(two), VoteResult::Won);
+    assert_eq!(
+        half.voters_for_quorum(&four).vote_result(two),
+        VoteResult::Won
+    );
     let first = |id: NodeId| (id.0 == 1).then_some(true);
-    let result = half.joint_config(&four).vote_result(first);
+    let result = half.voters_for_quorum(&four).vote_result(first);
     assert_eq!(result, VoteResult::Pending, "half of four is two");
     let one = conf(&[1], &[], &[], &[]);
     assert_eq!(
-        half.joint_config(&one).vote_result(|_| None),
+        half.voters_for_quorum(&one).vote_result(|_| None),
         VoteResult::Pending
     );
 }

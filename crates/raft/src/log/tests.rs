@@ -44,7 +44,9 @@ fn take_committed(log: &mut Log, rules: Rules) -> Vec<Entry> {
 }
 
 fn start_write(log: &mut Log) -> WriteDone {
-    let index = log.take_unwritten_snapshot().map(|snapshot| snapshot.index);
+    let index = log
+        .take_snapshot_and_mark_applied()
+        .map(|snapshot| snapshot.index);
     log.begin_write(HardState::default(), index).1
 }
 
@@ -117,7 +119,7 @@ fn apply_op(log: &mut Log, model: &mut Model, change: LogOp) {
             let index = Index(index).min(log.applied());
             if index > log.snapshot().index {
                 let term = log.term_at(index).expect("not compacted").0;
-                log.compact(snapshot(index.0, term), tail);
+                log.record_snapshot_and_compact(snapshot(index.0, term), tail);
             }
         }
         LogOp::Write => {
@@ -260,9 +262,9 @@ fn restored_snapshot_counts_as_applied_once_taken() {
     log.applied_to(Index(1));
     log.restore(snapshot(9, 2));
     assert_eq!((log.committed(), log.applied()), (Index(9), Index(1)));
-    assert!(log.take_unwritten_snapshot().is_some());
+    assert!(log.take_snapshot_and_mark_applied().is_some());
     assert_eq!(log.applied(), Index(9));
-    assert!(log.take_unwritten_snapshot().is_none());
+    assert!(log.take_snapshot_and_mark_applied().is_none());
 }
 
 #[test]
@@ -271,7 +273,7 @@ fn restore_discards_unwritten_compaction() {
     log.commit_to(Index(2), Rules::all());
     log.take_committed(Rules::all(), &mut Vec::new());
     log.applied_to(Index(2));
-    log.compact(snapshot(1, 1), 0);
+    log.record_snapshot_and_compact(snapshot(1, 1), 0);
     log.restore(snapshot(9, 2));
     assert_eq!(log.take_compaction(), None);
 }
@@ -341,7 +343,7 @@ fn write_reuses_cached_batch_only_on_exact_match() {
     let message = |first, terms: &[u64]| -> Arc<[Entry]> { entries(first, terms).into() };
     let take = |log: &mut Log, sent: &Arc<[Entry]>| {
         sent.iter().for_each(|entry| log.push(entry.clone()));
-        log.cache_batch(sent.clone());
+        log.cache_batch_for_disk_write(sent.clone());
     };
     let written = |log: &mut Log| log.begin_write(HardState::default(), None).0;
 

@@ -98,7 +98,8 @@ impl Node {
         match self.conf.with_change(change) {
             Ok(conf) => {
                 let is_new = entry.index > self.outbox.written_commit_index();
-                self.has_unpersisted_conf_commit |= is_new && self.announces_leader_removal();
+                self.has_unpersisted_conf_commit |=
+                    is_new && self.is_leader_removal_announcement_enabled();
                 self.switch_to_conf(conf);
             }
             Err(_) => self
@@ -115,11 +116,11 @@ impl Node {
             return;
         }
         if self.is_removed_leader() {
-            if !self.announces_leader_removal() {
+            if !self.is_leader_removal_announcement_enabled() {
                 self.replicate();
                 return self.become_follower(self.term, None, RoleReason::Removed);
             }
-            // The removed leader steps down one election timeout from now; see `tick_leader`.
+            // The removed leader steps down one election timeout from now; see `fire_leader_timers`.
             self.timers.election_elapsed = 0;
         }
         self.sync_progress_with_conf();

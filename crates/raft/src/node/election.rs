@@ -14,7 +14,7 @@ impl Node {
     /// Starts an election now, as if the election timer had expired. Use this to trigger an election manually. If the
     /// node may not campaign, it emits [`Event::CampaignRefused`] instead.
     pub fn campaign(&mut self) {
-        if self.is_bound_by_leader_lease() {
+        if self.leader_lease_forbids_campaign() {
             let reason = CampaignRefusal::Promised;
             return self.outbox.emit(Event::CampaignRefused { reason });
         }
@@ -24,7 +24,7 @@ impl Node {
     /// Starts a pre-vote if enabled, or else an election. If the node may not campaign, emits an event with the reason
     /// instead.
     pub(super) fn start_campaign(&mut self, reason: RoleReason) {
-        if !self.may_campaign() {
+        if !self.may_campaign_or_emit_reason() {
             return;
         }
         if self.options.is_pre_vote_enabled() {
@@ -35,7 +35,7 @@ impl Node {
     }
 
     /// Returns whether the node may start an election. If not, emits an event with the reason.
-    pub(super) fn may_campaign(&mut self) -> bool {
+    pub(super) fn may_campaign_or_emit_reason(&mut self) -> bool {
         let reason = if matches!(self.role, RoleState::Leader(_)) {
             CampaignRefusal::Leads
         } else if !self.is_promotable() {
@@ -64,7 +64,7 @@ impl Node {
         let last = self.log.last_position();
         let others = self.other_voters();
         // A sole voter wins with its own pre-vote.
-        self.record_vote(self.id, VoteVerdict::Granted, true);
+        self.count_vote_and_decide_election(self.id, VoteVerdict::Granted, true);
         if !matches!(self.role, RoleState::PreCandidate(_)) {
             return;
         }
@@ -99,7 +99,7 @@ impl Node {
             self.send_after_vote_persisted(voter, self.term, request);
         }
         if !self.rules().is_on(Rule::DurableVote) {
-            self.record_vote(self.id, VoteVerdict::Granted, false);
+            self.count_vote_and_decide_election(self.id, VoteVerdict::Granted, false);
         }
     }
 
@@ -108,7 +108,7 @@ impl Node {
     pub(super) fn count_own_vote(&mut self, term: Term) {
         let is_candidate = matches!(self.role, RoleState::Candidate(_));
         if is_candidate && term == self.term && self.vote == Some(self.id) {
-            self.record_vote(self.id, VoteVerdict::Granted, false);
+            self.count_vote_and_decide_election(self.id, VoteVerdict::Granted, false);
         }
     }
 
@@ -141,7 +141,7 @@ impl Node {
 
     /// Returns whether this node must not campaign because a leader may still hold a lease. That leader serves reads on
     /// the assumption that no other leader is elected.
-    pub(super) fn is_bound_by_leader_lease(&self) -> bool {
+    pub(super) fn leader_lease_forbids_campaign(&self) -> bool {
         self.options.read_mode == ReadMode::LeaseBased
             && !self.joint_config().is_sole_voter(self.id)
             && self.reason_to_ignore_vote_requests(false).is_some()
@@ -206,7 +206,7 @@ impl Node {
         let Some(term) = self
             .log
             .term_at(index)
-            .filter(|_| self.announces_leader_removal())
+            .filter(|_| self.is_leader_removal_announcement_enabled())
         else {
             return;
         };
@@ -342,11 +342,11 @@ impl Node {
         if !counts {
             return self.outbox.emit(Event::StaleMessage { from, term });
         }
-        self.record_vote(from, verdict, pre);
+        self.count_vote_and_decide_election(from, verdict, pre);
     }
 
-    fn record_vote(&mut self, voter: NodeId, verdict: VoteVerdict, pre: bool) {
-        let config = self.options.rules.joint_config(&self.conf);
+    fn count_vote_and_decide_election(&mut self, voter: NodeId, verdict: VoteVerdict, pre: bool) {
+        let config = self.options.rules.voters_for_quorum(&self.conf);
         let (RoleState::PreCandidate(votes) | RoleState::Candidate(votes)) = &mut self.role else {
             return;
         };
@@ -394,7 +394,7 @@ impl Node {
 
     /// Records a message from the leader of the current term: resets the election timer, and makes a candidate step
     /// down.
-    pub(super) fn record_leader_contact(&mut self, from: NodeId) {
+    pub(super) fn follow_leader_and_reset_timer(&mut self, from: NodeId) {
         self.timers.leader_seen_at = self.timers.clock;
         // Test: candidates_follow, election_candidate_gives_way_to_the_leader
         if !matches!(self.role, RoleState::Follower) {

@@ -58,7 +58,10 @@ impl Node {
         let is_match = |entry: &&Entry| self.log.term_at(entry.index) == Some(entry.term);
         let matching = entries.iter().take_while(is_match).count();
         // Test: append_entries_4, replicate_late_message_cuts_nothing
-        if self.rules().may_skip_append(matching, entries.len()) {
+        if self
+            .rules()
+            .may_skip_duplicate_append(matching, entries.len())
+        {
             return;
         }
         let last = self.log.last_index();

@@ -23,7 +23,7 @@ pub(super) struct Leader {
     pub transfer_target: Option<NodeId>,
     /// Whether the leader has sent TimeoutNow in this term to transfer leadership. If so, it can no longer rely on its
     /// lease for reads: the message may arrive at any later time, and triggers an election that ignores leases.
-    pub sent_timeout_now: bool,
+    pub sent_timeout_now_in_term: bool,
     pub reads: ReadQueue,
     /// Whether there may be something to send to the followers in the next `Ready`.
     pub needs_replication: bool,
@@ -79,7 +79,7 @@ impl Node {
             pending_conf_index: last,
             uncommitted_bytes: 0,
             transfer_target: None,
-            sent_timeout_now: false,
+            sent_timeout_now_in_term: false,
             reads: ReadQueue::default(),
             needs_replication: true,
         }));
@@ -104,7 +104,7 @@ impl Node {
     /// Returns the reason if this node drops the command. The leader may also drop a forwarded command, which is not
     /// reported here.
     pub fn propose(&mut self, data: Bytes) -> Result<(), DropReason> {
-        self.propose_payload(Payload::Command(data))
+        self.propose_or_forward(Payload::Command(data))
     }
 
     /// Proposes a membership change; a follower forwards it to the leader.
@@ -116,11 +116,11 @@ impl Node {
         if matches!(self.role, RoleState::Leader(_)) {
             self.check_conf_change(&change)?;
         }
-        self.propose_payload(Payload::ConfChange(Box::new(change)))
+        self.propose_or_forward(Payload::ConfChange(Box::new(change)))
             .map_err(ConfChangeRefusal::Dropped)
     }
 
-    fn propose_payload(&mut self, payload: Payload) -> Result<(), DropReason> {
+    fn propose_or_forward(&mut self, payload: Payload) -> Result<(), DropReason> {
         if matches!(self.role, RoleState::Leader(_)) {
             return self.propose_as_leader(payload);
         }
@@ -171,7 +171,7 @@ impl Node {
                 if let Err(reason) = self.propose_conf_change(*change) {
                     self.outbox.emit(Event::ConfChangeRefused { reason });
                 }
-            } else if let Err(reason) = self.propose_payload(payload) {
+            } else if let Err(reason) = self.propose_or_forward(payload) {
                 self.outbox.emit(Event::Dropped { reason });
             }
         }

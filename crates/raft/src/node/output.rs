@@ -265,7 +265,7 @@ impl Node {
             data,
         };
         self.log
-            .compact(Arc::new(snapshot), self.options.compaction_tail);
+            .record_snapshot_and_compact(Arc::new(snapshot), self.options.compaction_tail);
         self.outbox.emit(Event::Compacted { index });
         Ok(())
     }
@@ -314,7 +314,7 @@ impl Node {
         let changed = hard_state != self.outbox.prev_hard_state;
         self.outbox.prev_hard_state = hard_state;
         self.has_unpersisted_conf_commit = false;
-        let snapshot = self.log.take_unwritten_snapshot();
+        let snapshot = self.log.take_snapshot_and_mark_applied();
         let compaction = self.log.take_compaction();
         let index = snapshot.as_ref().map(|snapshot| snapshot.index);
         let (entries, done) = self.log.begin_write(hard_state, index);

@@ -138,7 +138,7 @@ impl Node {
     /// every read that arrived before it.
     pub(super) fn handle_read_ack(&mut self, from: NodeId, round: ReadRound) {
         let self_id = self.id;
-        let config = self.options.rules.joint_config(&self.conf);
+        let config = self.options.rules.voters_for_quorum(&self.conf);
         let RoleState::Leader(leader) = &mut self.role else {
             return;
         };
@@ -198,7 +198,7 @@ impl Node {
             &self.options,
             confirmed_at,
             clock,
-            leader.sent_timeout_now,
+            leader.sent_timeout_now_in_term,
         )
     }
 }

@@ -241,7 +241,7 @@ impl Node {
             }
         }
         if let Some(batch) = sender.cached_batch {
-            self.log.cache_batch(batch.entries);
+            self.log.cache_batch_for_disk_write(batch.entries);
         }
     }
 }
@@ -278,22 +278,22 @@ impl AppendSender<'_> {
         match progress.state {
             ProgressState::Snapshot { .. } => {}
             ProgressState::Probe { .. } if progress.needs_initial_snapshot => {
-                self.send_snapshot(to, progress)
+                self.send_snapshot_if_recently_active(to, progress)
             }
             ProgressState::Probe { .. } => {
                 if can_send(progress) {
-                    self.send_append(to, progress, true);
+                    self.send_append_or_snapshot(to, progress, true);
                 }
             }
             ProgressState::Replicate(_) => {
                 while progress.next_index <= last && can_send(progress) {
-                    if !self.send_append(to, progress, true) {
+                    if !self.send_append_or_snapshot(to, progress, true) {
                         return;
                     }
                 }
                 let commit = self.log.committed().min(progress.next_index.prev());
                 if progress.needs_empty_append || commit > progress.sent_commit {
-                    self.send_append(to, progress, false);
+                    self.send_append_or_snapshot(to, progress, false);
                 }
             }
         }
@@ -301,11 +301,16 @@ impl AppendSender<'_> {
 
     /// Sends an AppendEntries request (empty unless `with_entries` is set) and returns `true`. If the entries that the
     /// follower needs are compacted, tries to send a snapshot instead and returns `false`.
-    fn send_append(&mut self, to: NodeId, progress: &mut Progress, with_entries: bool) -> bool {
+    fn send_append_or_snapshot(
+        &mut self,
+        to: NodeId,
+        progress: &mut Progress,
+        with_entries: bool,
+    ) -> bool {
         let prev_index = progress.next_index.prev();
         // Test: snapshot_for_a_slow_follower
         let Some(prev_term) = self.log.term_at(prev_index) else {
-            self.send_snapshot(to, progress);
+            self.send_snapshot_if_recently_active(to, progress);
             return false;
         };
         let batch = if with_entries {
@@ -357,7 +362,7 @@ impl AppendSender<'_> {
     }
 
     /// Sends the latest snapshot, unless the follower has not responded recently and so is probably down.
-    fn send_snapshot(&mut self, to: NodeId, progress: &mut Progress) {
+    fn send_snapshot_if_recently_active(&mut self, to: NodeId, progress: &mut Progress) {
         if !progress.recent_active {
             return;
         }

@@ -135,7 +135,7 @@ impl Node {
             if matches!(self.role, RoleState::Leader(_)) {
                 return self.report_invalid_message(from, InvalidMessage::SecondLeader);
             }
-            self.record_leader_contact(from);
+            self.follow_leader_and_reset_timer(from);
         }
         let position = |index: Index, term: Term| LogPosition { term, index };
         match *message {

@@ -64,7 +64,7 @@ impl Node {
     /// Does nothing on a leader. With lease-based reads, also does nothing while a leader may still hold a lease,
     /// because electing another leader then could cause stale reads.
     pub fn advance_election_timer(&mut self, ticks: u64) {
-        if !matches!(self.role, RoleState::Leader(_)) && !self.is_bound_by_leader_lease() {
+        if !matches!(self.role, RoleState::Leader(_)) && !self.leader_lease_forbids_campaign() {
             let elapsed = self.timers.election_elapsed.saturating_add(ticks);
             self.timers.election_elapsed = elapsed;
             self.fire_timers();
@@ -77,8 +77,8 @@ impl Node {
             return;
         }
         match self.role {
-            RoleState::Leader(_) => self.tick_leader(),
-            _ => self.tick_election(),
+            RoleState::Leader(_) => self.fire_leader_timers(),
+            _ => self.campaign_if_timed_out(),
         }
     }
 
@@ -131,7 +131,7 @@ impl Node {
         self.options.check_quorum && self.rules().is_on(Rule::CheckQuorum)
     }
 
-    fn tick_election(&mut self) {
+    fn campaign_if_timed_out(&mut self) {
         let timers = &mut self.timers;
         // Test: followers_become_candidates, candidates_start_new_election
         if timers.election_elapsed < timers.election_timeout || !self.is_promotable() {
@@ -141,7 +141,7 @@ impl Node {
         self.start_campaign(RoleReason::ElectionTimeout);
     }
 
-    fn tick_leader(&mut self) {
+    fn fire_leader_timers(&mut self) {
         if self.timers.election_elapsed >= self.options.election_timeout {
             self.timers.election_elapsed = 0;
             // Test: section_4_2_2_removed_leader
@@ -165,7 +165,7 @@ impl Node {
     /// leader without a quorum may already have been replaced, and stepping down makes clients look for the new one.
     fn check_quorum(&mut self) {
         let self_id = self.id;
-        let config = self.options.rules.joint_config(&self.conf);
+        let config = self.options.rules.voters_for_quorum(&self.conf);
         let RoleState::Leader(leader) = &mut self.role else {
             return;
         };

@@ -48,7 +48,7 @@ impl Node {
             .is_some_and(|progress| progress.match_index == last);
         // Test: section_3_10_target_gets_timeout_now
         if leader.transfer_target == Some(id) && is_caught_up {
-            leader.sent_timeout_now = true;
+            leader.sent_timeout_now_in_term = true;
             self.send(id, Message::TimeoutNow);
         }
     }
@@ -59,7 +59,7 @@ impl Node {
             return self.report_invalid_message(from, InvalidMessage::SecondLeader);
         }
         // Test: section_3_10_target_campaigns
-        if self.may_campaign() {
+        if self.may_campaign_or_emit_reason() {
             // No pre-vote: the leader wants to be replaced.
             self.become_candidate(RoleReason::ToldToCampaign, true);
         }

@@ -23,7 +23,7 @@ pub struct LogPosition {
 impl Rules {
     /// Returns the voters of `conf`, for counting quorums. During joint consensus, a quorum needs a majority of the new
     /// voters and a majority of the old voters. Learners do not count.
-    pub fn joint_config(self, conf: &ConfState) -> JointConfig<'_> {
+    pub fn voters_for_quorum(self, conf: &ConfState) -> JointConfig<'_> {
         let outgoing: &[NodeId] = if self.is_on(Rule::JointMajorities) {
             &conf.voters_outgoing
         } else {
@@ -150,7 +150,7 @@ impl Rules {
     ///
     /// `sent` is the number of entries in the request, and `matching` is the number of those that are already in the
     /// log.
-    pub fn may_skip_append(self, matching: usize, sent: usize) -> bool {
+    pub fn may_skip_duplicate_append(self, matching: usize, sent: usize) -> bool {
         matching == sent && self.is_on(Rule::TruncateOnConflict)
     }
 
